@@ -130,7 +130,6 @@ impl AppContext {
             axis: player.axis.clone(),
             scene: player.scene.clone(),
             cursor: player.cursor,
-            ghost: player.ghost.clone(),
             preview: player.preview.as_ref().map(|preview| preview.run.clone()),
             compared: player.compared.clone(),
             selection: player.selection.clone(),

@@ -29,7 +29,8 @@ pub const SETTINGS: &str = "M2 5h12M2 11h12M6 2.500v5M10 8.500v5";
 pub const MORE: &str = "M2 8h2M7 8h2M12 8h2";
 pub const LEGEND: &str = "M5.500 5.500a2.500 2.500 0 1 1 3.700 2.200C8.400 8.200 8 8.700 8 10M8 12v1.500";
 
-/// The two pictures of a run.
+/// The pictures of a run.
+pub const SUBJECT: &str = "M2 2h5v5H2zM9 2h5v5H9zM2 9h5v5H2zM9 9h5v5H9z";
 pub const STEPS: &str = "M2 1v14M14 1v14M2 5h9M9 3l2 2-2 2M14 11H5M7 9l-2 2 2 2";
 pub const TIMELINE: &str = "M1 3h14M1 13h14M3 3l4 10M9 13l4-10";
 /// The logo's fault line.

@@ -22,6 +22,7 @@ pub mod player;
 pub mod playground;
 pub mod playhead;
 pub mod presenting;
+mod resize;
 pub mod scheduler;
 pub mod sharing;
 pub mod shop;

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { address, copiedLink, follow, laboratory, panel, press } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
+import { flaws } from "./lib/steps.mjs";
 
 const phone = { viewport: { width: 390, height: 740 }, isMobile: true, hasTouch: true, locale: "zh-CN" };
 
@@ -97,31 +98,39 @@ test("a link names its picture, and the page remembers the visitor's choice", ()
     { permissions: ["clipboard-read", "clipboard-write"] },
   ));
 
-test("an embed has the timeline unless its link says otherwise, and so does a run about load", () =>
+test("a run about load opens on its charts, and an embed has the timeline unless its link says otherwise", () =>
   visiting("1/service-chain-outage-stays", async (page) => {
-    await page.locator("#flow .renderer").waitFor();
+    await page.locator("#flow [data-panel=charts] .series").first().waitFor({ state: "attached" });
+    assert.equal(await rows(page).count(), 0);
+    await follow(page, "1/zookeeper-lock-herd?embed=1&picture=subject");
+    await page.locator("#flow [data-panel=queue]").waitFor();
+    assert.equal(await rows(page).count(), 0);
     await follow(page, "1/redis-lock-pause?embed=1&picture=steps");
     await rows(page).first().waitFor();
     await follow(page, "1/redis-lock-pause?embed=1");
     await page.locator("#flow .renderer").waitFor();
   }));
 
-/** The texts that are too small, leave their row, or overlap another text or an arrow, in the browser's fonts. */
-function flaws() {
-  const share = (one, other) =>
-    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
-  return [...document.querySelectorAll(".sequence-diagram svg")].flatMap((picture) => {
-    const marks = [...picture.querySelectorAll("text, .tip, .cross")].map((mark) => [mark, mark.getBoundingClientRect()]);
-    const bounds = picture.getBoundingClientRect();
-    const isFlawed = ([text, box]) =>
-      text.tagName === "text" &&
-      (parseFloat(getComputedStyle(text).fontSize) < 12 ||
-        box.left < bounds.left ||
-        box.right > bounds.right ||
-        marks.some(([other, own]) => other !== text && share(box, own)));
-    return marks.filter(isFlawed).map(([text]) => text.textContent);
-  });
-}
+test("the nodes' state is beside the steps, and follows the playhead", () =>
+  visiting("1/2pc-coordinator-dies", async (page) => {
+    const crashed = page.locator(".has-subject-beside [data-panel=nodes]").getByText("Crashed");
+    await crashed.waitFor();
+    await press(page, "Home", "ArrowDown");
+    await crashed.waitFor({ state: "detached" });
+  }));
+
+test("a phone's one button leads through all three pictures", () =>
+  visiting(
+    "1/raft-stale-read",
+    async (page) => {
+      for (const picture of ["subject", "timeline", "steps"]) {
+        await page.locator(`#show-${picture}`).waitFor();
+        await page.locator(".picture-switch button:visible").tap();
+        await address(page, new RegExp(`picture=${picture}`));
+      }
+    },
+    phone,
+  ));
 
 for (const [width, locale] of [[390, "zh-CN"], [390, "en"], [1366, "en"]]) {
   test(`no text overlaps at ${width} px in ${locale}`, () =>

@@ -1,11 +1,13 @@
 //! The outline of a run, and its sequence diagram.
 
 use crate::{KNOWN, run, runs};
+use faultline::chapters::CHAPTERS;
 use faultline::export::{Export, Form};
 use faultline::picture::flow::Area;
 use faultline::picture::steps::Steps;
-use faultline::scenario::link::Link;
-use faultline::scenario::outline::{Arrow, Leg, Outline, RowKind};
+use faultline::picture::steps::stage::suited_to;
+use faultline::scenario::link::{Diagram, Link};
+use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline::scenario::run::Run;
 use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline::text::Language;
@@ -104,13 +106,13 @@ fn opening_every_fold_shows_every_message() {
     }
 }
 
+fn export(text: &str, form: Form) -> String {
+    let link = Link::read(text, KNOWN).unwrap();
+    Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap()
+}
+
 #[test]
 fn exports_have_the_steps_only_if_the_link_says_so() {
-    let export = |text: &str, form| {
-        let link = Link::read(text, KNOWN).unwrap();
-        Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap()
-    };
-
     let mermaid = export("1/zookeeper-lock-herd?picture=steps", Form::Mermaid);
     assert!(mermaid.lines().count() < 30 && mermaid.contains("as Clients 2–5"), "{mermaid}");
     assert!(mermaid.contains("NodeDeleted lock-0"), "{mermaid}");
@@ -127,7 +129,7 @@ fn moments(run: &Run, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
     let trace = &run.trace;
     let mut all = Vec::new();
     for message in arrow.messages.iter().map(|index| trace.message(*index)) {
-        if arrow.leg != Leg::Arrival {
+        if matches!(arrow.leg, Leg::Whole | Leg::Departure) {
             all.push((message.name.from, (trace.event_of(message.sent), true)));
         }
         if let [end] = message.ends[..]
@@ -150,6 +152,14 @@ fn every_column_reads_in_its_true_order() {
             for (node, moment) in rows[..index].iter().flatten() {
                 assert!(later.iter().all(|(other, own)| other != node || own >= moment), "{id}: arrow {index}");
             }
+        }
+
+        for (index, arrow) in arrows(outline).enumerate().filter(|(_, it)| it.leg == Leg::Departure) {
+            let mut earlier = arrows(outline).take(index).flat_map(|other| &other.messages);
+            assert!(
+                !earlier.any(|message| arrow.messages.contains(message)),
+                "{id}: a message arrives before it is sent"
+            );
         }
 
         assert!(outline.rows.is_sorted_by_key(|row| row.event), "{id}");
@@ -203,7 +213,7 @@ fn nothing_overlaps_or_leaves_the_picture() {
         for width in [360.0, 390.0, 680.0, 1366.0] {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let steps = Steps::of(run.outline(), width, language);
-                for (number, strip) in [&steps.header].into_iter().chain(&steps.rows).enumerate() {
+                for (number, strip) in steps.strips().enumerate() {
                     let place = || format!("{} at {width} px in {language:?}, strip {number}", listed.entry.id);
                     for (index, area) in strip.boxes.iter().enumerate() {
                         let is_inside =
@@ -224,4 +234,90 @@ fn nothing_overlaps_or_leaves_the_picture() {
 #[test]
 fn a_negative_reservation_is_named_as_such() {
     assert_tells("1/tcc-mistake-reply-before-fsync", &["Power loss", "Below zero: reserved = -1"]);
+}
+
+#[test]
+fn a_restart_names_what_it_has_lost() {
+    assert_tells("1/paxos-mistake-forget", &["Crashed", "Restarted [Acceptor 1: accepted: X (1.1) → none"]);
+}
+
+#[test]
+fn a_response_that_differs_names_its_sender() {
+    assert_tells("1/2pc-one-no", &["prepare → no (Payments)"]);
+}
+
+#[test]
+fn a_note_names_a_cause_that_changes_no_card() {
+    for has_answer in [true, false] {
+        let mut scenario = run("1/cache-beside-database-token-kept").scenario.clone();
+        scenario.origin = scenario.origin.filter(|_| has_answer);
+        let run = Run::of(scenario);
+
+        let delete = run.outline().rows.iter().find(|row| row.label.en.starts_with("DEL")).unwrap();
+        assert_eq!(delete.note.as_ref().map(|note| &*note.en), Some("The delete does not revoke the lease"));
+    }
+}
+
+#[test]
+fn a_run_about_load_or_distribution_opens_on_its_subject() {
+    for (id, picture) in [
+        ("service-chain-outage-stays", Diagram::Subject),
+        ("load-balancer-ring-gains-a-provider", Diagram::Subject),
+        ("zookeeper-lock-herd", Diagram::Steps),
+        ("raft-stale-read", Diagram::Steps),
+    ] {
+        assert_eq!(suited_to(&run(&format!("1/{id}"))), picture, "{id}");
+    }
+}
+
+#[test]
+fn the_subject_is_exported_alone_under_its_answer() {
+    for (id, panel, phrase) in [
+        ("load-balancer-ring-gains-a-provider", "ring", ">About a quarter"),
+        ("zookeeper-lock-herd", "queue", ">Lock queue<"),
+        ("service-chain-budget", "charts", "Database stall (2 s)"),
+        ("raft-stale-read", "logs", ">Server 3<"),
+        ("2pc-coordinator-dies", "nodes", ">Crashed<"),
+    ] {
+        let picture = export(&format!("1/{id}?picture=subject"), Form::Picture);
+        assert!(picture.contains(&format!("data-panel=\"{panel}\"")) && picture.contains(phrase), "{id}");
+        assert!(!picture.contains("shaft"), "{id}");
+    }
+
+    // Four shards have four tables each, and use one of them.
+    let tables = export("1/resharding-empty-tables?picture=subject", Form::Picture);
+    assert_eq!([">empty<", ">rows: "].map(|tile| tables.matches(tile).count()), [12, 4]);
+}
+
+#[test]
+fn every_caption_of_a_chapter_has_its_message_in_view_and_no_guess_is_given_away() {
+    let mut problems = Vec::new();
+    for chapter in CHAPTERS {
+        let guess = &chapter.guess.story;
+        for (link, steps) in
+            [(chapter.calm.run, chapter.calm.steps), (guess.run, guess.steps), (chapter.cure.run, chapter.cure.steps)]
+        {
+            let run = run(link);
+            let mut outline = run.outline().clone();
+            for step in steps.iter().filter(|_| suited_to(&run) == Diagram::Steps) {
+                outline = outline.narrating(&run, step.event).unwrap_or(outline);
+                let shown = &outline.rows[..outline.reached(step.event)];
+
+                if let StepKind::Deliver(message) | StepKind::Lose(message, _) = run.trace.event(step.event).kind {
+                    let has_it = |row: &Row| matches!(&row.kind, RowKind::Messages(it) if it.messages.contains(&message) || it.responses.contains(&message));
+                    problems.extend((!shown.iter().any(has_it)).then(|| format!("{link} hides: {}", step.words)));
+                }
+                let tells = |row: &Row| row.is_culprit || matches!(row.kind, RowKind::Verdict(_));
+                if std::ptr::eq(step, &guess.steps[0]) && shown.iter().any(tells) {
+                    problems.push(format!("{link} gives its answer away"));
+                }
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn the_effects_of_concurrent_writes_are_in_their_order() {
+    assert_tells("1/saga-lost-update", &["stock 10 → 9", "stock 9 → 6", "stock 6 → 10"]);
 }

@@ -14,6 +14,7 @@ mod folder;
 mod links;
 mod mutation;
 mod outcomes;
+mod outlines;
 mod pictures;
 mod readme;
 mod runs;

@@ -48,7 +48,10 @@ pub enum Tests {
 
 pub const AREAS: &[Area] = &[
     Area { name: "catalogue", tests: Tests::Native },
-    Area { name: "pictures", tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "views"]) },
+    Area {
+        name: "pictures",
+        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "views"]),
+    },
     Area {
         name: "player",
         tests: Tests::Browser(&[

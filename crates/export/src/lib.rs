@@ -135,7 +135,7 @@ impl<'a> Export<'a> {
 
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
     pub fn write(&self, form: Form) -> Result<String, Text> {
-        let has_steps = self.link.picture == Some(Diagram::Steps);
+        let has_steps = matches!(self.link.picture, Some(Diagram::Steps | Diagram::Subject));
         match form {
             Form::Picture if has_steps => Ok(steps::figure(self, steps::WIDTH_PX)),
             Form::Small if has_steps => Ok(steps::figure(self, steps::SMALL_PX)),

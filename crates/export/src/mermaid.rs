@@ -106,6 +106,9 @@ pub(super) fn write_steps(export: &Export) -> String {
                 if effect.columns.len() > 1 { titled(&effect.names, &effect.label) } else { effect.label.clone() };
             put(&mut text, format_args!("Note over {}: {}", over(&effect.columns), words(&label)));
         }
+        if let Some(note) = &row.note {
+            put(&mut text, format_args!("Note over {}: {}", over(&[]), words(note)));
+        }
     }
     text
 }

@@ -1,9 +1,10 @@
-//! The run's steps as a figure, with its question and its answer.
+//! The run's steps or its subject as a figure, with its question and its answer.
 
 use super::Export;
 use faultline_picture::steps::figure::Figure;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
+use faultline_scenario::link::Diagram;
 
 /// The width of a blog's column of text, and of a phone.
 pub(super) const WIDTH_PX: f64 = 680.0;
@@ -19,6 +20,7 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
     let written = export.link.entry.filter(|entry| original(*entry) == *scenario);
 
     let mut figure = Figure::of(export.run, export.language, width);
+    figure.has_steps = export.link.picture != Some(Diagram::Subject);
     figure.colour_scheme = export.inks;
     figure.events = export.part.events();
     figure.question = &question;

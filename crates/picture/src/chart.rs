@@ -34,6 +34,11 @@ impl Frame<'_> {
 
     /// The line through these points, with gaps where values are missing. A step line extends to the right edge.
     pub fn line(&self, points: &[Point], shape: Shape) -> String {
+        self.line_until(points, shape, WIDTH)
+    }
+
+    /// The same in a plot whose right edge is elsewhere.
+    pub(crate) fn line_until(&self, points: &[Point], shape: Shape, right: f64) -> String {
         let mut path = String::new();
         let mut before: Option<f64> = None;
         let mut add = |text: &str, numbers: &[f64]| {
@@ -57,7 +62,7 @@ impl Frame<'_> {
             before = Some(y);
         }
         if before.is_some() && shape == Shape::Steps {
-            add("H", &[WIDTH]);
+            add("H", &[right]);
         }
         path
     }

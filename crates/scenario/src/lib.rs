@@ -7,6 +7,7 @@ pub mod catalogue;
 mod deprecated;
 pub mod durations;
 mod event_name;
+pub mod figures;
 #[cfg(test)]
 pub(crate) mod fixture;
 pub mod key_event;
@@ -28,6 +29,7 @@ pub mod story;
 pub mod talk;
 pub mod transcript;
 pub mod untriggered;
+mod variants;
 pub mod window;
 pub mod wire;
 pub mod words;

@@ -231,6 +231,20 @@ impl Run {
             .map_while(move |event| Some(self.build_scene(event, driver.as_mut()?, |_, _| Default::default())))
     }
 
+    /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
+    pub(crate) fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
+        let mut driver = self.snapshots.first().cloned();
+        (0..self.len()).map_while(move |event| {
+            let driver = driver.as_mut()?;
+            let before = driver.nodes().to_vec();
+            driver.replay_to(self.end_of(event));
+
+            let Run { trace, topology, scenario, .. } = self;
+            let context = protocols::EventContext { trace, event, before: &before, after: driver.nodes(), topology };
+            Some(scenario.protocol.narrate(&context))
+        })
+    }
+
     /// Advances `driver`, which is just before `event`, past it and returns the scene.
     pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
         let Scenario { protocol, values, .. } = &self.scenario;

@@ -6,7 +6,9 @@ mod events;
 #[cfg(test)]
 mod tests;
 
+use faultline_protocol::Argument;
 use faultline_protocol::Protocol;
+use faultline_protocol::card::literal;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::payload::Subject;
@@ -109,9 +111,17 @@ impl<'a> Words<'a> {
         if arguments.is_empty() {
             return declared.name.clone();
         }
-        let given = || declared.arguments.iter().zip(arguments);
-        let en = given().map(|(argument, value)| format!("{} {value}", argument.name.en)).collect::<Vec<_>>();
-        let zh = given().map(|(argument, value)| format!("{} {value}", argument.name.zh)).collect::<Vec<_>>();
+
+        let given = |(argument, value): (&Argument, &u32)| match argument.key {
+            "milliseconds" => literal(span(Span::millis((*value).into()))),
+            "seconds" => literal(span(Span::seconds((*value).into()))),
+            _ => {
+                let Text { en, zh } = &argument.name;
+                say!("{en} {value}", "{zh} {value}")
+            }
+        };
+        let (en, zh): (Vec<_>, Vec<_>) =
+            declared.arguments.iter().zip(arguments).map(given).map(|it| (it.en, it.zh)).unzip();
         let name = &declared.name;
         let en = en.join(", ");
         let zh = zh.join("，");

@@ -24,7 +24,7 @@ impl State {
     }
 
     /// The picture that a link to this run names. An embed has the one that its author saw, and older ones name none.
-    pub(crate) fn chosen_diagram(&self) -> Diagram {
+    pub fn chosen_diagram(&self) -> Diagram {
         match self.picture {
             Some(picture) => picture,
             None if self.frame.embedded => Diagram::Timeline,
@@ -35,8 +35,8 @@ impl State {
     /// The events at which stepping and playback stop, in ascending order.
     pub fn stops(&self) -> &[EventIndex] {
         match self.diagram() {
-            Diagram::Steps => &self.bench.outline().steps,
-            _ => &self.bench.run.story().steps,
+            Diagram::Timeline => &self.bench.run.story().steps,
+            _ => &self.bench.outline().steps,
         }
     }
 
@@ -57,9 +57,10 @@ impl PlayerState {
         self.unfolded.as_deref().unwrap_or_else(|| self.run.outline())
     }
 
-    /// What switching to a picture says about other runs. Going back to the one that suits this run says nothing.
+    /// What switching to a picture says about other runs. Going back to the one that suits this run says nothing, and
+    /// neither does a look at its subject.
     pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
-        Some(picture).filter(|picture| *picture != self.suited_picture)
+        Some(picture).filter(|picture| ![self.suited_picture, Diagram::Subject].contains(picture))
     }
 
     /// Opens the fold of these events, or closes all.
@@ -69,6 +70,13 @@ impl PlayerState {
             let opened = [&self.outline().opened[..], &[events]].concat();
             Shared::new(Outline::of(&self.run, &opened))
         });
+    }
+
+    /// Gives the event at the playhead a row, because the host page's text is about it.
+    pub(crate) fn narrate(&mut self) {
+        if let Some(outline) = self.outline().narrating(&self.run, self.cursor) {
+            self.unfolded = Some(Shared::new(outline));
+        }
     }
 
     /// What a row's fault menu offers: its messages, and then the node at which it ends.

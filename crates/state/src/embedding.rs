@@ -1,7 +1,7 @@
 //! Commands from an embed's host page.
 
 use super::{Route, State, Theme, address, words};
-use faultline_scenario::link::{Link, Range};
+use faultline_scenario::link::{Diagram, Link, Range};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 
@@ -45,6 +45,9 @@ impl State {
                 self.bench.touch();
                 self.bench.playing = false;
                 self.bench.glide(*event);
+                if self.frame.only.is_some() && self.diagram() == Diagram::Steps {
+                    self.bench.narrate();
+                }
             }
             Order::Load(link) => *self = address::visit(self, link),
             Order::Return(link) => self.restore_reader_run(link),

@@ -8,7 +8,6 @@ mod diagram;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
-pub mod figures;
 pub mod frames;
 pub mod headline;
 pub mod history;
@@ -29,6 +28,7 @@ pub mod verdict;
 pub mod words;
 
 pub use action::{Action, Change, Move, Pointing};
+pub use faultline_scenario::figures;
 pub use player::{PlayerState, Speed};
 
 #[doc(hidden)]

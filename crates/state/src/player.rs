@@ -75,7 +75,7 @@ pub struct PlayerState {
     pub axis: Shared<Axis>,
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
     pub suited_picture: Diagram,
-    /// The run's outline, if the user has opened a fold.
+    /// The run's outline, if the user has opened a fold or a host page has added rows.
     pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.
     pub scene: Shared<Scene>,
@@ -87,9 +87,10 @@ pub struct PlayerState {
     pub cursor: EventIndex,
     /// Whether to animate the seek, as for one that the host page requests.
     pub glides: bool,
-    /// The run before the last edit, until the next action.
+    /// Always `None`: see [`PlayerState::before`].
+    #[doc(hidden)]
     pub ghost: Option<Shared<Run>>,
-    /// The same run, kept until the next edit to report what the edit fixed.
+    /// The run before the last edit, to report what the edit fixed.
     pub before: Option<Shared<Run>>,
     pub preview: Option<Preview>,
     /// The run beside this one in a comparison.
@@ -252,7 +253,7 @@ impl PlayerState {
 
     /// Whether a drag only moves the playhead.
     pub fn is_calm(&self) -> bool {
-        let shows_more = self.ghost.is_some() || self.preview.is_some() || self.popover.is_some();
+        let shows_more = self.preview.is_some() || self.popover.is_some();
         self.touched && !self.playing && !self.glides && !shows_more && self.selection == Selection::None
     }
 
@@ -286,7 +287,6 @@ impl PlayerState {
 
     /// Starts playback: from the playhead, or from the start if there is nothing left to play.
     pub(crate) fn play(&mut self) {
-        self.ghost = None;
         self.passes = false;
         self.leave();
         if self.is_played() || self.cursor < self.plays_from() {

@@ -313,10 +313,9 @@ impl State {
 }
 
 impl PlayerState {
-    /// Clears the ghost and the popover on user input.
+    /// Closes the popover on user input.
     pub fn touch(&mut self) {
         self.touched = true;
-        self.ghost = None;
         self.leave();
     }
 
@@ -335,7 +334,7 @@ impl PlayerState {
         }
     }
 
-    /// Shows another run; the old one becomes its ghost and an earlier run.
+    /// Shows another run; the old one becomes an earlier run.
     pub(crate) fn install(&mut self, run: Shared<Run>, place: impl FnOnce(&Run, &Run) -> EventIndex) {
         self.touch();
         let old = self.run.clone();
@@ -347,8 +346,7 @@ impl PlayerState {
         self.replace_run(run);
         self.selection = Selection::None;
         self.sync_comparison(&old);
-        self.before = Some(old.clone());
-        self.ghost = Some(old);
+        self.before = Some(old);
         self.seek(event);
     }
 

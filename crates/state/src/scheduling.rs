@@ -65,9 +65,8 @@ pub fn trail(player: &PlayerState) -> Trail<'_> {
 const UNDO_CHOICE: Text = Text::new("Undo a choice", "撤销一次选择");
 const TOO_MANY: Text = Text::new("The fault list is full.", "故障列表已满。");
 
-/// Seeks in the run that a choice produced. The past is unchanged, so no ghost is needed.
+/// Seeks in the run that a choice produced.
 fn go_to(state: &mut State, event: EventIndex) {
-    state.bench.ghost = None;
     state.bench.seek(event);
     state.say_scene();
 }

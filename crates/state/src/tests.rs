@@ -2,7 +2,7 @@
 
 use super::breaking::offers::offers;
 use super::breaking::purpose::{self, Purpose};
-use super::breaking::targets::injection_points;
+use super::breaking::targets::{injection_points, telling_event};
 use super::embedding::Order;
 use super::headline::Headline;
 use super::selection::Target;
@@ -13,6 +13,7 @@ use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
 use faultline_sim::fault::InjectionPoint;
 use faultline_sim::time::Instant;
+use faultline_sim::trace::NodeId;
 
 const BROWSER: Browser = Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false };
 
@@ -32,6 +33,16 @@ fn add(state: &State, fault: &str) -> Action {
     let run = &state.bench.run;
     let fault = Notation::new(run.scenario.protocol, &run.topology).fault(fault);
     Action::Inject(Change::Add(vec![fault.unwrap_or_else(|bad| panic!("{}", bad.sentence()))]))
+}
+
+#[test]
+fn the_front_page_crashes_a_node_while_that_still_matters() {
+    let player = page("1/").bench;
+    let redis = (0..).map(NodeId).find(|node| player.run.topology.display_name(*node).en == "Redis").unwrap();
+    let event = telling_event(&player, redis).expect("the lock depends on Redis");
+
+    // Client 2 must not have got the lock yet.
+    assert!(player.run.trace.event(event).at < "31s".parse().unwrap());
 }
 
 #[test]

@@ -10,7 +10,9 @@ mod report;
 pub mod seek_animation;
 
 use super::context::AppContext;
-use super::environment::{is_framed, window};
+use super::environment::{element, is_framed, window};
+use super::faults::targets::FLOW_ID;
+use super::resize::ResizeListener;
 pub use controls::{full_page_link, restore_button, section};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Range;
@@ -20,7 +22,6 @@ use faultline::state::shared::Shared;
 use faultline::state::{Action, State, address, playhead, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use height::PictureObserver;
 use poster::Poster;
 use report::Report;
 use seek_animation::SeekAnimation;
@@ -35,7 +36,7 @@ pub struct Embedding {
     host: Rc<RefCell<Option<Host>>>,
     poster: Rc<Poster>,
     /// The run whose picture is observed.
-    observed: Option<(Shared<Run>, Option<PictureObserver>)>,
+    observed: Option<(Shared<Run>, Option<ResizeListener>)>,
     seek_animation: SeekAnimation,
     /// Restarts a looping run.
     restart: Option<Timeout>,
@@ -66,7 +67,7 @@ pub fn sync(embedding: &RefCell<Option<Embedding>>, app: &AppContext) {
     if let Some(host) = embedding.host.borrow_mut().as_mut().filter(|_| !is_poster) {
         host.report_changes(&app.state);
     }
-    embedding.observe(&app.state.bench.run);
+    embedding.observe(app);
     embedding.seek_animation.follow(&app.state.bench, &app.playhead);
     if !(app.state.frame.repeats && has_played(&app.state)) || app.state.still || is_poster {
         embedding.restart = None;
@@ -94,7 +95,7 @@ impl Embedding {
                     let mut host = Host { origin: event.origin(), height: None, reported: Reported::default() };
                     let state = dispatcher.state();
                     host.report_changes(&state);
-                    host.report_height(&state.bench.run);
+                    host.report_height(&state);
                     host_handle.replace(Some(host));
                 }
                 Some(Order::Poster) => poster_handle.show(&dispatcher),
@@ -113,17 +114,19 @@ impl Embedding {
     }
 
     /// Reports the height for a new run, and whenever its picture changes size.
-    fn observe(&mut self, run: &Shared<Run>) {
+    fn observe(&mut self, app: &AppContext) {
+        let run = &app.state.bench.run;
         if self.observed.as_ref().is_some_and(|(observed, observer)| observed == run && observer.is_some()) {
             return;
         }
         let host = self.host.clone();
-        let own = run.clone();
-        let observer = PictureObserver::new(move || {
+        let dispatcher = app.dispatcher.clone();
+        let report = move || {
             if let Some(host) = &mut *host.borrow_mut() {
-                host.report_height(&own);
+                host.report_height(&dispatcher.state());
             }
-        });
+        };
+        let observer = element(FLOW_ID).and_then(|picture| ResizeListener::new([picture], report));
         self.observed = Some((run.clone(), observer));
     }
 }
@@ -181,10 +184,10 @@ impl Host {
         }
     }
 
-    fn report_height(&mut self, run: &Run) {
+    fn report_height(&mut self, state: &State) {
         // Rounding must not make the host and the embed resize each other forever.
         let is_new = |height: &u32| self.height.is_none_or(|before| before.abs_diff(*height) > 2);
-        if let Some(height) = height::measured(run).filter(is_new) {
+        if let Some(height) = height::measured(state).filter(is_new) {
             self.height = Some(height);
             self.post(Report::new("size").number("height", height));
         }

@@ -121,7 +121,6 @@ fn Side(SideProps { ctx, beside }: &SideProps) -> Html {
         run: run.clone(),
         scene,
         cursor,
-        ghost: None,
         preview: None,
         compared: None,
         selection: Selection::None,

@@ -4,6 +4,7 @@ use crate::ui::environment;
 use faultline::state::breaking::targets;
 use faultline::state::selection::Anchor;
 use faultline::state::{PlayerState, Pointing};
+use web_sys::Element;
 
 /// The ID of the selection's outline, which anchors the popover.
 pub const SELECTED_ID: &str = "flow-selected";
@@ -17,20 +18,27 @@ pub fn at_selection(player: &PlayerState) -> Pointing {
 
 /// The centre of the flow, used until the selection has been drawn.
 fn anchor() -> Anchor {
-    let (left, top, width, height) = rectangle(FLOW_ID).unwrap_or_default();
+    let Anchor { left, top, width, height } = bounds(FLOW_ID).unwrap_or_default();
     Anchor { left: left + width / 2.0, top: top + height / 2.0, width: 0.0, height: 0.0 }
 }
 
 /// The selection's bounds, if it is in view.
 pub fn selection_anchor() -> Option<Anchor> {
-    let (left, top, width, height) = rectangle(SELECTED_ID)?;
-    let (from, above, across, down) = rectangle(FLOW_ID)?;
-    let in_view = left + width > from && left < from + across && top + height > above && top < above + down;
-    (in_view && width > 0.0).then_some(Anchor { left, top, width, height })
+    let selection @ Anchor { left, top, width, height } = bounds(SELECTED_ID)?;
+    let flow = bounds(FLOW_ID)?;
+    let in_view = left + width > flow.left
+        && left < flow.left + flow.width
+        && top + height > flow.top
+        && top < flow.top + flow.height;
+    (in_view && width > 0.0).then_some(selection)
 }
 
-/// Left, top, width and height of an element in the window.
-fn rectangle(id: &str) -> Option<(f64, f64, f64, f64)> {
-    let r = environment::element(id)?.get_bounding_client_rect();
-    Some((r.left(), r.top(), r.width(), r.height()))
+fn bounds(id: &str) -> Option<Anchor> {
+    environment::element(id).as_ref().map(anchor_of)
+}
+
+/// An element's bounds in the window.
+pub fn anchor_of(element: &Element) -> Anchor {
+    let bounds = element.get_bounding_client_rect();
+    Anchor { left: bounds.left(), top: bounds.top(), width: bounds.width(), height: bounds.height() }
 }

@@ -19,7 +19,7 @@ pub fn on_flow(app: &AppContext) -> Callback<KeyboardEvent> {
             return;
         }
         let player = &app.state.bench;
-        let has_steps = app.state.diagram() == Diagram::Steps;
+        let has_steps = app.state.diagram() != Diagram::Timeline;
         let action = match (event.key().as_str(), event.shift_key()) {
             ("ArrowDown" | "ArrowRight", _) if has_steps => Action::Move(Move::NextBeat),
             ("ArrowUp" | "ArrowLeft", _) if has_steps => Action::Move(Move::PreviousBeat),

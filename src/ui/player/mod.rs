@@ -145,7 +145,7 @@ pub fn use_player(app: &AppContext) {
         let language = app.language();
         let behind = player.behind;
         let next_stop = player.playing.then(|| app.state.next_stop()).flatten();
-        let jumps = app.state.diagram() == Diagram::Steps;
+        let jumps = app.state.diagram() != Diagram::Timeline;
         let last = player.stops_at();
         let fresh = PlayerInput { run, axis, scene, behind, cursor, next_stop, jumps, last, speed, language };
         let slot = use_mut_ref(|| None::<Rc<RefCell<PlayerInput>>>);

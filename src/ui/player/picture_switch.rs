@@ -1,14 +1,21 @@
 //! The switch between the run's pictures.
 
-use crate::ui::context::AppContext;
+use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
+use faultline::picture::panel::Topic;
 use faultline::scenario::link::Diagram;
 use faultline::state::Action;
 use faultline::text::Text;
 use yew::prelude::*;
 
 pub fn picture_switch(app: &AppContext) -> Html {
+    html! { <PictureSwitch app={app.clone()} /> }
+}
+
+#[component]
+fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
+    let topic = use_memo(app.state.bench.run.clone(), |run| Topic::of(run));
     let shown = app.state.diagram();
     let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
         let preference = app.state.bench.preference(picture);
@@ -26,6 +33,7 @@ pub fn picture_switch(app: &AppContext) -> Html {
 
     let pictures = [
         (Diagram::Steps, Text::new("Steps", "步骤"), icon::STEPS),
+        (Diagram::Subject, topic.name(), icon::SUBJECT),
         (Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE),
     ];
     html! {

@@ -18,7 +18,7 @@ pub fn step_bar(app: &AppContext) -> Html {
     let name = |number: usize, count: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
 
     // The steps are their own buttons.
-    if app.state.diagram() == Diagram::Steps {
+    if app.state.diagram() != Diagram::Timeline {
         let outline = player.outline();
         let numbered = |rows: &[Row]| rows.iter().filter(|row| row.number.is_some()).count();
         let reached = numbered(&outline.rows[..outline.reached(player.cursor)]);

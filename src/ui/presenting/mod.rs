@@ -82,7 +82,7 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
         })
     };
     // Nothing can be edited while presenting.
-    let ctx = ViewContext { read_only: true, ghost: None, ..app.view_context() };
+    let ctx = ViewContext { read_only: true, ..app.view_context() };
     // Keep the previous sentence until the new scene is ready.
     if let Some(sentence) = sentence(app, presented) {
         last.replace(sentence);

@@ -85,7 +85,7 @@ impl Settings {
     pub fn request(&self, state: &State) -> Result<ExportRequest, Text> {
         let range = self.range()?;
         let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { None };
-        let fitting = || height::estimated(&state.bench.run, self.view.is_some());
+        let fitting = || height::estimated(state, self.view.is_some());
         let frame_height_px = if self.format.is_interactive() { height_px.unwrap_or_else(fitting) } else { 0 };
         let mut link = address::to_share(state, self.from_here && self.format.has(Setting::FromHere));
         link.play = (range != Range::default()).then_some(range);

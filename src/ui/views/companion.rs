@@ -1,10 +1,11 @@
 //! The view that is shown next to the messages on the first screen: a run's history, or its charts.
 
-use super::{Location, View, ViewContext, charts, history};
+use super::{Breakpoint, Location, View, ViewContext, charts, history};
 use crate::ui::context::AppProps;
 use crate::ui::deferred::{Content, Deferred};
 use faultline::picture::panel::Kind;
 use faultline::protocols::ShownBy;
+use faultline::scenario::link::Diagram;
 use faultline::scenario::run::Run;
 use faultline::text::Text;
 use yew::prelude::*;
@@ -34,9 +35,12 @@ fn has_charts(run: &Run) -> bool {
 pub fn Companion(AppProps { app }: &AppProps) -> Html {
     let ctx = app.view_context();
     let has_charts = *use_memo(ctx.run.clone(), |run| has_charts(run));
-    let (class, name, view) = if is_history(&ctx) {
+    // The other pictures have the charts as their subject, and on a phone the steps need the whole height.
+    let has_timeline = app.state.diagram() == Diagram::Timeline;
+    let has_wide_steps = app.state.diagram() == Diagram::Steps && app.breakpoint != Breakpoint::Phone;
+    let (class, name, view) = if is_history(&ctx) && (has_timeline || has_wide_steps) {
         ("of-history", Text::new("Client history", "客户端操作历史"), &HISTORY)
-    } else if has_charts {
+    } else if has_charts && has_timeline {
         ("of-charts", Text::new("Charts of the run", "运行图表"), &CHARTS)
     } else {
         return Html::default();

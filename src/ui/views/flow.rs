@@ -16,6 +16,7 @@ mod tiles;
 mod window;
 
 use super::ViewContext;
+use crate::ui::resize::ResizeListener;
 use crate::ui::scheduler;
 use faultline::picture::flow::hit::{REACH_PX, REACH_TOUCH_PX};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -24,8 +25,7 @@ use renderer::Renderer;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, PointerEvent, ResizeObserver, WheelEvent};
+use web_sys::{Element, PointerEvent, WheelEvent};
 use yew::prelude::*;
 
 /// The zoom factor of one pixel of wheel movement: 240 pixels double the size.
@@ -88,22 +88,11 @@ pub fn Flow(FlowProps { ctx, touch_draws }: &FlowProps) -> Html {
         let renderer = renderer.clone();
         let container = container.clone();
         use_effect_with((), move |()| {
-            let resized = Closure::<dyn Fn()>::new(move || {
+            let listener = ResizeListener::new(container.cast::<Element>(), move || {
                 renderer.borrow_mut().resize();
                 schedule_pending(&renderer);
             });
-            let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let Some(observer) = &observer
-                && let Some(container) = container.cast::<Element>()
-            {
-                observer.observe(&container);
-            }
-            move || {
-                if let Some(observer) = observer {
-                    observer.disconnect();
-                }
-                drop(resized);
-            }
+            move || drop(listener)
         });
     }
     pointer.borrow_mut().touch_draws = *touch_draws;

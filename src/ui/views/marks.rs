@@ -1,11 +1,10 @@
 //! The rendering of a picture's marks as SVG, and the measurement of the space available to it.
 
 use crate::ui::environment;
+use crate::ui::resize::ResizeListener;
 use faultline::picture::marks::{Group, Mark};
 use faultline::picture::path::written;
-use wasm_bindgen::JsCast;
-use wasm_bindgen::prelude::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The container next to the flow has a fixed height, with this margin at its bottom.
@@ -78,22 +77,10 @@ pub fn use_space(container: &NodeRef) -> Option<Space> {
                 move || space.set(container.as_ref().map(Space::of))
             };
             measure();
-            let resized = Closure::<dyn Fn()>::new(measure);
-            let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let Some(observer) = &observer
-                && let Some(container) = &container
-            {
-                observer.observe(container);
-                if let Some(fixed) = container.closest(FIXED_CONTAINER).ok().flatten() {
-                    observer.observe(&fixed);
-                }
-            }
-            move || {
-                if let Some(observer) = observer {
-                    observer.disconnect();
-                }
-                drop(resized);
-            }
+
+            let fixed = container.as_ref().and_then(|container| container.closest(FIXED_CONTAINER).ok()?);
+            let listener = ResizeListener::new(container.into_iter().chain(fixed), measure);
+            move || drop(listener)
         });
     }
     *space

@@ -61,8 +61,6 @@ pub struct ViewContext {
     pub scene: Shared<Scene>,
     /// The event at the playhead.
     pub cursor: EventIndex,
-    /// The run before the last edit, until the next action.
-    pub ghost: Option<Shared<Run>>,
     /// The run that the hovered or focused edit would produce.
     pub preview: Option<Shared<Run>>,
     /// The other run of a side-by-side comparison.

@@ -4,31 +4,39 @@ mod rows;
 mod subject;
 
 pub use rows::point_at_playhead;
+pub use subject::SubjectAlone;
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
+use crate::ui::faults::targets::anchor_of;
+use crate::ui::resize::ResizeListener;
+use faultline::picture::panel::Subject;
 use faultline::picture::path::written;
 use faultline::picture::steps::Strip;
 use faultline::picture::steps::stage::{SCROLL_MARGIN_PX, Stage};
 use faultline::say;
 use faultline::scenario::outline::Column;
-use faultline::state::selection::{Anchor, Target};
+use faultline::state::selection::Target;
+use faultline::state::shared::Shared;
 use faultline::state::{Action, Pointing};
 use faultline::text::Text;
 use subject::SubjectView;
 use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, HtmlElement, ResizeObserver};
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The ID of the row at the playhead.
 const CURRENT_ID: &str = "current-step";
+/// Under a host's captions, a subject below the steps stays in view if it takes no more than this share of the height.
+const DOCKED_SHARE: f64 = 0.42;
 
 /// A stage with its strips as elements, which compare by identity when the playhead moves.
 struct Drawn {
     stage: Stage,
     header: Html,
     rows: Vec<Html>,
+    notes: Html,
+    subject: Option<Shared<Subject>>,
 }
 
 /// Fills its parent.
@@ -40,11 +48,13 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
 
     let key = (player.run.clone(), player.unfolded.clone(), size.map(|(width, _)| width), app.language());
     let drawn = use_memo(key, |(run, _, width, language)| {
-        let stage = Stage::of(run, player.outline(), f64::from((*width)?), *language);
+        let mut stage = Stage::of(run, player.outline(), f64::from((*width)?), *language);
         let picture = |strip: &Strip| svg(stage.steps.width, strip.height, &strip.svg);
         Some(Drawn {
             header: picture(&stage.steps.header),
             rows: stage.steps.rows.iter().map(picture).collect(),
+            notes: picture(&stage.steps.notes),
+            subject: stage.subject.take().map(Shared::new),
             stage,
         })
     });
@@ -58,17 +68,19 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
 
     let contents = (*drawn).as_ref().map(|drawn| {
         let stage = &drawn.stage;
+        let docks_up_to = size.filter(|_| app.state.frame.only.is_some() && !stage.is_subject_beside).map(|(_, height)| f64::from(height) * DOCKED_SHARE);
         html! {
             <div class={classes!("sequence-stage", stage.is_subject_beside.then_some("has-subject-beside"))}>
-                <div class={classes!("sequence-diagram", stage.steps.is_narrow.then_some("narrow"))}>
-                    <div class="sequence-header">{ drawn.header.clone() }{ nodes(app) }</div>
+                <div class="sequence-diagram">
+                    <div class="sequence-header">{ drawn.header.clone() }{ nodes(app, &stage.steps.edges) }</div>
                     { rows::list(app, &drawn.rows) }
+                    <div class="sequence-notes">{ drawn.notes.clone() }</div>
                 </div>
-                if let Some(subject) = stage.subject { <SubjectView app={app.clone()} {subject} /> }
+                if let Some(subject) = drawn.subject.clone() { <SubjectView app={app.clone()} {subject} {docks_up_to} /> }
             </div>
         }
     });
-    html! { <div ref={container} class="sequence">{ contents }</div> }
+    html! { <div ref={container} class="sequence" data-event={player.cursor.to_string()}>{ contents }</div> }
 }
 
 /// A picture whose meaning is given in text beside it.
@@ -80,9 +92,9 @@ fn svg(width: f64, height: f64, elements: &str) -> Html {
 }
 
 /// A button over each column's name, and one that closes the open folds.
-fn nodes(app: &AppContext) -> Html {
+fn nodes(app: &AppContext, edges: &[f64]) -> Html {
     let player = &app.state.bench;
-    let button = |column: &Column| {
+    let button = |(column, edges): (&Column, &[f64])| {
         let name = &column.name;
         let label = app.text(&say!("Inject a fault into {name}", "向{name:#}注入故障"));
         let nodes = column.nodes.clone();
@@ -93,24 +105,20 @@ fn nodes(app: &AppContext) -> Html {
             let anchor = event.target_dyn_into::<Element>().map(|button| anchor_of(&button)).unwrap_or_default();
             dispatcher.emit(Action::Point(Pointing { targets, anchor }));
         });
-        html! { <button aria-label={label.clone()} title={label} {onclick} /> }
+        // The content security policy forbids inline styles, so an empty picture gives the button its width.
+        html! { <button aria-label={label.clone()} title={label} {onclick}>{ svg(edges[1] - edges[0], 1.0, "") }</button> }
     };
 
+    let close = app.text(&Text::new("Close the open folds", "收起展开的消息"));
     html! {
         <>
-            if player.unfolded.is_some() {
-                <button class="button" id="close-folds" onclick={app.dispatcher.on(|_: MouseEvent| Action::OpenFold(None))}>
-                    { app.text(&Text::new("Fold", "收起")) }
-                </button>
+            if !player.outline().opened.is_empty() {
+                <button class="button" id="close-folds" aria-label={close.clone()} title={close}
+                    onclick={app.dispatcher.on(|_: MouseEvent| Action::OpenFold(None))}>{ "−" }</button>
             }
-            if !app.state.frame.read_only { <div class="sequence-nodes">{ for player.outline().columns.iter().map(button) }</div> }
+            if !app.state.frame.read_only { <div class="sequence-nodes">{ for player.outline().columns.iter().zip(edges.windows(2)).map(button) }</div> }
         </>
     }
-}
-
-fn anchor_of(element: &Element) -> Anchor {
-    let bounds = element.get_bounding_client_rect();
-    Anchor { left: bounds.left(), top: bounds.top(), width: bounds.width(), height: bounds.height() }
 }
 
 /// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.
@@ -120,7 +128,8 @@ fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
         return container.set_scroll_top(0);
     };
 
-    let least = row.offset_top() + row.offset_height() + SCROLL_MARGIN_PX as i32 - container.client_height();
+    let docked = container.query_selector(".docked").ok().flatten().map_or(0, |subject| subject.client_height());
+    let least = row.offset_top() + row.offset_height() + SCROLL_MARGIN_PX as i32 + docked - container.client_height();
     let most = row.offset_top() - header_px as i32;
     container.set_scroll_top(container.scroll_top().max(least).min(most));
 }
@@ -139,15 +148,8 @@ fn use_size(element: &NodeRef) -> Option<(i32, i32)> {
             };
             measure();
 
-            let resized = Closure::<dyn Fn()>::new(measure);
-            let observer = ResizeObserver::new(resized.as_ref().unchecked_ref()).ok();
-            if let Some((observer, element)) = observer.as_ref().zip(element) {
-                observer.observe(&element);
-            }
-            move || {
-                observer.iter().for_each(ResizeObserver::disconnect);
-                drop(resized);
-            }
+            let listener = ResizeListener::new(element, measure);
+            move || drop(listener)
         }
     });
     *size

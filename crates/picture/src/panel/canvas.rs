@@ -2,9 +2,10 @@
 
 use crate::svg::Style;
 use crate::text_metrics::BOLD;
-use faultline_scenario::run::Run;
+use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::words::instant;
 use faultline_sim::trace::NodeId;
-use faultline_text::{Language, Text};
+use faultline_text::{Language, Text, say};
 
 pub(super) const MUTED: Style = Style { class: "key tiny", size: 11.0 };
 pub(super) const STRONG: Style = Style { class: "name small", size: 12.0 * BOLD };
@@ -34,6 +35,13 @@ impl<'a> Canvas<'a> {
         let words = text.in_language(self.language);
         style.write(&mut self.svg, point, words, room);
         self.description.push(words.to_owned());
+    }
+
+    /// Writes a subject's title with the time of its scene, from `left` on.
+    pub fn heading(&mut self, title: &Text, (left, room): (f64, f64), scene: &Scene) {
+        let at = instant(scene.at);
+        let timed = say!("{title} at {at}", "{}（{at}）", title.zh);
+        self.say(STRONG, (left, 15.0), if self.run.scenario.schedule.is_none() { &timed } else { title }, room);
     }
 
     /// The long wording if it fits, or else the short one.

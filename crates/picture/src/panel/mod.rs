@@ -12,7 +12,7 @@ mod tables;
 mod views;
 
 pub use painter::{Drawing, Painter};
-pub use subject::Subject;
+pub use subject::{Subject, Topic};
 
 use crate::flow::lanes::LANE_GAP_PX_MIN;
 use crate::flow::ruler::RULER_RIGHT_PX;

@@ -20,13 +20,19 @@ fn direction(arrow: &Arrow, to: usize) -> f64 {
     if arrow.from.iter().any(|from| *from < to) { 1.0 } else { -1.0 }
 }
 
-/// Where a message waits between the row that sends it and the row in which it ends: just short of its receiver.
-pub(super) fn waiting_point(grid: Grid, arrow: &Arrow, to: usize) -> f64 {
-    grid.x(to) - direction(arrow, to) * (grid.pitch * 0.35).min(60.0)
+/// Where a message waits between the row that sends it and the row in which it ends: between two columns, about half way.
+pub(super) fn waiting_point(grid: &Grid, arrow: &Arrow, to: usize) -> f64 {
+    let direction = direction(arrow, to);
+    let column = match arrow.from[..] {
+        [from] if arrow.to.len() == 1 => (from + to + usize::from(from < to)) / 2,
+        _ => to,
+    };
+    // A partition's wall is at the column's edge.
+    grid.x(column) - direction * (grid.width(column) / 2.0 - 2.0 * DOT_PX)
 }
 
 /// The left and right ends of what is drawn.
-pub(super) fn extent(grid: Grid, arrow: &Arrow) -> (f64, f64) {
+pub(super) fn extent(grid: &Grid, arrow: &Arrow) -> (f64, f64) {
     let senders = arrow.from.iter().map(|from| grid.x(*from));
     let receivers = arrow.to.iter().map(|to| grid.x(*to));
     let waiting = arrow.to.iter().map(|to| waiting_point(grid, arrow, *to));
@@ -39,7 +45,7 @@ pub(super) fn extent(grid: Grid, arrow: &Arrow) -> (f64, f64) {
     points.iter().fold((f64::MAX, f64::MIN), |(left, right), x| (left.min(*x), right.max(*x)))
 }
 
-pub(super) fn draw(strip: &mut Strip, grid: Grid, arrow: &Arrow, tone: &str, y: f64) {
+pub(super) fn draw(strip: &mut Strip, grid: &Grid, arrow: &Arrow, tone: &str, y: f64) {
     let (left, right) = extent(grid, arrow);
     let mut ends = (left, right);
     let mut tips = Path::default();
@@ -52,7 +58,7 @@ pub(super) fn draw(strip: &mut Strip, grid: Grid, arrow: &Arrow, tone: &str, y: 
     for &to in &arrow.to {
         let direction = direction(arrow, to);
         let x = grid.x(to) - direction * CLEARANCE_PX;
-        if arrow.leg != Leg::Whole {
+        if matches!(arrow.leg, Leg::Departure | Leg::Arrival) {
             rings.circle(waiting_point(grid, arrow, to), y, DOT_PX);
         }
         if arrow.leg == Leg::Departure {

@@ -1,19 +1,18 @@
 //! The diagram as a standalone figure, under its question and answer, and with the run's subject.
 
-use super::{Steps, Strip, moved};
+use super::stage::subject_strip;
+use super::{Steps, Strip, moved, verdict};
 use crate::flow::Area;
 use crate::panel::Subject;
 use crate::svg::{self, ColourScheme, Document};
 use crate::text_metrics::{BOLD, wrapped};
+use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
-use faultline_text::Language;
+use faultline_text::{Language, say};
 use std::ops::RangeInclusive;
 
 const MARGIN_PX: f64 = 14.0;
-/// From this width on, the subject is beside the steps.
-const BESIDE_PX: f64 = 600.0;
-const SUBJECT_PX: f64 = 460.0;
 
 /// What a figure shows.
 #[non_exhaustive]
@@ -21,8 +20,9 @@ pub struct Figure<'a> {
     pub run: &'a Run,
     pub language: Language,
     pub colour_scheme: ColourScheme,
-    /// Of the steps alone.
     pub width: f64,
+    /// Without them, it has only the subject and the verdict.
+    pub has_steps: bool,
     /// It has the rows at these events.
     pub events: RangeInclusive<EventIndex>,
     pub question: &'a str,
@@ -40,6 +40,7 @@ impl<'a> Figure<'a> {
             language,
             colour_scheme,
             width,
+            has_steps: true,
             events: 0..=EventIndex::MAX,
             question: "",
             answer: "",
@@ -48,27 +49,12 @@ impl<'a> Figure<'a> {
     }
 
     pub fn write(&self) -> String {
-        let outline = self.run.outline();
-        let steps = Steps::of(outline, self.width, self.language);
-        let is_beside = self.width >= BESIDE_PX;
-        let subject = Subject::of(self.run, if is_beside { SUBJECT_PX } else { steps.width });
-        let width = steps.width + subject.filter(|_| is_beside).map_or(0.0, |subject| subject.width);
-
+        let width = self.width;
         let mut text = String::new();
-        let top = self.caption(&mut text, width);
-        let rows = outline.rows.iter().zip(&steps.rows).filter(|(row, _)| self.events.contains(&row.event));
-        let strips = [&steps.header].into_iter().chain(rows.map(|(_, strip)| strip));
-        let mut bottom = strips.fold(top, |y, Strip { svg, height, .. }| {
-            text += &moved(svg, 0.0, y);
-            y + height
-        });
-
-        if let Some(subject) = subject {
-            let scene = self.run.scene(self.run.story().decisive.clamp(*self.events.start(), *self.events.end()));
-            let drawing = subject.draw(&mut Default::default(), self.run, self.language, &scene);
-            let (x, y) = if is_beside { (steps.width, top) } else { (0.0, bottom + MARGIN_PX / 2.0) };
-            text += &moved(&drawing.groups.concat(), x, y);
-            bottom = bottom.max(y + subject.height);
+        let mut bottom = self.caption(&mut text, width);
+        for Strip { svg, height, .. } in self.strips() {
+            text += &moved(&svg, 0.0, bottom);
+            bottom += height;
         }
 
         let height = (bottom + MARGIN_PX / 2.0).ceil();
@@ -77,6 +63,43 @@ impl<'a> Figure<'a> {
         let document =
             Document { size: (width, height), language: self.language, title: self.question, address: self.address };
         document.write(&(ground + &text), self.colour_scheme, "")
+    }
+
+    /// From top to bottom.
+    fn strips(&self) -> Vec<Strip> {
+        let outline = self.run.outline();
+        let subject = Subject::of(self.run, self.width);
+        let event = self.run.story().decisive.clamp(*self.events.start(), *self.events.end());
+        let drawn = || subject_strip(&subject, (self.run, event), self.width, self.language);
+        let is_shown = |row: &Row| self.events.contains(&row.event);
+
+        if !self.has_steps {
+            let mut verdict = Strip::default();
+            for row in outline.rows.iter().filter(|row| is_shown(row)) {
+                if let RowKind::Verdict(ending) = row.kind {
+                    verdict::draw(&mut verdict, (MARGIN_PX, self.width - MARGIN_PX), (row, ending), self.language);
+                }
+            }
+            return vec![drawn(), verdict];
+        }
+
+        let Steps { header, rows, notes, .. } = Steps::of(outline, self.width, self.language);
+        let rows = outline.rows.iter().zip(rows).filter(|(row, _)| is_shown(row)).map(|(_, strip)| strip);
+        let notes = outline.rows.iter().all(is_shown).then_some(notes);
+        let subject = subject.topic.adds_to(self.run).then(|| [self.moment(event), drawn()]);
+        [header].into_iter().chain(rows).chain(notes).chain(subject.into_iter().flatten()).collect()
+    }
+
+    /// Says at which step the subject is drawn, which need not be the last.
+    fn moment(&self, event: EventIndex) -> Strip {
+        let outline = self.run.outline();
+        let mut strip = Strip::default();
+        if let Some(number) = outline.rows[..outline.reached(event)].iter().rev().find_map(|row| row.number) {
+            let words = say!("At step {number}:", "第 {number} 步时：");
+            strip.height = 20.0;
+            svg::words(&mut strip.svg, "key", MARGIN_PX, strip.height, words.in_language(self.language));
+        }
+        strip
     }
 
     /// Writes the question and the answer, and returns their height.

@@ -8,7 +8,7 @@ use faultline_protocol::card::BandKind;
 use faultline_scenario::outline::Lifeline;
 use faultline_sim::recorder::Status;
 
-const BAR_PX: f64 = 8.0;
+const BAR_PX: f64 = 6.0;
 const ZIGZAG_PX: f64 = 8.0;
 
 /// The class of a band's bar and of its label.
@@ -24,7 +24,7 @@ pub(super) fn class(kind: BandKind) -> &'static str {
 }
 
 /// Draws the state of the columns between two heights. `flights` are the positions of the messages in flight.
-pub(super) fn draw(text: &mut String, grid: Grid, lifelines: &[Lifeline], flights: &[f64], (top, bottom): (f64, f64)) {
+pub(super) fn draw(text: &mut String, grid: &Grid, lifelines: &[Lifeline], flights: &[f64], (top, bottom): (f64, f64)) {
     let mut running = Path::default();
     let mut down = Path::default();
     let mut walls = Path::default();
@@ -35,7 +35,7 @@ pub(super) fn draw(text: &mut String, grid: Grid, lifelines: &[Lifeline], flight
         let line = if *status == Status::Down { &mut down } else { &mut running };
         line.stroke((x, top), (x, bottom));
         if *has_wall {
-            zigzag(&mut walls, x + grid.pitch / 2.0, top, bottom);
+            zigzag(&mut walls, grid.edges[column + 1], top, bottom);
         }
 
         // A stored value is named where it changes, and needs no bar.
@@ -46,7 +46,7 @@ pub(super) fn draw(text: &mut String, grid: Grid, lifelines: &[Lifeline], flight
         }
 
         let outline = match kind {
-            Some(kind @ (BandKind::FalseBelief | BandKind::Waiting)) => class(kind),
+            Some(kind @ BandKind::FalseBelief) => class(kind),
             None if *status == Status::Paused => "border",
             _ => continue,
         };

@@ -1,38 +1,36 @@
 //! One row of the diagram: its number and time, its label, its arrow, and its effects.
 
-use super::strip::{Block, LABEL, LINE_PX, SMALL, SMALL_STRONG, STRONG};
-use super::{Grid, Strip, arrow, lifelines};
+use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, SMALL, SMALL_STRONG, STRONG};
+use super::{Grid, Strip, arrow, lifelines, tags, verdict};
 use crate::flow::Area;
 use crate::svg::{self, Style};
-use faultline_scenario::outline::{Arrow, Effect, Ending, Leg, Lifeline, Row, RowKind, titled};
+use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
 use faultline_scenario::words::instant;
 use faultline_sim::payload::Tone;
-use faultline_sim::time::Instant;
+use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::MessageIndex;
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
-/// Above and below a row's contents.
-const PADDING_PX: f64 = 4.0;
-/// At either side of the text in a box.
-const INSET_PX: f64 = 9.0;
 const NUMBER_PX: f64 = 22.0;
 /// Where a time begins that is beside its number.
 const TIME_LEFT_PX: f64 = 37.0;
-/// A time makes a narrow row taller, so it is shown only once it has grown by this factor.
-const NARROW_TIME_FACTOR: u64 = 2;
+/// Without a gutter for times, a label begins with its time if this part of the whole has passed since the last one.
+const LEAP_DIVISOR: u64 = 8;
+const LEAP_MIN: Span = Span::millis(100);
+/// The room at the right of a label for the button that opens its row.
+const BUTTON_PX: f64 = 16.0;
 /// A box that is wider than this many columns no longer shows which one it belongs to.
 const OWN_COLUMNS: f64 = 1.7;
 
-pub(super) fn draw_all(grid: Grid, rows: &[Row]) -> Vec<Strip> {
+pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
     let mut flights: Vec<(MessageIndex, f64)> = Vec::new();
-    let mut time = None;
     let mut strips = Vec::new();
 
-    for (index, row) in rows.iter().enumerate() {
-        let mut drawing = Drawing { grid, row, strip: Strip::default() };
+    for (index, (row, time)) in rows.iter().zip(times(grid, rows)).enumerate() {
+        let mut drawing = Drawing { grid, row, time, strip: Strip::default() };
         let anchor = drawing.contents();
-        drawing.effects();
-        drawing.gutter(anchor, &mut time);
+        drawing.effects(anchor);
+        drawing.gutter(anchor);
         let Drawing { mut strip, .. } = drawing;
         strip.height = (strip.height + PADDING_PX).ceil();
 
@@ -52,7 +50,39 @@ pub(super) fn draw_all(grid: Grid, rows: &[Row]) -> Vec<Strip> {
     strips
 }
 
-fn update_flights(grid: Grid, flights: &mut Vec<(MessageIndex, f64)>, row: &Row) {
+/// The time that each row shows: in the gutter whenever it changes, and without a gutter only after a long wait.
+fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
+    let end = rows.iter().rev().find_map(|row| row.at).unwrap_or(Instant::START);
+    let leap = Span::micros(end.as_micros() / LEAP_DIVISOR).max(LEAP_MIN);
+
+    let mut previous = None;
+    let time = |row: &Row| {
+        // A fold says how long it lasts.
+        if row.kind == RowKind::Fold && grid.is_narrow {
+            previous = None;
+        }
+        let at = row.at?;
+        let before = previous.replace(at);
+        let is_news = match grid.is_narrow {
+            true => before.is_some_and(|before| at.since(before) >= leap),
+            false => before.map(instant) != Some(instant(at)),
+        };
+        is_news.then(|| with_units_attached(&instant(at)))
+    };
+    rows.iter().map(time).collect()
+}
+
+/// Draws a row's number at the left edge.
+pub(super) fn number(strip: &mut Strip, row: &Row, top: f64) {
+    let Some(number) = row.number else { return };
+    let block = Block::of(&number.to_string(), SMALL_STRONG, f64::MAX);
+    let width = NUMBER_PX.max(block.width + 4.0);
+    let classes = if row.is_culprit { ("number culprit", "fault") } else { ("number idle", "") };
+    strip.write_boxed(&block, classes, Area { x: 18.0 - width / 2.0, y: top, width, height: NUMBER_PX });
+    strip.height = strip.height.max(top + NUMBER_PX);
+}
+
+fn update_flights(grid: &Grid, flights: &mut Vec<(MessageIndex, f64)>, row: &Row) {
     let RowKind::Messages(arrow) = &row.kind else { return };
     flights.retain(|(message, _)| !arrow.messages.contains(message));
     if arrow.leg == Leg::Departure {
@@ -63,14 +93,27 @@ fn update_flights(grid: Grid, flights: &mut Vec<(MessageIndex, f64)>, row: &Row)
 
 /// A row in progress. The strip's height is that of what has been drawn.
 struct Drawing<'a> {
-    grid: Grid,
+    grid: &'a Grid,
     row: &'a Row,
+    time: Option<String>,
     strip: Strip,
 }
 
 impl Drawing<'_> {
-    fn block(&self, text: &Text, style: Style<'static>) -> Block {
-        Block::of(text.in_language(self.grid.language), style, self.grid.room() - 2.0 * INSET_PX)
+    /// The right edge of the room for the row's label.
+    fn right(&self) -> f64 {
+        let has_button = self.row.fold.is_some() && self.row.number.is_some();
+        self.grid.right - if has_button { BUTTON_PX } else { 0.0 }
+    }
+
+    fn place(&self, x: f64, width: f64) -> f64 {
+        self.grid.place(x, width).min(self.right() - width)
+    }
+
+    fn label(&self, text: &Text, style: Style<'static>, inset: f64) -> Block {
+        let time = self.time.as_ref().filter(|_| self.grid.is_narrow);
+        let text = time.map_or_else(|| text.clone(), |time| say!("{time} · {text}", "{time} · {}", text.zh));
+        Block::label(text.in_language(self.grid.language), style, self.right() - self.grid.left - 2.0 * inset)
     }
 
     /// Draws what happens, and returns the height at which it does.
@@ -81,7 +124,9 @@ impl Drawing<'_> {
             RowKind::Fault(columns) => self.pill(columns, STRONG, ("fault", "fault")),
             RowKind::Local(columns) if row.is_culprit => self.pill(columns, LABEL, ("culprit", "culprit")),
             RowKind::Local(columns) => self.pill(columns, LABEL, ("timer", "waiting")),
-            RowKind::Verdict(ending) => self.verdict(*ending),
+            RowKind::Verdict(ending) => {
+                verdict::draw(&mut self.strip, (self.grid.left, self.grid.right), (row, *ending), self.grid.language)
+            }
             _ => self.pill(&[], SMALL, ("idle", "idle")),
         }
     }
@@ -90,12 +135,11 @@ impl Drawing<'_> {
         let tone = match arrow.tone {
             _ if self.row.is_culprit => "culprit",
             Tone::Reply => "reply",
-            Tone::Request => "request",
-            Tone::Decision(_) => "decision",
+            Tone::Request | Tone::Decision(_) => "request",
         };
-        let block = self.block(&self.row.label, if self.row.is_culprit { STRONG } else { LABEL });
+        let block = self.label(&self.row.label, if self.row.is_culprit { STRONG } else { LABEL }, 0.0);
         let (left, right) = arrow::extent(self.grid, arrow);
-        let x = self.grid.place(f64::midpoint(left, right), block.width);
+        let x = self.place(f64::midpoint(left, right), block.width);
 
         // The label hides the lifelines that it crosses.
         svg::rect(
@@ -113,10 +157,15 @@ impl Drawing<'_> {
     }
 
     fn pill(&mut self, columns: &[usize], style: Style<'static>, classes: (&str, &str)) -> f64 {
-        let block = self.owned_block(columns, &self.row.subject, &self.row.label, style);
+        // The label names its nodes unless its place shows them.
+        let block = self.label(&self.row.label, style, INSET_PX);
+        let is_placed = columns.len() == 1 && block.width + 2.0 * INSET_PX <= OWN_COLUMNS * self.grid.pitch;
+        let block =
+            if is_placed { block } else { self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX) };
+
         let width = block.width + 2.0 * INSET_PX;
         let area = Area {
-            x: self.grid.place(self.grid.middle(columns), width),
+            x: self.place(self.grid.middle(columns), width),
             y: PADDING_PX,
             width,
             height: block.height() + 4.0,
@@ -127,81 +176,24 @@ impl Drawing<'_> {
         area.y + area.height / 2.0
     }
 
-    /// A label, preceded by the names of its nodes unless its place shows them.
-    fn owned_block(&self, columns: &[usize], names: &Text, label: &Text, style: Style<'static>) -> Block {
-        let block = self.block(label, style);
-        let is_placed = columns.len() == 1 && block.width + 2.0 * INSET_PX <= OWN_COLUMNS * self.grid.pitch;
-        if is_placed { block } else { self.block(&titled(names, label), style) }
-    }
-
-    fn verdict(&mut self, ending: Ending) -> f64 {
-        let (shape, tone) = match ending {
-            Ending::Violated => ("culprit", "culprit"),
-            Ending::Holds => ("holds", "holds"),
-            _ => ("timer", "waiting"),
-        };
-        let heading = format!("{} {}", ending.sign(), self.row.label.in_language(self.grid.language));
-        let heading = Block::of(&heading, STRONG, self.grid.room() - 2.0 * INSET_PX);
-        let detail = self.block(&self.row.detail, LABEL);
-
-        let height = heading.height() + detail.height() + 2.0 * PADDING_PX + 2.0;
-        let area = Area { x: self.grid.left, y: PADDING_PX, width: self.grid.room(), height };
-        let x = self.grid.middle(&[]);
-        svg::rect(&mut self.strip.svg, shape, area, 8.0);
-        self.strip.write(&heading, tone, x, area.y + PADDING_PX + 1.0);
-        self.strip.write(&detail, "", x, area.y + PADDING_PX + 1.0 + heading.height());
-
-        self.strip.height = area.y + height;
-        area.y + height / 2.0
-    }
-
-    /// Side by side if they fit, and otherwise one below the other.
-    fn effects(&mut self) {
-        let mut top = self.strip.height + 2.0;
-        let mut taken = f64::MIN;
-        for Effect { columns, names, label, kind, .. } in &self.row.effects {
-            let block = self.owned_block(columns, names, label, SMALL);
-            let width = block.width + INSET_PX;
-            let x = self.grid.place(self.grid.middle(columns), width);
-            if x < taken + 4.0 {
-                top = self.strip.height + 2.0;
-            }
-
-            let area = Area { x, y: top, width, height: block.height() };
-            let class = lifelines::class(*kind);
-            self.strip.write_boxed(&block, (&format!("effect {class}"), &format!("effect {class}")), area);
-            self.strip.height = self.strip.height.max(top + area.height);
-            taken = x + width;
+    fn effects(&mut self, anchor: f64) {
+        let Drawing { grid, row, strip, .. } = self;
+        let ends = if let RowKind::Messages(arrow) = &row.kind { Some(arrow::extent(grid, arrow)) } else { None };
+        if !ends.is_some_and(|ends| tags::draw_beside(strip, grid, &row.effects, ends, anchor)) {
+            tags::draw_below(strip, grid, &row.effects);
         }
     }
 
-    /// The number, and the time unless it is that of the row above.
-    fn gutter(&mut self, anchor: f64, previous: &mut Option<Instant>) {
-        let Some(number) = self.row.number else { return };
-        let top = if self.grid.is_narrow { PADDING_PX } else { (anchor - NUMBER_PX / 2.0 - 4.0).max(PADDING_PX) };
-        let x = if self.grid.is_narrow { self.grid.left / 2.0 } else { 20.0 };
-        let block = Block::of(&number.to_string(), SMALL_STRONG, f64::MAX);
-        let width = NUMBER_PX.max(block.width + 4.0);
-        let classes = if self.row.is_culprit { ("number culprit", "fault") } else { ("number idle", "") };
-        self.strip.write_boxed(&block, classes, Area { x: x - width / 2.0, y: top, width, height: NUMBER_PX });
-        self.strip.height = self.strip.height.max(top + NUMBER_PX);
+    fn gutter(&mut self, anchor: f64) {
+        let lift = if matches!(self.row.kind, RowKind::Messages(_)) { 6.0 } else { 0.0 };
+        let top = (anchor - NUMBER_PX / 2.0 - lift).max(PADDING_PX);
+        number(&mut self.strip, self.row, top);
 
-        let is_news = |at: &Instant| match *previous {
-            Some(previous) if self.grid.is_narrow => at.as_micros() > previous.as_micros() * NARROW_TIME_FACTOR,
-            _ => previous.map(instant) != Some(instant(*at)),
-        };
-        let Some(at) = self.row.at.filter(is_news) else { return };
-        let time = with_units_attached(&instant(at));
-
-        let block =
-            Block::of(&time, SMALL, if self.grid.is_narrow { self.grid.left } else { self.grid.left - TIME_LEFT_PX });
-        let (x, top) = match self.grid.is_narrow {
-            true => (x, top + NUMBER_PX),
-            false => (TIME_LEFT_PX + block.width / 2.0, top + (NUMBER_PX - LINE_PX) / 2.0),
-        };
-        self.strip.write(&block, "key", x, top);
+        let Some(time) = self.time.as_ref().filter(|_| !self.grid.is_narrow) else { return };
+        let block = Block::of(time, SMALL, self.grid.left - TIME_LEFT_PX);
+        let top = top + (NUMBER_PX - LINE_PX) / 2.0;
+        self.strip.write(&block, "key", TIME_LEFT_PX + block.width / 2.0, top);
         self.strip.height = self.strip.height.max(top + block.height() - PADDING_PX);
-        *previous = Some(at);
     }
 }
 

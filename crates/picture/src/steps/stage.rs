@@ -1,13 +1,15 @@
 //! The steps and the subject on a page: which picture suits a run, and how the two share the width.
 
-use super::{GUTTER_PX, Steps, WIDTH_PX_MIN, moved};
+use super::grid::GUTTER_PX;
+use super::{Steps, Strip, WIDTH_PX_MIN, moved};
 use crate::flow::Area;
-use crate::panel::{Kind, Subject};
+use crate::panel::{Subject, Topic};
 use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::Outline;
 use faultline_scenario::run::Run;
+use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
 /// From this width on, the subject is beside the steps. Otherwise it is below them.
@@ -15,15 +17,16 @@ const BESIDE_PX: f64 = 960.0;
 /// Wider columns would put a label too far from its ends.
 const PITCH_PX_MAX: f64 = 200.0;
 const STEPS_PX_MIN: f64 = 720.0;
+/// The least and the greatest width of the subject beside the steps.
+const SUBJECT_PX: (f64, f64) = (400.0, 540.0);
+/// An embed of more steps than fit into this height scrolls.
+const EMBED_PX_MAX: f64 = 760.0;
 /// Below the row at the playhead, when that is scrolled into view.
 pub const SCROLL_MARGIN_PX: f64 = 8.0;
 
-/// The picture that answers a run's question better. A list of messages explains nothing about load or distribution.
+/// The picture that answers a run's question best.
 pub fn suited_to(run: &Run) -> Diagram {
-    const LOAD_EVENTS_MIN: u32 = 60;
-    let kind = Kind::of(run);
-    let is_about_load = run.len() >= LOAD_EVENTS_MIN && (run.has_charts() || matches!(kind, Some(Kind::Shards { .. })));
-    if is_about_load || kind == Some(Kind::Ring) { Diagram::Timeline } else { Diagram::Steps }
+    if Topic::of(run).stands_alone(run) { Diagram::Subject } else { Diagram::Steps }
 }
 
 #[non_exhaustive]
@@ -37,13 +40,43 @@ impl Stage {
     pub fn of(run: &Run, outline: &Outline, width: f64, language: Language) -> Stage {
         let width = width.max(WIDTH_PX_MIN);
         let useful = (GUTTER_PX + outline.columns.len() as f64 * PITCH_PX_MAX).max(STEPS_PX_MIN);
-        let (least, most) = Subject::WIDTHS_PX;
-        let has_room = width >= BESIDE_PX;
-        let subject = Subject::of(run, if has_room { (width - useful).clamp(least, most) } else { width.min(most) });
+        let is_subject_beside = width >= BESIDE_PX;
+        let subject = Subject::of(
+            run,
+            if is_subject_beside { (width - useful).clamp(SUBJECT_PX.0, SUBJECT_PX.1) } else { width },
+        );
 
-        let beside = subject.filter(|_| has_room);
-        let room = width - beside.map_or(0.0, |subject| subject.width);
-        Stage { steps: Steps::of(outline, room.min(useful), language), subject, is_subject_beside: beside.is_some() }
+        let room = if is_subject_beside { width - subject.width } else { width };
+        let subject = (is_subject_beside || subject.topic.adds_to(run)).then_some(subject);
+        Stage { steps: Steps::of(outline, room.min(useful), language), subject, is_subject_beside }
+    }
+}
+
+/// The height that an embed of this width needs for the steps, or for the subject alone.
+pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f64 {
+    let height_of = |subject: Subject| subject_strip(&subject, (run, run.story().decisive), width, language).height;
+    if picture == Diagram::Subject {
+        return height_of(Subject::of(run, width)) + SCROLL_MARGIN_PX;
+    }
+
+    let Stage { steps, subject, is_subject_beside } = Stage::of(run, run.outline(), width, language);
+    let steps: f64 = steps.strips().map(|strip| strip.height).sum();
+    let subject = subject.map_or(0.0, height_of);
+    (if is_subject_beside { steps.max(subject) } else { steps + subject } + SCROLL_MARGIN_PX).min(EMBED_PX_MAX)
+}
+
+/// The subject at one event, centred in this width.
+pub(super) fn subject_strip(
+    subject: &Subject,
+    (run, event): (&Run, EventIndex),
+    width: f64,
+    language: Language,
+) -> Strip {
+    let (drawing, height) = subject.draw(&mut Default::default(), run, language, &run.scene(event));
+    Strip {
+        svg: moved(&drawing.groups.concat(), ((width - subject.width) / 2.0).floor(), 0.0),
+        height,
+        ..Strip::default()
     }
 }
 
@@ -73,14 +106,19 @@ enum Scrolling {
 fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
     let outline = run.outline();
     let decisive = run.story().decisive;
+    if suited_to(run) == Diagram::Subject {
+        return subject_strip(&Subject::of(run, width).within(height), (run, decisive), width, language).svg;
+    }
+
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, outline, width, language);
     let beside = subject.filter(|_| is_subject_beside);
-    let left = ((width - steps.width - beside.map_or(0.0, |subject| subject.width)) / 2.0).floor();
+    let left = ((width - steps.width - beside.as_ref().map_or(0.0, |subject| subject.width)) / 2.0).floor();
 
     let reached = outline.reached(decisive);
     let top = |row: usize| steps.rows[..row].iter().map(|row| row.height).sum::<f64>();
     let room = height - steps.header.height;
-    let mut scrolled = ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len())) - room).max(0.0);
+    let mut scrolled =
+        ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len()) + steps.notes.height) - room).max(0.0);
     if scrolling == Scrolling::WholeRows {
         scrolled = (0..reached).map(top).find(|top| *top >= scrolled).unwrap_or(scrolled);
     }
@@ -98,8 +136,7 @@ fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: 
     text += &moved(&steps.header.svg, left, 0.0);
 
     if let Some(subject) = beside {
-        let drawing = subject.draw(&mut Default::default(), run, language, &run.scene(decisive));
-        text += &moved(&drawing.groups.concat(), left + steps.width, 0.0);
+        text += &moved(&subject_strip(&subject, (run, decisive), subject.width, language).svg, left + steps.width, 0.0);
     }
     text
 }

@@ -5,6 +5,7 @@ use crate::svg::{self, Style};
 use crate::text_metrics::{BOLD, wrapped};
 
 pub(super) const LABEL: Style = Style { class: "middle", size: 13.0 };
+pub(super) const PROSE: Style = Style { class: "", size: 13.0 };
 pub(super) const STRONG: Style = Style { class: "heading middle", size: 13.0 * BOLD };
 pub(super) const SMALL: Style = Style { class: "small middle", size: 12.0 };
 pub(super) const SMALL_STRONG: Style = Style { class: "heading small middle", size: 12.0 * BOLD };
@@ -12,6 +13,10 @@ pub(super) const SMALL_STRONG: Style = Style { class: "heading small middle", si
 /// It has room for Han characters, whose fonts are taller.
 pub(super) const LINE_PX: f64 = 19.0;
 const BASELINE_PX: f64 = 14.0;
+/// Above and below a row's contents.
+pub(super) const PADDING_PX: f64 = 5.0;
+/// At either side of the text in a box.
+pub(super) const INSET_PX: f64 = 9.0;
 
 /// SVG elements in coordinates that start at the strip's top left.
 #[derive(Clone, Debug, Default)]
@@ -31,18 +36,37 @@ pub(super) struct Block {
 }
 
 impl Block {
+    /// A label. One that must wrap breaks between the request and its response, or before a remark, if that costs no line.
+    pub fn label(text: &str, style: Style<'static>, room: f64) -> Block {
+        let plain = Block::of(text, style, room);
+        let broken_at = |mark: &str| {
+            let (before, after) = text.split_at(text.find(mark)?);
+            let lines = [before, after].map(|part| Block::of(part.trim_start(), style, room).lines).concat();
+            (lines.len() <= plain.lines.len()).then(|| Block::new(lines, style))
+        };
+        [" → ", " (", "（", " | "].into_iter().find_map(broken_at).unwrap_or(plain)
+    }
+
+    /// A paragraph, with as much on each line as fits.
+    pub fn filled(text: &str, style: Style<'static>, room: f64) -> Block {
+        Block::new(lines(text, style, room), style)
+    }
+
     pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {
         let mut lines = lines(text, style, room);
 
         // Lines of about equal length read better than a long one and a single word.
         if lines.len() > 1 {
             let even = style.width(text) / lines.len() as f64;
-            let narrower = [1.1, 1.25].map(|slack| wrapped(text, (even * slack).min(room), style.size));
+            let narrower = [1.1, 1.25].map(|slack| wrapped_at_spaces(text, style, (even * slack).min(room)));
             let fits =
                 |other: &Vec<String>| other.len() == lines.len() && other.iter().all(|line| style.width(line) <= room);
             lines = narrower.into_iter().find(fits).unwrap_or(lines);
         }
+        Block::new(lines, style)
+    }
 
+    fn new(lines: Vec<String>, style: Style<'static>) -> Block {
         let width = lines.iter().map(|line| style.width(line)).fold(0.0, f64::max);
         Block { lines, style, width }
     }
@@ -55,7 +79,7 @@ impl Block {
 /// A word that is wider than a line, such as a program's identifier, is broken anywhere.
 fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
     let mut lines = Vec::new();
-    for mut line in wrapped(text, room, style.size).into_iter().filter(|line| !line.is_empty()) {
+    for mut line in wrapped_at_spaces(text, style, room).into_iter().filter(|line| !line.is_empty()) {
         let overflow = |line: &str| {
             let mut letters = line.char_indices().skip(1);
             letters
@@ -71,15 +95,26 @@ fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
     lines
 }
 
+/// Keeps "x = 1" and "3 × SET" on one line, if there is room for that.
+fn wrapped_at_spaces(text: &str, style: Style, room: f64) -> Vec<String> {
+    let attached = text.replace(" = ", "\u{a0}=\u{a0}").replace(" × ", "\u{a0}×\u{a0}");
+    let lines = wrapped(&attached, room, style.size);
+    if lines.iter().any(|line| style.width(line) > room) {
+        return wrapped(text, room, style.size);
+    }
+    lines.iter().map(|line| line.replace('\u{a0}', " ")).collect()
+}
+
 impl Strip {
-    /// Writes a block that is centred on `x`, from `top` down. `tone` is the class of its colour.
+    /// Writes a block that is anchored at `x`, from `top` down. `tone` is the class of its colour.
     pub(super) fn write(&mut self, block: &Block, tone: &str, x: f64, top: f64) {
         let class = format!("{tone} {}", block.style.class);
         for (line, number) in block.lines.iter().zip(0u32..) {
             let y = top + f64::from(number) * LINE_PX;
             let width = block.style.width(line);
-            svg::words(&mut self.svg, class.trim_start(), x, y + BASELINE_PX, line);
-            self.boxes.push(Area { x: x - width / 2.0, y, width, height: LINE_PX });
+            svg::words(&mut self.svg, class.trim(), x, y + BASELINE_PX, line);
+            let left = if block.style.class.ends_with("middle") { x - width / 2.0 } else { x };
+            self.boxes.push(Area { x: left, y, width, height: LINE_PX });
         }
     }
 

@@ -67,10 +67,12 @@ pub enum Diagram {
     Steps,
     /// A space-time diagram.
     Timeline,
+    /// Only what the run is about: its ring, queue, logs or charts, or else the state of its nodes.
+    Subject,
 }
 
 impl Diagram {
-    pub const ALL: [Diagram; 2] = [Diagram::Steps, Diagram::Timeline];
+    pub const ALL: [Diagram; 3] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject];
 
     /// Its key in links. It is not reserved: a parameter with this name takes precedence.
     pub const KEY: &str = "picture";
@@ -79,6 +81,7 @@ impl Diagram {
         match self {
             Diagram::Steps => "steps",
             Diagram::Timeline => "timeline",
+            Diagram::Subject => "subject",
         }
     }
 }

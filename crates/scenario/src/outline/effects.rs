@@ -1,9 +1,10 @@
-//! The new bands that a row names. They are those that its own events begin, never what merely happened meanwhile.
+//! The new state that a row names: a band that its own events begin, or the fields that they change in a user's program.
 
-use super::order::{Item, Moment, Part, Phase};
-use super::{Column, Effect, Source, titled};
+use super::gaps::Gap;
+use super::order::{Item, LATE_LATENCIES, Moment, Part, Phase};
+use super::{Column, Effect, Source, fields, titled};
 use crate::story::{BandSpan, category};
-use faultline_protocol::card::{Band, BandKind};
+use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
@@ -19,11 +20,20 @@ pub(super) struct Effects<'a> {
     columns: &'a [Column],
     /// For each node and category of band, the one that was named last.
     named: SortedMap<(NodeId, u32), &'a BandSpan>,
+    /// For each node of a program, the assignment that was named last.
+    assigned: SortedMap<NodeId, Text>,
+    /// For each node, whether it is a client.
+    clients: Vec<bool>,
 }
+
+/// The state of one node.
+type State = (BandKind, Text);
 
 impl<'a> Effects<'a> {
     pub fn new(source: Source<'a>, parts: &'a [Part], columns: &'a [Column]) -> Effects<'a> {
-        let mut effects = Effects { source, parts, columns, named: SortedMap::new() };
+        let clients = source.run.scene(0).cards.iter().map(|card| card.icon == Icon::Client).collect();
+        let mut effects =
+            Effects { source, parts, columns, named: SortedMap::new(), assigned: SortedMap::new(), clients };
 
         // A value that a node starts with is no effect of any row.
         for span in source.story.bands.iter().take_while(|span| span.from == Instant::START) {
@@ -36,84 +46,114 @@ impl<'a> Effects<'a> {
 
     /// What the events of a fold have achieved by its end.
     pub fn of_fold(&mut self, events: &Range<EventIndex>) -> Vec<Effect> {
-        self.name(&|span| {
+        let is_wanted = |span: &BandSpan| {
             let lasts = span.last_event.is_none_or(|last| last >= events.end);
             events.contains(&span.event) && lasts && span.band.kind != BandKind::Waiting
-        })
+        };
+        self.gather(&mut |effects, node| effects.state(node, &|event| events.contains(&event), &is_wanted))
     }
 
-    pub fn of_part(&mut self, part: &Part) -> Vec<Effect> {
+    pub fn of_part(&mut self, part: &Part, after: &Gap) -> Vec<Effect> {
         let source = self.source;
-        let expiry = if let Item::Expiry(index) = part.items[0] { source.story.expiries.get(index) } else { None };
-        let own = self.events_of(part);
+        if part.is_verdict() {
+            return Vec::new();
+        }
 
-        // That a caller waits for its response goes without saying, and a user's program waits for nothing else.
-        let is_call = |span: &BandSpan| {
-            source.run.scenario.own_source().is_some()
-                || (part.start().phase == Phase::Sending && part.start().event == span.event)
+        let own = self.events_of(part);
+        let clients = self.clients.clone();
+        let is_wanted = |span: &BandSpan| {
+            let takes_part = own.iter().any(|(node, _)| *node == span.node);
+            match span.band.kind {
+                // A row can make a node wrong that takes no part in it, such as the holder of a lock that expires.
+                BandKind::Wrong | BandKind::FalseBelief => begins_at(source, span, part, &own),
+                // The votes of an election are often left out, but its result must not be.
+                BandKind::Leader if !after.has_row && after.unshared.contains(&span.event) => {
+                    takes_part && span.event <= source.last
+                }
+                BandKind::Waiting if is_ordinary_wait(source, span, part) => false,
+                // A client's result repeats the response.
+                BandKind::Value if clients.get(span.node.index()) == Some(&true) && !part.messages().is_empty() => {
+                    false
+                }
+                _ => takes_part && begins_at(source, span, part, &own),
+            }
         };
 
-        self.name(&|span| {
-            let is_over = own
-                .iter()
-                .any(|(node, event)| *node == span.node && span.last_event.is_some_and(|last| last <= *event));
-            let is_at_row = match expiry {
-                Some(expiry) => span.event == expiry.event && span.from <= expiry.at,
-                None => own.iter().any(|(_, event)| *event == span.event) && span.from == source.at(span.event),
+        self.gather(&mut |effects, node| {
+            let start = own.iter().filter(|(own, _)| *own == node).find_map(|(_, event)| source.restarted(*event));
+            let Some(reset) = start.and_then(|start| fields::reset(source, node, start)) else {
+                return effects.state(node, &|event| own.contains(&(node, event)), &is_wanted);
             };
-            let is_named = match span.band.kind {
-                // A row can make a node wrong that takes no part in it, such as the holder of a lock that expires.
-                BandKind::Wrong | BandKind::FalseBelief => true,
-                BandKind::Waiting if is_call(span) => false,
-                _ => own.iter().any(|(node, _)| *node == span.node),
-            };
-            !part.is_verdict() && is_at_row && is_named && (expiry.is_some() || !is_over)
+            effects.assigned.remove(&node);
+            Some((BandKind::Value, reset))
         })
     }
 
-    /// A part's events, and the fsyncs that its handlers wait for. An fsync that sends a shown message belongs to that one's row.
+    /// A part's events, and the fsyncs that its handlers wait for. An fsync that sends a shown message belongs to that one's row,
+    /// unless the node's rows in between are all later writes, whose effects would then come first.
     fn events_of(&self, part: &Part) -> Vec<(NodeId, EventIndex)> {
-        let has_row = |event| {
-            let sending = Moment { event, phase: Phase::Sending };
-            self.parts.iter().flat_map(|part| &part.moments).any(|(_, moment)| *moment == sending)
+        let moments = || self.parts.iter().flat_map(|part| &part.moments);
+        let has_row = |node: NodeId, event: EventIndex, synced: EventIndex| {
+            let between = || moments().filter(|(own, it)| *own == node && event < it.event && it.event < synced);
+            let is_overtaken =
+                between().count() > 0 && between().all(|(_, it)| self.source.synced(it.event) > Some(synced));
+            !is_overtaken && moments().any(|(_, it)| *it == Moment { event: synced, phase: Phase::Sending })
         };
 
         let mut events = Vec::new();
         for &(node, Moment { event, phase }) in &part.moments {
-            let synced = self.source.synced(event).filter(|synced| phase == Phase::During && !has_row(*synced));
+            let synced =
+                self.source.synced(event).filter(|synced| phase == Phase::During && !has_row(node, event, *synced));
             events.extend([event].into_iter().chain(synced).map(|event| (node, event)));
         }
         events
     }
 
-    /// For each column, the latest band that is wanted, unless it is known.
-    fn name(&mut self, is_wanted: &dyn Fn(&BandSpan) -> bool) -> Vec<Effect> {
+    /// The fields of a user's program that some events change. Of any other node, the latest band that is wanted and new.
+    fn state(
+        &mut self,
+        node: NodeId,
+        events: &dyn Fn(EventIndex) -> bool,
+        is_wanted: &dyn Fn(&BandSpan) -> bool,
+    ) -> Option<State> {
         let source = self.source;
-        let mut found: Vec<(&'a BandSpan, Vec<NodeId>, Vec<usize>)> = Vec::new();
+        if source.run.scenario.own_source().is_some() {
+            // What a crash loses is named at the restart.
+            let is_assigning = |event| events(event) && !source.is_crash(event);
+            let label = fields::assigned(source, node, &is_assigning)?;
+            let is_new = self.assigned.insert(node, label.clone()).as_ref() != Some(&label);
+            return is_new.then_some((BandKind::Value, label));
+        }
+
+        let latest = source.story.bands.iter().rfind(|span| span.node == node && is_wanted(span));
+        let span = latest.filter(|span| self.is_news(span))?;
+        self.named.insert(key(span), span);
+        Some((span.band.kind, span.band.label.clone()))
+    }
+
+    /// One effect for all nodes that have the same state.
+    fn gather(&mut self, state_of: &mut dyn FnMut(&mut Self, NodeId) -> Option<State>) -> Vec<Effect> {
+        let mut found: Vec<(State, Vec<NodeId>, Vec<usize>)> = Vec::new();
         for (index, column) in self.columns.iter().enumerate() {
             for &node in &column.nodes {
-                let latest = source.story.bands.iter().rfind(|span| span.node == node && is_wanted(span));
-                let Some(span) = latest.filter(|span| self.is_news(span)) else { continue };
-
-                self.named.insert(key(span), span);
-                match found.iter_mut().find(|(other, ..)| other.band.label == span.band.label) {
+                let Some(state) = state_of(self, node) else { continue };
+                match found.iter_mut().find(|(other, ..)| *other == state) {
                     Some((_, nodes, columns)) => {
                         nodes.push(node);
                         columns.extend(Some(index).filter(|index| columns.last() != Some(index)));
                     }
-                    None => found.push((span, vec![node], vec![index])),
+                    None => found.push((state, vec![node], vec![index])),
                 }
             }
         }
 
-        sort_by_key(&mut found, |(span, ..)| rank(&span.band));
+        sort_by_key(&mut found, |((kind, _), ..)| rank(*kind));
         found.truncate(EFFECTS_MAX);
         sort_by_key(&mut found, |(.., columns)| columns[0]);
 
-        let effect = |(span, nodes, columns): (&BandSpan, Vec<NodeId>, Vec<usize>)| {
-            let is_whole = nodes.len() == self.columns[columns[0]].nodes.len() || columns.len() > 1;
-            let names = source.names(&nodes);
-            let Band { label, kind, .. } = span.band.clone();
+        let effect = |((kind, label), nodes, columns): (State, Vec<NodeId>, Vec<usize>)| {
+            let is_whole = nodes.len() == columns.iter().map(|column| self.columns[*column].nodes.len()).sum();
+            let names = self.source.names(&nodes);
             match is_whole {
                 true => Effect { columns, names, label, kind },
                 false => Effect { columns, names: Text::NONE, label: titled(&names, &label), kind },
@@ -122,13 +162,33 @@ impl<'a> Effects<'a> {
         found.into_iter().map(effect).collect()
     }
 
-    /// A claim is news whenever it begins, but a value that only returns to a card is not.
+    /// A claim is news whenever it begins, but a value that only returns to a card is not, nor one that is out of date.
     fn is_news(&self, span: &BandSpan) -> bool {
         self.named.get(&key(span)).is_none_or(|named| {
             let is_repeated = std::ptr::eq(*named, span) || span.band.kind == BandKind::Value;
-            !(is_repeated && named.band.label == span.band.label)
+            span.event >= named.event && !(is_repeated && named.band.label == span.band.label)
         })
     }
+}
+
+/// Whether one of a part's events begins a band, and none of them ends it.
+fn begins_at(source: Source, span: &BandSpan, part: &Part, events: &[(NodeId, EventIndex)]) -> bool {
+    if let Item::Expiry(index) = part.items[0] {
+        let expiry = &source.story.expiries[index];
+        return span.event == expiry.event && span.from <= expiry.at;
+    }
+
+    let ends =
+        |(node, event): &(NodeId, EventIndex)| *node == span.node && span.last_event.is_some_and(|last| last <= *event);
+    events.iter().any(|(_, event)| *event == span.event)
+        && span.from == source.at(span.event)
+        && !events.iter().any(ends)
+}
+
+/// A wait of a few round trips goes without saying, and so does a caller's wait for its response.
+fn is_ordinary_wait(source: Source, span: &BandSpan, part: &Part) -> bool {
+    let is_call = part.start() == Moment { event: span.event, phase: Phase::Sending };
+    is_call || span.to.is_some_and(|to| to.since(span.from) < source.latencies(LATE_LATENCIES))
 }
 
 fn key(span: &BandSpan) -> (NodeId, u32) {
@@ -136,8 +196,8 @@ fn key(span: &BandSpan) -> (NodeId, u32) {
 }
 
 /// What is wrong comes first, and waiting last.
-fn rank(band: &Band) -> u8 {
-    match band.kind {
+fn rank(kind: BandKind) -> u8 {
+    match kind {
         BandKind::Wrong | BandKind::FalseBelief => 0,
         BandKind::Held | BandKind::Leader => 1,
         BandKind::Value => 2,

@@ -3,10 +3,11 @@
 use super::Source;
 use crate::story::{category, term, trigger};
 use faultline_protocol::card::MessageLabel;
+use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{EventIndex, Message, MessageIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, Message, MessageIndex, NodeId, StepKind, StretchKind};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -97,6 +98,15 @@ impl<'a> Source<'a> {
         }
     }
 
+    /// The message that an event handles, or else the first that it sends.
+    pub fn message_at(self, event: EventIndex) -> Option<MessageIndex> {
+        self.handled(event).or_else(|| self.sent_in(event..event + 1).next())
+    }
+
+    pub fn is_narrated(self, message: MessageIndex) -> bool {
+        self.narrated.iter().any(|event| self.message_at(*event) == Some(message))
+    }
+
     /// The event itself, or for an fsync the event that began to write.
     pub fn trigger_at_node(self, mut event: EventIndex) -> EventIndex {
         while let StepKind::Durable(_) = self.kind(event)
@@ -111,6 +121,18 @@ impl<'a> Source<'a> {
     pub fn synced(self, event: EventIndex) -> Option<EventIndex> {
         let mut later = (event + 1..self.run.len()).take(LOOKAHEAD_EVENTS);
         later.find(|it| matches!(self.kind(*it), StepKind::Durable(_)) && self.trigger_at_node(*it) == event)
+    }
+
+    pub fn is_crash(self, event: EventIndex) -> bool {
+        self.run.trace.stretches.iter().any(|stretch| stretch.from == event && stretch.what == StretchKind::Down)
+    }
+
+    /// The event at which a node starts that this one restarts.
+    pub fn restarted(self, event: EventIndex) -> Option<EventIndex> {
+        let StepKind::Strike(index) = self.kind(event) else { return None };
+        let Fault::Restart { node, .. } = self.run.scenario.faults.get(usize::from(index))? else { return None };
+        let mut later = (event..self.run.len()).take(LOOKAHEAD_EVENTS);
+        later.find(|it| self.kind(*it) == StepKind::Start && self.run.trace.event(*it).node == *node)
     }
 
     /// The event that sent the message which this one handles. For a timer or an action, it is the node's latest delivery.

@@ -2,8 +2,9 @@
 
 use super::exchanges::Traffic;
 use super::gaps::Gap;
-use super::order::is_late;
+use super::order::{is_late, lateness};
 use super::{Arrow, Ending, Leg, Source};
+use crate::figures::answering;
 use crate::story::{category, term};
 use crate::untriggered::untriggered;
 use crate::words::{Words, clock_jump, span};
@@ -13,21 +14,32 @@ use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
-use faultline_text::{Text, grouped, say};
+use faultline_text::{Text, counted, grouped, say};
 
 /// How many kinds of message a fold names.
 const FOLD_KINDS_MAX: usize = 2;
+const MEASURED_EVENTS_MIN: EventIndex = 60;
 
 impl Source<'_> {
     /// A fault or a local event in a few words, or else its narration.
     pub fn local_label(self, event: EventIndex) -> Text {
         self.term_of(event).unwrap_or_else(|| {
-            // A program's narration says what a task has changed only once that is on disk.
             let narration = self.run.scene(event).narration;
-            let synced =
-                self.synced(event).filter(|_| self.run.scenario.own_source().is_some() && !names_timeout(&narration));
-            synced.map_or(narration, |synced| self.run.scene(synced).narration)
+            if self.run.scenario.own_source().is_some() {
+                self.with_wait(event, first_clause(&narration))
+            } else {
+                narration
+            }
         })
+    }
+
+    /// Adds how long a timer has run.
+    fn with_wait(self, event: EventIndex, label: Text) -> Text {
+        let StepKind::Fire(timer) = self.kind(event) else { return label };
+        let set = self.run.trace.steps.iter().find(|step| step.kind == StepKind::Set(timer));
+        let Some(set) = set.filter(|_| self.run.scenario.schedule.is_none()) else { return label };
+        let wait = self.at(event).since(set.at).short();
+        say!("{label} after {wait}", "{}（历时 {wait}）", label.zh)
     }
 
     /// The standard name of a fault or a local event, if it has one. It does not name the node.
@@ -99,15 +111,15 @@ impl Source<'_> {
         }
     }
 
-    /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)". `end` is an event at which a message ends.
-    pub fn arrow_label(self, traffic: &Traffic, arrow: &Arrow, end: Option<EventIndex>) -> Text {
+    /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
+    pub fn arrow_label(self, arrow: &Arrow) -> Text {
         let Arrow { messages, responses, leg, .. } = arrow;
         let sender = |message: &MessageIndex| self.message(*message).name.from;
         let is_broadcast = messages.iter().all(|it| sender(it) == sender(&messages[0]));
 
         let label = self.summary(messages);
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
-        let label = match self.remark(messages, *leg, end) {
+        let label = match self.remark(messages, *leg) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
             None => label,
         };
@@ -115,26 +127,29 @@ impl Source<'_> {
             return label;
         }
 
-        // A broadcast's responses are counted, unless every receiver gives the same.
+        // A broadcast's responses name their senders, unless every receiver gives the same.
         let kinds = by_kind(responses, &|message| category(0, &self.label(message).long.en));
-        let is_counted = is_broadcast && (kinds.len() > 1 || responses.len() < messages.len());
-        let named = kinds
-            .iter()
-            .map(|kind| if is_counted { times(kind.len(), &self.summary(kind)) } else { self.summary(kind) });
-
-        // Those that come too late to matter are only hinted at.
-        let answered = messages.iter().filter_map(|it| traffic.response(*it)).count();
-        let more = (is_counted && answered > responses.len()).then_some(Text::same("…"));
-        let responses = joined(named.chain(more), ", ");
+        let reached = messages.iter().filter(|it| !self.is_lost(**it)).count();
+        let is_unanimous = kinds.len() == 1 && responses.len() >= reached;
+        let named = kinds.iter().map(|kind| {
+            let response = self.summary(kind);
+            let senders = self.names(&kind.iter().map(sender).collect::<Vec<_>>());
+            match is_broadcast && !is_unanimous {
+                true => say!("{response} ({senders})", "{}（{}）", response.zh, senders.zh),
+                false => response,
+            }
+        });
+        let responses = joined(named, "; ");
         say!("{label} → {responses}", "{} → {}", label.zh, responses.zh)
     }
 
-    fn remark(self, messages: &[MessageIndex], leg: Leg, end: Option<EventIndex>) -> Option<Text> {
+    fn remark(self, messages: &[MessageIndex], leg: Leg) -> Option<Text> {
         let lost: Vec<MessageIndex> = messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
         match (leg, &lost[..]) {
             (Leg::Departure, _) if is_late(self, messages[0]) => Some(Text::new("delayed", "延迟")),
             (Leg::Departure, _) => Some(Text::new("in flight", "在途")),
-            (Leg::Arrival, []) => Some(self.arrival(messages[0], end)),
+            (Leg::Arrival, []) => Some(self.arrival(messages[0])),
+            (Leg::Duplicate, []) => Some(Text::new("duplicate", "重复投递")),
             (Leg::Whole, []) => None,
             (_, [first, ..]) if lost.len() == messages.len() => {
                 let reason =
@@ -182,15 +197,12 @@ impl Source<'_> {
         })
     }
 
-    fn arrival(self, message: MessageIndex, end: Option<EventIndex>) -> Text {
-        match end {
-            _ if self.ends(message).next() != end => Text::new("duplicate", "重复投递"),
-            Some(end) if is_late(self, message) && self.run.scenario.schedule.is_none() => {
-                let late = self.at(end).since(self.message(message).due).short();
-                say!("arrives {late} late", "迟到 {late}")
-            }
-            _ => Text::new("arrives", "到达"),
+    fn arrival(self, message: MessageIndex) -> Text {
+        if !is_late(self, message) || self.run.scenario.schedule.is_some() {
+            return Text::new("arrives", "到达");
         }
+        let late = lateness(self, message).short();
+        say!("arrives {late} late", "迟到 {late}")
     }
 
     /// "Over 30 s: 12 × SET NX → nil", "30 s later".
@@ -200,15 +212,18 @@ impl Source<'_> {
         sort_by_key(&mut kinds, |kind| (self.label(kind[0]).is_routine, usize::MAX - kind.len()));
 
         let others: usize = kinds.iter().skip(FOLD_KINDS_MAX).map(Vec::len).sum();
-        let others =
-            (others > 0).then(|| grouped(others as u64)).map(|count| say!("{count} more", "另有 {count} 条消息"));
+        let others = (others > 0).then(|| {
+            let messages = counted(others as u64, "other message");
+            say!("{messages}", "另有 {} 条消息", grouped(others as u64))
+        });
         let named = kinds.iter().take(FOLD_KINDS_MAX).map(|kind| self.repeats(traffic, kind, gap.events.end));
         let messages = joined(named.chain(others), ", ");
 
+        let is_idle = requests.len() < 2 || requests.iter().all(|it| self.label(*it).is_routine && !self.is_lost(*it));
         match gap.lasts.map(Span::short) {
-            Some(lasts) if kinds.is_empty() => say!("{lasts} later", "{lasts} 后"),
+            Some(lasts) if is_idle => say!("{lasts} later", "{lasts} 后"),
             Some(lasts) => say!("Over {lasts}: {messages}", "{lasts} 内：{}", messages.zh),
-            None => messages,
+            None => say!("Not shown: {messages}", "已省略：{}", messages.zh),
         }
     }
 
@@ -246,8 +261,15 @@ impl Source<'_> {
         }
     }
 
+    pub fn verdict_details(self) -> Vec<Text> {
+        let reason = Some(self.reason()).filter(|reason| *reason != Text::NONE);
+        // A short failure has its reason, to which counters add nothing.
+        let has_measures = reason.is_none() || self.run.len() >= MEASURED_EVENTS_MIN;
+        reason.into_iter().chain(has_measures.then(|| answering(self.run)).into_iter().flatten()).collect()
+    }
+
     /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
-    pub fn verdict_detail(self) -> Text {
+    fn reason(self) -> Text {
         let Some(note) = &self.run.story().note else { return Text::NONE };
         let values =
             |reason: &str, colon| reason.split_once(colon).map(|(_, values)| values.to_owned()).unwrap_or_default();
@@ -261,6 +283,11 @@ impl Source<'_> {
 
     pub fn verdict_label(self) -> Text {
         match (&self.run.story().note, self.run.asked()) {
+            // A user's property has no wording for its failure, and must not read as if it were true.
+            (Some(note), Some(asked)) if note.is_violation && self.run.scenario.own_source().is_some() => {
+                let title = &asked.property.title;
+                say!("Violates “{title}”", "违反性质“{}”", title.zh)
+            }
             (Some(note), _) => note.heading.clone(),
             (None, Some(asked)) => self.run.verdict_text(asked, self.run.len() - 1).clone(),
             (None, None) => Text::NONE,
@@ -271,6 +298,12 @@ impl Source<'_> {
 /// "Client 1: holds the lock".
 pub fn titled(names: &Text, label: &Text) -> Text {
     if *names == Text::NONE { label.clone() } else { say!("{names}: {label}", "{}：{}", names.zh, label.zh) }
+}
+
+/// A program's narration without the consequences that it lists, which have their own marks.
+fn first_clause(narration: &Text) -> Text {
+    let before = |sentence: &str, separator| sentence.split(separator).next().unwrap_or_default().to_owned();
+    Text { en: before(&before(&narration.en, ", "), " and ").into(), zh: before(&narration.zh, "，").into() }
 }
 
 fn names_timeout(label: &Text) -> bool {

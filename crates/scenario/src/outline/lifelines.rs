@@ -1,8 +1,8 @@
 //! The state of each column from row to row.
 
 use super::order::{Item, Moment, Part, Phase};
-use super::{Column, Lifeline, Source};
-use faultline_protocol::card::Band;
+use super::{Arrow, Column, Leg, Lifeline, Row, RowKind, Source};
+use faultline_protocol::card::{Band, BandKind};
 use faultline_sim::recorder::Status;
 use faultline_sim::rules::Cut;
 use faultline_sim::time::Instant;
@@ -93,6 +93,33 @@ impl<'a> Lifelines<'a> {
             }
         };
         self.columns.iter().enumerate().map(lifeline).collect()
+    }
+}
+
+/// A bar is drawn only from a row that says what it means.
+pub(super) fn hide_unnamed_bands(rows: &mut [Row]) {
+    let mut above: Vec<Option<BandKind>> = Vec::new();
+    for row in rows {
+        for (column, lifeline) in row.lifelines.iter_mut().enumerate() {
+            let is_named =
+                |kind: &BandKind| row.effects.iter().any(|it| it.kind == *kind && it.columns.contains(&column));
+            lifeline.band = lifeline.band.filter(|kind| is_named(kind) || above.get(column) == Some(&Some(*kind)));
+        }
+        above = row.lifelines.iter().map(|lifeline| lifeline.band).collect();
+    }
+}
+
+/// A message can get past a one-way or partial partition, which a wall would contradict.
+pub(super) fn hide_crossed_walls(rows: &mut [Row]) {
+    for column in 0..rows.first().map_or(0, |row| row.lifelines.len()) {
+        let crosses = |row: &Row| {
+            let RowKind::Messages(Arrow { from, to, lost, leg: Leg::Whole, .. }) = &row.kind else { return false };
+            to.iter().any(|to| !lost.contains(to) && from.iter().any(|from| (*from <= column) != (*to <= column)))
+        };
+        let walls = rows.chunk_by_mut(|one, other| one.lifelines[column].has_wall == other.lifelines[column].has_wall);
+        for row in walls.filter(|wall| wall.iter().any(crosses)).flatten() {
+            row.lifelines[column].has_wall = false;
+        }
     }
 }
 

@@ -5,18 +5,21 @@
 //! 1. [`exchanges`] pairs requests with responses, and gathers those that happen together, such as a broadcast.
 //! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit.
 //! 3. [`order`] merges what is kept into as few rows as it can without misstating the order of events at any node.
-//! 4. [`rows`] words those rows, and folds the rest.
+//! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them.
 //!
 //! `docs/page.md` has the rules as a reader sees them.
 
 mod columns;
 mod effects;
 mod exchanges;
+mod fields;
 mod gaps;
 mod labels;
 mod lifelines;
+mod notes;
 mod novelty;
 mod order;
+mod relevance;
 mod rows;
 mod selection;
 mod weights;
@@ -32,6 +35,7 @@ use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
 use faultline_text::Text;
+use relevance::Relevance;
 use std::ops::Range;
 
 /// See the module documentation.
@@ -44,6 +48,8 @@ pub struct Outline {
     pub steps: Vec<EventIndex>,
     /// The folds that are open.
     pub opened: Vec<Range<EventIndex>>,
+    /// The events that have a row because a host page narrates them.
+    narrated: Vec<EventIndex>,
 }
 
 /// One node, or several that take the same part in every row.
@@ -69,8 +75,10 @@ pub struct Row {
     pub label: Text,
     /// "Client 1 to Redis", "Client 1". Empty if the row has no node, or its label names it.
     pub subject: Text,
-    /// What a verdict adds to its label.
-    pub detail: Text,
+    /// What a verdict adds to its label: the reason for a failure, and the measures that answer the question.
+    pub details: Vec<Text>,
+    /// Why it matters, if it is one of the few rows that tell most.
+    pub note: Option<Text>,
     /// The label with its nodes and its effects: "Client 1 to Redis: SET NX → OK [Redis: lock = Client 1]".
     pub sentence: Text,
     /// Whether it causes the violation.
@@ -121,9 +129,11 @@ pub enum Leg {
     Departure,
     /// It is delivered or lost.
     Arrival,
+    /// It is delivered once more.
+    Duplicate,
 }
 
-/// A band that begins at a row.
+/// The state that a row gives a node.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Effect {
@@ -188,14 +198,29 @@ struct Source<'a> {
     decisive: EventIndex,
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
     last: EventIndex,
+    relevance: &'a Relevance,
+    narrated: &'a [EventIndex],
 }
 
 /// How much of a run is replayed if the whole is too long for a story.
 const BEGINNING_EVENTS: EventIndex = EVENTS_MAX / 4;
+/// How many of the latest narrated events keep their rows.
+const NARRATED_MAX: usize = 12;
 
 impl Outline {
     /// The outline with these folds open. [`Run::outline`] keeps the one with none.
     pub fn of(run: &Run, opened: &[Range<EventIndex>]) -> Outline {
+        Outline::build(run, opened, &[])
+    }
+
+    /// The same outline with a row at this event, which a caption is about. `None` if it is narrated already.
+    pub fn narrating(&self, run: &Run, event: EventIndex) -> Option<Outline> {
+        let earlier = &self.narrated[self.narrated.len().saturating_sub(NARRATED_MAX - 1)..];
+        let is_new = event < run.len() && !self.narrated.contains(&event);
+        is_new.then(|| Outline::build(run, &self.opened, &[earlier, &[event]].concat()))
+    }
+
+    fn build(run: &Run, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {
         if run.is_empty() {
             return Outline::default();
         }
@@ -207,17 +232,19 @@ impl Outline {
         let decisive = if is_calm { story.decisive } else { run.story().decisive };
         let observed = story.scores.len().saturating_sub(1) as EventIndex;
         let last = if run.story().note.is_some() { decisive } else { observed.max(decisive) };
-        let source = Source { run, story, decisive, last };
+        let relevance = Relevance::of(run, last);
+        let source = Source { run, story, decisive, last, relevance: &relevance, narrated };
 
         let traffic = exchanges::Traffic::of(source);
         let plan = selection::plan(source, &traffic, opened);
         let columns = columns::of(source, &plan.parts);
-        let rows = rows::write(source, &traffic, &plan, &columns);
+        let mut rows = rows::write(source, &traffic, &plan, &columns);
+        notes::write(source, &plan.parts, &mut rows);
 
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
         steps.dedup();
-        Outline { columns, rows, steps, opened: opened.to_vec() }
+        Outline { columns, rows, steps, opened: opened.to_vec(), narrated: narrated.to_vec() }
     }
 
     /// How many rows have happened when the playhead is at this event.

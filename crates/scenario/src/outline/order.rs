@@ -4,16 +4,16 @@
 //! between them can move out of the way. A part never moves past another that shares a node with it and happens earlier
 //! there, so every column reads in its true order, and the rows respect happens-before.
 
-use super::Source;
 use super::exchanges::Traffic;
+use super::{Ending, Source};
 use crate::story::category;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::time::Instant;
+use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
 
 /// A message that arrives this many latencies late, or a response that takes this long, has a row of its own.
-const LATE_LATENCIES: u64 = 50;
+pub(super) const LATE_LATENCIES: u64 = 50;
 /// One row would misstate when a message arrives that is under way for this many latencies.
 const SLOW_LATENCIES: u64 = 8;
 /// Events on several nodes are simultaneous within this many latencies.
@@ -166,19 +166,31 @@ impl Part {
                 .any(|(other_node, other_moment)| node == other_node && *node != NETWORK && moment < other_moment)
         };
         let causes_loss = self.cuts.is_some() && self.cuts < other.is_cut_at;
+        let sends = |item: &Item| matches!(item, Item::End(message, _) if self.items.contains(&Item::Send(*message)));
+        let is_cause = causes_loss || other.items.iter().any(sends);
 
         // The verdict is no event, so it can wait for the rest of an exchange.
-        !self.is_verdict() && (self.last < other.first || causes_loss || self.moments.iter().any(precedes))
+        !self.is_verdict() && (self.last < other.first || is_cause || self.moments.iter().any(precedes))
     }
 }
 
 /// Whether a message is delayed, slowed, held on its connection or waits for a paused node.
 pub(super) fn is_late(source: Source, index: MessageIndex) -> bool {
     let message = source.message(index);
-    let mut faults = source.run.scenario.faults.iter();
+    let is_delayed = |fault: &Fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name);
+    source.run.scenario.faults.iter().any(is_delayed) || lateness(source, index) > source.latencies(LATE_LATENCIES)
+}
+
+/// By how much a message is late, or is by the end of the run.
+pub(super) fn lateness(source: Source, index: MessageIndex) -> Span {
+    let message = source.message(index);
     let end = source.ends(index).next().map_or(source.run.trace.end(), |end| source.at(end));
-    faults.any(|fault| matches!(fault, Fault::Delay { message: name, .. } if *name == message.name))
-        || end.max(message.due).since(message.due) > source.latencies(LATE_LATENCIES)
+
+    // A slow link postpones the time at which a message is due.
+    let slows = |fault: &Fault| matches!(fault, Fault::SlowLink { from, to, .. } if (*from, *to) == (message.name.from, message.name.to));
+    let is_slowed = source.run.scenario.faults.iter().any(slows);
+    let due = if is_slowed { source.at(source.sent(index)) + source.latencies(1) } else { message.due };
+    end.max(due).since(due)
 }
 
 pub(super) struct Order<'a> {
@@ -190,7 +202,14 @@ pub(super) struct Order<'a> {
 impl<'a> Order<'a> {
     /// Each message is one part if nothing happens at its nodes while it is in flight, and otherwise one for each end.
     pub fn of(source: Source<'a>, traffic: &'a Traffic, messages: &[MessageIndex], others: &[Item]) -> Order<'a> {
-        let ends = |message: MessageIndex| source.ends(message).map(move |end| Item::End(message, end));
+        // That a late message arrives after the violation explains nothing.
+        let is_violated = source.ending() == Some(Ending::Violated);
+        let is_moot = move |message, end| {
+            is_violated && end > source.last && is_late(source, message) && !source.is_narrated(message)
+        };
+        let ends = |message: MessageIndex| {
+            source.ends(message).filter(move |end| !is_moot(message, *end)).map(move |end| Item::End(message, end))
+        };
         let items = messages.iter().flat_map(|message| [Item::Send(*message)].into_iter().chain(ends(*message)));
         let mut parts: Vec<Part> = items.chain(others.iter().copied()).map(|item| Part::of(source, item)).collect();
         sort_by_key(&mut parts, Part::start);
@@ -240,6 +259,14 @@ impl<'a> Order<'a> {
         let is_local = |item: &Item| matches!(item, Item::Local(_) | Item::Expiry(_));
         let locals: Vec<Item> = self.parts.iter().map(|part| part.items[0]).filter(is_local).collect();
         self.merge_each(&locals);
+
+        // The verdict waits for the responses to what caused it.
+        let is_response =
+            |part: &&Part| part.messages().first().is_some_and(|it| apart.contains(it) && !source.is_narrated(*it));
+        if let Some(verdict) = self.parts.iter().position(Part::is_verdict) {
+            let responses = self.parts[verdict + 1..].iter().take_while(is_response).count();
+            self.parts[verdict..=verdict + responses].rotate_left(1);
+        }
     }
 
     fn merge_alike(&mut self, messages: &[MessageIndex]) {

@@ -4,10 +4,11 @@ use super::effects::Effects;
 use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::labels::{joined, titled};
-use super::lifelines::Lifelines;
+use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::selection::Plan;
 use super::{Arrow, Column, Effect, Ending, Fold, Leg, Lifeline, Row, RowKind, Source};
+use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
 use faultline_text::{Text, say};
@@ -30,10 +31,12 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     for (position, gap) in gaps.iter().enumerate() {
         writer.gap(position, gap, events.get(position).copied());
         if let Some(part) = parts.get(position) {
-            writer.part(position, part, events[position]);
+            writer.part(position, part, events[position], &gaps[position + 1]);
         }
     }
     writer.tick();
+    lifelines::hide_unnamed_bands(&mut writer.rows);
+    lifelines::hide_crossed_walls(&mut writer.rows);
 
     let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
     numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
@@ -42,16 +45,19 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
 
 /// For each part, the latest of its events that comes before the next part's.
 fn playhead_events(source: Source, parts: &[Part]) -> Vec<EventIndex> {
-    // The page opens at the decisive event, which must show the row that has it.
-    let opening =
-        parts.iter().rposition(|part| part.start().event <= source.decisive && part.is_at(source, source.decisive));
+    // The page opens at the decisive event, which must show the row that has it. So must a narrated one.
+    let showing = |event: EventIndex| {
+        let own = parts.iter().rposition(|part| part.start().event <= event && part.is_at(source, event));
+        own.or_else(|| parts.iter().position(|part| part.start().event == event))
+    };
+    let pinned: Vec<_> =
+        source.narrated.iter().chain([&source.decisive]).map(|event| (showing(*event), *event)).collect();
 
     let mut events = vec![0; parts.len()];
     let mut limit = source.run.len() - 1;
     for (position, part) in parts.iter().enumerate().rev() {
-        if Some(position) == opening {
-            limit = limit.min(source.decisive);
-        }
+        limit =
+            pinned.iter().filter(|(own, _)| *own == Some(position)).fold(limit, |limit, (_, event)| limit.min(*event));
         let own = part.moments.iter().map(|(_, moment)| moment.event);
         events[position] = own.filter(|event| *event <= limit).max().unwrap_or(limit);
 
@@ -84,7 +90,7 @@ impl Writer<'_> {
         self.rows.push(Row { fold, ..row });
     }
 
-    fn part(&mut self, position: usize, part: &Part, event: EventIndex) {
+    fn part(&mut self, position: usize, part: &Part, event: EventIndex, after: &Gap) {
         let source = self.source;
         let nodes = part.moments.iter().map(|(node, _)| *node);
         let nodes: Vec<NodeId> = nodes.filter(|node| node.index() < source.run.topology.nodes.len()).collect();
@@ -110,7 +116,7 @@ impl Writer<'_> {
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
 
-        let state = (self.lifelines.after_part(position), self.effects.of_part(part));
+        let state = (self.lifelines.after_part(position), self.effects.of_part(part, after));
         let row = self.row(kind, event, label, subject, state);
         self.rows.push(Row { is_culprit, at, fold, ..row });
     }
@@ -144,6 +150,7 @@ impl Writer<'_> {
         let leg = match (part.items.contains(&Item::Send(messages[0])), end) {
             (true, Some(_)) => Leg::Whole,
             (true, None) => Leg::Departure,
+            (false, _) if source.ends(messages[0]).next() != end => Leg::Duplicate,
             (false, _) => Leg::Arrival,
         };
 
@@ -156,12 +163,16 @@ impl Writer<'_> {
             lost: self.columns_of(&lost.map(|it| source.message(*it).name.to).collect::<Vec<_>>()),
             receivers: receivers.iter().flat_map(|node| self.columns_of(&[*node])).collect(),
             leg,
-            tone: source.message(messages[0]).payload.tone(),
+            tone: if self.traffic.is_response(messages[0]) {
+                Tone::Reply
+            } else {
+                source.message(messages[0]).payload.tone()
+            },
             messages,
             responses,
         };
 
-        let label = source.arrow_label(self.traffic, &arrow, end);
+        let label = source.arrow_label(&arrow);
         let [from, to] = [senders, receivers].map(|nodes| source.names(&nodes));
         (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
     }
@@ -182,14 +193,14 @@ impl Writer<'_> {
         let (lifelines, effects) = state;
         let is_implied = label.en.contains(&*subject.en) && !matches!(kind, RowKind::Messages(_));
         let subject = if is_implied { Text::NONE } else { subject };
-        let detail = if matches!(kind, RowKind::Verdict(_)) { self.source.verdict_detail() } else { Text::NONE };
+        let details = if matches!(kind, RowKind::Verdict(_)) { self.source.verdict_details() } else { Vec::new() };
 
         let mut sentence = match &kind {
             RowKind::Verdict(ending) => joined([Text::same(ending.sign()), label.clone()].into_iter(), " "),
             _ if is_implied => label.clone(),
             _ => titled(&subject, &label),
         };
-        if detail != Text::NONE {
+        for detail in &details {
             sentence = say!("{sentence}. {detail}", "{}。{}", sentence.zh, detail.zh);
         }
         if !effects.is_empty() {
@@ -205,7 +216,8 @@ impl Writer<'_> {
             at: None,
             label,
             subject,
-            detail,
+            details,
+            note: None,
             sentence,
             is_culprit,
             lifelines,

@@ -1,12 +1,12 @@
 //! Chooses what has a row. Faults and the decisive event always do, and the rest in the order of its weight.
 
 use super::Source;
-use super::exchanges::Traffic;
+use super::exchanges::{Traffic, Wave};
 use super::gaps::{self, Gap};
-use super::order::{Order, Part, is_late};
+use super::order::{Item, Order, Part, is_late};
 use super::weights::{CAUSE, Candidate, ESSENTIAL, NOTABLE, WEIGHT_MIN, Weights};
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 use std::ops::Range;
 
 /// Up to so many rows it keeps anything new, what is notable, and causes.
@@ -15,6 +15,8 @@ const ROWS_USUAL: usize = 14;
 const ROWS_WITH_CAUSES: usize = 24;
 /// How many candidates are tried besides the essential ones. No more could fit.
 const CANDIDATES_MAX: usize = 32;
+/// How far a request is followed in either direction.
+const HOPS_MAX: usize = 2;
 /// How many messages opening a fold shows. The rest stays folded.
 const OPENED_MAX: usize = 24;
 
@@ -35,24 +37,35 @@ struct Planner<'a> {
 }
 
 pub(super) fn plan(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
-    let planner = Planner { source, traffic, weights: Weights::of(source, traffic) };
+    let planner =
+        Planner { source: Source { narrated: &[], ..source }, traffic, weights: Weights::of(source, traffic) };
     let ranked = planner.weights.ranked();
     let essential = ranked.partition_point(|(weight, _)| *weight >= ESSENTIAL);
     let causes = ranked.partition_point(|(weight, _)| *weight >= CAUSE);
     let notable = ranked.partition_point(|(weight, _)| *weight >= NOTABLE);
     let ranked: Vec<Candidate> = ranked.into_iter().map(|(_, it)| it).take(essential + CANDIDATES_MAX).collect();
 
-    // More candidates nearly always take more rows, so a binary search finds how many fit.
-    let fitting = |least: usize, most: usize, rows_max: usize| {
-        let counts: Vec<usize> = (least + 1..=most.min(ranked.len())).collect();
-        least + counts.partition_point(|count| planner.rows(&planner.plan(&ranked[..*count], &[])) <= rows_max)
-    };
-    let count = fitting(essential, causes, ROWS_WITH_CAUSES);
-    let count = fitting(count, notable, ROWS_USUAL);
-    let count = fitting(count, ranked.len(), ROWS_FEW);
+    let count = planner.fitting(&ranked, essential..causes, ROWS_WITH_CAUSES);
+    let count = planner.fitting(&ranked, count..notable, ROWS_USUAL);
+    // A short run is told whole, because a reader notices the one request that is missing.
+    let whole = planner.plan(&ranked, &[]);
+    let is_short =
+        planner.rows(&whole) <= ROWS_USUAL && whole.gaps.iter().all(|gap| !gap.has_row || gap.hidden.is_empty());
+    let count = if is_short { ranked.len() } else { planner.fitting(&ranked, count..ranked.len(), ROWS_FEW) };
+
+    // The rows that are left go to relevant sentences, and then to missing hops.
+    let mut kept = ranked[..count].to_vec();
+    let mut relevant: Vec<_> = source.relevance.sentences.iter().filter(|it| it.weight >= NOTABLE).collect();
+    sort_by_key(&mut relevant, |sentence| u32::MAX - sentence.weight);
+    kept.extend(relevant.iter().filter_map(|sentence| planner.showing(sentence.event)));
+    for candidate in &ranked[..count] {
+        if let Candidate::Wave(index) = candidate {
+            kept.extend(planner.hops(&traffic.waves[*index]).map(Candidate::Wave));
+        }
+    }
+    kept.truncate(planner.fitting(&kept, count..kept.len(), ROWS_USUAL));
 
     // A fold of a single wave saves nothing.
-    let mut kept = ranked[..count].to_vec();
     for gap in planner.plan(&kept, &[]).gaps.iter().filter(|gap| gap.has_row) {
         let wave = |message: &MessageIndex| traffic.wave_of[*message as usize];
         if let Some(first) = gap.hidden.first().filter(|first| !source.label(**first).is_routine)
@@ -61,10 +74,43 @@ pub(super) fn plan(source: Source, traffic: &Traffic, opened: &[Range<EventIndex
             kept.push(Candidate::Wave(wave(first)));
         }
     }
-    planner.plan(&kept, opened)
+
+    // Narrated events come last, so that they never displace a row.
+    kept.extend(source.narrated.iter().flat_map(|event| planner.showing(*event)));
+    Planner { source, ..planner }.plan(&kept, opened)
 }
 
 impl Planner<'_> {
+    /// How many of the first candidates fit, within these bounds. More nearly always take more rows, so it is a binary search.
+    fn fitting(&self, candidates: &[Candidate], bounds: Range<usize>, rows_max: usize) -> usize {
+        let counts: Vec<usize> = (bounds.start + 1..=bounds.end.min(candidates.len())).collect();
+        bounds.start + counts.partition_point(|count| self.rows(&self.plan(&candidates[..*count], &[])) <= rows_max)
+    }
+
+    /// What shows an event: the message that it handles, or else the one that it sends, or else the event itself.
+    fn showing(&self, event: EventIndex) -> Option<Candidate> {
+        let source = self.source;
+        let trigger = source.trigger_at_node(event);
+        match source.message_at(event) {
+            Some(message) => Some(Candidate::Wave(self.traffic.wave_of[message as usize])),
+            None => (source.kind(trigger) != StepKind::Start).then_some(Candidate::Other(Item::Local(trigger))),
+        }
+    }
+
+    /// The requests that led to a wave, and the calls that its response waited for. Without them, a forwarded request
+    /// would start from nowhere, and a proxy would seem to respond by itself.
+    fn hops(&self, wave: &Wave) -> impl Iterator<Item = usize> {
+        let chain = move |start: Option<MessageIndex>, of_responses: bool| {
+            let is_hop = move |it: &MessageIndex| {
+                self.traffic.is_response(*it) == of_responses && !self.source.label(*it).is_routine
+            };
+            std::iter::successors(start, move |it| self.source.parent(*it).filter(is_hop)).skip(1).take(HOPS_MAX)
+        };
+        let first = &wave.exchanges[0];
+        let others = chain(Some(first.request), false).chain(chain(first.response, true));
+        others.map(|message| self.traffic.wave_of[message as usize])
+    }
+
     fn rows(&self, plan: &Plan) -> usize {
         let tick = self.source.run.story().note.is_none();
         plan.parts.len() + plan.gaps.iter().filter(|gap| gap.has_row).count() + usize::from(tick)
@@ -77,6 +123,7 @@ impl Planner<'_> {
         for candidate in candidates {
             match *candidate {
                 Candidate::Wave(index) => merged.extend(self.traffic.waves[index].messages()),
+                Candidate::Other(item) if others.contains(&item) => {}
                 Candidate::Other(item) => others.push(item),
             }
         }
@@ -89,7 +136,9 @@ impl Planner<'_> {
 
         let is_in_time = |message: MessageIndex| {
             let request = self.traffic.requests[message as usize].unwrap_or(message);
-            source.sent(request) <= source.last || self.weights.of_message(message) >= ESSENTIAL
+            source.sent(request) <= source.last
+                || self.weights.of_message(message) >= ESSENTIAL
+                || self.traffic.wave(message).messages().any(|it| source.is_narrated(it))
         };
         merged.retain(|message| is_in_time(*message) && !single.contains(message));
         sort_by_key(&mut merged, |message| *message);
@@ -163,10 +212,19 @@ impl Planner<'_> {
             !part.is_whole(message)
                 && !source.is_lost(message)
                 && !is_late(source, message)
-                && self.traffic.wave(message).messages().all(|it| self.weights.of_message(it) < CAUSE)
+                && self
+                    .traffic
+                    .wave(message)
+                    .messages()
+                    .all(|it| self.weights.of_message(it) < CAUSE && !source.is_narrated(it))
         };
         let messages = part.messages();
         !messages.is_empty() && messages.iter().all(|it| self.is_light_response(*it) || is_jitter(*it))
+    }
+
+    fn is_broadcast(&self, request: MessageIndex) -> bool {
+        let receiver = |message| self.source.message(message).name.to;
+        self.traffic.wave(request).exchanges.iter().any(|other| receiver(other.request) != receiver(request))
     }
 
     /// Whether a message is a response that needs no row of its own.
@@ -178,7 +236,9 @@ impl Planner<'_> {
         // What becomes of a cause or of a late request is part of the story, even if it changes nothing.
         let is_cause = self.weights.of_message(request) >= CAUSE && !is_one_of_many;
         let is_in_time = source.sent(message) <= source.synced(source.last).unwrap_or(source.last);
-        if (is_cause || is_late(source, request)) && is_in_time {
+        let is_outcome =
+            source.sent_in(source.decisive..source.decisive + 1).eq([message]) && !self.is_broadcast(request);
+        if ((is_cause || is_late(source, request)) && is_in_time) || is_outcome || source.is_narrated(message) {
             return false;
         }
 

@@ -1,7 +1,8 @@
 //! How much each wave, local event and expiry tells.
 //!
-//! The story scores an event by how new its changes to the cards are. On top of that come the faults, the chain of messages
-//! that ends in the decisive event, and whatever gave the nodes the state that the headline property then reads.
+//! The story scores an event by how new its changes to the cards are. On top of that come the faults, the relevant
+//! sentences, the chain of messages that ends in the decisive event, and whatever gave the nodes the state that
+//! the headline property then reads.
 
 use super::exchanges::{Traffic, Wave};
 use super::novelty::Novelty;
@@ -68,6 +69,9 @@ impl<'a> Weights<'a> {
         weights.add_state_changes();
         let divisor = weights.aftermath_divisor();
         weights.events[source.decisive as usize + 1..].iter_mut().for_each(|weight| *weight /= divisor);
+        for sentence in source.relevance.sentences.iter().filter(|sentence| sentence.weight >= CAUSE) {
+            weights.events[sentence.event as usize] += CAUSE;
+        }
         weights.add_chain(source.decisive);
         if let Some(note) = source.run.story().note.as_ref().filter(|note| note.event < source.decisive) {
             weights.add_chain(note.event);
@@ -234,7 +238,7 @@ impl<'a> Weights<'a> {
             expiries.zip(0..).map(|((index, _), age)| (2 * CAUSE / (1 + age / EXPIRY_CAUSES), Item::Expiry(index))),
         );
 
-        all.extend(source.run.story().note.as_ref().map(|note| (ESSENTIAL, Item::Verdict(note.event))));
+        all.extend(source.run.story().note.as_ref().map(|_| (ESSENTIAL, Item::Verdict(source.decisive))));
         all
     }
 
@@ -247,7 +251,13 @@ impl<'a> Weights<'a> {
         let node = source.run.trace.event(event).node;
         let is_own = |at: EventIndex| at == event || Some(at) == source.synced(event);
         let mut spans = source.story.bands.iter().filter(|span| span.node == node && is_own(span.event));
-        let stores = spans.any(|span| span.band.kind != BandKind::Waiting);
+        let assigns = source.run.scenario.own_source().is_some()
+            && source
+                .story
+                .changes
+                .iter()
+                .any(|change| change.node == node && change.fields != 0 && is_own(change.event));
+        let stores = assigns || spans.any(|span| span.band.kind != BandKind::Waiting);
         let is_expiry = source.story.expiries.iter().any(|expiry| expiry.node == node && expiry.event == event);
 
         match source.kind(event) {

@@ -4,8 +4,8 @@ use super::key_steps::fault_events;
 use super::observation::{category, trigger};
 use crate::Scenario;
 use crate::catalogue::{Listed, scenarios_of};
-use crate::node_map::NodeMap;
 use crate::run::{Run, Scene};
+use crate::variants;
 use faultline_check::{PropertyKind, Verdict};
 use faultline_protocol::Values;
 use faultline_sim::driver::Limits;
@@ -15,8 +15,6 @@ use faultline_sim::trace::{EventIndex, StepKind};
 
 /// The longest runs that are compared. Finding a fix takes a second run, and may take the narration of both.
 const COMPARED_EVENTS_MAX: EventIndex = 1_500;
-/// How many changed settings are undone one at a time. Each takes a run.
-const SINGLE_SETTINGS_MAX: usize = 3;
 /// How many network latencies a fix may shift an event by, with extra round trips or disk writes.
 const SHIFT_LATENCIES_MAX: u64 = 8;
 
@@ -38,29 +36,13 @@ fn declared(run: &Run) -> Option<EventIndex> {
     run.find_event(listed.entry.rests_on?, 0)
 }
 
-/// The scenario with each changed setting undone, and then with all of them. Changes are relative to its origin, or else to
-/// the defaults. Single settings come first, because an unrelated one would shift the events that are compared.
+/// Settings count as changed relative to the scenario's origin, or else to the defaults.
 fn unfixed_variants(run: &Run) -> Vec<Scenario> {
     let scenario = &run.scenario;
     let protocol = run.scenario.protocol;
     let origin = scenario.origin.filter(|origin| origin.protocol.id() == protocol.id());
     let original = origin.map_or_else(|| Values::defaults(protocol.parameters()), |origin| origin.scenario().values);
-    let without = |key| {
-        let mut values = scenario.values.clone();
-        values.set(key, original.get(key)?);
-        (values != scenario.values && protocol.conflict(&values).is_none()).then_some(values)
-    };
-    let singles = protocol.parameters().iter().filter_map(|parameter| without(parameter.key));
-    let mut variants: Vec<Values> = singles.take(SINGLE_SETTINGS_MAX).collect();
-    if original != scenario.values && !variants.contains(&original) {
-        variants.push(original);
-    }
-    let with = |values| {
-        let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
-        let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
-        Scenario { values, faults, ..scenario.clone() }
-    };
-    variants.into_iter().map(with).collect()
+    variants::undone(run, original)
 }
 
 /// A run that holds, beside the same run without its changed settings, which fails.

@@ -6,10 +6,7 @@ use crate::files::CHAPTERS_FOLDER;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
 use faultline_index::subjects::subject_of;
-use faultline_picture::Orientation;
-use faultline_picture::opening::opening_with_faults;
 use faultline_picture::steps::stage;
-use faultline_scenario::link::Diagram;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::left_open;
@@ -17,19 +14,15 @@ use faultline_state::figures::answering;
 use faultline_state::headline::{Headline, Line, further_failures};
 use faultline_state::verdict::decided_at;
 use faultline_state::words;
-use faultline_text::{Language, Text};
+use faultline_text::Text;
 use maud::{Markup, html};
 
 /// These follow from static/run.css, for a question and an answer of typical length.
-const SIZES: Sizes = Sizes { phone: (376.0, 480.0), desktop: (1390.0, 598.0), draw: opening };
-const SIZES_BESIDE_SOURCE: Sizes = Sizes { desktop: (888.0, SIZES.desktop.1), ..SIZES };
-
-fn opening(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
-    match stage::suited_to(run) {
-        Diagram::Steps => stage::opening(run, language, size),
-        _ => opening_with_faults(run, language, orientation, size),
-    }
-}
+const SIZES: Sizes = Sizes {
+    phone: (376.0, 480.0),
+    desktop: (1390.0, 598.0),
+    draw: |run, language, _, size| stage::opening(run, language, size),
+};
 
 /// The first frame, laid out like `src/ui/page/scenario/mod.rs`. Readers without scripts see the exported picture and all verdicts
 /// in place of the stage.
@@ -37,9 +30,6 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     let edition = page.edition;
     let protocol = page.listed.protocol;
     let (_, other_path, other_name) = edition.other();
-    let has_steps = stage::suited_to(run) == Diagram::Steps;
-    let has_source = protocol.source().is_some() && !has_steps;
-    let sizes = if has_source { SIZES_BESIDE_SOURCE } else { SIZES };
     html! {
         div.app.first-frame {
             header.bar {
@@ -57,11 +47,10 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                             span.quiet {}
                         }
                         (caption(run, edition.language))
-                        div.step-bar.brief[has_steps] {}
-                        div.stage-body { (flow(run, edition.language, &sizes)) }
+                        div.step-bar.brief {}
+                        div.stage-body { (flow(run, edition.language, &SIZES)) }
                         div.time { div.rails { div.scrubber {} } }
                     }
-                    @if has_source { div.source-pane {} }
                     div.actions {}
                 }
                 noscript {

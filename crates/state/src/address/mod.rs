@@ -267,6 +267,7 @@ fn open(state: &mut State, link: Link) {
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
+        state.picture = link.picture.or(state.picture);
         return seek_embed(state, &link);
     }
     state.frame.embedded = is_embed || link.embed;

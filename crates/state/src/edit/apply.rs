@@ -20,7 +20,7 @@ pub(crate) fn continue_playback(state: &mut State) {
     player.playing = !player.is_played();
 }
 
-/// Applies an edit and reruns the scenario; the old run stays as a ghost. A named suggestion has its own undo
+/// Applies an edit and reruns the scenario. A named suggestion has its own undo
 /// button, so it gets no toast. Returns whether the edit was valid.
 pub(crate) fn change(state: &mut State, change: &Change, name: Option<Text>) -> bool {
     match edit(&state.bench.run, change) {

@@ -9,6 +9,7 @@ use crate::ui::views::verdicts::headline;
 use faultline::protocols::ScenarioSpec;
 use faultline::protocols::subjects::subject_of;
 use faultline::say;
+use faultline::scenario::link::Diagram;
 use faultline::scenario::settings::non_default;
 use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
@@ -20,7 +21,8 @@ use yew::prelude::*;
 
 const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案");
 
-/// An embed has only the question and the verdicts: the post around it gives the answer.
+/// An embed has only the question and the verdicts: the post around it gives the answer. A subject alone tells no story,
+/// so it has the answer as its caption.
 pub fn header(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let (title, note) = heading(player);
@@ -32,6 +34,8 @@ pub fn header(app: &AppContext) -> Html {
                 if !app.state.frame.embedded && player.beside.is_none() {
                     <AnswerBox app={app.clone()} />
                     { caveats(app) }
+                } else if let Some(spec) = player.written().filter(|_| app.state.diagram() == Diagram::Subject) {
+                    <p class="answer muted small">{ app.text(&spec.0.answer) }</p>
                 }
             </div>
             { headline(&app.view_context()) }

@@ -24,7 +24,7 @@ use crate::ui::playground::source::SourcePane;
 use crate::ui::views::Breakpoint;
 use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
-use crate::ui::views::steps::StepsView;
+use crate::ui::views::steps::{StepsView, SubjectAlone};
 use actions::actions;
 use drawer::Drawer;
 use faultline::scenario::link::{Diagram, Picture};
@@ -124,18 +124,17 @@ fn picture(app: &AppContext) -> Html {
     let breaking = state.bench.breaking;
     let is_compared = state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
     let has_room = !is_compared && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
-    let has_steps = state.diagram() == Diagram::Steps;
-    let hint = if has_steps { STEPS_HINT } else { words::FLOW_HINT };
+    let (view, hint) = match state.diagram() {
+        Diagram::Steps => (html! { <StepsView app={app.clone()} /> }, STEPS_HINT),
+        Diagram::Subject => (html! { <SubjectAlone app={app.clone()} /> }, STEPS_HINT),
+        _ => (html! { <Flow ctx={app.view_context()} touch_draws={breaking} /> }, words::FLOW_HINT),
+    };
     html! {
         <div class="stage-body">
             <div id={FLOW_ID} class={classes!("flow", breaking.then_some("breaking"))} tabindex="0" role="group"
                 aria-label={app.text(&words::FLOW)} aria-describedby="flow-keys"
                 onkeydown={keys::on_flow(app)}>
-                if has_steps {
-                    <StepsView app={app.clone()} />
-                } else {
-                    <Flow ctx={app.view_context()} touch_draws={breaking} />
-                }
+                { view }
             </div>
             if has_room { <Companion app={app.clone()} /> }
             <p id="flow-keys" class="unseen">{ app.text(&hint) }</p>

@@ -48,19 +48,33 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     }
     let window = (*cycle).as_ref().or((*told).as_ref());
     let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
+    // What comes after the run matters only to a verdict that is still open.
+    let is_settled =
+        !run.ending.is_limit() && !run.verdicts.iter().any(|it| matches!(it.verdict, Verdict::NotYet { .. }));
     let cause = run.asked().and_then(|asked| match &asked.verdict {
         Verdict::Violated { at, why } => {
             let at = instant(run.trace.event(*at).at);
             Some(say!("At {at}: {why}.", "{at} 时：{why:#}。"))
         }
         Verdict::NotYet { why } => Some(say!("At the end: {why}.", "运行结束时：{why:#}。")),
+        Verdict::Holds if is_settled && changed.is_none() && !is_begun(run) && untriggered(run).next().is_none() => {
+            let holds = run.verdict_text(asked, run.len().saturating_sub(1));
+            Some(say!("In this run: {holds}.", "本次运行：{}。", holds.zh))
+        }
         Verdict::Holds | Verdict::NotSeen => None,
     });
     html! {
         <div class="standing">
             { for cause.iter().map(line) }
             { for changed.iter().map(line) }
-            if let Some(window) = window { <p>{ window.in_language(*language).to_owned() }</p> }
+            if let Some(window) = window.filter(|_| is_settled) {
+                <details class="small settings">
+                    <summary>{ Text::new("Simulated time", "模拟时长").in_language(*language).to_owned() }</summary>
+                    { line(window) }
+                </details>
+            } else {
+                { for window.map(line) }
+            }
         </div>
     }
 }

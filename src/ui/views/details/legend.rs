@@ -63,7 +63,7 @@ pub fn Legend(AppProps { app }: &AppProps) -> Html {
         run.trace.messages.iter().map(|message| message.name.kind).collect::<SortedSet<&'static str>>()
     });
     let terms = run.scenario.protocol.terms().iter().filter(|term| kinds.contains(&term.kind));
-    let own: &[Mark] = if app.state.diagram() == Diagram::Steps { &STEPS } else { &TIMELINE };
+    let own: &[Mark] = if app.state.diagram() == Diagram::Timeline { &TIMELINE } else { &STEPS };
     let mark = |(paths, name): &Mark| {
         html! {
             <li>

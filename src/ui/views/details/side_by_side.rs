@@ -226,7 +226,6 @@ fn Sides(props: &SidesProps) -> Html {
         axis: (*axis).clone(),
         scene: scene.clone(),
         cursor,
-        ghost: None,
         preview: None,
         compared: None,
         // The first difference is outlined in both.

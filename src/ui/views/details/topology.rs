@@ -3,6 +3,7 @@
 //! The set of in-flight messages changes only at events, so it is rendered once per event and only translated per
 //! frame.
 
+use crate::ui::faults::targets::anchor_of;
 use crate::ui::views::{Breakpoint, ViewContext, ViewProps};
 use faultline::picture::map::{self, Cut, Flight, Layout, Map, PLATE_HEIGHT, PLATE_NARROW_WIDTH, PLATE_WIDTH, Point};
 use faultline::picture::path::written;
@@ -14,7 +15,7 @@ use faultline::sim::recorder::Status;
 use faultline::sim::show::{ConditionKind, StatusKind};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;
-use faultline::state::selection::{Anchor, Selection, Target};
+use faultline::state::selection::{Selection, Target};
 use faultline::state::{Action, Pointing, sentence};
 use faultline::text::Text;
 use web_sys::Element;
@@ -269,8 +270,7 @@ fn point_at(ctx: &ViewContext, node: NodeId) -> Callback<Element> {
             dispatcher.emit(Action::Select(Selection::Node { node, event }));
             return;
         }
-        let bounds = element.get_bounding_client_rect();
-        let anchor = Anchor { left: bounds.left(), top: bounds.top(), width: bounds.width(), height: bounds.height() };
+        let anchor = anchor_of(&element);
         dispatcher.emit(Action::Point(Pointing { targets: vec![Target::Node { node, event }], anchor }));
     })
 }

@@ -57,10 +57,9 @@ impl Layout {
         self.resting_axis.as_ref().filter(|_| self.is_resting).unwrap_or(&ctx.axis)
     }
 
-    /// The ghost is the previewed run, or else the run before the last edit.
+    /// The ghost is the previewed run.
     pub fn update_ghost(&mut self, ctx: &ViewContext) {
-        let ghost = ctx.preview.as_ref().or(ctx.ghost.as_ref());
-        self.ghost = ghost.filter(|ghost| **ghost != ctx.run).map(|run| {
+        self.ghost = ctx.preview.as_ref().filter(|ghost| **ghost != ctx.run).map(|run| {
             let axis = self.axis(ctx).extended(run);
             let flow = Flow::of(run, &axis);
             Ghost { run: run.clone(), axis, flow }

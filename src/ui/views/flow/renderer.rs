@@ -163,7 +163,7 @@ impl Renderer {
                 self.playhead = px(ctx, ctx.cursor);
             }
             self.lay_out();
-        } else if !same(|a, b| a.ghost == b.ghost && a.preview == b.preview) {
+        } else if !same(|a, b| a.preview == b.preview) {
             self.update_ghost();
         }
         if !same(|a, b| a.scene == b.scene) {

@@ -1,8 +1,9 @@
 //! The list of steps, and what a click on one does.
 
-use super::{CURRENT_ID, anchor_of};
+use super::CURRENT_ID;
 use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::environment;
+use crate::ui::faults::targets::anchor_of;
 use faultline::say;
 use faultline::scenario::outline::{Ending, Row, RowKind};
 use faultline::scenario::words::instant;
@@ -13,18 +14,19 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A click this close to a row's left edge is on its number.
-const NUMBER_PX: f64 = 54.0;
+const NUMBER_PX: f64 = 36.0;
 
 pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
     let player = &app.state.bench;
     let outline = player.outline();
     let reached = outline.reached(player.cursor);
     let current = current_row(player);
-    let is_bare = app.state.frame.only.is_some();
+    // A host page that narrates the run may ask for a guess, which the rows to come would give away.
+    let shown = if app.state.frame.only.is_some() { reached } else { outline.rows.len() };
 
     let item = |(index, (row, picture)): (usize, (&Row, &Html))| {
         // That a property holds is about the whole run, like the verdict above the picture.
-        let is_ahead = index >= reached && (is_bare || row.kind != RowKind::Verdict(Ending::Holds));
+        let is_ahead = index >= reached && row.kind != RowKind::Verdict(Ending::Holds);
         let class = classes!(is_ahead.then_some("to-come"), (row.kind == RowKind::Fold).then_some("fold"));
         let id = (index + 1 == reached).then_some(CURRENT_ID);
         html! {
@@ -38,7 +40,7 @@ pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
     // Safari drops the role of a list without markers.
     html! {
         <ol role="list" aria-label={app.text(&Text::new("Steps of the run", "运行步骤"))}>
-            { for outline.rows.iter().zip(pictures).enumerate().map(item) }
+            { for outline.rows.iter().zip(pictures).enumerate().take(shown).map(item) }
         </ol>
     }
 }
@@ -52,7 +54,8 @@ fn current_row(player: &PlayerState) -> Option<usize> {
 fn spoken(app: &AppContext, row: &Row) -> String {
     let number = row.number.map(|number| format!("{number}."));
     let time = row.at.map(|at| format!("({})", instant(at)));
-    [number, time, Some(app.text(&row.sentence))].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    let note = row.note.as_ref().map(|note| format!("({})", app.text(note)));
+    [number, time, Some(app.text(&row.sentence)), note].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 fn fold_button(app: &AppContext, row: &Row) -> Option<Html> {

@@ -1,26 +1,50 @@
-//! The run's subject beside its steps, at the playhead.
+//! The run's subject at the playhead: with its steps, or alone.
 
-use super::svg;
-use crate::ui::context::AppContext;
+use super::{svg, use_size};
+use crate::ui::context::{AppContext, AppProps};
 use faultline::picture::panel::{Painter, Subject};
+use faultline::state::shared::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SubjectProps {
     pub app: AppContext,
-    pub subject: Subject,
+    pub subject: Shared<Subject>,
+    /// The greatest height at which it stays at the lower edge while the steps scroll.
+    #[prop_or_default]
+    pub docks_up_to: Option<f64>,
 }
 
 #[component]
-pub(super) fn SubjectView(SubjectProps { app, subject }: &SubjectProps) -> Html {
+pub(super) fn SubjectView(SubjectProps { app, subject, docks_up_to }: &SubjectProps) -> Html {
     let player = &app.state.bench;
-    let painter = use_memo((player.run.clone(), *subject, app.language()), |_| RefCell::new(Painter::default()));
-    let drawn = use_memo((player.scene.clone(), *subject, app.language()), |(scene, subject, language)| {
-        let drawing = subject.draw(&mut painter.borrow_mut(), &player.run, *language, scene);
-        (svg(subject.width, subject.height, &drawing.groups.concat()), drawing.description)
+    let painter = use_memo((player.run.clone(), subject.clone(), app.language()), |_| RefCell::new(Painter::default()));
+    let drawn = use_memo((player.scene.clone(), subject.clone(), app.language()), |(scene, subject, language)| {
+        let (drawing, height) = subject.draw(&mut painter.borrow_mut(), &player.run, *language, scene);
+        (svg(subject.width, height, &drawing.groups.concat()), height, drawing.description)
     });
 
-    let (picture, description) = (*drawn).clone();
-    html! { <div class="sequence-subject" role="img" aria-label={description}>{ picture }</div> }
+    let (picture, height, description) = (*drawn).clone();
+    let docked = docks_up_to.is_some_and(|most| height <= most).then_some("docked");
+    html! { <div class={classes!("sequence-subject", docked)} role="img" aria-label={description}>{ picture }</div> }
+}
+
+/// Fills its parent.
+#[component]
+pub fn SubjectAlone(AppProps { app }: &AppProps) -> Html {
+    let player = &app.state.bench;
+    let container = use_node_ref();
+    let size = use_size(&container);
+    let subject = use_memo((player.run.clone(), size), |(run, size)| {
+        size.map(|(width, height)| Shared::new(Subject::of(run, width.into()).within(height.into())))
+    });
+
+    html! {
+        <div ref={container} class="sequence" data-event={player.cursor.to_string()}>
+            <div class="sequence-stage">
+                if let Some(subject) = (*subject).clone() { <SubjectView app={app.clone()} {subject} /> }
+            </div>
+        </div>
+    }
 }

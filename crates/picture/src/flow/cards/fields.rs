@@ -34,7 +34,7 @@ fn left(ends: Instant, now: Instant) -> Span {
     ends.max(now).since(now)
 }
 
-pub(super) struct Fields<'a> {
+pub(crate) struct Fields<'a> {
     pub scene: &'a Scene,
     pub fields: &'a [Field],
     /// One bit for each field that is highlighted.

@@ -3,6 +3,7 @@
 mod fields;
 mod status;
 
+pub(crate) use fields::Fields;
 pub use fields::value_text;
 pub use status::status;
 
@@ -17,7 +18,6 @@ use faultline_protocol::card::{Card, Icon};
 use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
-use fields::Fields;
 use status::Badge;
 
 /// The height of a card's first line, of each field where time runs right, and of each where it runs down.

@@ -36,7 +36,8 @@ impl Circle {
     /// The largest ring in an area.
     pub fn fit(area: Area, Placed { placement, .. }: Placed) -> Circle {
         let half = area.width.min(area.height) / 2.0;
-        let has_tags = half >= 150.0
+        let half_min = if placement.arcs.len() <= POINTS_MAX as usize { 95.0 } else { 150.0 };
+        let has_tags = half >= half_min
             && placement.shares.iter().all(|share| share.points <= POINTS_MAX)
             && placement.arcs.len() as f64 * TAG_GAP_PX <= 0.9 * TAU * (half - 18.0);
         let radius = (half - if has_tags { TAG_OFFSET_PX + 18.0 } else { 15.0 }).max(1.0);

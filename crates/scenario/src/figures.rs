@@ -1,7 +1,7 @@
-//! Measured values as text, for the app and the static pages.
+//! Measured values as text.
 
+use crate::run::Run;
 use faultline_check::{Extent, Measure, Unit};
-use faultline_scenario::run::Run;
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 

@@ -1,0 +1,164 @@
+//! A run's charts on a linear time axis, with a dashed line at each fault.
+
+use super::super::canvas::{Canvas, MUTED, STRONG};
+use super::super::ring::colour;
+use crate::chart::{DASHES, Frame, WIDTH};
+use crate::flow::Area;
+use crate::path::Path;
+use crate::svg::{self, Style};
+use crate::text_metrics::wrapped;
+use faultline_check::chart::{Chart, Series};
+use faultline_scenario::figures::amount;
+use faultline_scenario::outline::{RowKind, titled};
+use faultline_scenario::run::{Run, Scene};
+use faultline_scenario::words::instant;
+use faultline_sim::time::Instant;
+use faultline_text::{Text, say};
+
+const CHARTS_MAX: usize = 3;
+const FAULTS_MAX: usize = 4;
+const MARGIN_PX: f64 = 12.0;
+/// The room for the value axis.
+const AXIS_PX: f64 = 58.0;
+const LINE_PX: f64 = 17.0;
+/// The height of a plot that series share, and of a node's own.
+const PLOT_PX: f64 = 80.0;
+const TRACK_PX: f64 = 26.0;
+const TICK_GAP_PX: f64 = 64.0;
+/// Green comes last, because the third series is usually the failures.
+const COLOURS: [usize; 8] = [0, 4, 3, 1, 5, 6, 7, 2];
+const VALUE: Style = Style { class: "key tiny end", ..MUTED };
+
+/// The first charts that show anything.
+pub(super) fn of(run: &Run) -> Vec<Chart> {
+    run.charts().into_iter().filter(|chart| chart.has_lines() && chart.greatest() > 0).take(CHARTS_MAX).collect()
+}
+
+/// Returns the height.
+pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], scene: &Scene) -> f64 {
+    let run = canvas.run;
+    let faults = run.outline().rows.iter().filter(|row| matches!(row.kind, RowKind::Fault(_)));
+    let faults: Vec<(Instant, Text)> =
+        faults.map(|row| (run.trace.event(row.event).at, titled(&row.subject, &row.label))).collect();
+
+    let points = charts.iter().flat_map(|chart| &chart.series).filter_map(|series| series.points.last());
+    let end = points.map(|point| point.at.as_micros()).max().unwrap_or(0).max(1);
+    let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, end, faults: &faults, now: scene.at };
+    for chart in charts {
+        plots.chart(chart);
+    }
+    for (at, fault) in faults.iter().take(FAULTS_MAX) {
+        let at = instant(*at);
+        plots.paragraph(MUTED, &say!("Dashed line at {at}: {fault}", "{at} 处的虚线：{}", fault.zh));
+    }
+    plots.top + 4.0
+}
+
+/// Charts in progress, drawn down to `top`.
+struct Plots<'a, 'run> {
+    canvas: &'a mut Canvas<'run>,
+    right: f64,
+    top: f64,
+    /// Of the time axis, in microseconds.
+    end: u64,
+    faults: &'a [(Instant, Text)],
+    now: Instant,
+}
+
+impl Plots<'_, '_> {
+    fn x(&self, at: Instant) -> f64 {
+        AXIS_PX + (self.right - AXIS_PX) * (at.as_micros() as f64 / self.end as f64).min(1.0)
+    }
+
+    fn paragraph(&mut self, style: Style, text: &Text) {
+        let text = text.in_language(self.canvas.language);
+        for line in wrapped(text, self.right, style.size) {
+            self.top += LINE_PX;
+            svg::words(&mut self.canvas.svg, style.class, MARGIN_PX, self.top - 4.0, &line);
+        }
+        self.canvas.description.push(text.to_owned());
+    }
+
+    fn chart(&mut self, chart: &Chart) {
+        self.paragraph(STRONG, &chart.title);
+
+        // The lines of similar nodes would hide each other.
+        let series: Vec<(usize, &Series)> = chart.series.iter().enumerate().collect();
+        let has_tracks = series.len() > 1 && chart.series.iter().all(|series| series.node.is_some());
+        for shared in series.chunks(if has_tracks { 1 } else { series.len().max(1) }) {
+            self.legend(chart, shared);
+            self.plot(chart, shared, if has_tracks { TRACK_PX } else { PLOT_PX });
+        }
+        self.time_axis();
+    }
+
+    /// Each series with its peak.
+    fn legend(&mut self, chart: &Chart, series: &[(usize, &Series)]) {
+        const SAMPLE_PX: f64 = 22.0;
+        let mut x = AXIS_PX;
+        self.top += LINE_PX;
+        for (position, (index, Series { name, points, .. })) in series.iter().enumerate() {
+            let peak = amount(points.iter().filter_map(|point| point.value).max().unwrap_or(0), chart.unit);
+            let label = say!("{name} (peak {peak})", "{}（峰值 {peak}）", name.zh);
+            let width = SAMPLE_PX + self.canvas.width(MUTED, &label);
+            if x > AXIS_PX && x + width > self.right {
+                x = AXIS_PX;
+                self.top += LINE_PX;
+            }
+
+            let mut sample = Path::default();
+            sample.stroke((x, self.top - 8.0), (x + SAMPLE_PX - 5.0, self.top - 8.0));
+            self.line(*index, position, &sample.text());
+            self.canvas.say(MUTED, (x + SAMPLE_PX, self.top - 4.0), &label, self.right + MARGIN_PX - x - SAMPLE_PX);
+            x += width + MARGIN_PX;
+        }
+    }
+
+    fn line(&mut self, index: usize, position: usize, path: &str) {
+        let dashes = Some(DASHES[position % DASHES.len()]).filter(|it| !it.is_empty()).unwrap_or("none");
+        self.canvas.svg += &format!(
+            "<path class=\"series {}\" stroke-dasharray=\"{dashes}\" d=\"{path}\"/>",
+            colour(COLOURS[index % COLOURS.len()])
+        );
+    }
+
+    fn plot(&mut self, chart: &Chart, series: &[(usize, &Series)], height: f64) {
+        let area = Area { x: AXIS_PX, y: self.top + 4.0, width: self.right - AXIS_PX, height };
+        let bottom = area.y + height;
+        let most = chart.greatest();
+
+        let mut levels = Path::default();
+        for (y, value) in [(area.y, most), (bottom, 0)] {
+            levels.stroke((area.x - 3.0, y), (self.right, y));
+            VALUE.write(&mut self.canvas.svg, (area.x - 6.0, y + 4.0), &amount(value, chart.unit), AXIS_PX - 8.0);
+        }
+        let mut faults = Path::default();
+        for (at, _) in self.faults {
+            faults.stroke((self.x(*at), area.y), (self.x(*at), bottom));
+        }
+        let mut playhead = Path::default();
+        playhead.stroke((self.x(self.now), area.y), (self.x(self.now), bottom));
+        for (class, path) in [("hatch", levels), ("flight", faults), ("playhead", playhead)] {
+            svg::path(&mut self.canvas.svg, class, path);
+        }
+
+        for (position, (index, series)) in series.iter().enumerate() {
+            let frame = Frame { place: &|at| self.x(at) / WIDTH, most, top: area.y, bottom };
+            let path = frame.line_until(&series.points, chart.shape, self.right);
+            self.line(*index, position, &path);
+        }
+        self.top = bottom + 3.0;
+    }
+
+    /// Ticks at multiples of 1, 2 or 5.
+    fn time_axis(&mut self) {
+        let least = (self.end as f64 * TICK_GAP_PX / (self.right - AXIS_PX)) as u64 + 1;
+        let unit = 10_u64.pow(least.ilog10());
+        let step = [unit, 2 * unit, 5 * unit].into_iter().find(|step| *step >= least).unwrap_or(10 * unit);
+        for at in (1..=self.end / step).map(|number| Instant::from_micros(number * step)) {
+            let x = self.x(at);
+            svg::words(&mut self.canvas.svg, "tick", x, self.top + 11.0, &instant(at));
+        }
+        self.top += LINE_PX + 6.0;
+    }
+}

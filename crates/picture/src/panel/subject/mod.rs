@@ -1,0 +1,201 @@
+//! What a run is about, as a large picture that follows the playhead: its panel, charts, logs or lists, or else its nodes' state.
+
+mod charts;
+mod lists;
+mod nodes;
+
+use super::canvas::Canvas;
+use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, views_per_row};
+use crate::flow::Area;
+use faultline_check::chart::{Chart, Shape};
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::{ConditionKind, Panel};
+use faultline_sim::trace::{NodeId, StretchKind};
+use faultline_text::{Language, Text};
+
+/// A subject is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
+const PANEL_PX: f64 = 380.0;
+const SCALES: (f64, f64) = (1.1, 1.4);
+const TOP_PX: f64 = 10.0;
+/// The least and the usual height of a ring with its legend.
+const RING_PX: (f64, f64) = (300.0, 464.0);
+const WIDTH_PX_MIN: f64 = 240.0;
+/// Charts say little about a shorter run.
+const LOAD_EVENTS_MIN: u32 = 60;
+
+/// What kind of subject a run has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Topic {
+    Panel(Kind),
+    Charts,
+    Logs,
+    /// What each node stores, such as the tables of each shard.
+    Lists,
+    /// The nodes' cards, which every run has.
+    Nodes,
+}
+
+impl Topic {
+    pub fn of(run: &Run) -> Topic {
+        let kind = Kind::of(run).filter(|kind| !kind.is_optional(run));
+        if kind != Some(Kind::Ring) && is_about_load(run) {
+            return Topic::Charts;
+        }
+
+        let scene = run.scene(run.story().decisive);
+        match kind {
+            Some(kind) => Topic::Panel(kind),
+            None if nodes::has_logs(&scene) => Topic::Logs,
+            None if lists::of(&scene).is_some() => Topic::Lists,
+            None => Topic::Nodes,
+        }
+    }
+
+    /// Whether it answers the run's question better than its messages, which explain nothing about load or distribution.
+    pub(crate) fn stands_alone(self, run: &Run) -> bool {
+        let is_about_placement = |panel: &Panel| matches!(panel, Panel::Shards(shards) if shards.tells_all);
+        match self {
+            Topic::Charts | Topic::Panel(Kind::Ring) => true,
+            Topic::Panel(Kind::Shards { .. }) => run.scene(run.story().decisive).panels.iter().any(is_about_placement),
+            _ => false,
+        }
+    }
+
+    /// Whether it is worth the room below the steps. Their rows name the nodes' state and lists, if anything changes them.
+    pub(crate) fn adds_to(self, run: &Run) -> bool {
+        match self {
+            Topic::Nodes => false,
+            // A user's program may use its database as a mere store.
+            Topic::Panel(Kind::Tables { .. }) if run.scenario.own_source().is_some() => {
+                let is_contended = |panel: &Panel| matches!(panel, Panel::Tables(it) if it.lanes.iter().any(|lane| !lane.waits_for.is_empty()));
+                run.scene(run.story().decisive).panels.iter().any(is_contended)
+            }
+            Topic::Lists => run.outline().rows.iter().all(|row| row.effects.is_empty()),
+            _ => true,
+        }
+    }
+
+    pub fn name(self) -> Text {
+        match self {
+            Topic::Panel(Kind::Queue | Kind::Lock) => Text::new("Queue", "等待队列"),
+            Topic::Panel(Kind::Ring) => Text::new("Keys", "key 分布"),
+            Topic::Panel(Kind::Shards { .. }) => Text::new("Shards", "分片"),
+            Topic::Panel(Kind::Tables { .. }) => Text::new("Index", "索引"),
+            Topic::Charts => Text::new("Charts", "图表"),
+            Topic::Logs => Text::new("Logs", "日志"),
+            Topic::Panel(_) | Topic::Lists | Topic::Nodes => Text::new("State", "状态"),
+        }
+    }
+
+    fn key(self) -> &'static str {
+        match self {
+            Topic::Panel(kind) => kind.key(),
+            Topic::Charts => "charts",
+            Topic::Logs => "logs",
+            Topic::Lists => "lists",
+            Topic::Nodes => "nodes",
+        }
+    }
+}
+
+/// A run's subject at one width.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Subject {
+    pub topic: Topic,
+    pub width: f64,
+    scale: f64,
+    /// The height of a ring with its legend.
+    ring_px: f64,
+    /// They take the whole trace, so they are computed once.
+    charts: Vec<Chart>,
+}
+
+impl Subject {
+    pub fn of(run: &Run, width: f64) -> Subject {
+        let topic = Topic::of(run);
+        let width = width.clamp(
+            WIDTH_PX_MIN,
+            match topic {
+                Topic::Panel(Kind::Queue | Kind::Lock) => 400.0,
+                // Its legend is then beside it.
+                Topic::Panel(Kind::Ring) if width >= 860.0 => 1_000.0,
+                Topic::Panel(Kind::Ring) | Topic::Logs | Topic::Nodes => 600.0,
+                _ => 860.0,
+            },
+        );
+        let scale = match topic {
+            Topic::Panel(kind) if kind != Kind::Ring => {
+                ((width / PANEL_PX * 10.0).floor() / 10.0).clamp(SCALES.0, SCALES.1)
+            }
+            _ => SCALES.0,
+        };
+        let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
+        Subject { topic, width, scale, ring_px: RING_PX.1, charts }
+    }
+
+    /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
+    #[must_use]
+    pub fn within(self, height: f64) -> Subject {
+        Subject { ring_px: ((height - TOP_PX - 1.0) / self.scale).clamp(RING_PX.0, RING_PX.1), ..self }
+    }
+
+    /// The picture of a scene, and its height.
+    pub fn draw(&self, painter: &mut Painter, run: &Run, language: Language, scene: &Scene) -> (Drawing, f64) {
+        let Subject { topic, scale, .. } = *self;
+        let width = self.width / scale;
+        let mut canvas = Canvas::new(run, language);
+        let height = match topic {
+            Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
+            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, scene),
+            Topic::Lists => lists::draw(&mut canvas, width, scene),
+            Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
+        };
+
+        let key = topic.key();
+        let group =
+            format!("<g data-panel=\"{key}\" transform=\"translate(0 {TOP_PX}) scale({scale})\">{}</g>", canvas.svg);
+        (Drawing { description: canvas.description.join(", "), groups: vec![group] }, (height * scale + TOP_PX).ceil())
+    }
+}
+
+/// Whether a run is long enough to have rates. If it corrupts data, the few messages that do so matter more.
+fn is_about_load(run: &Run) -> bool {
+    let corrupts = run.story().note.is_some()
+        && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
+    let has_rates = || charts::of(run).iter().any(|chart| chart.shape == Shape::Slopes);
+    run.has_charts() && run.len() >= LOAD_EVENTS_MIN && !corrupts && has_rates()
+}
+
+/// Draws a panel, and returns its height.
+fn panel(canvas: &mut Canvas, painter: &mut Painter, kind: Kind, (width, ring_px): (f64, f64), scene: &Scene) -> f64 {
+    let height = match kind {
+        Kind::Queue | Kind::Lock => queue::list_height(contenders(canvas.run)),
+        Kind::Ring => ring_px,
+        Kind::Shards { count } => shards::height(count, width),
+        Kind::Sum => sum::HEIGHT_PX,
+        Kind::Views { count } => count.div_ceil(views_per_row(width)) as f64 * VIEW_ROW_PX,
+        Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
+    };
+    let area = Area { x: 0.0, y: 0.0, width, height };
+
+    match scene.panels.iter().find_map(|panel| if let Panel::Queue(queue) = panel { Some(queue) } else { None }) {
+        Some(queue) => queue::draw_list(canvas, area, (queue, kind), scene),
+        None => {
+            let drawing = painter.draw_in(canvas.run, canvas.language, kind, (area, 0.0), scene);
+            canvas.svg = drawing.groups.concat();
+            canvas.description.push(drawing.description);
+        }
+    }
+    height
+}
+
+/// How many nodes ever hold or await a lock.
+fn contenders(run: &Run) -> usize {
+    let contends = |node: NodeId| {
+        let mut own = run.trace.stretches.iter().filter(|stretch| stretch.node == node);
+        own.any(|it| matches!(&it.what, StretchKind::Condition(it) if matches!(it.kind, ConditionKind::Holds | ConditionKind::WaitsForLock)))
+    };
+    (0..run.topology.nodes.len() as u8).map(NodeId).filter(|node| contends(*node)).count()
+}

@@ -1,0 +1,69 @@
+//! The nodes' cards as a table. If some nodes replicate a log, it has only their logs, one below the other.
+
+use super::super::canvas::{Canvas, MUTED, STRONG};
+use crate::flow::Area;
+use crate::flow::cards::{Fields, status, value_text};
+use crate::path::Path;
+use crate::svg::{self, Style};
+use faultline_protocol::card::{Card, Field, FieldValue};
+use faultline_scenario::outline::titled;
+use faultline_scenario::run::Scene;
+use faultline_sim::trace::NodeId;
+use faultline_text::Text;
+
+const MARGIN_PX: f64 = 12.0;
+const TITLE_PX: f64 = 24.0;
+const NAME_PX: f64 = 112.0;
+const ROW_PX: f64 = 20.0;
+const FIELDS_MAX: usize = 3;
+
+fn is_log(field: &Field) -> bool {
+    matches!(field.value, FieldValue::Log { .. })
+}
+
+/// Whether several nodes have a log to compare.
+pub(super) fn has_logs(scene: &Scene) -> bool {
+    scene.cards.iter().filter(|card| has_log(card)).count() > 1
+}
+
+fn has_log(card: &Card) -> bool {
+    card.fields.iter().any(is_log)
+}
+
+/// Returns the height.
+pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
+    let has_logs = has_logs(scene);
+    let room = width - 2.0 * MARGIN_PX;
+    let title = if has_logs { Text::new("Logs", "日志") } else { Text::new("Node state", "节点状态") };
+    canvas.heading(&title, (MARGIN_PX, room), scene);
+
+    let mut top = TITLE_PX;
+    let mut rules = Path::default();
+    for (card, node) in scene.cards.iter().zip(0..=u8::MAX).filter(|(card, _)| has_log(card) || !has_logs) {
+        let fields: Vec<Field> =
+            card.fields.iter().filter(|field| is_log(field) || !has_logs).take(FIELDS_MAX).cloned().collect();
+        let height = (fields.len() as f64 * ROW_PX).max(32.0) + 8.0;
+        rules.stroke((MARGIN_PX, top), (width - MARGIN_PX, top));
+
+        let style = if card.alert.is_some() { Style { class: "tiny wrong", ..MUTED } } else { MUTED };
+        canvas.say(STRONG, (MARGIN_PX, top + 17.0), &canvas.name(NodeId(node)), NAME_PX - 6.0);
+        canvas.say(style, (MARGIN_PX, top + 33.0), &status(canvas.run, scene, NodeId(node)), NAME_PX - 6.0);
+
+        let y = top + (height - fields.len() as f64 * ROW_PX) / 2.0;
+        let row = Area { x: MARGIN_PX + NAME_PX, y, width: room - NAME_PX, height: ROW_PX };
+        Fields { scene, fields: &fields, changed: 0, language: canvas.language }.rows(&mut canvas.svg, row, FIELDS_MAX);
+        for field in &fields {
+            let text = titled(&field.label, &value_text(&field.value, scene.at));
+            canvas.description.push(text.in_language(canvas.language).to_owned());
+        }
+        top += height;
+    }
+    svg::path(&mut canvas.svg, "hatch", rules);
+
+    if has_logs {
+        let key = Text::new("Filled: committed. Dashed: awaiting commit.", "实心：已提交；虚线：尚未确认提交");
+        canvas.say(MUTED, (MARGIN_PX, top + 12.0), &key, room);
+        top += ROW_PX;
+    }
+    top
+}

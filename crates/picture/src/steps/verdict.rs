@@ -1,0 +1,37 @@
+//! The box that says what became of the headline property.
+
+use super::Strip;
+use super::strip::{Block, INSET_PX, LABEL, PADDING_PX, STRONG};
+use crate::flow::Area;
+use crate::svg;
+use faultline_scenario::outline::{Ending, Row};
+use faultline_text::Language;
+
+/// Draws it between two edges, and returns the height of its middle.
+pub(super) fn draw(
+    strip: &mut Strip,
+    (left, right): (f64, f64),
+    (row, ending): (&Row, Ending),
+    language: Language,
+) -> f64 {
+    let (shape, tone) = match ending {
+        Ending::Violated => ("culprit", "culprit"),
+        Ending::Holds => ("holds", "holds"),
+        _ => ("timer", "waiting"),
+    };
+    let room = right - left - 2.0 * INSET_PX;
+    let heading = Block::of(&format!("{} {}", ending.sign(), row.label.in_language(language)), STRONG, room);
+    let details = row.details.iter().map(|detail| (Block::of(detail.in_language(language), LABEL, room), ""));
+    let blocks: Vec<(Block, &str)> = [(heading, tone)].into_iter().chain(details).collect();
+
+    let height = blocks.iter().map(|(block, _)| block.height()).sum::<f64>() + 2.0 * PADDING_PX;
+    svg::rect(&mut strip.svg, shape, Area { x: left, y: PADDING_PX, width: right - left, height }, 8.0);
+    let mut top = 2.0 * PADDING_PX;
+    for (block, tone) in &blocks {
+        strip.write(block, tone, f64::midpoint(left, right), top);
+        top += block.height();
+    }
+
+    strip.height = PADDING_PX + height;
+    PADDING_PX + height / 2.0
+}

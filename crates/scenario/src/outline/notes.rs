@@ -1,0 +1,59 @@
+//! The notes under the steps. A label says what is sent, and the protocol's narration of a few rows says why it matters.
+
+use super::order::{Moment, Part, Phase};
+use super::relevance::{Sentence, stems};
+use super::{Row, Source};
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::{EventIndex, NodeId};
+
+const NOTES_MAX: usize = 3;
+/// What it adds to an event's relevance to be the decisive one, and the least relevance of a note.
+const DECISIVE: u32 = 120;
+const RELEVANCE_MIN: u32 = 120;
+/// A note has at least this many words that its row has not.
+const NEW_WORDS_MIN: usize = 2;
+
+/// Gives the rows that tell most a note.
+pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
+    let numbered = rows.iter_mut().filter(|row| row.number.is_some());
+    let mut rows: Vec<(&mut Row, &Part)> = numbered.zip(parts.iter().filter(|part| !part.is_verdict())).collect();
+
+    let weight =
+        |event: EventIndex| Some(source.relevance.at(event)?.0.weight + DECISIVE * u32::from(event == source.decisive));
+    let mut candidates: Vec<(u32, EventIndex, usize)> = Vec::new();
+    for (row, (_, part)) in rows.iter().enumerate() {
+        candidates.extend(narrated(source, part).filter_map(|event| Some((weight(event)?, event, row))));
+    }
+
+    // Of equal sentences, the one nearest to the decisive event explains it.
+    candidates.retain(|(weight, ..)| *weight >= RELEVANCE_MIN);
+    sort_by_key(&mut candidates, |(weight, event, _)| (u32::MAX - weight, event.abs_diff(source.decisive)));
+
+    let labels: Vec<Vec<u32>> = rows.iter().map(|(row, _)| stems(&row.sentence.en)).collect();
+    let mut said: Vec<&[u32]> = Vec::new();
+    for (_, event, index) in candidates {
+        let Some((Sentence { stems: words, .. }, note)) = source.relevance.at(event) else { continue };
+        let adds_to = |known: &[u32]| words.iter().filter(|word| !known.contains(word)).count() >= NEW_WORDS_MIN;
+        let is_new = adds_to(&labels[index])
+            && said.iter().all(|it| adds_to(it))
+            && rows.iter().all(|(row, _)| row.label != *note);
+
+        let (row, _) = &mut rows[index];
+        if is_new && row.note.is_none() && said.len() < NOTES_MAX {
+            row.note = Some(note.clone());
+            said.push(words);
+        }
+    }
+}
+
+/// The events of a part at which a node handles something. Of several responses, only those count on which the node acts,
+/// because "1 of 2 votes" would be out of date under a row that has both.
+fn narrated(source: Source, part: &Part) -> impl Iterator<Item = EventIndex> {
+    let handled = || part.moments.iter().filter(|(_, moment)| moment.phase == Phase::During);
+    let counts = move |(node, moment): &&(NodeId, Moment)| {
+        handled().filter(|(other, _)| other == node).count() == 1 || source.run.trace.steps_of(moment.event).len() > 1
+    };
+    let events =
+        handled().filter(counts).map(move |(_, moment)| source.restarted(moment.event).unwrap_or(moment.event));
+    events.flat_map(move |event| [Some(event), source.synced(event)]).flatten()
+}

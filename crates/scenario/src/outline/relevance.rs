@@ -1,0 +1,135 @@
+//! Which events a scenario is about, judged by their narration. Cards miss a cause that changes nothing, such as a delete
+//! that leaves a lease valid.
+//!
+//! A sentence is relevant if it does not occur without the scenario's faults or settings, or if it shares rare words with the
+//! scenario's question and answer. Sentences that differ only in their numbers count as one.
+
+use crate::run::Run;
+use crate::story::{category, hash};
+use crate::{Scenario, variants};
+use faultline_protocol::Values;
+use faultline_sim::driver::Limits;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+
+/// How much of a run is read, and how much is compared. Every variant takes a run and its narration.
+const READ_EVENTS_MAX: EventIndex = 1_500;
+const COMPARED_EVENTS_MAX: EventIndex = 400;
+/// What the sentences that one variant lacks weigh together: usually, and if it has another verdict.
+const VARIANT: u32 = 200;
+const DECIDING_VARIANT: u32 = 900;
+/// What the sentences that have one word of the answer weigh together.
+const WORD: u32 = 160;
+/// Shorter words are ignored, and longer ones are compared by their beginning.
+const STEM_BYTES: (usize, usize) = (4, 5);
+const FUNCTION_WORDS: &str = "that this with from have been does their them they then than there which what when while will would \
+    into only each every also after before other because";
+
+#[derive(Default)]
+pub(super) struct Relevance {
+    pub sentences: Vec<Sentence>,
+    /// For each event that was read, the index of its sentence, and its exact words.
+    of_event: Vec<Option<(usize, Text)>>,
+}
+
+pub(super) struct Sentence {
+    /// Its first event after a fault, or else its first.
+    pub event: EventIndex,
+    pub weight: u32,
+    kind: u32,
+    pub stems: Vec<u32>,
+}
+
+impl Relevance {
+    /// Of the events up to `last`.
+    pub fn of(run: &Run, last: EventIndex) -> Relevance {
+        // A user's program narrates only its values.
+        if run.scenario.own_source().is_some() || run.is_remote() {
+            return Relevance::default();
+        }
+
+        let mut relevance = Relevance::read(run, last.min(READ_EVENTS_MAX));
+        relevance.weigh_words(run);
+        // A fixed interleaving fits no variant.
+        if run.scenario.schedule.is_none() {
+            relevance.weigh_differences(run);
+        }
+        relevance
+    }
+
+    pub fn at(&self, event: EventIndex) -> Option<(&Sentence, &Text)> {
+        let (index, words) = self.of_event.get(event as usize)?.as_ref()?;
+        Some((&self.sentences[*index], words))
+    }
+
+    fn read(run: &Run, last: EventIndex) -> Relevance {
+        let first_fault = run.trace.struck.iter().flatten().min().map_or(0, |step| run.trace.event_of(*step));
+        let mut sentences: Vec<Sentence> = Vec::new();
+        let mut of_event = Vec::new();
+
+        for (event, narration) in (0..=last).zip(run.own_narration()) {
+            let Some(narration) = narration else {
+                of_event.push(None);
+                continue;
+            };
+
+            let kind = category(0, &narration.en);
+            let index = sentences.iter().position(|sentence| sentence.kind == kind).unwrap_or_else(|| {
+                sentences.push(Sentence { event, weight: 0, kind, stems: stems(&narration.en) });
+                sentences.len() - 1
+            });
+            if sentences[index].event < first_fault && first_fault <= event {
+                sentences[index].event = event;
+            }
+            of_event.push(Some((index, narration)));
+        }
+        Relevance { sentences, of_event }
+    }
+
+    fn weigh_words(&mut self, run: &Run) {
+        let Some(origin) = run.scenario.origin.filter(|origin| origin.scenario().faults == run.scenario.faults) else {
+            return;
+        };
+        for stem in stems(&format!("{} {}", origin.entry.question, origin.entry.answer)) {
+            self.share(WORD, &|sentence| sentence.stems.contains(&stem));
+        }
+    }
+
+    fn weigh_differences(&mut self, run: &Run) {
+        let scenario = &run.scenario;
+        let mut variants = variants::undone(run, Values::defaults(scenario.protocol.parameters()));
+        if !scenario.faults.is_empty() {
+            variants.push(Scenario { faults: Vec::new(), ..scenario.clone() });
+        }
+
+        for variant in variants {
+            let variant = Run::within(variant, Limits { events_max: COMPARED_EVENTS_MAX, ..Limits::default() });
+            let usual = Relevance::read(&variant, COMPARED_EVENTS_MAX).sentences;
+            let decides = !variant.ending.is_limit() && variant.failed().is_some() != run.failed().is_some();
+            self.share(if decides { DECIDING_VARIANT } else { VARIANT }, &|sentence| {
+                sentence.event < COMPARED_EVENTS_MAX && usual.iter().all(|other| other.kind != sentence.kind)
+            });
+        }
+    }
+
+    /// Divides a weight among some sentences: the fewer they are, the more each tells.
+    fn share(&mut self, weight: u32, applies: &dyn Fn(&Sentence) -> bool) {
+        let chosen: Vec<&mut Sentence> = self.sentences.iter_mut().filter(|sentence| applies(sentence)).collect();
+        let count = chosen.len() as u32;
+        chosen.into_iter().for_each(|sentence| sentence.weight += weight / count);
+    }
+}
+
+/// Hashes of the beginnings of an English text's content words, each once.
+pub(super) fn stems(text: &str) -> Vec<u32> {
+    let text = text.to_ascii_lowercase();
+    let is_content = |word: &&str| word.len() >= STEM_BYTES.0 && FUNCTION_WORDS.split(' ').all(|other| other != *word);
+    let words = text.split(|letter: char| !letter.is_ascii_alphabetic()).filter(is_content);
+
+    let mut stems: Vec<u32> =
+        words.map(|word| hash(0, &mut word.trim_end_matches('s').bytes().take(STEM_BYTES.1))).collect();
+    sort_by_key(&mut stems, |stem| *stem);
+    stems.dedup();
+    stems
+}

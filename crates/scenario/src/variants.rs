@@ -1,0 +1,32 @@
+//! A scenario with its settings undone. Comparing the runs shows what a setting does.
+
+use crate::Scenario;
+use crate::node_map::NodeMap;
+use crate::run::Run;
+use faultline_protocol::Values;
+
+/// How many changed settings are undone one at a time. Each takes a run.
+const SINGLE_SETTINGS_MAX: usize = 3;
+
+/// The run's scenario with each setting undone that differs from `original`, and then with all of them. Single settings
+/// come first, because an unrelated one would shift the events that are compared.
+pub(crate) fn undone(run: &Run, original: Values) -> Vec<Scenario> {
+    let scenario = &run.scenario;
+    let protocol = scenario.protocol;
+    let without = |key| {
+        let mut values = scenario.values.clone();
+        values.set(key, original.get(key)?);
+        (values != scenario.values && protocol.conflict(&values).is_none()).then_some(values)
+    };
+    let singles = protocol.parameters().iter().filter_map(|parameter| without(parameter.key));
+    let mut variants: Vec<Values> = singles.take(SINGLE_SETTINGS_MAX).collect();
+    if original != scenario.values && !variants.contains(&original) {
+        variants.push(original);
+    }
+    let with = |values| {
+        let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
+        let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
+        Scenario { values, faults, ..scenario.clone() }
+    };
+    variants.into_iter().map(with).collect()
+}
