@@ -62,6 +62,14 @@ function linesBefore({ path, source }) {
 const unescaped = (text) => text.replace(/&(lt|gt|quot|#39|apos|amp);/g, (_, name) => ({ lt: "<", gt: ">", quot: '"', amp: "&" })[/** @type {"lt"} */ (name)] ?? "'");
 
 /**
+ * A link with this key, unless it has it already or there is no value.
+ * @param {string} link
+ * @param {string} key
+ * @param {string | undefined} value
+ */
+const withDefault = (link, key, value) => (value && !new RegExp(`[?&]${key}=`).test(link) ? link.replace(/\?|$/, `?${key}=${value}&`).replace(/&$/, "") : link);
+
+/**
  * Whether a fence's info string may mark a design. The command line reads the rest of it.
  * @param {string} info
  */
@@ -123,7 +131,9 @@ export class Embedder {
     const linked = capture(["link", design], files);
     if (linked.code !== 0) return linked.errors;
     const link = linked.output.trim();
-    const shown = this.#lang && !/[?&]lang=/.test(link) ? link.replace(/\?|$/, `?lang=${this.#lang}&`).replace(/&$/, "") : link;
+    // A program may have a parameter of that name, which takes precedence.
+    const isTaken = capture(["link", withDefault(link, "picture", "steps")]).code !== 0;
+    const shown = withDefault(withDefault(link, "picture", isTaken ? undefined : "steps"), "lang", this.#lang);
     const { code, output: picture, errors } = capture(["export", shown, "--as", "svg"]);
     if (code !== 0) return errors;
     const [, width = "", height = ""] = /width="(\d+)" height="(\d+)"/.exec(picture) ?? [];

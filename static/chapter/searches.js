@@ -14,7 +14,7 @@ function showFinding(stage, link) {
   finding.hidden = !link;
   if (!link) return;
   const run = document.createElement("fault-line");
-  run.setAttribute("src", `${address(link)}&readonly=1`);
+  run.setAttribute("src", `${address(link)}&readonly=1&picture=steps`);
   run.setAttribute("theme", "host");
   finding.querySelector("a").href = address(link);
   finding.prepend(run);

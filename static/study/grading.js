@@ -37,7 +37,7 @@ function showRun({ link, workload, given_line: givenLine, step, marks }) {
   find("#given-code").dataset.firstLine = `${givenLine}`;
 
   const run = /** @type {import("./page.js").Run} */ (document.createElement("fault-line"));
-  run.setAttribute("src", `${address(link)}&readonly=1`);
+  run.setAttribute("src", `${address(link)}&readonly=1&picture=steps`);
   run.setAttribute("theme", "host");
   run.addEventListener("step", (event) => isCurrent() && mark(marks[/** @type {CustomEvent} */ (event).detail.number] ?? ""));
   const advice = say("Step through the run with ‹ and ›. The code highlights the lines that each step runs.", "用 ‹ 和 › 单步查看这次运行，代码中会标出每一步执行的行。");

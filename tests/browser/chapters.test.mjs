@@ -28,9 +28,9 @@ const frame = (page, stage) => page.frameLocator(`#${stage} fault-line >> iframe
 /** Waits until the run of a stage is drawn up to the step that the chapter is at. */
 async function drawn(page, stage) {
   const step = await page.locator(`#${stage} fault-line`).getAttribute("data-step");
-  await frame(page, stage).locator(`svg.paper[data-written="${step - 1}"]`).waitFor();
+  await frame(page, stage).locator(`.sequence[data-event="${step - 1}"] .sequence-stage`).waitFor();
 }
-const tears = (page, stage) => frame(page, stage).locator("g.note");
+const tears = (page, stage) => frame(page, stage).locator(".sequence li:not(.to-come)", { hasText: "✗" });
 /** Taps through the steps of a stage; gives all that was said. */
 async function readThrough(page, stage) {
   const said = [await here(page, stage)];
@@ -134,17 +134,17 @@ for (const [stage, english, chinese] of [
   });
 }
 
-test("with the n-th server about one key in n moves on the ring", async () => {
+test("the ring starts with one point for each server, and moves the keys that its captions name", async () => {
   const visit = await chapter("consistent-hashing", phone);
   const { page } = visit;
-  await frame(page, "calm").locator(".inset .arc").first().waitFor();
-  await page.locator("#calm [data-next]").tap();
-  let before = "1000 keys";
-  for (const servers of [4, 5, 6]) {
-    await page.getByRole("button", { name: "One more server" }).tap();
-    before = await frame(page, "calm").locator(".inset .tally", { hasNotText: before }).textContent();
-    const moved = Number(/(\d+) of 1000/.exec(before)[1]);
-    assert.ok(Math.abs(moved - 1000 / servers) < 40, before);
+  const ring = frame(page, "calm").locator("[data-panel=ring]");
+  await drawn(page, "calm");
+  await ring.getByText("Provider 1: 12 keys").waitFor();
+  assert.deepEqual((await ring.getByText(/^P\d$/).allTextContents()).sort(), ["P1", "P2", "P3"]);
+  for (const shown of ["key 9 → Provider 1", "Provider 1: 12 keys", "4 of 12", "0 of 12"]) {
+    await page.locator("#calm [data-next]").tap();
+    await drawn(page, "calm");
+    await ring.getByText(shown).waitFor();
   }
   visit.assertQuiet();
   await visit.close();
@@ -230,10 +230,9 @@ test("a task is solved by pointing at the run", async () => {
   const { page } = visit;
   await page.locator("#task fault-line").scrollIntoViewIfNeeded();
   await page.waitForFunction(() => document.querySelector("#task fault-line").shown);
-  const flow = frame(page, "task").locator("#flow");
-  for (let step = 0; step < 9; step++) await flow.press("ArrowRight");
-  // The first key selects the line of c2, the second that of c1, which has just got the lock.
-  for (const key of ["ArrowUp", "ArrowUp", "Enter"]) await flow.press(key);
+  // After the first row, Client 1 has the lock.
+  await frame(page, "task").locator("#flow").press("ArrowDown");
+  await frame(page, "task").getByRole("button", { name: "Inject a fault into Client 1" }).click();
   await frame(page, "task").locator(".popover", { hasText: "Holder" }).getByRole("menuitem", { name: "Pause" }).click();
   await headline(page, "task", "Solved");
   assert.match(await page.locator(".judging a").getAttribute("href"), /pause=c1/);
@@ -269,7 +268,7 @@ test("while a chapter asks for a guess, its picture shows nothing of the future"
   await visit.page.locator("#guess").scrollIntoViewIfNeeded();
   await drawn(visit.page, "guess");
   const picture = frame(visit.page, "guess");
-  assert.equal(await picture.locator("#flow .ahead path:visible, .answer, .verdict-line").count(), 0);
+  assert.equal(await picture.locator("#flow .to-come, .answer, .verdict-line").count(), 0);
   assert.doesNotMatch(await picture.locator("#flow").textContent(), /overwritten/);
   visit.assertQuiet();
   await visit.close();

@@ -2,10 +2,11 @@
 
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
+use faultline_picture::steps::stage::suited_to;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Link, Picture};
+use faultline_scenario::link::{Diagram, Link, Picture};
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
@@ -19,6 +20,13 @@ pub(super) struct Staged {
 }
 
 impl Staged {
+    /// Captions describe messages, so a run about load has the timeline beside its charts, unless its link names a picture.
+    fn of(id: &'static str, mut link: Link) -> Staged {
+        let run = Run::of(link.scenario.clone());
+        link.picture.get_or_insert(if suited_to(&run) == Diagram::Steps { Diagram::Steps } else { Diagram::Timeline });
+        Staged { id, link, run }
+    }
+
     /// The link for a frame without controls or narration, which the chapter provides.
     pub fn bare(&self) -> Link {
         Link { readonly: true, only: self.link.only.or(Some(Picture::Messages)), ..self.link.clone() }
@@ -41,13 +49,12 @@ pub(super) struct Runs {
 impl Runs {
     pub fn of(chapter: &Chapter, catalogue: Catalogue, thumbnails: &BTreeMap<&str, Thumbnail>) -> Read<Runs> {
         let Chapter { calm, guess, cure: fix, further, task, follow_ups, .. } = chapter;
-        let staged = |id, link: Link| Staged { id, run: Run::of(link.scenario.clone()), link };
         let (property, _) = guess.shown_by;
         Ok(Runs {
-            calm: staged("calm", Link::read(calm.run, catalogue)?),
-            guess: staged("guess", asking(guess.story.run, property, catalogue)?),
-            fix: staged("cure", asking(fix.run, property, catalogue)?),
-            task: staged("task", asking(task.search.run, task.search.property, catalogue)?),
+            calm: Staged::of("calm", Link::read(calm.run, catalogue)?),
+            guess: Staged::of("guess", asking(guess.story.run, property, catalogue)?),
+            fix: Staged::of("cure", asking(fix.run, property, catalogue)?),
+            task: Staged::of("task", asking(task.search.run, task.search.property, catalogue)?),
             attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,
             searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,
             further: further.as_ref().map(|(_, search)| search.outcome(catalogue, 0, &mut drop)).transpose()?,
