@@ -46,7 +46,7 @@ test("every scenario's page names itself, draws its run, and leads nowhere that 
     assert.equal(html.match(/<meta name="description"/g).length, 1, path);
     assert.match(html, /<meta property="og:description" content="[^"]{10,}" \/>/, path);
     assert.match(html, new RegExp(`name="faultline-scenario" content="1/${id}\\?lang=`));
-    assert.ok(html.match(/<path /g).length > 3 && !html.includes("<style"), `${path} draws nothing, or what its policy forbids`);
+    assert.ok(html.match(/<(path|rect) /g).length > 3 && !html.includes("<style"), `${path} draws nothing, or what its policy forbids`);
     const card = /<meta property="og:image" content="([^"]+)" \/>/.exec(html)?.[1];
     const file = [`${path}card.png`, `s/${id}/card.png`].find((file) => existsSync(join(dist, file)));
     assert.equal(card && new URL(card, address).href, file && site.url + file, `${path} names a card if and only if it has one`);

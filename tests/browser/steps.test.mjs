@@ -66,7 +66,7 @@ test("a tap on a row or a node injects a fault", () =>
   visiting(
     "1/2pc-all-yes",
     async (page) => {
-      await row(page, "prepare").tap();
+      await row(page, "prepare →").tap();
       await page.locator("[role=menuitem]", { hasText: "丢" }).first().tap();
       await address(page, /drop=/);
       await row(page, /丢失|未送达/).waitFor();

@@ -41,8 +41,9 @@ fn the_front_page_crashes_a_node_while_that_still_matters() {
     let redis = (0..).map(NodeId).find(|node| player.run.topology.display_name(*node).en == "Redis").unwrap();
     let event = telling_event(&player, redis).expect("the lock depends on Redis");
 
-    // Client 2 must not have got the lock yet.
-    assert!(player.run.trace.event(event).at < "31s".parse().unwrap());
+    // The lock has been granted, and the stale write is still to come.
+    let at = player.run.trace.event(event).at;
+    assert!(Instant::START < at && at < player.at(), "{at}");
 }
 
 #[test]

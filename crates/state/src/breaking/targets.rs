@@ -23,11 +23,11 @@ pub fn selected(player: &PlayerState) -> Vec<Target> {
     }
 }
 
-/// The first key step at which a crash of this node changes a verdict. A visitor who has not moved the playhead would
+/// The last key step at which a crash of this node changes a verdict. A visitor who has not moved the playhead would
 /// otherwise crash it after everything has happened.
 pub fn telling_event(player: &PlayerState, node: NodeId) -> Option<EventIndex> {
     let run = &player.run;
-    run.story().steps.iter().copied().find(|event| {
+    run.story().steps.iter().copied().rfind(|event| {
         let crash = Fault::Crash { node, place: injection_points(player, node, *event)[0] };
         let edited = edit(run, &Change::Add(vec![crash]));
         edited.is_ok_and(|edited| !changes(run, &Run::of(edited.scenario)).is_empty())
