@@ -84,7 +84,7 @@ test("plain markdown-it takes the options, and a folder that is not the plugin's
   const rendered = (options) => execute("node", ["--input-type=module"], { cwd: blog.folder, input: render(options) });
 
   const { output } = await rendered({ site: "https://example.com/lab", lang: "zh", keepCode: false });
-  assert.equal(output.match(/<fault-line src="https:\/\/example.com\/lab\/index.html#1\/[\w-]+\?lang=zh&amp;picture=steps/g).length, 3);
+  assert.equal(output.match(/<fault-line src="https:\/\/example.com\/lab\/index.html#1\/[\w-]+\?lang=zh&#38;picture=steps/g).length, 3);
   assert.ok(output.includes('<script src="https://example.com/lab/fault-line.js" defer>') && !/<pre|<img src=x|\{\{/.test(output), output);
   assert.match((await rendered({})).complaint, /faultline-embed was not made by this plugin/);
 });
