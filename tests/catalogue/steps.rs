@@ -95,7 +95,7 @@ fn opening_every_fold_shows_every_message() {
     let mut outline = run.outline().clone();
     for _ in 0..run.trace.messages.len() {
         let Some(fold) = outline.rows.iter().find_map(|row| row.fold.clone()) else { break };
-        outline = Outline::of(&run, &[&outline.opened[..], &[fold.events]].concat());
+        outline = outline.opening(&run, fold.events);
     }
 
     for message in 0..run.trace.messages.len() as MessageIndex {

@@ -5,6 +5,7 @@
 //! the crates that hold them need every family's folder. Cargo's `links` metadata passes these folders up, which also
 //! works between packaged crates.
 
+mod annotations;
 mod chapters;
 mod document;
 mod index;
@@ -23,15 +24,17 @@ use tree::Tree;
 /// The `links` metadata key that passes content folders to dependent build scripts.
 const FOLDERS: &str = "CONTENT";
 
-/// The build script of a protocol family: compiles each `src/<protocol>/scenarios.toml`, and any program beside it,
+/// The build script of a protocol family: compiles each `src/<protocol>/scenarios.toml`, and the annotations and program beside it,
 /// to `<protocol>.rs`.
 pub fn build_family() {
     report(|| {
         let tree = Tree::read_family(&own_folder())?;
         for document in tree.named("scenarios.toml") {
             let folder = document.folder();
-            let program = tree.named("program.toml").find(|program| program.folder() == folder);
+            let beside = |name| tree.named(name).find(|other| other.folder() == folder);
+            let program = beside("program.toml");
             let mut code = scenarios::compile(document, program)?;
+            code += &annotations::compile(beside("annotations.toml"), document)?;
             if let Some(program) = program {
                 let path = own_folder().join(&folder).join("program.py");
                 let source = fs::read_to_string(&path).map_err(|error| Error::in_file(&path, error))?;

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const FILES: [&str; 7] = [
+const FILES: [&str; 8] = [
+    "annotations.toml",
     "contents.toml",
     "limits.toml",
     "program.toml",
@@ -118,12 +119,12 @@ pub fn family_inputs(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut inputs = vec![folder.join("lib.rs")];
 
     for module in entries(folder)?.into_iter().filter(|path| path.is_dir()) {
-        let files = ["scenarios.toml", "program.toml", "program.py"].map(|name| module.join(name));
-        let [has_scenarios, has_description, has_source] = files.each_ref().map(|file| file.is_file());
+        let files = ["scenarios.toml", "annotations.toml", "program.toml", "program.py"].map(|name| module.join(name));
+        let [has_scenarios, has_annotations, has_description, has_source] = files.each_ref().map(|file| file.is_file());
         inputs.extend(files.into_iter().filter(|file| file.is_file()));
 
         // Cargo cannot wait for a missing file, so an unfinished protocol is watched as a whole.
-        if !has_scenarios || has_description != has_source {
+        if !has_scenarios || !has_annotations || has_description != has_source {
             inputs.push(module);
         }
     }

@@ -10,6 +10,7 @@ use faultline_check::Property;
 use faultline_check::measure::{Measure, measures};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
 use faultline_lang::{Error, normalize};
+use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::card::{Card, MessageLabel};
 use faultline_protocol::{
     Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
@@ -273,6 +274,10 @@ impl Protocol for Program {
 
     fn entries(&self) -> &'static [ScenarioSpec] {
         self.description().map_or(&[], |description| description.entries)
+    }
+
+    fn annotations(&self) -> AnnotationTable {
+        self.description().map_or(&[], |description| description.annotations)
     }
 
     #[cfg(not(target_family = "wasm"))]

@@ -6,6 +6,7 @@ use super::placement::Hashing;
 use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
 use super::setting::Settings;
 use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
+use crate::annotation::AnnotationTable;
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
@@ -41,6 +42,7 @@ pub trait Definition: Sync {
     /// The scenarios.
     #[doc(alias = "SCENARIOS")]
     const ENTRIES: &'static [ScenarioSpec];
+    const ANNOTATIONS: AnnotationTable = &[];
 
     /// The first scenario; see [`Protocol::first_entry`].
     #[doc(alias = "FIRST_SCENARIO")]
@@ -201,6 +203,9 @@ impl<D: Definition> Protocol for D {
     }
     fn entries(&self) -> &'static [ScenarioSpec] {
         D::ENTRIES
+    }
+    fn annotations(&self) -> AnnotationTable {
+        D::ANNOTATIONS
     }
     fn first_entry(&self) -> Option<&'static ScenarioSpec> {
         D::FIRST_ENTRY.or_else(|| self.entries().first())

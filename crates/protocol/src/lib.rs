@@ -1,6 +1,7 @@
 //! The API that protocols are written against: [`Definition`](definition::Definition) for authors, and the object-safe
 //! [`Protocol`] for everything that runs or draws one.
 
+pub mod annotation;
 pub mod assumptions;
 pub mod card;
 pub mod comparison;

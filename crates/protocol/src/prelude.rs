@@ -1,5 +1,6 @@
 //! Common imports for protocol code.
 
+pub use super::annotation::{Annotation, AnnotationTable, Show};
 pub use super::assumptions::{Assumptions, Clocks};
 pub use super::card::{Band, BandKind, Card, Expiry, FieldValue, Icon, LogCell, MessageLabel, literal};
 pub use super::definition::{Definition, chosen_terms};

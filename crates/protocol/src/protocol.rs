@@ -8,6 +8,7 @@ use super::entry::ScenarioSpec;
 use super::parameter::{Parameter, Values};
 use super::placement::Hashing;
 use super::source::Source;
+use crate::annotation::AnnotationTable;
 use faultline_check::chart::Charting;
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, View};
@@ -337,6 +338,10 @@ pub trait Protocol: Sync {
     /// Its scenarios.
     #[doc(alias = "scenarios")]
     fn entries(&self) -> &'static [ScenarioSpec];
+    /// The annotations of its scenarios' pictures.
+    fn annotations(&self) -> AnnotationTable {
+        &[]
+    }
     /// Its first scenario.
     #[doc(alias = "first_scenario")]
     fn first_entry(&self) -> Option<&'static ScenarioSpec> {

@@ -92,6 +92,19 @@ pub(super) fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Ite
     iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
 }
 
+impl Scenario {
+    /// The catalogue scenario that this one is, however the user arrived at it and however long it runs.
+    pub(crate) fn listed(&self) -> Option<Listed> {
+        let about = self.about.as_ref()?.property;
+        let is_this = |listed: &Listed| {
+            listed.entry.about == about
+                && listed.entry.faults.len() == self.faults.len()
+                && Scenario { until: self.until, ..listed.scenario() } == *self
+        };
+        self.origin.into_iter().chain(scenarios_of(self.protocol)).find(is_this)
+    }
+}
+
 impl Listed {
     /// The scenario that the entry describes.
     ///

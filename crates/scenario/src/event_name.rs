@@ -5,13 +5,18 @@ use crate::run::Run;
 use faultline_sim::payload::Subject;
 use faultline_sim::trace::{EventIndex, StepKind};
 
+/// A name without its ` #3`, and how many matches that skips.
+pub(crate) fn numbered(name: &str) -> Option<(&str, usize)> {
+    match name.rsplit_once(" #") {
+        Some((name, nth)) => Some((name, nth.parse::<usize>().ok()?.checked_sub(1)?)),
+        None => Some((name, 0)),
+    }
+}
+
 impl Run {
     /// The first event from `from` on that has this name. `<name> #3` is the third such event.
     pub fn find_event(&self, name: &str, from: EventIndex) -> Option<EventIndex> {
-        let (name, skipped) = match name.rsplit_once(" #") {
-            Some((name, nth)) => (name, nth.parse::<usize>().ok()?.checked_sub(1)?),
-            None => (name, 0),
-        };
+        let (name, skipped) = numbered(name)?;
         (from..self.len()).filter(|event| self.event_names(*event).iter().any(|known| known == name)).nth(skipped)
     }
 

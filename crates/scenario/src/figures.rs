@@ -5,6 +5,9 @@ use faultline_check::{Extent, Measure, Unit};
 use faultline_sim::time::Span;
 use faultline_text::{Text, say};
 
+/// Rates and charts say little about a shorter run.
+pub const LOAD_EVENTS_MIN: u32 = 60;
+
 /// An amount with its unit; times have three significant digits: "12 ms", "1.5".
 pub fn amount(value: u64, unit: Unit) -> String {
     match unit {
@@ -30,16 +33,18 @@ pub fn value(measure: &Measure) -> Text {
     }
 }
 
+/// "Staleness window: 12 ms".
+pub(crate) fn named(measure: &Measure) -> Text {
+    let name = &measure.name;
+    let value = value(measure);
+    say!("{name}: {value}", "{name:#}：{value:#}")
+}
+
 /// The measures that answer the run's question, each with its name.
 pub fn answering(run: &Run) -> Vec<Text> {
     let wanted = run.scenario.protocol.answering(&run.scenario.values);
     if wanted.is_empty() {
         return Vec::new();
     }
-    let line = |measure: &Measure| {
-        let name = &measure.name;
-        let value = value(measure);
-        say!("{name}: {value}", "{name:#}：{value:#}")
-    };
-    run.measures().iter().filter(|measure| wanted.contains(&&*measure.id)).map(line).collect()
+    run.measures().iter().filter(|measure| wanted.contains(&&*measure.id)).map(named).collect()
 }

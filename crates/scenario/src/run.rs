@@ -8,6 +8,7 @@ use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
 use faultline_check::{Measure, Property, Verdict};
+use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::Card;
 use faultline_protocol::{self as protocols, Reading};
 use faultline_sim::clock::Clock;
@@ -167,7 +168,14 @@ impl Run {
 
     /// The run as a short list of steps.
     pub fn outline(&self) -> &Outline {
-        self.outline.get_or_init(|| Outline::of(self, &[]))
+        self.outline.get_or_init(|| Outline::of(self))
+    }
+
+    /// The same run with these annotations in place of its scenario's. With none, the rules alone choose its steps.
+    #[must_use]
+    pub fn with_annotations(mut self, annotations: &'static [Annotation]) -> Run {
+        self.outline = OnceLock::from(Outline::annotated(&self, annotations));
+        self
     }
 
     /// The protocol's measurements of the run.

@@ -66,10 +66,7 @@ impl PlayerState {
     /// Opens the fold of these events, or closes all.
     pub(crate) fn unfold(&mut self, events: Option<Range<EventIndex>>) {
         self.leave();
-        self.unfolded = events.map(|events| {
-            let opened = [&self.outline().opened[..], &[events]].concat();
-            Shared::new(Outline::of(&self.run, &opened))
-        });
+        self.unfolded = events.map(|events| Shared::new(self.outline().opening(&self.run, events)));
     }
 
     /// Gives the event at the playhead a row, because the host page's text is about it.

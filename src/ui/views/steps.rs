@@ -35,7 +35,6 @@ struct Drawn {
     stage: Stage,
     header: Html,
     rows: Vec<Html>,
-    notes: Html,
     subject: Option<Shared<Subject>>,
 }
 
@@ -53,7 +52,6 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
         Some(Drawn {
             header: picture(&stage.steps.header),
             rows: stage.steps.rows.iter().map(picture).collect(),
-            notes: picture(&stage.steps.notes),
             subject: stage.subject.take().map(Shared::new),
             stage,
         })
@@ -74,7 +72,6 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
                 <div class="sequence-diagram">
                     <div class="sequence-header">{ drawn.header.clone() }{ nodes(app, &stage.steps.edges) }</div>
                     { rows::list(app, &drawn.rows) }
-                    <div class="sequence-notes">{ drawn.notes.clone() }</div>
                 </div>
                 if let Some(subject) = drawn.subject.clone() { <SubjectView app={app.clone()} {subject} {docks_up_to} /> }
             </div>

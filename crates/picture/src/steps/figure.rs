@@ -3,7 +3,7 @@
 use super::stage::subject_strip;
 use super::{Steps, Strip, moved, verdict};
 use crate::flow::Area;
-use crate::panel::Subject;
+use crate::panel::{Subject, Topic};
 use crate::svg::{self, ColourScheme, Document};
 use crate::text_metrics::{BOLD, wrapped};
 use faultline_scenario::outline::{Row, RowKind};
@@ -69,7 +69,8 @@ impl<'a> Figure<'a> {
     fn strips(&self) -> Vec<Strip> {
         let outline = self.run.outline();
         let subject = Subject::of(self.run, self.width);
-        let event = self.run.story().decisive.clamp(*self.events.start(), *self.events.end());
+        let subject = if self.has_steps { subject } else { subject.alone() };
+        let event = outline.subject_event(self.run).clamp(*self.events.start(), *self.events.end());
         let drawn = || subject_strip(&subject, (self.run, event), self.width, self.language);
         let is_shown = |row: &Row| self.events.contains(&row.event);
 
@@ -83,19 +84,20 @@ impl<'a> Figure<'a> {
             return vec![drawn(), verdict];
         }
 
-        let Steps { header, rows, notes, .. } = Steps::of(outline, self.width, self.language);
+        let Steps { header, rows, .. } = Steps::of(outline, self.width, self.language);
         let rows = outline.rows.iter().zip(rows).filter(|(row, _)| is_shown(row)).map(|(_, strip)| strip);
-        let notes = outline.rows.iter().all(is_shown).then_some(notes);
-        let subject = subject.topic.adds_to(self.run).then(|| [self.moment(event), drawn()]);
-        [header].into_iter().chain(rows).chain(notes).chain(subject.into_iter().flatten()).collect()
+        let subject = subject.topic.adds_to(self.run).then(|| [self.moment(subject.topic, event), drawn()]);
+        [header].into_iter().chain(rows).chain(subject.into_iter().flatten()).collect()
     }
 
     /// Says at which step the subject is drawn, which need not be the last.
-    fn moment(&self, event: EventIndex) -> Strip {
+    fn moment(&self, topic: Topic, event: EventIndex) -> Strip {
         let outline = self.run.outline();
         let mut strip = Strip::default();
-        if let Some(number) = outline.rows[..outline.reached(event)].iter().rev().find_map(|row| row.number) {
-            let words = say!("At step {number}:", "第 {number} 步时：");
+        if topic != Topic::Charts
+            && let Some(number) = outline.rows[..outline.reached(event)].iter().rev().find_map(|row| row.number)
+        {
+            let words = say!("After step {number}:", "第 {number} 步之后：");
             strip.height = 20.0;
             svg::words(&mut strip.svg, "key", MARGIN_PX, strip.height, words.in_language(self.language));
         }

@@ -8,7 +8,6 @@ pub mod figure;
 mod grid;
 mod header;
 mod lifelines;
-mod notes;
 mod row;
 pub mod stage;
 mod strip;
@@ -33,8 +32,6 @@ pub struct Steps {
     pub header: Strip,
     /// One for each row of the outline.
     pub rows: Vec<Strip>,
-    /// The rows' notes, each with its number.
-    pub notes: Strip,
     /// The left edge of each column, and the right edge of the last.
     pub edges: Vec<f64>,
 }
@@ -47,14 +44,13 @@ impl Steps {
             width,
             header: header::draw(&grid, &outline.columns),
             rows: row::draw_all(&grid, &outline.rows),
-            notes: notes::draw(&grid, &outline.rows),
             edges: grid.edges,
         }
     }
 
     /// From top to bottom.
     pub fn strips(&self) -> impl Iterator<Item = &Strip> {
-        [&self.header].into_iter().chain(&self.rows).chain([&self.notes])
+        [&self.header].into_iter().chain(&self.rows)
     }
 }
 

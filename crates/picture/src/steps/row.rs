@@ -1,7 +1,7 @@
-//! One row of the diagram: its number and time, its label, its arrow, and its effects.
+//! One row of the diagram: its number and time, its label, its arrow, its effects and its note.
 
-use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, SMALL, SMALL_STRONG, STRONG};
-use super::{Grid, Strip, arrow, lifelines, tags, verdict};
+use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, PROSE, SMALL, SMALL_STRONG, STRONG};
+use super::{Grid, Strip, arrow, lifelines, moved, tags, verdict};
 use crate::flow::Area;
 use crate::svg::{self, Style};
 use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
@@ -9,18 +9,20 @@ use faultline_scenario::words::instant;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::MessageIndex;
-use faultline_text::{Text, say};
+use faultline_text::Text;
 
 const NUMBER_PX: f64 = 22.0;
 /// Where a time begins that is beside its number.
 const TIME_LEFT_PX: f64 = 37.0;
-/// Without a gutter for times, a label begins with its time if this part of the whole has passed since the last one.
-const LEAP_DIVISOR: u64 = 8;
-const LEAP_MIN: Span = Span::millis(100);
+/// Without a gutter for times, a row has its time above it if this part of the whole has passed since the last one.
+const LEAP_DIVISOR: u64 = 10;
+const LEAP_MIN: Span = Span::millis(20);
 /// The room at the right of a label for the button that opens its row.
 const BUTTON_PX: f64 = 16.0;
 /// A box that is wider than this many columns no longer shows which one it belongs to.
 const OWN_COLUMNS: f64 = 1.7;
+/// The width of the bar at a note's left edge.
+const ACCENT_PX: f64 = 3.0;
 
 pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
     let mut flights: Vec<(MessageIndex, f64)> = Vec::new();
@@ -30,7 +32,9 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
         let mut drawing = Drawing { grid, row, time, strip: Strip::default() };
         let anchor = drawing.contents();
         drawing.effects(anchor);
+        drawing.note();
         drawing.gutter(anchor);
+        let anchor = anchor + drawing.time_above();
         let Drawing { mut strip, .. } = drawing;
         strip.height = (strip.height + PADDING_PX).ceil();
 
@@ -57,10 +61,6 @@ fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
 
     let mut previous = None;
     let time = |row: &Row| {
-        // A fold says how long it lasts.
-        if row.kind == RowKind::Fold && grid.is_narrow {
-            previous = None;
-        }
         let at = row.at?;
         let before = previous.replace(at);
         let is_news = match grid.is_narrow {
@@ -73,7 +73,7 @@ fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
 }
 
 /// Draws a row's number at the left edge.
-pub(super) fn number(strip: &mut Strip, row: &Row, top: f64) {
+fn number(strip: &mut Strip, row: &Row, top: f64) {
     let Some(number) = row.number else { return };
     let block = Block::of(&number.to_string(), SMALL_STRONG, f64::MAX);
     let width = NUMBER_PX.max(block.width + 4.0);
@@ -111,8 +111,6 @@ impl Drawing<'_> {
     }
 
     fn label(&self, text: &Text, style: Style<'static>, inset: f64) -> Block {
-        let time = self.time.as_ref().filter(|_| self.grid.is_narrow);
-        let text = time.map_or_else(|| text.clone(), |time| say!("{time} · {text}", "{time} · {}", text.zh));
         Block::label(text.in_language(self.grid.language), style, self.right() - self.grid.left - 2.0 * inset)
     }
 
@@ -182,6 +180,43 @@ impl Drawing<'_> {
         if !ends.is_some_and(|ends| tags::draw_beside(strip, grid, &row.effects, ends, anchor)) {
             tags::draw_below(strip, grid, &row.effects);
         }
+    }
+
+    fn note(&mut self) {
+        let Drawing { grid, row, strip, .. } = self;
+        let Some(note) = &row.note else { return };
+        let (left, right) = match &row.kind {
+            RowKind::Messages(arrow) => arrow::extent(grid, arrow),
+            RowKind::Fault(columns) | RowKind::Local(columns) => grid.span(columns),
+            _ => grid.span(&[]),
+        };
+
+        let block = Block::of(note.in_language(grid.language), PROSE, grid.room() - INSET_PX - ACCENT_PX);
+        let width = block.width + INSET_PX + ACCENT_PX;
+        let x = grid.place(f64::midpoint(left, right), width);
+        let area = Area { x, y: strip.height + PADDING_PX, width, height: block.height() + 4.0 };
+        let accent = if row.is_culprit { "number culprit" } else { "fault" };
+
+        svg::rect(&mut strip.svg, "column", area, 3.0);
+        svg::rect(&mut strip.svg, accent, Area { width: ACCENT_PX, ..area }, 0.0);
+        strip.write(&block, "", x + INSET_PX, area.y + 2.0);
+        strip.height = area.y + area.height;
+    }
+
+    /// Without a gutter, puts the time above what has been drawn. Returns how far that has moved down.
+    fn time_above(&mut self) -> f64 {
+        let Some(time) = self.time.as_ref().filter(|_| self.grid.is_narrow) else { return 0.0 };
+        let block = Block::of(time, SMALL, f64::MAX);
+        let strip = &mut self.strip;
+        let shift = LINE_PX - PADDING_PX;
+
+        strip.svg = moved(&strip.svg, 0.0, shift);
+        strip.boxes.iter_mut().for_each(|area| area.y += shift);
+        strip.height += shift;
+
+        svg::rect(&mut strip.svg, "ground", Area { x: PADDING_PX, y: 2.0, width: block.width, height: shift }, 0.0);
+        strip.write(&block, "key", PADDING_PX + block.width / 2.0, 0.0);
+        shift
     }
 
     fn gutter(&mut self, anchor: f64) {

@@ -54,9 +54,10 @@ impl Stage {
 
 /// The height that an embed of this width needs for the steps, or for the subject alone.
 pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f64 {
-    let height_of = |subject: Subject| subject_strip(&subject, (run, run.story().decisive), width, language).height;
+    let height_of =
+        |subject: Subject| subject_strip(&subject, (run, run.outline().resting_event(run)), width, language).height;
     if picture == Diagram::Subject {
-        return height_of(Subject::of(run, width)) + SCROLL_MARGIN_PX;
+        return height_of(Subject::of(run, width).alone()) + SCROLL_MARGIN_PX;
     }
 
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, run.outline(), width, language);
@@ -105,9 +106,9 @@ enum Scrolling {
 /// Like the page, it scrolls just far enough to show the row at the decisive event.
 fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
     let outline = run.outline();
-    let decisive = run.story().decisive;
+    let decisive = outline.resting_event(run);
     if suited_to(run) == Diagram::Subject {
-        return subject_strip(&Subject::of(run, width).within(height), (run, decisive), width, language).svg;
+        return subject_strip(&Subject::of(run, width).alone().within(height), (run, decisive), width, language).svg;
     }
 
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, outline, width, language);
@@ -117,8 +118,7 @@ fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: 
     let reached = outline.reached(decisive);
     let top = |row: usize| steps.rows[..row].iter().map(|row| row.height).sum::<f64>();
     let room = height - steps.header.height;
-    let mut scrolled =
-        ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len()) + steps.notes.height) - room).max(0.0);
+    let mut scrolled = ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len())) - room).max(0.0);
     if scrolling == Scrolling::WholeRows {
         scrolled = (0..reached).map(top).find(|top| *top >= scrolled).unwrap_or(scrolled);
     }

@@ -47,11 +47,6 @@ impl Block {
         [" → ", " (", "（", " | "].into_iter().find_map(broken_at).unwrap_or(plain)
     }
 
-    /// A paragraph, with as much on each line as fits.
-    pub fn filled(text: &str, style: Style<'static>, room: f64) -> Block {
-        Block::new(lines(text, style, room), style)
-    }
-
     pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {
         let mut lines = lines(text, style, room);
 

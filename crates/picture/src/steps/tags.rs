@@ -84,8 +84,19 @@ fn are_side_by_side(tags: &[Tag]) -> bool {
     tags.windows(2).all(|pair| pair[1].clears(&pair[0]))
 }
 
+/// An effect once for each group of adjacent columns, so that its tag does not cover a node in between.
+fn by_adjacency(effect: &Effect) -> impl Iterator<Item = Effect> {
+    effect.columns.chunk_by(|one, next| one + 1 == *next).map(|columns| {
+        let mut part = effect.clone();
+        part.columns = columns.to_vec();
+        part
+    })
+}
+
 /// Adds them below what the strip has: side by side if they fit, and otherwise one below the other.
 pub(super) fn draw_below(strip: &mut Strip, grid: &Grid, effects: &[Effect]) {
+    let separate: Vec<Effect> = effects.iter().flat_map(by_adjacency).collect();
+    let effects = if effects.len() == 1 && separate.len() <= 2 { &separate } else { effects };
     let [whole, wrapped]: [Vec<Tag>; 2] =
         [false, true].map(|wraps| effects.iter().map(|effect| Tag::of(grid, effect, wraps)).collect());
     let tags = if !are_side_by_side(&whole) && are_side_by_side(&wrapped) { wrapped } else { whole };

@@ -17,10 +17,11 @@ pub(super) fn draw(
     let (shape, tone) = match ending {
         Ending::Violated => ("culprit", "culprit"),
         Ending::Holds => ("holds", "holds"),
-        _ => ("timer", "waiting"),
+        Ending::Unmet => ("timer", "waiting"),
+        _ => ("idle", ""),
     };
     let room = right - left - 2.0 * INSET_PX;
-    let heading = Block::of(&format!("{} {}", ending.sign(), row.label.in_language(language)), STRONG, room);
+    let heading = Block::of(ending.signed(&row.label).in_language(language), STRONG, room);
     let details = row.details.iter().map(|detail| (Block::of(detail.in_language(language), LABEL, room), ""));
     let blocks: Vec<(Block, &str)> = [(heading, tone)].into_iter().chain(details).collect();
 

@@ -8,6 +8,7 @@ pub(crate) mod render;
 
 use faultline_check::VerdictTexts;
 use faultline_check::measure::Measure;
+use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::{Incident, ScenarioSpec};
@@ -45,6 +46,7 @@ pub struct Description {
     pub expressions: &'static [Expression],
     pub measures: Measures,
     pub entries: &'static [ScenarioSpec],
+    pub annotations: AnnotationTable,
 }
 
 pub struct Expression {

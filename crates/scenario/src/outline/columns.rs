@@ -27,6 +27,9 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
     };
     sort_by_key(&mut nodes, |node| sides_of(*node));
 
+    let order = &source.annotations.columns;
+    sort_by_key(&mut nodes, |node| order.iter().position(|own| own == node).unwrap_or(order.len()));
+
     let mut groups: Vec<Vec<NodeId>> = Vec::new();
     for &node in &nodes {
         let is_alike = |group: &&mut Vec<NodeId>| {

@@ -55,10 +55,6 @@ impl<'a> Effects<'a> {
 
     pub fn of_part(&mut self, part: &Part, after: &Gap) -> Vec<Effect> {
         let source = self.source;
-        if part.is_verdict() {
-            return Vec::new();
-        }
-
         let own = self.events_of(part);
         let clients = self.clients.clone();
         let is_wanted = |span: &BandSpan| {
@@ -71,6 +67,8 @@ impl<'a> Effects<'a> {
                     takes_part && span.event <= source.last
                 }
                 BandKind::Waiting if is_ordinary_wait(source, span, part) => false,
+                // A fault can block other nodes.
+                BandKind::Waiting if matches!(part.items[0], Item::Local(_)) => begins_at(source, span, part, &own),
                 // A client's result repeats the response.
                 BandKind::Value if clients.get(span.node.index()) == Some(&true) && !part.messages().is_empty() => {
                     false
@@ -137,6 +135,9 @@ impl<'a> Effects<'a> {
         for (index, column) in self.columns.iter().enumerate() {
             for &node in &column.nodes {
                 let Some(state) = state_of(self, node) else { continue };
+                if self.source.annotations.hidden_tags.iter().any(|tag| state.1.en.starts_with(tag)) {
+                    continue;
+                }
                 match found.iter_mut().find(|(other, ..)| *other == state) {
                     Some((_, nodes, columns)) => {
                         nodes.push(node);

@@ -6,6 +6,7 @@ use super::order::Part;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_text::Text;
 use std::ops::Range;
 
 /// A fold has a row if it has this many waves, of which routine ones count half. At the start or in a long gap, one is enough.
@@ -23,6 +24,8 @@ pub(super) struct Gap {
     pub hidden: Vec<MessageIndex>,
     /// How long it lasts, if it is long.
     pub lasts: Option<Span>,
+    /// What it achieves, in the author's words.
+    pub summary: Option<&'static Text>,
     pub has_row: bool,
 }
 
@@ -54,9 +57,11 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
         // A fault or a timeout explains the wait before it.
         let is_unexplained = lasts.is_some() && next.is_some_and(|part| !part.messages().is_empty());
         let is_in_story = next.is_some_and(|part| !part.is_verdict()) && ended < source.last;
-        let has_row = is_in_story && (is_full || is_unexplained);
+        let summary = next.and_then(|part| source.annotations.folds.of(part));
+        let has_row =
+            if source.annotations.has_rows() { summary.is_some() } else { is_in_story && (is_full || is_unexplained) };
         let unshared = if is_first { 0..to } else { ended + 1..to };
-        gaps.push(Gap { events: from..to, unshared, hidden, lasts, has_row });
+        gaps.push(Gap { events: from..to, unshared, hidden, lasts, summary, has_row });
 
         from = to;
         ended = next.map_or(ended, |part| part.end().max(ended));

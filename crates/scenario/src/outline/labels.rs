@@ -2,28 +2,25 @@
 
 use super::exchanges::Traffic;
 use super::gaps::Gap;
-use super::order::{is_late, lateness};
-use super::{Arrow, Ending, Leg, Source};
-use crate::figures::answering;
+use super::order::{Item, is_late, lateness};
+use super::{Arrow, Leg, Source};
 use crate::story::{category, term};
-use crate::untriggered::untriggered;
 use crate::words::{Words, clock_jump, span};
-use faultline_check::{PropertyKind, Verdict};
 use faultline_protocol::card::literal;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind, StretchKind};
 use faultline_text::{Text, counted, grouped, say};
 
 /// How many kinds of message a fold names.
 const FOLD_KINDS_MAX: usize = 2;
-const MEASURED_EVENTS_MIN: EventIndex = 60;
 
 impl Source<'_> {
     /// A fault or a local event in a few words, or else its narration.
     pub fn local_label(self, event: EventIndex) -> Text {
-        self.term_of(event).unwrap_or_else(|| {
+        let written = self.annotations.labels.at(Item::Local(event)).cloned();
+        written.or_else(|| self.term_of(event)).unwrap_or_else(|| {
             let narration = self.run.scene(event).narration;
             if self.run.scenario.own_source().is_some() {
                 self.with_wait(event, first_clause(&narration))
@@ -31,6 +28,10 @@ impl Source<'_> {
                 narration
             }
         })
+    }
+
+    pub fn expiry_label(self, index: usize) -> Text {
+        self.annotations.labels.at(Item::Expiry(index)).unwrap_or(&self.story.expiries[index].label).clone()
     }
 
     /// Adds how long a timer has run.
@@ -80,10 +81,7 @@ impl Source<'_> {
                 let [from, to] = [first, others].map(|sides| self.names(&sides.concat()));
                 say!("One-way partition: {from} cannot reach {to}", "单向分区：{from:#}发不到{to:#}")
             }
-            Fault::Partition { groups, .. } => {
-                let sides = joined(groups.iter().map(|side| self.names(side)), " | ");
-                say!("Partition: {sides}", "网络分区：{}", sides.zh)
-            }
+            Fault::Partition { groups, .. } => self.partition_label(groups),
             Fault::SlowLink { from, to, by, .. } => {
                 let [from, to] = [from, to].map(|node| self.run.topology.display_name(*node));
                 let by = span(*by);
@@ -103,6 +101,21 @@ impl Source<'_> {
         }
     }
 
+    fn partition_label(self, sides: &[Vec<NodeId>]) -> Text {
+        let [one, other] = sides else {
+            let sides = joined(sides.iter().map(|side| self.names(side)), " | ");
+            return say!("Partition: {sides}", "网络分区：{}", sides.zh);
+        };
+
+        let is_total = one.len() + other.len() == self.run.topology.nodes.len();
+        let by_size = if one.len() <= other.len() { [one, other] } else { [other, one] };
+        let [few, many] = by_size.map(|side| self.names(side));
+        match is_total {
+            true => say!("Partition isolates {few}", "网络分区：{few:#}被隔离"),
+            false => say!("Partition separates {few} from {many}", "网络分区：{few:#}与{many:#}不通"),
+        }
+    }
+
     /// Whether a timer is a timeout, and not a pause between two requests.
     pub fn is_timeout(self, event: EventIndex) -> bool {
         match self.run.scenario.protocol.source() {
@@ -113,13 +126,13 @@ impl Source<'_> {
 
     /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
     pub fn arrow_label(self, arrow: &Arrow) -> Text {
-        let Arrow { messages, responses, leg, .. } = arrow;
+        let Arrow { messages, responses, .. } = arrow;
         let sender = |message: &MessageIndex| self.message(*message).name.from;
         let is_broadcast = messages.iter().all(|it| sender(it) == sender(&messages[0]));
 
         let label = self.summary(messages);
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
-        let label = match self.remark(messages, *leg) {
+        let label = match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
             None => label,
         };
@@ -129,13 +142,12 @@ impl Source<'_> {
 
         // A broadcast's responses name their senders, unless every receiver gives the same.
         let kinds = by_kind(responses, &|message| category(0, &self.label(message).long.en));
-        let reached = messages.iter().filter(|it| !self.is_lost(**it)).count();
-        let is_unanimous = kinds.len() == 1 && responses.len() >= reached;
+        let is_unanimous = kinds.len() == 1 && responses.len() >= messages.len();
         let named = kinds.iter().map(|kind| {
             let response = self.summary(kind);
             let senders = self.names(&kind.iter().map(sender).collect::<Vec<_>>());
             match is_broadcast && !is_unanimous {
-                true => say!("{response} ({senders})", "{}（{}）", response.zh, senders.zh),
+                true => say!("{response} (from {senders})", "{}（{}）", response.zh, senders.zh),
                 false => response,
             }
         });
@@ -143,11 +155,11 @@ impl Source<'_> {
         say!("{label} → {responses}", "{} → {}", label.zh, responses.zh)
     }
 
-    fn remark(self, messages: &[MessageIndex], leg: Leg) -> Option<Text> {
+    fn remark(self, arrow: &Arrow) -> Option<Text> {
+        let Arrow { messages, responses, leg, .. } = arrow;
         let lost: Vec<MessageIndex> = messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
         match (leg, &lost[..]) {
-            (Leg::Departure, _) if is_late(self, messages[0]) => Some(Text::new("delayed", "延迟")),
-            (Leg::Departure, _) => Some(Text::new("in flight", "在途")),
+            (Leg::Departure, _) => Some(self.departure(arrow)),
             (Leg::Arrival, []) => Some(self.arrival(messages[0])),
             (Leg::Duplicate, []) => Some(Text::new("duplicate", "重复投递")),
             (Leg::Whole, []) => None,
@@ -156,6 +168,8 @@ impl Source<'_> {
                     self.loss(*first).filter(|reason| lost.iter().all(|it| self.loss(*it).as_ref() == Some(reason)));
                 reason.or(Some(Text::new("lost", "丢失")))
             }
+            // The crosses show who misses a broadcast, and the responses name the others.
+            _ if !responses.is_empty() => None,
             _ => {
                 let receivers = self.names(&lost.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
                 Some(say!("does not reach {receivers}", "未送达{receivers:#}"))
@@ -197,7 +211,31 @@ impl Source<'_> {
         })
     }
 
+    /// Half an arrow does not show a distant receiver.
+    fn departure(self, Arrow { from, to, messages, .. }: &Arrow) -> Text {
+        let is_delayed = is_late(self, messages[0]) && !self.awaits_resume(messages[0]);
+        let state = if is_delayed { Text::new("delayed", "延迟") } else { Text::new("in flight", "在途") };
+        match (&from[..], &to[..], &messages[..]) {
+            ([from], [to], [message]) if from.abs_diff(*to) > 1 => {
+                let receiver = self.names(&[self.message(*message).name.to]);
+                say!("to {receiver}, {state}", "发往{receiver:#}，{state:#}")
+            }
+            _ => state,
+        }
+    }
+
+    /// Whether a message is late only because its receiver is paused.
+    fn awaits_resume(self, index: MessageIndex) -> bool {
+        let message = self.message(index);
+        let end = self.ends(index).next().map(|end| self.at(end));
+        let mut own = self.run.trace.stretches.iter().filter(|stretch| stretch.node == message.name.to);
+        own.any(|it| it.what == StretchKind::Paused && it.to.map(|to| self.at(to)) == end)
+    }
+
     fn arrival(self, message: MessageIndex) -> Text {
+        if self.awaits_resume(message) {
+            return Text::new("received after the pause", "停顿结束后才收到");
+        }
         if !is_late(self, message) || self.run.scenario.schedule.is_some() {
             return Text::new("arrives", "到达");
         }
@@ -245,52 +283,6 @@ impl Source<'_> {
             Some(response) => say!("{label} → {response}", "{} → {}", label.zh, response.zh),
             None if requests.iter().all(|it| self.is_lost(*it)) => say!("{label} (lost)", "{}（丢失）", label.zh),
             None => label,
-        }
-    }
-
-    /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
-    pub fn ending(self) -> Option<Ending> {
-        match self.run.asked()?.verdict {
-            Verdict::Violated { .. } => Some(Ending::Violated),
-            Verdict::NotYet { .. } => Some(Ending::Unmet),
-            Verdict::Holds if self.run.asked()?.property.kind == PropertyKind::Sometimes => Some(Ending::Reached),
-            Verdict::Holds if untriggered(self.run).next().is_none() && !self.run.ending.is_limit() => {
-                Some(Ending::Holds)
-            }
-            Verdict::Holds | Verdict::NotSeen => None,
-        }
-    }
-
-    pub fn verdict_details(self) -> Vec<Text> {
-        let reason = Some(self.reason()).filter(|reason| *reason != Text::NONE);
-        // A short failure has its reason, to which counters add nothing.
-        let has_measures = reason.is_none() || self.run.len() >= MEASURED_EVENTS_MIN;
-        reason.into_iter().chain(has_measures.then(|| answering(self.run)).into_iter().flatten()).collect()
-    }
-
-    /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
-    fn reason(self) -> Text {
-        let Some(note) = &self.run.story().note else { return Text::NONE };
-        let values =
-            |reason: &str, colon| reason.split_once(colon).map(|(_, values)| values.to_owned()).unwrap_or_default();
-        match note.text.en.split_once(" is false") {
-            Some((line, _)) if line.starts_with("Line ") => {
-                Text { en: values(&note.text.en, ": ").into(), zh: values(&note.text.zh, "：").into() }
-            }
-            _ => note.text.clone(),
-        }
-    }
-
-    pub fn verdict_label(self) -> Text {
-        match (&self.run.story().note, self.run.asked()) {
-            // A user's property has no wording for its failure, and must not read as if it were true.
-            (Some(note), Some(asked)) if note.is_violation && self.run.scenario.own_source().is_some() => {
-                let title = &asked.property.title;
-                say!("Violates “{title}”", "违反性质“{}”", title.zh)
-            }
-            (Some(note), _) => note.heading.clone(),
-            (None, Some(asked)) => self.run.verdict_text(asked, self.run.len() - 1).clone(),
-            (None, None) => Text::NONE,
         }
     }
 }

@@ -52,11 +52,17 @@ impl<'a> Lifelines<'a> {
     /// Tells each node's history up to `until`, but not what the parts from `next` on show there.
     fn advance(&mut self, part: Option<&Part>, next: usize, until: Moment) {
         let source = self.source;
+
+        // A bystander's state may change with a fault that has been moved to a later row.
+        let locals = self.parts[next..].iter().filter(|part| matches!(part.items[0], Item::Local(_)));
+        let of_bystanders = locals.map(|part| Moment { phase: Phase::Before, ..part.start() }).fold(until, Moment::min);
+
         for node in self.columns.iter().flat_map(|column| &column.nodes) {
             let is_own = |(own, moment): &(NodeId, Moment)| (own == node).then_some(*moment);
 
             // A handler's fsync belongs to its row.
             let latest = part.and_then(|part| part.moments.iter().filter_map(is_own).max());
+            let until = if latest.is_some() { until } else { of_bystanders };
             let synced = latest.and_then(|latest| source.synced(latest.event));
             let until = synced.map_or(until, |event| until.max(Moment { event, phase: Phase::After }));
 

@@ -3,12 +3,15 @@
 //! It has no geometry, so the sequence diagram, Mermaid and the terminal all show the same rows. It takes four stages:
 //!
 //! 1. [`exchanges`] pairs requests with responses, and gathers those that happen together, such as a broadcast.
-//! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit.
-//! 3. [`order`] merges what is kept into as few rows as it can without misstating the order of events at any node.
+//! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit. In a catalogue scenario, it
+//!    keeps those that the [`annotations`] name.
+//! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them.
 //!
 //! `docs/page.md` has the rules as a reader sees them.
 
+mod annotations;
+mod arrangement;
 mod columns;
 mod effects;
 mod exchanges;
@@ -22,21 +25,25 @@ mod order;
 mod relevance;
 mod rows;
 mod selection;
+mod verdict;
 mod weights;
 
+pub use annotations::Annotations;
 pub use labels::titled;
 
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
+use faultline_protocol::annotation::{Annotation, Show};
 use faultline_protocol::card::BandKind;
 use faultline_sim::driver::Limits;
 use faultline_sim::payload::Tone;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
-use faultline_text::Text;
+use faultline_text::{Text, say};
 use relevance::Relevance;
 use std::ops::Range;
+use std::sync::Arc;
 
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
@@ -50,6 +57,18 @@ pub struct Outline {
     pub opened: Vec<Range<EventIndex>>,
     /// The events that have a row because a host page narrates them.
     narrated: Vec<EventIndex>,
+    basis: Arc<Basis>,
+}
+
+/// What is the same whichever folds are open. It takes further runs, so it is computed once.
+#[derive(Debug, Default)]
+struct Basis {
+    /// The story of the beginning of a run that is too long for one.
+    beginning: Option<Story>,
+    decisive: EventIndex,
+    last: EventIndex,
+    relevance: Relevance,
+    annotations: Annotations,
 }
 
 /// One node, or several that take the same part in every row.
@@ -71,6 +90,8 @@ pub struct Row {
     pub event: EventIndex,
     /// `None` in a run that has only an order.
     pub at: Option<Instant>,
+    /// When it begins, even if that is before the previous row.
+    pub begins: Instant,
     /// "SET NX → OK", "Paused for 40 s".
     pub label: Text,
     /// "Client 1 to Redis", "Client 1". Empty if the row has no node, or its label names it.
@@ -154,15 +175,25 @@ pub enum Ending {
     Holds,
     /// The run gets into the situation that a reachability property names.
     Reached,
+    /// It does not fail, and the question is answered by measures or by other properties.
+    Measured,
 }
 
 impl Ending {
-    pub fn sign(self) -> &'static str {
+    /// "✓ One holder at a time".
+    pub fn signed(self, label: &Text) -> Text {
+        match self.sign() {
+            "" => label.clone(),
+            sign => say!("{sign} {label}", "{sign} {}", label.zh),
+        }
+    }
+
+    fn sign(self) -> &'static str {
         match self {
             Ending::Violated => "✗",
             Ending::Unmet => "!",
             Ending::Holds => "✓",
-            Ending::Reached => "•",
+            Ending::Reached | Ending::Measured => "",
         }
     }
 }
@@ -199,6 +230,7 @@ struct Source<'a> {
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
     last: EventIndex,
     relevance: &'a Relevance,
+    annotations: &'a Annotations,
     narrated: &'a [EventIndex],
 }
 
@@ -207,34 +239,62 @@ const BEGINNING_EVENTS: EventIndex = EVENTS_MAX / 4;
 /// How many of the latest narrated events keep their rows.
 const NARRATED_MAX: usize = 12;
 
+impl Basis {
+    fn of(run: &Run, annotations: &'static [Annotation]) -> Basis {
+        let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
+        let beginning = (!run.story().is_detailed).then(|| Run::within(run.scenario.clone(), limits).story().clone());
+        let story = beginning.as_ref().unwrap_or(run.story());
+        let failure = run.story().note.as_ref();
+        let is_calm = run.scenario.faults.is_empty() && failure.is_none();
+        let decisive = if is_calm { story.decisive } else { run.story().decisive };
+        let observed = story.scores.len().saturating_sub(1) as EventIndex;
+        let last = if failure.is_some() { decisive } else { observed.max(decisive) };
+
+        let mut basis = Basis { beginning, decisive, last, ..Basis::default() };
+        basis.annotations = Annotations::resolve(basis.source(run, &[]), annotations);
+        let source = basis.source(run, &[]);
+        match basis.annotations.last(source) {
+            Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
+            None => basis.relevance = Relevance::of(run, last),
+        }
+        basis
+    }
+
+    fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
+        let Basis { beginning, decisive, last, relevance, annotations } = self;
+        let story = beginning.as_ref().unwrap_or(run.story());
+        Source { run, story, decisive: *decisive, last: *last, relevance, annotations, narrated }
+    }
+}
+
 impl Outline {
-    /// The outline with these folds open. [`Run::outline`] keeps the one with none.
-    pub fn of(run: &Run, opened: &[Range<EventIndex>]) -> Outline {
-        Outline::build(run, opened, &[])
+    /// [`Run::outline`] keeps it.
+    pub(crate) fn of(run: &Run) -> Outline {
+        Outline::annotated(run, annotations::written_for(run))
+    }
+
+    pub(crate) fn annotated(run: &Run, annotations: &'static [Annotation]) -> Outline {
+        if run.is_empty() {
+            return Outline::default();
+        }
+        Outline::build(run, &Arc::new(Basis::of(run, annotations)), &[], &[])
+    }
+
+    /// The same outline with one more fold open.
+    #[must_use]
+    pub fn opening(&self, run: &Run, fold: Range<EventIndex>) -> Outline {
+        Outline::build(run, &self.basis, &[&self.opened[..], &[fold]].concat(), &self.narrated)
     }
 
     /// The same outline with a row at this event, which a caption is about. `None` if it is narrated already.
     pub fn narrating(&self, run: &Run, event: EventIndex) -> Option<Outline> {
         let earlier = &self.narrated[self.narrated.len().saturating_sub(NARRATED_MAX - 1)..];
         let is_new = event < run.len() && !self.narrated.contains(&event);
-        is_new.then(|| Outline::build(run, &self.opened, &[earlier, &[event]].concat()))
+        is_new.then(|| Outline::build(run, &self.basis, &self.opened, &[earlier, &[event]].concat()))
     }
 
-    fn build(run: &Run, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {
-        if run.is_empty() {
-            return Outline::default();
-        }
-
-        let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
-        let beginning = (!run.story().is_detailed).then(|| Run::within(run.scenario.clone(), limits));
-        let story = beginning.as_ref().unwrap_or(run).story();
-        let is_calm = run.scenario.faults.is_empty() && run.story().note.is_none();
-        let decisive = if is_calm { story.decisive } else { run.story().decisive };
-        let observed = story.scores.len().saturating_sub(1) as EventIndex;
-        let last = if run.story().note.is_some() { decisive } else { observed.max(decisive) };
-        let relevance = Relevance::of(run, last);
-        let source = Source { run, story, decisive, last, relevance: &relevance, narrated };
-
+    fn build(run: &Run, basis: &Arc<Basis>, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {
+        let source = basis.source(run, narrated);
         let traffic = exchanges::Traffic::of(source);
         let plan = selection::plan(source, &traffic, opened);
         let columns = columns::of(source, &plan.parts);
@@ -244,7 +304,24 @@ impl Outline {
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
         steps.dedup();
-        Outline { columns, rows, steps, opened: opened.to_vec(), narrated: narrated.to_vec() }
+        Outline { columns, rows, steps, opened: opened.to_vec(), narrated: narrated.to_vec(), basis: basis.clone() }
+    }
+
+    pub fn annotations(&self) -> &Annotations {
+        &self.basis.annotations
+    }
+
+    /// The event at which the page opens: the last of an author's rows, or else the decisive one.
+    pub fn resting_event(&self, run: &Run) -> EventIndex {
+        let annotations = self.annotations();
+        let of_subject = annotations.subject_at.filter(|_| annotations.show == Some(Show::Subject));
+        let last = self.steps.last().copied().filter(|_| annotations.has_rows());
+        of_subject.or(last).unwrap_or(run.story().decisive)
+    }
+
+    /// The event at which a figure shows the subject.
+    pub fn subject_event(&self, run: &Run) -> EventIndex {
+        self.annotations().subject_at.unwrap_or_else(|| self.resting_event(run))
     }
 
     /// How many rows have happened when the playhead is at this event.

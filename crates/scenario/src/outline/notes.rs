@@ -1,4 +1,4 @@
-//! The notes under the steps. A label says what is sent, and the protocol's narration of a few rows says why it matters.
+//! A label says what is sent, and the note of a few rows says why it matters: the author's, or else the protocol's narration.
 
 use super::order::{Moment, Part, Phase};
 use super::relevance::{Sentence, stems};
@@ -6,7 +6,7 @@ use super::{Row, Source};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
 
-const NOTES_MAX: usize = 3;
+const NOTES_MAX: usize = 2;
 /// What it adds to an event's relevance to be the decisive one, and the least relevance of a note.
 const DECISIVE: u32 = 120;
 const RELEVANCE_MIN: u32 = 120;
@@ -15,8 +15,16 @@ const NEW_WORDS_MIN: usize = 2;
 
 /// Gives the rows that tell most a note.
 pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
+    // A host page has its own captions, and a note could give its guess away.
+    if !source.narrated.is_empty() {
+        return;
+    }
+
     let numbered = rows.iter_mut().filter(|row| row.number.is_some());
     let mut rows: Vec<(&mut Row, &Part)> = numbered.zip(parts.iter().filter(|part| !part.is_verdict())).collect();
+    for (row, part) in &mut rows {
+        row.note = source.annotations.notes.of(part).cloned();
+    }
 
     let weight =
         |event: EventIndex| Some(source.relevance.at(event)?.0.weight + DECISIVE * u32::from(event == source.decisive));

@@ -64,7 +64,7 @@ pub(super) struct Part {
     /// Both ends of each of its messages count, even if one is in another part.
     first: EventIndex,
     last: EventIndex,
-    /// The event at which it begins a partition, and the last at which it loses a message to one.
+    /// The event at which it begins a partition or crashes a node, and the last at which it loses a message to either.
     cuts: Option<EventIndex>,
     is_cut_at: Option<EventIndex>,
 }
@@ -93,9 +93,10 @@ impl Part {
             }
             _ => (event, event),
         };
-        let cuts = matches!(item, Item::Local(_) if source.partition(event).is_some()).then_some(event);
-        let is_cut =
-            matches!(item, Item::End(..)) && matches!(source.kind(event), StepKind::Lose(_, Loss::Partitioned));
+        let cuts = matches!(item, Item::Local(_) if source.partition(event).is_some() || source.is_crash(event))
+            .then_some(event);
+        let is_cut = matches!(item, Item::End(..))
+            && matches!(source.kind(event), StepKind::Lose(_, Loss::Partitioned | Loss::ConnectionBroken));
         let moments = vec![(node, Moment { event, phase })];
         Part {
             items: vec![item],
@@ -202,10 +203,10 @@ pub(super) struct Order<'a> {
 impl<'a> Order<'a> {
     /// Each message is one part if nothing happens at its nodes while it is in flight, and otherwise one for each end.
     pub fn of(source: Source<'a>, traffic: &'a Traffic, messages: &[MessageIndex], others: &[Item]) -> Order<'a> {
-        // That a late message arrives after the violation explains nothing.
-        let is_violated = source.ending() == Some(Ending::Violated);
+        // That a late message arrives after the violation, or after the author's last row, explains nothing.
+        let is_cut_short = source.ending() == Some(Ending::Violated) || source.annotations.has_rows();
         let is_moot = move |message, end| {
-            is_violated && end > source.last && is_late(source, message) && !source.is_narrated(message)
+            is_cut_short && end > source.last && is_late(source, message) && !source.is_narrated(message)
         };
         let ends = |message: MessageIndex| {
             source.ends(message).filter(move |end| !is_moot(message, *end)).map(move |end| Item::End(message, end))
@@ -301,9 +302,11 @@ impl<'a> Order<'a> {
                 one.label == other.label && is_close(one.at, other.at)
             }
             (Item::Local(one), Item::Local(other)) => {
+                let label =
+                    |event| source.annotations.labels.at(Item::Local(event)).cloned().or_else(|| source.term_of(event));
                 source.node_of(one) != source.node_of(other)
                     && is_close(source.at(one), source.at(other))
-                    && source.term_of(one).is_some_and(|term| Some(term) == source.term_of(other))
+                    && label(one).is_some_and(|own| Some(own) == label(other))
             }
             _ => false,
         }
@@ -376,6 +379,12 @@ impl<'a> Source<'a> {
             Fault::Partition { groups, .. } => Some(groups),
             _ => None,
         }
+    }
+
+    /// Whether the fault at this event ends, or undoes another.
+    pub fn is_recovery(self, event: EventIndex) -> bool {
+        let StepKind::Strike(index) = self.kind(event) else { return true };
+        self.run.scenario.faults.get(usize::from(index)).is_some_and(Fault::is_recovery)
     }
 
     /// Whether a fault begins or ends at this event.

@@ -1,8 +1,8 @@
-//! Which events a scenario is about, judged by their narration. Cards miss a cause that changes nothing, such as a delete
+//! Which events a run without annotations is about, judged by their narration. Cards miss a cause that changes nothing, such as a delete
 //! that leaves a lease valid.
 //!
-//! A sentence is relevant if it does not occur without the scenario's faults or settings, or if it shares rare words with the
-//! scenario's question and answer. Sentences that differ only in their numbers count as one.
+//! A sentence is relevant if it does not occur without the scenario's faults or settings.
+//! Sentences that differ only in their numbers count as one.
 
 use crate::run::Run;
 use crate::story::{category, hash};
@@ -13,26 +13,24 @@ use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
-/// How much of a run is read, and how much is compared. Every variant takes a run and its narration.
-const READ_EVENTS_MAX: EventIndex = 1_500;
+/// How much of a run is compared. Every variant takes a run and its narration.
 const COMPARED_EVENTS_MAX: EventIndex = 400;
 /// What the sentences that one variant lacks weigh together: usually, and if it has another verdict.
 const VARIANT: u32 = 200;
 const DECIDING_VARIANT: u32 = 900;
-/// What the sentences that have one word of the answer weigh together.
-const WORD: u32 = 160;
 /// Shorter words are ignored, and longer ones are compared by their beginning.
 const STEM_BYTES: (usize, usize) = (4, 5);
 const FUNCTION_WORDS: &str = "that this with from have been does their them they then than there which what when while will would \
     into only each every also after before other because";
 
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub(super) struct Relevance {
     pub sentences: Vec<Sentence>,
     /// For each event that was read, the index of its sentence, and its exact words.
     of_event: Vec<Option<(usize, Text)>>,
 }
 
+#[derive(Debug)]
 pub(super) struct Sentence {
     /// Its first event after a fault, or else its first.
     pub event: EventIndex,
@@ -49,8 +47,7 @@ impl Relevance {
             return Relevance::default();
         }
 
-        let mut relevance = Relevance::read(run, last.min(READ_EVENTS_MAX));
-        relevance.weigh_words(run);
+        let mut relevance = Relevance::read(run, last.min(COMPARED_EVENTS_MAX));
         // A fixed interleaving fits no variant.
         if run.scenario.schedule.is_none() {
             relevance.weigh_differences(run);
@@ -85,15 +82,6 @@ impl Relevance {
             of_event.push(Some((index, narration)));
         }
         Relevance { sentences, of_event }
-    }
-
-    fn weigh_words(&mut self, run: &Run) {
-        let Some(origin) = run.scenario.origin.filter(|origin| origin.scenario().faults == run.scenario.faults) else {
-            return;
-        };
-        for stem in stems(&format!("{} {}", origin.entry.question, origin.entry.answer)) {
-            self.share(WORD, &|sentence| sentence.stems.contains(&stem));
-        }
     }
 
     fn weigh_differences(&mut self, run: &Run) {

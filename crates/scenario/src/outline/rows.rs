@@ -1,13 +1,14 @@
 //! Turns a plan into rows: their words, their numbers, and where the playhead rests on each.
 
+use super::arrangement::Plan;
 use super::effects::Effects;
 use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
-use super::selection::Plan;
-use super::{Arrow, Column, Effect, Ending, Fold, Leg, Lifeline, Row, RowKind, Source};
+use super::verdict::Summary;
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -34,7 +35,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
             writer.part(position, part, events[position], &gaps[position + 1]);
         }
     }
-    writer.tick();
+    writer.close();
     lifelines::hide_unnamed_bands(&mut writer.rows);
     lifelines::hide_crossed_walls(&mut writer.rows);
 
@@ -85,7 +86,7 @@ impl Writer<'_> {
         let previous = self.rows.last().map_or(0, |row| row.event);
         let event = last.min(next.unwrap_or(last)).max(previous);
         let state = (self.lifelines.after_fold(position, last), self.effects.of_fold(&gap.unshared));
-        let label = self.source.fold_label(self.traffic, gap);
+        let label = gap.summary.cloned().unwrap_or_else(|| self.source.fold_label(self.traffic, gap));
         let row = self.row(RowKind::Fold, event, label, Text::NONE, state);
         self.rows.push(Row { fold, ..row });
     }
@@ -104,37 +105,45 @@ impl Writer<'_> {
             }
             Item::Local(own) if source.is_fault(own) => (RowKind::Fault(columns), source.local_label(own), names),
             Item::Local(own) => (RowKind::Local(columns), source.local_label(own), names),
-            Item::Expiry(index) => (RowKind::Local(columns), source.story.expiries[index].label.clone(), names),
+            Item::Expiry(index) => (RowKind::Local(columns), source.expiry_label(index), names),
             Item::Verdict(_) => {
-                (RowKind::Verdict(source.ending().unwrap_or(Ending::Unmet)), source.verdict_label(), Text::NONE)
+                let lifelines = self.lifelines.after_part(position);
+                return self.verdict(event, lifelines);
             }
         };
 
-        let failure = source.run.story().note.as_ref().filter(|note| note.is_violation);
-        let is_culprit = !part.is_verdict() && failure.is_some_and(|note| part.is_at(source, note.event));
+        let is_culprit = source.violation().is_some_and(|event| part.is_at(source, event));
         let at = self.time_of(part);
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
 
         let state = (self.lifelines.after_part(position), self.effects.of_part(part, after));
         let row = self.row(kind, event, label, subject, state);
-        self.rows.push(Row { is_culprit, at, fold, ..row });
+        self.rows.push(Row { is_culprit, at, begins: source.start_of(part), fold, ..row });
     }
 
     /// When a part begins. One that began before the previous row has no time, so that the times read in order.
     fn time_of(&self, part: &Part) -> Option<Instant> {
         let at = self.source.start_of(part);
         let previous = self.rows.iter().rev().find_map(|row| row.at);
-        (self.source.run.scenario.schedule.is_none() && !part.is_verdict() && previous <= Some(at)).then_some(at)
+        (self.source.run.scenario.schedule.is_none() && previous <= Some(at)).then_some(at)
     }
 
-    /// The last row of a run in which the headline property holds.
-    fn tick(&mut self) {
-        let ending = self.source.ending().filter(|_| self.source.run.story().note.is_none());
-        let Some((last, ending)) = self.rows.last().zip(ending) else { return };
-        let state = (last.lifelines.clone(), Vec::new());
-        let row = self.row(RowKind::Verdict(ending), last.event, self.source.verdict_label(), Text::NONE, state);
-        self.rows.push(row);
+    /// Ends with the verdict, unless that has a row at the failure.
+    fn close(&mut self) {
+        let has_verdict = self.rows.iter().any(|row| matches!(row.kind, RowKind::Verdict(_)));
+        if let Some(last) = self.rows.last().filter(|_| !has_verdict) {
+            self.verdict(last.event.max(self.source.violation().unwrap_or(0)), last.lifelines.clone());
+        }
+    }
+
+    fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
+        let Some(Summary { ending, label, details }) = Summary::of(self.source) else { return };
+        let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);
+        let sentence = details.iter().fold(ending.signed(&label), append);
+
+        let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));
+        self.rows.push(Row { details, sentence, ..row });
     }
 
     /// With its label, and the names of its senders and receivers.
@@ -193,16 +202,8 @@ impl Writer<'_> {
         let (lifelines, effects) = state;
         let is_implied = label.en.contains(&*subject.en) && !matches!(kind, RowKind::Messages(_));
         let subject = if is_implied { Text::NONE } else { subject };
-        let details = if matches!(kind, RowKind::Verdict(_)) { self.source.verdict_details() } else { Vec::new() };
 
-        let mut sentence = match &kind {
-            RowKind::Verdict(ending) => joined([Text::same(ending.sign()), label.clone()].into_iter(), " "),
-            _ if is_implied => label.clone(),
-            _ => titled(&subject, &label),
-        };
-        for detail in &details {
-            sentence = say!("{sentence}. {detail}", "{}。{}", sentence.zh, detail.zh);
-        }
+        let mut sentence = titled(&subject, &label);
         if !effects.is_empty() {
             let effects = joined(effects.iter().map(|effect| titled(&effect.names, &effect.label)), "; ");
             sentence = say!("{sentence} [{effects}]", "{}【{}】", sentence.zh, effects.zh);
@@ -214,9 +215,10 @@ impl Writer<'_> {
             number: None,
             event,
             at: None,
+            begins: self.source.at(event),
             label,
             subject,
-            details,
+            details: Vec::new(),
             note: None,
             sentence,
             is_culprit,

@@ -1,10 +1,12 @@
-//! Chooses what has a row. Faults and the decisive event always do, and the rest in the order of its weight.
+//! Chooses what has a row. Faults and the decisive event always do, and then what the scenario names, or else the rest
+//! in the order of its weight.
 
 use super::Source;
+use super::arrangement::{Arrangement, Plan};
 use super::exchanges::{Traffic, Wave};
-use super::gaps::{self, Gap};
-use super::order::{Item, Order, Part, is_late};
+use super::order::{Item, is_late};
 use super::weights::{CAUSE, Candidate, ESSENTIAL, NOTABLE, WEIGHT_MIN, Weights};
+use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 use std::ops::Range;
@@ -17,18 +19,6 @@ const ROWS_WITH_CAUSES: usize = 24;
 const CANDIDATES_MAX: usize = 32;
 /// How far a request is followed in either direction.
 const HOPS_MAX: usize = 2;
-/// How many messages opening a fold shows. The rest stays folded.
-const OPENED_MAX: usize = 24;
-
-/// A response comes at once if the round trip takes no more latencies than this.
-const PROMPT_LATENCIES: u64 = 4;
-
-/// The rows before they are worded.
-pub(super) struct Plan {
-    pub parts: Vec<Part>,
-    /// What is left out before each part, and after the last.
-    pub gaps: Vec<Gap>,
-}
 
 struct Planner<'a> {
     source: Source<'a>,
@@ -37,6 +27,58 @@ struct Planner<'a> {
 }
 
 pub(super) fn plan(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
+    if source.annotations.has_rows() { by_name(source, traffic, opened) } else { by_weight(source, traffic, opened) }
+}
+
+fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
+    let mut named = Vec::new();
+    let mut others = Vec::new();
+    for item in source.annotations.kept.iter().copied().chain(required(source)) {
+        match item {
+            Item::Send(message) | Item::End(message, _) => named.push(message),
+            _ if others.contains(&item) => {}
+            _ => others.push(item),
+        }
+    }
+
+    // A request brings the rest of its broadcast, and the responses.
+    let mut messages = named.clone();
+    for request in named.iter().filter(|message| !traffic.is_response(**message)) {
+        let sender = source.message(*request).name.from;
+        let own = traffic.wave(*request).exchanges.iter().filter(|it| source.message(it.request).name.from == sender);
+        messages.extend(own.flat_map(|exchange| [Some(exchange.request), exchange.response]).flatten());
+    }
+
+    let is_minor = &|message| !named.contains(&message);
+    Arrangement { source, traffic, is_minor, is_ordinary: is_minor }.plan(messages, &others, opened)
+}
+
+/// What an author cannot leave out: the faults, the violation, and the events that a host page narrates.
+fn required(source: Source) -> Vec<Item> {
+    let trace = &source.run.trace;
+    let last = source.narrated.iter().copied().fold(source.last, EventIndex::max);
+    let faults = trace.struck.iter().flatten().map(|step| trace.event_of(*step));
+    let faults = faults.filter(|event| source.is_fault(*event) && (*event <= last || !source.is_recovery(*event)));
+    let mut items: Vec<Item> = faults.map(Item::Local).collect();
+
+    for name in source.run.scenario.faults.iter().filter_map(Fault::message) {
+        let hit = trace.messages.iter().position(|message| message.name == name);
+        items.extend(hit.map(|index| Item::Send(index as MessageIndex)));
+    }
+    items.extend(source.violation().map(|event| source.item_at(event)));
+
+    for event in source.narrated {
+        let local =
+            Some(source.item_at(*event)).filter(|_| source.kind(source.trigger_at_node(*event)) != StepKind::Start);
+        items.extend(source.message_at(*event).map(Item::Send).or(local));
+    }
+    // A host page may stop at the failure, so the verdict does not wait for the last row.
+    let failure = source.run.story().note.as_ref().filter(|_| !source.narrated.is_empty());
+    items.extend(failure.map(|_| Item::Verdict(source.decisive)));
+    items
+}
+
+fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
     let planner =
         Planner { source: Source { narrated: &[], ..source }, traffic, weights: Weights::of(source, traffic) };
     let ranked = planner.weights.ranked();
@@ -128,98 +170,22 @@ impl Planner<'_> {
             }
         }
 
-        let mut single: Vec<MessageIndex> = Vec::new();
-        for events in opened {
-            let folded = source.sent_in(events.clone()).filter(|message| !single.contains(message));
-            single.extend(folded.take(OPENED_MAX).collect::<Vec<_>>());
-        }
-
         let is_in_time = |message: MessageIndex| {
             let request = self.traffic.requests[message as usize].unwrap_or(message);
             source.sent(request) <= source.last
                 || self.weights.of_message(message) >= ESSENTIAL
                 || self.traffic.wave(message).messages().any(|it| source.is_narrated(it))
         };
-        merged.retain(|message| is_in_time(*message) && !single.contains(message));
-        sort_by_key(&mut merged, |message| *message);
-        merged.dedup();
+        merged.retain(|message| is_in_time(*message));
 
-        let crossed: Vec<MessageIndex> = merged.iter().copied().filter(|it| self.is_crossed(*it, &merged)).collect();
-        merged.retain(|message| !crossed.contains(message));
-
-        // A dispensable message may have split one that crossed it, so the rows are merged again without it.
-        loop {
-            let mut all = [&merged[..], &single].concat();
-            sort_by_key(&mut all, |message| *message);
-            let mut order = Order::of(source, self.traffic, &all, &others);
-            order.gather(&merged);
-
-            let count = merged.len();
-            for part in order.parts.iter().filter(|part| self.is_dispensable(part)) {
-                let messages = part.messages();
-                let is_dropped = |message: MessageIndex| messages.contains(&message);
-                merged.retain(|it| !is_dropped(*it) && !self.traffic.requests[*it as usize].is_some_and(is_dropped));
-            }
-            if merged.len() == count {
-                let mut parts = order.parts;
-                parts.iter_mut().for_each(|part| part.unordered = self.echoes(part, &all));
-                return Plan { gaps: gaps::between(source, self.traffic, &parts), parts };
-            }
-        }
-    }
-
-    /// The responses to a part's requests that have no row, and that say the same as one in the part. If it has none,
-    /// they are those that come at once.
-    fn echoes(&self, part: &Part, shown: &[MessageIndex]) -> Vec<MessageIndex> {
-        let source = self.source;
-        let messages = part.messages();
-        let has_response = messages.iter().any(|it| self.traffic.is_response(*it));
-        let is_prompt = |echo: MessageIndex| {
-            let request = self.traffic.requests[echo as usize]
-                .filter(|it| part.is_whole(*it) && source.parent(echo) == Some(*it));
-            let deadline = source.start_of(part) + source.latencies(PROMPT_LATENCIES);
-            request.is_some() && source.ends(echo).any(|end| source.at(end) <= deadline && end <= source.last)
+        let is_minor = &|message| self.is_light_response(message);
+        let is_ordinary = &|message| {
+            self.traffic
+                .wave(message)
+                .messages()
+                .all(|it| self.weights.of_message(it) < CAUSE && !source.is_narrated(it))
         };
-        let repeats = |echo: &MessageIndex| {
-            let is_same =
-                |it: &MessageIndex| self.traffic.is_response(*it) && source.label(*it).long == source.label(*echo).long;
-            !shown.contains(echo)
-                && !source.is_lost(*echo)
-                && !is_late(source, *echo)
-                && if has_response { messages.iter().any(is_same) } else { is_prompt(*echo) }
-        };
-        messages.iter().filter_map(|request| self.traffic.response(*request)).filter(repeats).collect()
-    }
-
-    /// Whether a message is a response that its receiver did not wait for, such as the last vote after a majority.
-    fn is_crossed(&self, message: MessageIndex, shown: &[MessageIndex]) -> bool {
-        let source = self.source;
-        let Some((request, end)) = self.traffic.requests[message as usize].zip(source.ends(message).next()) else {
-            return false;
-        };
-        let moves_on = |other: &MessageIndex| {
-            source.message(*other).name.from == source.message(message).name.to
-                && (source.sent(request) + 1..end).contains(&source.sent(*other))
-                && self.traffic.wave_of[*other as usize] != self.traffic.wave_of[message as usize]
-        };
-        self.is_light_response(message) && shown.iter().any(moves_on)
-    }
-
-    /// Whether a part is not worth a row: responses that change little, or half of a message that merely crosses another.
-    fn is_dispensable(&self, part: &Part) -> bool {
-        let source = self.source;
-        let is_jitter = |message: MessageIndex| {
-            !part.is_whole(message)
-                && !source.is_lost(message)
-                && !is_late(source, message)
-                && self
-                    .traffic
-                    .wave(message)
-                    .messages()
-                    .all(|it| self.weights.of_message(it) < CAUSE && !source.is_narrated(it))
-        };
-        let messages = part.messages();
-        !messages.is_empty() && messages.iter().all(|it| self.is_light_response(*it) || is_jitter(*it))
+        Arrangement { source, traffic: self.traffic, is_minor, is_ordinary }.plan(merged, &others, opened)
     }
 
     fn is_broadcast(&self, request: MessageIndex) -> bool {

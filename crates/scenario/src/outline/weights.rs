@@ -10,7 +10,7 @@ use super::order::{Item, is_late};
 use super::{Ending, Source};
 use crate::story::category;
 use faultline_protocol::card::BandKind;
-use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::fault::InjectionPoint;
 use faultline_sim::name::Anchor;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
@@ -220,13 +220,7 @@ impl<'a> Weights<'a> {
 
         // A recovery after the violation explains nothing.
         let is_moot = |event: EventIndex| {
-            let is_recovery = match source.kind(event) {
-                StepKind::Strike(index) => {
-                    source.run.scenario.faults.get(usize::from(index)).is_some_and(Fault::is_recovery)
-                }
-                _ => true,
-            };
-            is_recovery && event > source.last && source.ending() == Some(Ending::Violated)
+            source.is_recovery(event) && event > source.last && source.ending() == Some(Ending::Violated)
         };
         for event in self.faults.iter().filter(|event| source.is_fault(**event) && !is_moot(**event)) {
             locals.insert(*event, ESSENTIAL);

@@ -3,7 +3,6 @@
 use super::key_steps::fault_events;
 use super::observation::{category, trigger};
 use crate::Scenario;
-use crate::catalogue::{Listed, scenarios_of};
 use crate::run::{Run, Scene};
 use crate::variants;
 use faultline_check::{PropertyKind, Verdict};
@@ -23,17 +22,9 @@ pub(super) fn event(run: &Run) -> Option<EventIndex> {
     declared(run).or_else(|| Comparison::with_unfixed(run)?.fix())
 }
 
-/// The `rests-on` event of the scenario that this run is, however the user arrived at it and however long it runs.
+/// The `rests-on` event of the scenario that this run is.
 fn declared(run: &Run) -> Option<EventIndex> {
-    let scenario = &run.scenario;
-    let about = scenario.about.as_ref()?.property;
-    let is_this = |listed: &Listed| {
-        listed.entry.about == about
-            && listed.entry.faults.len() == scenario.faults.len()
-            && Scenario { until: scenario.until, ..listed.scenario() } == *scenario
-    };
-    let listed = scenario.origin.into_iter().chain(scenarios_of(scenario.protocol)).find(is_this)?;
-    run.find_event(listed.entry.rests_on?, 0)
+    run.find_event(run.scenario.listed()?.entry.rests_on?, 0)
 }
 
 /// Settings count as changed relative to the scenario's origin, or else to the defaults.

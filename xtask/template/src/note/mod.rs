@@ -164,6 +164,7 @@ impl Definition for Note {
     const TERMS: &'static [Term] = terms![Message::TERMS, Written::TERMS, Timeout::TERMS];
     const PROPERTIES: &'static [Property] = &[ANSWERED.watched(|| watching((), answered))];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn topology(settings: &Settings) -> Topology {
         let fsync = Distribution::Fixed(settings.fsync);

@@ -1,7 +1,8 @@
-//! A run's charts on a linear time axis, with a dashed line at each fault.
+//! A run's charts on a linear time axis, with a numbered line at each fault and note.
 
 use super::super::canvas::{Canvas, MUTED, STRONG};
 use super::super::ring::colour;
+use super::notes::{self, BADGE_PX, Note};
 use crate::chart::{DASHES, Frame, WIDTH};
 use crate::flow::Area;
 use crate::path::Path;
@@ -9,47 +10,40 @@ use crate::svg::{self, Style};
 use crate::text_metrics::wrapped;
 use faultline_check::chart::{Chart, Series};
 use faultline_scenario::figures::amount;
-use faultline_scenario::outline::{RowKind, titled};
 use faultline_scenario::run::{Run, Scene};
 use faultline_scenario::words::instant;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
 
 const CHARTS_MAX: usize = 3;
-const FAULTS_MAX: usize = 4;
 const MARGIN_PX: f64 = 12.0;
 /// The room for the value axis.
 const AXIS_PX: f64 = 58.0;
 const LINE_PX: f64 = 17.0;
 /// The height of a plot that series share, and of a node's own.
-const PLOT_PX: f64 = 80.0;
-const TRACK_PX: f64 = 26.0;
+const PLOT_PX: f64 = 104.0;
+const TRACK_PX: f64 = 40.0;
 const TICK_GAP_PX: f64 = 64.0;
 /// Green comes last, because the third series is usually the failures.
 const COLOURS: [usize; 8] = [0, 4, 3, 1, 5, 6, 7, 2];
 const VALUE: Style = Style { class: "key tiny end", ..MUTED };
 
-/// The first charts that show anything.
+/// The charts that the scenario names, or else the first that show anything.
 pub(super) fn of(run: &Run) -> Vec<Chart> {
-    run.charts().into_iter().filter(|chart| chart.has_lines() && chart.greatest() > 0).take(CHARTS_MAX).collect()
+    let all = run.charts();
+    match run.outline().annotations().charts {
+        Some(named) => named.iter().filter_map(|position| all.get(*position)).cloned().collect(),
+        None => all.into_iter().filter(|chart| chart.has_lines() && chart.greatest() > 0).take(CHARTS_MAX).collect(),
+    }
 }
 
 /// Returns the height.
-pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], scene: &Scene) -> f64 {
-    let run = canvas.run;
-    let faults = run.outline().rows.iter().filter(|row| matches!(row.kind, RowKind::Fault(_)));
-    let faults: Vec<(Instant, Text)> =
-        faults.map(|row| (run.trace.event(row.event).at, titled(&row.subject, &row.label))).collect();
-
+pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], notes: &[Note], scene: &Scene) -> f64 {
     let points = charts.iter().flat_map(|chart| &chart.series).filter_map(|series| series.points.last());
     let end = points.map(|point| point.at.as_micros()).max().unwrap_or(0).max(1);
-    let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, end, faults: &faults, now: scene.at };
+    let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, end, notes, now: scene.at };
     for chart in charts {
         plots.chart(chart);
-    }
-    for (at, fault) in faults.iter().take(FAULTS_MAX) {
-        let at = instant(*at);
-        plots.paragraph(MUTED, &say!("Dashed line at {at}: {fault}", "{at} 处的虚线：{}", fault.zh));
     }
     plots.top + 4.0
 }
@@ -61,7 +55,7 @@ struct Plots<'a, 'run> {
     top: f64,
     /// Of the time axis, in microseconds.
     end: u64,
-    faults: &'a [(Instant, Text)],
+    notes: &'a [Note],
     now: Instant,
 }
 
@@ -87,9 +81,31 @@ impl Plots<'_, '_> {
         let has_tracks = series.len() > 1 && chart.series.iter().all(|series| series.node.is_some());
         for shared in series.chunks(if has_tracks { 1 } else { series.len().max(1) }) {
             self.legend(chart, shared);
+            if shared[0].0 == 0 {
+                self.badges();
+            }
             self.plot(chart, shared, if has_tracks { TRACK_PX } else { PLOT_PX });
         }
         self.time_axis();
+    }
+
+    /// The notes' numbers, each as near to its line as the others allow.
+    fn badges(&mut self) {
+        let mut free = 0.0;
+        let mut leaders = Path::default();
+        for (position, note) in self.notes.iter().enumerate() {
+            let most = self.right + MARGIN_PX - (self.notes.len() - position) as f64 * BADGE_PX;
+            let x = (self.x(note.at) - BADGE_PX / 2.0).max(free).min(most);
+            notes::badge(self.canvas, note.number, (x, self.top + 2.0));
+            leaders
+                .stroke((x + BADGE_PX / 2.0, self.top + 2.0 + BADGE_PX), (self.x(note.at), self.top + BADGE_PX + 8.0));
+            free = x + BADGE_PX;
+        }
+
+        if !leaders.is_empty() {
+            svg::path(&mut self.canvas.svg, "line", leaders);
+            self.top += BADGE_PX + 4.0;
+        }
     }
 
     /// Each series with its peak.
@@ -132,13 +148,13 @@ impl Plots<'_, '_> {
             levels.stroke((area.x - 3.0, y), (self.right, y));
             VALUE.write(&mut self.canvas.svg, (area.x - 6.0, y + 4.0), &amount(value, chart.unit), AXIS_PX - 8.0);
         }
-        let mut faults = Path::default();
-        for (at, _) in self.faults {
-            faults.stroke((self.x(*at), area.y), (self.x(*at), bottom));
+        let mut marks = Path::default();
+        for Note { at, .. } in self.notes {
+            marks.stroke((self.x(*at), area.y), (self.x(*at), bottom));
         }
         let mut playhead = Path::default();
         playhead.stroke((self.x(self.now), area.y), (self.x(self.now), bottom));
-        for (class, path) in [("hatch", levels), ("flight", faults), ("playhead", playhead)] {
+        for (class, path) in [("hatch", levels), ("border", marks), ("playhead", playhead)] {
             svg::path(&mut self.canvas.svg, class, path);
         }
 
@@ -155,10 +171,10 @@ impl Plots<'_, '_> {
         let least = (self.end as f64 * TICK_GAP_PX / (self.right - AXIS_PX)) as u64 + 1;
         let unit = 10_u64.pow(least.ilog10());
         let step = [unit, 2 * unit, 5 * unit].into_iter().find(|step| *step >= least).unwrap_or(10 * unit);
-        for at in (1..=self.end / step).map(|number| Instant::from_micros(number * step)) {
+        for at in (0..=self.end / step).map(|number| Instant::from_micros(number * step)) {
             let x = self.x(at);
-            svg::words(&mut self.canvas.svg, "tick", x, self.top + 11.0, &instant(at));
+            svg::words(&mut self.canvas.svg, "tick", x, self.top + 14.0, &instant(at));
         }
-        self.top += LINE_PX + 6.0;
+        self.top += LINE_PX + 9.0;
     }
 }

@@ -3,11 +3,14 @@
 mod charts;
 mod lists;
 mod nodes;
+mod notes;
 
 use super::canvas::Canvas;
 use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, views_per_row};
 use crate::flow::Area;
 use faultline_check::chart::{Chart, Shape};
+use faultline_protocol::annotation::Show;
+use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{ConditionKind, Panel};
 use faultline_sim::trace::{NodeId, StretchKind};
@@ -20,8 +23,6 @@ const TOP_PX: f64 = 10.0;
 /// The least and the usual height of a ring with its legend.
 const RING_PX: (f64, f64) = (300.0, 464.0);
 const WIDTH_PX_MIN: f64 = 240.0;
-/// Charts say little about a shorter run.
-const LOAD_EVENTS_MIN: u32 = 60;
 
 /// What kind of subject a run has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +40,8 @@ pub enum Topic {
 impl Topic {
     pub fn of(run: &Run) -> Topic {
         let kind = Kind::of(run).filter(|kind| !kind.is_optional(run));
-        if kind != Some(Kind::Ring) && is_about_load(run) {
+        let has_charts = run.outline().annotations().charts.map(|charts| !charts.is_empty());
+        if has_charts.unwrap_or_else(|| kind != Some(Kind::Ring) && is_about_load(run)) {
             return Topic::Charts;
         }
 
@@ -54,6 +56,10 @@ impl Topic {
 
     /// Whether it answers the run's question better than its messages, which explain nothing about load or distribution.
     pub(crate) fn stands_alone(self, run: &Run) -> bool {
+        if let Some(show) = run.outline().annotations().show {
+            return show == Show::Subject;
+        }
+
         let is_about_placement = |panel: &Panel| matches!(panel, Panel::Shards(shards) if shards.tells_all);
         match self {
             Topic::Charts | Topic::Panel(Kind::Ring) => true,
@@ -64,6 +70,10 @@ impl Topic {
 
     /// Whether it is worth the room below the steps. Their rows name the nodes' state and lists, if anything changes them.
     pub(crate) fn adds_to(self, run: &Run) -> bool {
+        if let Some(show) = run.outline().annotations().show {
+            return show != Show::Steps;
+        }
+
         match self {
             Topic::Nodes => false,
             // A user's program may use its database as a mere store.
@@ -110,6 +120,7 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
+    is_alone: bool,
 }
 
 impl Subject {
@@ -132,7 +143,13 @@ impl Subject {
             _ => SCALES.0,
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
-        Subject { topic, width, scale, ring_px: RING_PX.1, charts }
+        Subject { topic, width, scale, ring_px: RING_PX.1, charts, is_alone: false }
+    }
+
+    /// The same with the faults and the notes, which the steps would otherwise show.
+    #[must_use]
+    pub fn alone(self) -> Subject {
+        Subject { is_alone: true, ..self }
     }
 
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
@@ -146,12 +163,14 @@ impl Subject {
         let Subject { topic, scale, .. } = *self;
         let width = self.width / scale;
         let mut canvas = Canvas::new(run, language);
+        let notes = notes::of(run, self.is_alone);
         let height = match topic {
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
-            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, scene),
+            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
         };
+        let height = if self.is_alone { notes::draw(&mut canvas, &notes, (height, width)) } else { height };
 
         let key = topic.key();
         let group =

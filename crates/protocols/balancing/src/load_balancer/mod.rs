@@ -110,6 +110,7 @@ impl Definition for LoadBalancer {
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "check-every"];
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         key != "slow-factor" || settings.slow().is_some()

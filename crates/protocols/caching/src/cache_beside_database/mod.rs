@@ -74,6 +74,7 @@ impl Definition for CacheBesideDatabase {
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::property::AGREES.id];
     const KEY_TIMEOUTS: &'static [&'static str] = &["second-delete"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         property.id != property::OWN_WRITE.id || settings.reloads

@@ -83,6 +83,7 @@ impl Definition for CacheUnderLoad {
         &["database-copes", "one-load", "one-per-process", "no-miss", "servers-cope", "recovers"];
     const NATURAL_LIMITS: &'static [&'static str] = &["absent", "jitter"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

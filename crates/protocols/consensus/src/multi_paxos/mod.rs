@@ -89,6 +89,7 @@ impl Definition for MultiPaxos {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["answered", "caught-up"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -122,6 +122,7 @@ impl Definition for Raft {
         &["healthy-leader-stays", "answered", "elections-go-on", "replication-goes-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -72,6 +72,7 @@ impl Definition for RedLock {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

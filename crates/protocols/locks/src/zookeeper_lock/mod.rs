@@ -92,6 +92,7 @@ impl Definition for ZooKeeperLock {
         &["every-client-is-served", "freed-after-a-crash", "first-come-first-served", "one-woken-per-release"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     /// The session timeout plays the role of the other locks' lease.
     fn known_as(key: &'static str) -> &'static str {

@@ -80,6 +80,7 @@ impl Definition for LeaderFollower {
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["writes"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

@@ -71,6 +71,7 @@ impl Definition for QuorumStore {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available", "no-hints-left"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["hint-window", "gc-grace"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

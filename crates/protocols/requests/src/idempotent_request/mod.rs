@@ -75,6 +75,7 @@ impl Definition for IdempotentRequest {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["not-locked-out"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease", "timeout"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -69,6 +69,7 @@ impl Definition for OrderedRequests {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["others-go-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

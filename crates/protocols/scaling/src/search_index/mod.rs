@@ -71,6 +71,7 @@ impl Definition for SearchIndex {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["bounded-lag"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["gc-deletes"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -77,6 +77,7 @@ impl Definition for ServiceChain {
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)

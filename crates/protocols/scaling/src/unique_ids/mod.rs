@@ -71,6 +71,7 @@ impl Definition for UniqueIds {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "even"];
     const NATURAL_LIMITS: &'static [&'static str] = &["per-millisecond"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
         match property.id {

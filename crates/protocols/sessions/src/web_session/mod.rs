@@ -162,6 +162,7 @@ impl Definition for WebSession {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["stays-logged-in", "every-request-answered"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["time-out", "store-wait"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

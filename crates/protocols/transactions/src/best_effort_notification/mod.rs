@@ -83,6 +83,7 @@ impl Definition for BestEffortNotification {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -77,6 +77,7 @@ impl Definition for ThreePhaseCommit {
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
         settings.conflict()

@@ -1,0 +1,57 @@
+//! Compiles `annotations.toml`. The names in it need a run, so the family's tests check them.
+
+use crate::document::{Document, Node, Result, list};
+
+const CHARTS_MAX: i64 = 16;
+
+/// `scenarios` is the `scenarios.toml` in the same folder.
+pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<String> {
+    let known = scenarios.root().get("scenario")?;
+    let entries = document.map_or(Ok(Vec::new()), |document| document.root().entries())?;
+    let table = list(entries, |(id, node)| match known.optional(id) {
+        Some(_) => Ok(format!("({id:?}, &[{}])", scenario(node)?)),
+        None => Err(node.error(format!("this protocol has no scenario `{id}`"))),
+    })?;
+    Ok(format!("pub static ANNOTATIONS: AnnotationTable = &[{table}];\n"))
+}
+
+fn scenario(node: Node) -> Result<String> {
+    node.with_keys(&["keep", "columns", "hide-tags", "results", "show", "charts", "subject-at", "row"])?;
+
+    let mut all = Vec::new();
+    for (key, variant) in [("keep", "Keep"), ("columns", "Columns"), ("hide-tags", "HideTags"), ("results", "Results")]
+    {
+        if let Some(names) = node.optional(key) {
+            all.push(format!("{variant}(&[{}])", list(names.items()?, Node::literal)?));
+        }
+    }
+    if let Some(choice) = node.optional("show") {
+        all.push(format!("Show(Show::{})", show(choice)?));
+    }
+    if let Some(charts) = node.optional("charts") {
+        let position = |number: Node| Ok((number.number_in(1..=CHARTS_MAX)? - 1).to_string());
+        all.push(format!("Charts(&[{}])", list(charts.items()?, position)?));
+    }
+    if let Some(event) = node.optional("subject-at") {
+        all.push(format!("SubjectAt({})", event.literal()?));
+    }
+
+    for (name, row) in node.entries_of("row")? {
+        row.with_keys(&["fold", "label", "note"])?;
+        for (key, variant) in [("fold", "Fold"), ("label", "Label"), ("note", "Note")] {
+            if let Some(words) = row.optional(key) {
+                all.push(format!("{variant}({name:?}, {})", words.text()?));
+            }
+        }
+    }
+    list(all, |annotation| Ok(format!("Annotation::{annotation}")))
+}
+
+fn show(choice: Node) -> Result<&'static str> {
+    match choice.str()? {
+        "steps" => Ok("Steps"),
+        "subject" => Ok("Subject"),
+        "both" => Ok("Both"),
+        other => Err(choice.error(format!("unknown picture `{other}`; expected steps, subject or both"))),
+    }
+}

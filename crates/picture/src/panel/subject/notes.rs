@@ -1,0 +1,69 @@
+//! The faults and the author's notes, as a numbered list under a subject. Charts mark them on their time axis.
+
+use super::super::canvas::Canvas;
+use crate::flow::Area;
+use crate::svg::{self, Style};
+use crate::text_metrics::wrapped;
+use faultline_scenario::outline::{Row, RowKind, titled};
+use faultline_scenario::run::Run;
+use faultline_scenario::words::instant;
+use faultline_sim::time::Instant;
+use faultline_text::{Text, say};
+
+const NOTES_MAX: usize = 8;
+pub(super) const BADGE_PX: f64 = 18.0;
+const MARGIN_PX: f64 = 12.0;
+const GAP_PX: f64 = 6.0;
+const WORDS: Style = Style { class: "small", size: 12.0 };
+
+pub(super) struct Note {
+    pub number: u32,
+    pub at: Instant,
+    words: Text,
+}
+
+/// Beside the steps, a note has the number of its row.
+pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
+    let outline = run.outline();
+    let words = |row: &Row| {
+        let fault = matches!(row.kind, RowKind::Fault(_)).then(|| titled(&row.subject, &row.label));
+        // Narration is about a single message, which a subject does not show.
+        match (fault, row.note.clone().filter(|_| outline.annotations().has_rows())) {
+            (Some(fault), Some(note)) => Some(say!("{fault}. {note}", "{}。{}", fault.zh, note.zh)),
+            (fault, note) => fault.or(note),
+        }
+    };
+
+    let rows = outline.rows.iter().filter_map(|row| Some((row, words(row)?))).take(NOTES_MAX);
+    let note = |((row, words), position): ((&Row, Text), u32)| Note {
+        number: row.number.filter(|_| !is_alone).unwrap_or(position),
+        at: row.begins,
+        words,
+    };
+    rows.zip(1..).map(note).collect()
+}
+
+/// Draws them from `top` down, and returns their lower edge.
+pub(super) fn draw(canvas: &mut Canvas, notes: &[Note], (mut top, width): (f64, f64)) -> f64 {
+    let left = MARGIN_PX + BADGE_PX + GAP_PX;
+    for Note { number, at, words } in notes {
+        let at = instant(*at);
+        let timed = say!("{at} · {words}", "{at} · {}", words.zh);
+        let text = if canvas.run.scenario.schedule.is_none() { &timed } else { words }.in_language(canvas.language);
+
+        top += GAP_PX / 2.0;
+        badge(canvas, *number, (MARGIN_PX, top));
+        for line in wrapped(text, width - left - GAP_PX, WORDS.size) {
+            top += BADGE_PX;
+            svg::words(&mut canvas.svg, WORDS.class, left, top - 5.0, &line);
+        }
+        top += GAP_PX / 2.0;
+        canvas.description.push(text.to_owned());
+    }
+    top
+}
+
+pub(super) fn badge(canvas: &mut Canvas, number: u32, (x, y): (f64, f64)) {
+    svg::rect(&mut canvas.svg, "idle", Area { x, y, width: BADGE_PX, height: BADGE_PX }, BADGE_PX / 2.0);
+    svg::words(&mut canvas.svg, "heading tiny middle", x + BADGE_PX / 2.0, y + 13.0, &number.to_string());
+}

@@ -1,0 +1,143 @@
+//! A scenario's annotations, with their names resolved in its run.
+
+use super::Source;
+use super::order::{Item, Part, is_late};
+use crate::event_name::numbered;
+use crate::run::Run;
+use faultline_protocol::annotation::{Annotation, Show};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_text::Text;
+
+/// Texts by the row that they belong to.
+#[derive(Debug, Default)]
+pub(super) struct Texts(Vec<(Item, &'static Text)>);
+
+impl Texts {
+    pub fn of(&self, part: &Part) -> Option<&'static Text> {
+        part.items.iter().find_map(|item| self.at(*item))
+    }
+
+    pub fn at(&self, item: Item) -> Option<&'static Text> {
+        self.0.iter().find(|(own, _)| *own == item).map(|(_, text)| *text)
+    }
+}
+
+/// See [`Annotation`] for the fields. A run that is not a catalogue scenario has none.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Annotations {
+    pub show: Option<Show>,
+    pub charts: Option<&'static [usize]>,
+    /// The names that match nothing in the run. They are ignored, and fail the protocol's tests.
+    pub unknown: Vec<&'static str>,
+    pub(super) subject_at: Option<EventIndex>,
+    pub(super) kept: Vec<Item>,
+    pub(super) notes: Texts,
+    pub(super) folds: Texts,
+    pub(super) labels: Texts,
+    pub(super) columns: Vec<NodeId>,
+    pub(super) hidden_tags: &'static [&'static str],
+    pub(super) results: Option<&'static [&'static str]>,
+}
+
+/// Annotations are true only of the run that they were written for.
+pub(super) fn written_for(run: &Run) -> &'static [Annotation] {
+    let listed = run.scenario.listed().filter(|listed| listed.entry.until == run.scenario.until);
+    let own = listed.and_then(|listed| listed.protocol.annotations().iter().find(|(id, _)| *id == listed.entry.id));
+    own.filter(|_| !run.ending.is_limit()).map_or(&[], |(_, annotations)| annotations)
+}
+
+impl Annotations {
+    pub(super) fn resolve(source: Source, written: &'static [Annotation]) -> Annotations {
+        let mut all = Annotations::default();
+        for annotation in written {
+            match annotation {
+                Annotation::Keep(names) => {
+                    for name in *names {
+                        all.keep(source, name);
+                    }
+                }
+                Annotation::Note(name, text) | Annotation::Fold(name, text) | Annotation::Label(name, text) => {
+                    let item = all.keep(source, name);
+                    let Texts(texts) = match annotation {
+                        Annotation::Note(..) => &mut all.notes,
+                        Annotation::Fold(..) => &mut all.folds,
+                        _ => &mut all.labels,
+                    };
+                    texts.extend(item.map(|item| (item, text)));
+                }
+                Annotation::Columns(names) => {
+                    all.columns = names.iter().filter_map(|name| all.known(name, source.node_named(name))).collect();
+                }
+                Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
+                Annotation::HideTags(tags) => all.hidden_tags = tags,
+                Annotation::Results(ids) => all.results = Some(ids),
+                Annotation::Show(show) => all.show = Some(*show),
+                Annotation::Charts(charts) => all.charts = Some(charts),
+                _ => {}
+            }
+        }
+        all
+    }
+
+    /// Whether the author has chosen the rows.
+    pub fn has_rows(&self) -> bool {
+        !self.kept.is_empty()
+    }
+
+    /// The last event of the chosen rows. A late message's arrival counts only if it is named.
+    pub(super) fn last(&self, source: Source) -> Option<EventIndex> {
+        let end = |item: &Item| match *item {
+            Item::Send(it) => source.ends(it).next().filter(|_| !is_late(source, it)).unwrap_or(source.sent(it)),
+            Item::End(_, event) | Item::Local(event) | Item::Verdict(event) => event,
+            Item::Expiry(index) => source.story.expiries[index].event,
+        };
+        self.kept.iter().map(end).max()
+    }
+
+    fn keep(&mut self, source: Source, name: &'static str) -> Option<Item> {
+        let item = self.known(name, source.item_named(name));
+        self.kept.extend(item);
+        item
+    }
+
+    fn known<T>(&mut self, name: &'static str, found: Option<T>) -> Option<T> {
+        self.unknown.extend(found.is_none().then_some(name));
+        found
+    }
+}
+
+impl Source<'_> {
+    /// What shows an event, or the one whose fsync it completes.
+    pub fn item_at(self, event: EventIndex) -> Item {
+        let event = self.trigger_at_node(event);
+        match self.kind(event) {
+            StepKind::Deliver(message) | StepKind::Lose(message, _) => Item::End(message, event),
+            _ => Item::Local(event),
+        }
+    }
+
+    /// Sends and expiries have rows, although they are no events.
+    fn item_named(self, name: &str) -> Option<Item> {
+        let (stem, skipped) = numbered(name)?;
+        match stem.split(' ').collect::<Vec<_>>()[..] {
+            [from, "sends", kind, "to", to] => {
+                let wanted = (self.node_named(from)?, kind, self.node_named(to)?);
+                let messages = self.run.trace.messages.iter().enumerate();
+                let mut matches = messages.filter(|(_, it)| (it.name.from, it.name.kind, it.name.to) == wanted);
+                matches.nth(skipped).map(|(index, _)| Item::Send(index as MessageIndex))
+            }
+            ["expiry", "at", node] => {
+                let node = self.node_named(node)?;
+                let mut matches = self.story.expiries.iter().enumerate().filter(|(_, expiry)| expiry.node == node);
+                matches.nth(skipped).map(|(index, _)| Item::Expiry(index))
+            }
+            _ => self.run.find_event(name, 0).map(|event| self.item_at(event)),
+        }
+    }
+
+    fn node_named(self, name: &str) -> Option<NodeId> {
+        let topology = &self.run.topology;
+        (0..topology.nodes.len() as u8).map(NodeId).find(|node| topology.name(*node) == name)
+    }
+}

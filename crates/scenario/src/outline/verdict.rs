@@ -1,0 +1,102 @@
+//! The closing row: what became of the headline property, and the measures that answer the question.
+
+use super::{Ending, Source};
+use crate::figures::{LOAD_EVENTS_MIN, answering, named};
+use crate::run::PropertyVerdict;
+use crate::untriggered::untriggered;
+use faultline_check::{PropertyKind, Verdict};
+use faultline_sim::trace::EventIndex;
+use faultline_text::{Text, say};
+
+pub(super) struct Summary {
+    pub ending: Ending,
+    pub label: Text,
+    pub details: Vec<Text>,
+}
+
+impl Summary {
+    pub fn of(source: Source) -> Option<Summary> {
+        let run = source.run;
+        let ending = source.ending()?;
+        let label = source.verdict_label();
+        let reason = Some(source.reason()).filter(|reason| *reason != Text::NONE);
+
+        let Some(ids) = source.annotations.results else {
+            // A short failure has its reason, to which counters add nothing.
+            let measures = if reason.is_none() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
+            return Some(Summary { ending, label, details: reason.into_iter().chain(measures).collect() });
+        };
+
+        // An author may add to a failure, but never replace it.
+        let results = source.results(ids);
+        let mut lines = results.iter().map(|(ending, label)| ending.signed(label));
+        if run.failed().is_some() {
+            return Some(Summary { ending, label, details: reason.into_iter().chain(lines).collect() });
+        }
+
+        let first = lines.next()?;
+        let has_failure = results.iter().any(|(ending, _)| matches!(ending, Ending::Violated | Ending::Unmet));
+        let (ending, label) = if has_failure { (Ending::Measured, first) } else { results[0].clone() };
+        Some(Summary { ending, label, details: lines.collect() })
+    }
+}
+
+impl Source<'_> {
+    pub fn ending(self) -> Option<Ending> {
+        self.ending_of(self.run.asked()?)
+    }
+
+    /// The event that violates the headline property.
+    pub fn violation(self) -> Option<EventIndex> {
+        self.run.story().note.as_ref().filter(|note| note.is_violation).map(|note| note.event)
+    }
+
+    /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
+    fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
+        match result.verdict {
+            Verdict::Violated { .. } => Some(Ending::Violated),
+            Verdict::NotYet { .. } => Some(Ending::Unmet),
+            Verdict::Holds if result.property.kind == PropertyKind::Sometimes => Some(Ending::Reached),
+            _ if untriggered(self.run).next().is_some() || self.run.ending.is_limit() => None,
+            Verdict::Holds => Some(Ending::Holds),
+            Verdict::NotSeen => self.annotations.results.map(|_| Ending::Measured),
+        }
+    }
+
+    /// The verdicts and the measures that have these IDs.
+    fn results(self, ids: &[&str]) -> Vec<(Ending, Text)> {
+        let run = self.run;
+        let measures = run.measures();
+        let result = |id: &&str| match run.verdicts.iter().find(|result| result.property.id == *id) {
+            Some(result) => Some((self.ending_of(result)?, run.verdict_text(result, run.len() - 1).clone())),
+            None => measures.iter().find(|measure| measure.id == *id).map(|it| (Ending::Measured, named(it))),
+        };
+        ids.iter().filter_map(result).collect()
+    }
+
+    /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
+    fn reason(self) -> Text {
+        let Some(note) = &self.run.story().note else { return Text::NONE };
+        let values =
+            |reason: &str, colon| reason.split_once(colon).map(|(_, values)| values.to_owned()).unwrap_or_default();
+        match note.text.en.split_once(" is false") {
+            Some((line, _)) if line.starts_with("Line ") => {
+                Text { en: values(&note.text.en, ": ").into(), zh: values(&note.text.zh, "：").into() }
+            }
+            _ => note.text.clone(),
+        }
+    }
+
+    fn verdict_label(self) -> Text {
+        match (&self.run.story().note, self.run.asked()) {
+            // A user's property has no wording for its failure, and must not read as if it were true.
+            (Some(note), Some(asked)) if note.is_violation && self.run.scenario.own_source().is_some() => {
+                let title = &asked.property.title;
+                say!("Violates “{title}”", "违反性质“{}”", title.zh)
+            }
+            (Some(note), _) => note.heading.clone(),
+            (None, Some(asked)) => self.run.verdict_text(asked, self.run.len() - 1).clone(),
+            (None, None) => Text::NONE,
+        }
+    }
+}
