@@ -48,8 +48,9 @@ pub fn App() -> Html {
             still: environment::prefers_reduced_motion(),
             framed: environment::is_framed(),
         };
-        let state = address::first(&environment::fragment(), browser);
-        Store(Shared::new(State { preferred_picture: environment::picture(), ..state }))
+        let mut state = address::first(&environment::fragment(), browser);
+        state.prefer(environment::picture());
+        Store(Shared::new(state))
     });
     let state = reducer.0.clone();
     let now = use_mut_ref(|| state.clone());

@@ -16,7 +16,7 @@ pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<Stri
 }
 
 fn scenario(node: Node) -> Result<String> {
-    node.with_keys(&["keep", "columns", "hide-tags", "results", "show", "charts", "subject-at", "row"])?;
+    node.with_keys(&["keep", "columns", "hide-tags", "results", "show", "charts", "subject-at", "culprit", "row"])?;
 
     let mut all = Vec::new();
     for (key, variant) in [("keep", "Keep"), ("columns", "Columns"), ("hide-tags", "HideTags"), ("results", "Results")]
@@ -32,8 +32,10 @@ fn scenario(node: Node) -> Result<String> {
         let position = |number: Node| Ok((number.number_in(1..=CHARTS_MAX)? - 1).to_string());
         all.push(format!("Charts(&[{}])", list(charts.items()?, position)?));
     }
-    if let Some(event) = node.optional("subject-at") {
-        all.push(format!("SubjectAt({})", event.literal()?));
+    for (key, variant) in [("subject-at", "SubjectAt"), ("culprit", "Culprit")] {
+        if let Some(name) = node.optional(key) {
+            all.push(format!("{variant}({})", name.literal()?));
+        }
     }
 
     for (name, row) in node.entries_of("row")? {

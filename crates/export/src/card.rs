@@ -1,12 +1,7 @@
 //! Link preview cards (Open Graph images): a scenario's question above its run.
 
-use super::picture::Framing;
-use faultline_picture::Orientation;
-use faultline_picture::flow::Layout;
-use faultline_picture::flow::ruler::RULER_RIGHT_PX;
-use faultline_picture::panel::Dock;
 use faultline_picture::steps::stage;
-use faultline_picture::svg::{self, ColourScheme, TOKENS};
+use faultline_picture::svg::{self, TOKENS};
 use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Diagram;
@@ -29,12 +24,8 @@ const QUESTION_LINES_MAX: usize = 2;
 const BOLD: f64 = 1.08;
 /// The gap between the question and the run.
 const BETWEEN_PX: f64 = 18.0;
-/// The largest scale relative to the page. Cards are usually displayed at half size.
-const SCALE_MAX: f64 = 1.3;
 /// At a larger one, the subject would not fit beside the steps.
 const STEPS_SCALE: f64 = 1.2;
-/// The least height of a lane before scaling.
-const LANE_PX_MIN: f64 = 56.0;
 
 /// A scenario's card as SVG. Colours are literal, because rasterizers don't support custom properties.
 pub fn write(listed: Listed, run: &Run, language: Language) -> String {
@@ -67,26 +58,15 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     for (number, text) in lines.iter().enumerate() {
         line("said", BREADCRUMB_PX.0 + (number + 1) as f64 * leading, letter, text);
     }
-    let (flow, scale) = match stage::suited_to(run) {
-        Diagram::Steps => {
-            (stage::preview(run, language, (wide / STEPS_SCALE, (high - top) / STEPS_SCALE)), STEPS_SCALE)
-        }
-        _ => flow(run, language, wide, high - top),
-    };
-    card.push_str(&format!("<g transform=\"translate(0 {top}) scale({scale})\">\n{flow}</g>\n</svg>\n"));
-    with_literal_colours(&card)
-}
 
-/// The run's resting frame, and the scale at which it fills the given size.
-fn flow(run: &Run, language: Language, wide: f64, high: f64) -> (String, f64) {
-    let dock = |scale: f64| Dock::of(run, Orientation::Right, (wide / scale, high / scale));
-    let above_px = dock(1.0).map_or(0.0, |dock| dock.flow.y) + RULER_RIGHT_PX;
-    let scale = SCALE_MAX.min(high / (above_px + run.topology.nodes.len() as f64 * LANE_PX_MIN + 4.0));
-    let size = Dock::rest(dock(scale), (wide / scale, high / scale));
-    let framing = Framing::resting(run, Orientation::Right, size).with_faults(run);
-    let flow = framing.flow(run, language);
-    let view = framing.view(ColourScheme::Light, "", "");
-    (svg::write_in(&Layout { panel: dock(scale), ..view.layout(&flow) }, &flow, &view), scale)
+    // The steps scroll to their end, but a subject must fit.
+    let scale = match stage::suited_to(run) {
+        Diagram::Subject => STEPS_SCALE.min((high - top) / stage::height(run, Diagram::Subject, wide, language)),
+        _ => STEPS_SCALE,
+    };
+    let picture = stage::preview(run, language, (wide / scale, (high - top) / scale));
+    card.push_str(&format!("<g transform=\"translate(0 {top}) scale({scale})\">\n{picture}</g>\n</svg>\n"));
+    with_literal_colours(&card)
 }
 
 /// Replaces colour tokens with their light-theme values.
@@ -111,7 +91,7 @@ mod tests {
                 assert!((1..=QUESTION_LINES_MAX).contains(&lines), "{id}: {lines} lines");
                 let is_named = |token: &str| card.contains(&format!("var(--{token})"));
                 assert!(!TOKENS.iter().any(|(token, ..)| is_named(token)), "{id}: a colour is only named");
-                assert!(card.matches("<path ").count() > 3, "{id}: no run is drawn");
+                assert!(card.matches("<path ").chain(card.matches("<rect ")).count() > 4, "{id}: no run is drawn");
                 let has_panel = matches!(Kind::of(run), Some(Kind::Queue | Kind::Ring | Kind::Shards { .. }));
                 assert!(!has_panel || card.contains("data-panel"), "{id}: the panel is missing");
             }

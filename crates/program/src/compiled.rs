@@ -8,7 +8,7 @@ use crate::description::render::Presentation;
 use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
 use crate::parameters::{self, FSYNC, LATENCY};
-use crate::{about, encoding, program, properties, warnings};
+use crate::{about, encoding, picture, program, properties, warnings};
 use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Component, Error, Lints, Location, Module, System, excerpt, weakenings};
@@ -16,6 +16,7 @@ use faultline_protocol::card::literal;
 use faultline_protocol::{CustomFault, Incident, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
+use faultline_sim::trace::Message;
 use faultline_text::{Text, say};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -180,6 +181,10 @@ impl Source for Compiled {
 
     fn lend_labels(&self, to: &'static dyn Protocol) -> Option<&'static dyn Protocol> {
         program::labelled(to, self.description?)
+    }
+
+    fn full_label(&self, topology: &Topology, message: &Message, usual: &Text) -> Option<Text> {
+        picture::full_label(ProgramNode::of(&*topology.nodes[0].node)?.system(), message, usual)
     }
 
     fn durations(&self, values: &Values) -> Vec<Span> {

@@ -13,6 +13,8 @@ use faultline_text::Text;
 /// The most characters of a label, and of its short form.
 const LABEL_MAX: usize = 40;
 const SHORT_MAX: usize = 16;
+/// Of a label that may wrap.
+const FULL_MAX: usize = 80;
 /// Of a statement in a sentence.
 const STATEMENT_MAX: usize = 120;
 
@@ -121,6 +123,29 @@ pub fn label(system: &System, sent: &Message) -> Option<MessageLabel> {
     }
     let (long, short) = message(system, sent)?;
     Some(MessageLabel::new(literal(excerpt(&long, LABEL_MAX)), literal(excerpt(&short, SHORT_MAX))))
+}
+
+/// `None` if the `usual` label is an author's, or the message was sent in the worker.
+pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text> {
+    label(system, sent).filter(|label| label.long == *usual)?;
+    let content = Item::message(&*sent.payload)?;
+    let to = sent.name.to.0;
+
+    let label = match content.body {
+        Body::Request { .. } if is_statement(system, sent) => {
+            database::fitting(&database::wordings(system, content, to)?, FULL_MAX)
+        }
+        Body::Request { .. } => {
+            format!("{}({})", system.module.name(content.method), system.content_naming(content, to, true))
+        }
+        _ if system.component(sent.name.from.0) == Some(Component::Database)
+            && let Some(label) = database::response_label(system, content) =>
+        {
+            return Some(label);
+        }
+        _ => message(system, sent)?.0,
+    };
+    Some(literal(excerpt(&label, FULL_MAX)))
 }
 
 pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {

@@ -3,6 +3,7 @@
 use crate::{Protocol, Values};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
+use faultline_sim::trace::Message;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
@@ -68,6 +69,10 @@ pub trait Source {
     }
     /// A user's program that is drawn with this catalogue program's labels, as far as they still apply.
     fn lend_labels(&self, _to: &'static dyn Protocol) -> Option<&'static dyn Protocol> {
+        None
+    }
+    /// A message's label for a picture that can wrap it, if that says more than the `usual` one.
+    fn full_label(&self, _topology: &Topology, _message: &Message, _usual: &Text) -> Option<Text> {
         None
     }
     /// The longest timeout or sleep that is known before a run.

@@ -145,5 +145,6 @@ impl Watcher for RunMonitors {
 fn unresolved_at(why: &Text, end: Instant) -> Text {
     let en = &why.en;
     let zh = &why.zh;
+    let end = crate::words::instant(end);
     say!("{en} (unresolved when the run ends at {end})", "{zh}（运行到 {end} 结束时仍未解决）")
 }

@@ -5,6 +5,7 @@ use faultline_picture::Orientation;
 use faultline_picture::text_metrics::is_long;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
+use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 use maud::{Markup, html};
 
@@ -35,12 +36,12 @@ pub fn without_desktop_frame(page: &str) -> String {
 
 /// The time and the narration, as `ui/player/caption.rs` draws them. A run that is only an interleaving has neither.
 /// `data-start` is the first sentence, for embeds, which play from the start.
-pub(crate) fn caption(run: &Run, language: Language) -> Markup {
+pub(crate) fn caption(run: &Run, event: EventIndex, language: Language) -> Markup {
     html! {
         div.caption {
             div {
                 @if run.scenario.schedule.is_none() {
-                    @let scene = run.scene(run.story().decisive);
+                    @let scene = run.scene(event);
                     @let sentence = scene.narration.in_language(language);
                     time { (instant(scene.at)) }
                     p.narration.long[is_long(sentence)] data-start=(run.scene(0).narration.in_language(language)) { (sentence) }

@@ -91,7 +91,7 @@ fn live(run: &Run, edition: Edition) -> Markup {
             (flow(run, edition.language, &SIZES))
             div.go {
                 button.button data-for="play" { (edition.words(&texts::REPLAY)) }
-                (caption(run, edition.language))
+                (caption(run, run.story().decisive, edition.language))
             }
         }
     }

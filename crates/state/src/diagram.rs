@@ -32,6 +32,21 @@ impl State {
         }
     }
 
+    /// Sets the picture for runs whose links name none.
+    pub fn prefer(&mut self, picture: Option<Diagram>) {
+        self.preferred_picture = picture;
+        self.follow_picture();
+    }
+
+    /// Each picture has its own resting event. A playhead that the user has placed stays.
+    pub(crate) fn follow_picture(&mut self) {
+        let is_resting = !self.bench.touched && !self.bench.playing && self.bench.is_played();
+        self.bench.follows_outline = self.diagram() != Diagram::Timeline;
+        if is_resting {
+            self.bench.rest();
+        }
+    }
+
     /// The events at which stepping and playback stop, in ascending order.
     pub fn stops(&self) -> &[EventIndex] {
         match self.diagram() {
@@ -55,6 +70,11 @@ impl PlayerState {
     /// The run's outline, with the folds that the user has opened.
     pub fn outline(&self) -> &Outline {
         self.unfolded.as_deref().unwrap_or_else(|| self.run.outline())
+    }
+
+    /// Where the run opens, and where its playback ends.
+    pub fn resting_event(&self) -> EventIndex {
+        if self.follows_outline { self.run.outline().resting_event(&self.run) } else { self.run.story().decisive }
     }
 
     /// What switching to a picture says about other runs. Going back to the one that suits this run says nothing, and

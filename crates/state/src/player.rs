@@ -75,6 +75,8 @@ pub struct PlayerState {
     pub axis: Shared<Axis>,
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
     pub suited_picture: Diagram,
+    /// Whether it rests where its outline ends. The timeline rests on the decisive event.
+    pub(crate) follows_outline: bool,
     /// The run's outline, if the user has opened a fold or a host page has added rows.
     pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.
@@ -147,6 +149,7 @@ impl PlayerState {
             author: Shared::new(scenario),
             axis: Shared::new(Axis::of(&run, Scale::Folded)),
             suited_picture: Diagram::Steps,
+            follows_outline: false,
             unfolded: None,
             scene: Shared::new(run.scene(0)),
             behind: false,
@@ -273,16 +276,16 @@ impl PlayerState {
         self.range.to.map_or(last, |to| self.run.trace.event_at(to))
     }
 
-    /// The event at which playback ends: the decisive one if that lies ahead, unless the link names an end.
+    /// The event at which playback ends: the resting one if that lies ahead, unless the link names an end.
     pub fn stops_at(&self) -> EventIndex {
-        let decisive = self.run.story().decisive;
-        if self.range.to.is_none() && self.cursor < decisive { decisive } else { self.plays_to() }
+        let resting = self.resting_event();
+        if self.range.to.is_none() && self.cursor < resting { resting } else { self.plays_to() }
     }
 
     /// Whether the playhead is where playback ends, so that Play starts again.
     pub fn is_played(&self) -> bool {
-        let is_decisive = self.range.to.is_none() && self.cursor == self.run.story().decisive;
-        self.cursor >= self.plays_to() || (is_decisive && self.cursor > self.plays_from())
+        let is_resting = self.range.to.is_none() && self.cursor == self.resting_event();
+        self.cursor >= self.plays_to() || (is_resting && self.cursor > self.plays_from())
     }
 
     /// Starts playback: from the playhead, or from the start if there is nothing left to play.
@@ -296,11 +299,11 @@ impl PlayerState {
         self.playing = !self.is_played();
     }
 
-    /// Stops on the decisive event, or as near to it as the link's range allows.
+    /// Stops on the resting event, or as near to it as the link's range allows.
     pub(crate) fn rest(&mut self) {
         self.playing = false;
         self.touched = false;
-        self.seek(self.run.story().decisive.max(self.plays_from()).min(self.plays_to()));
+        self.seek(self.resting_event().max(self.plays_from()).min(self.plays_to()));
     }
 
     /// Closes the drawer beside the picture, which shows one panel at a time.

@@ -25,7 +25,7 @@ pub fn destination(run: &Run, cursor: EventIndex, by: Move) -> EventIndex {
     }
 }
 
-/// Where a run opens and where its playback ends: on the decisive event.
+/// Where a run's timeline opens and where its playback ends: on the decisive event.
 pub fn resting_event(run: &Run) -> EventIndex {
     run.story().decisive
 }

@@ -121,7 +121,7 @@ impl State {
                 // After a settings change, follow the decisive event.
                 let is_setting =
                     matches!(change, Change::Set(..) | Change::Seed(_) | Change::Until(_) | Change::Remove(_));
-                let follows = is_setting && !player.playing && player.cursor == playhead::resting_event(&player.run);
+                let follows = is_setting && !player.playing && player.cursor == player.resting_event();
                 if apply::change(self, &change, None) && follows {
                     self.bench.rest();
                 }
@@ -179,7 +179,7 @@ impl State {
                 player.leave();
                 player.choosing = None;
                 self.picture = Some(picture);
-                self.preferred_picture = self.bench.preference(picture);
+                self.prefer(self.bench.preference(picture));
             }
             Action::OpenFold(events) => player.unfold(events),
             Action::Scale(scale) => player.rescale(scale),
@@ -249,7 +249,7 @@ impl State {
         player.seek(event);
         if player.is_played() {
             player.playing = false;
-            player.touched = player.cursor != playhead::resting_event(&player.run);
+            player.touched = player.cursor != player.resting_event();
         }
         if self.stops().contains(&self.bench.cursor) {
             self.say_scene();

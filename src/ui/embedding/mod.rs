@@ -174,7 +174,7 @@ impl Host {
         // Seeking backwards does not retract a verdict.
         let passed = |event: u32| before.is_none_or(|before| before < event) && event <= player.cursor;
         // Playback ends on the decisive event, so the verdicts that are still open are reported there.
-        let rest = playhead::resting_event(&player.run);
+        let rest = player.resting_event();
         for result in &player.run.verdicts {
             if passed(verdict::decided_at(&player.run, result).min(rest)) {
                 let id = result.property.id;

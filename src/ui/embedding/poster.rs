@@ -21,7 +21,7 @@ impl Poster {
         let player = &state.bench;
         self.playhead.set(self.playhead.get().or(Some(player.cursor)));
         mark_document(true);
-        let end = if player.range.to.is_some() { player.plays_to() } else { playhead::resting_event(&player.run) };
+        let end = if player.range.to.is_some() { player.plays_to() } else { player.resting_event() };
         dispatcher.emit(Action::Go(end));
     }
 

@@ -5,6 +5,7 @@ use crate::ui::context::AppProps;
 use crate::ui::deferred::{Content, Deferred};
 use faultline::picture::panel::Kind;
 use faultline::protocols::ShownBy;
+use faultline::scenario::figures::LOAD_EVENTS_MIN;
 use faultline::scenario::link::Diagram;
 use faultline::scenario::run::Run;
 use faultline::text::Text;
@@ -26,8 +27,7 @@ pub fn is_history(ctx: &ViewContext) -> bool {
 
 /// Charts say little about a short run, and a ring leaves no room for them.
 fn has_charts(run: &Run) -> bool {
-    const EVENTS_MIN: u32 = 60;
-    run.has_charts() && run.len() >= EVENTS_MIN && Kind::of(run) != Some(Kind::Ring)
+    run.has_charts() && run.len() >= LOAD_EVENTS_MIN && Kind::of(run) != Some(Kind::Ring)
 }
 
 /// Empty if the run has neither.

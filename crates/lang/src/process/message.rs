@@ -99,6 +99,11 @@ impl System {
     /// What a message carries: a request's arguments, a response's value, or a failure. Parameters that start with `_` are left
     /// out.
     pub fn content(&self, message: &Message, to: u8) -> String {
+        self.content_naming(message, to, false)
+    }
+
+    /// If it `names_numbers`, an argument that means nothing by itself has its parameter's name: `ballot=1`.
+    pub fn content_naming(&self, message: &Message, to: u8, names_numbers: bool) -> String {
         let module = &self.module;
         let mut heap = self.heap(0);
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
@@ -117,11 +122,13 @@ impl System {
                 let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
                 let values = heap.unpack(arguments);
 
+                let is_bare =
+                    |value| matches!(value, Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_));
                 let shown =
                     |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
                         (name, _) if value == Value::Unset || name.starts_with('_') => None,
-                        (name, Some(_)) => Some(format!("{name}={}", heap.shown(value))),
-                        (_, None) => Some(heap.shown(value)),
+                        (_, None) if !(names_numbers && is_bare(value)) => Some(heap.shown(value)),
+                        (name, _) => Some(format!("{name}={}", heap.shown(value))),
                     };
                 parameters.zip(values).filter_map(shown).collect::<Vec<_>>().join(", ")
             }

@@ -84,10 +84,11 @@ fn tile(canvas: &mut Canvas, class: &str, area: &mut Area, words: &str) {
     area.x += area.width + 2.0;
 }
 
-/// The title, if there is room for it, and the states that occur.
+/// The title, if there is room for it, and the states that occur in a migration.
 fn legend(canvas: &mut Canvas, width: f64, shards: &[ShardRows]) {
     let occurs = |class: &str| shards.iter().flat_map(|shard| &shard.rows).any(|(_, state)| look(*state).0 == class);
-    let looks: Vec<_> = LOOKS.iter().filter(|(class, _)| occurs(class)).collect();
+    let migrates = LOOKS[1..].iter().any(|(class, _)| occurs(class));
+    let looks: Vec<_> = LOOKS.iter().filter(|(class, _)| migrates && occurs(class)).collect();
     let title = Text::new("Rows by shard", "各分片的数据行");
     let title_px = canvas.width(MUTED, &title) + 16.0;
     let needed: f64 = looks.iter().map(|(_, name)| canvas.width(MUTED, name) + 22.0).sum();

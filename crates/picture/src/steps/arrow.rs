@@ -71,6 +71,10 @@ pub(super) fn draw(strip: &mut Strip, grid: &Grid, arrow: &Arrow, tone: &str, y:
         } else {
             tips.outline(&[(x, y), (base, y - 4.0), (base, y + 4.0)]);
         }
+        if direction > 0.0 && arrow.from.iter().any(|from| *from > to) && !arrow.lost.contains(&to) {
+            let x = grid.x(to) + CLEARANCE_PX;
+            tips.outline(&[(x, y), (x + HEAD_PX, y - 4.0), (x + HEAD_PX, y + 4.0)]);
+        }
         if grid.x(to) == left && direction < 0.0 {
             ends.0 = base;
         } else if grid.x(to) == right && direction > 0.0 {

@@ -1,11 +1,11 @@
 //! The diagram as a standalone figure, under its question and answer, and with the run's subject.
 
 use super::stage::subject_strip;
-use super::{Steps, Strip, moved, verdict};
+use super::{Steps, Strip, moved, verdict, wrapped_by_phrase};
 use crate::flow::Area;
 use crate::panel::{Subject, Topic};
 use crate::svg::{self, ColourScheme, Document};
-use crate::text_metrics::{BOLD, wrapped};
+use crate::text_metrics::BOLD;
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
@@ -110,7 +110,7 @@ impl<'a> Figure<'a> {
         let parts = [(self.question, "caption", 16.0 * BOLD, 23.0), (self.answer, "key", 13.0, 19.0)];
         for (words, class, size, leading) in parts.into_iter().filter(|(words, ..)| !words.is_empty()) {
             y += 5.0;
-            for line in wrapped(words, width - 2.0 * MARGIN_PX, size) {
+            for line in wrapped_by_phrase(words, width - 2.0 * MARGIN_PX, size) {
                 y += leading;
                 svg::words(text, class, MARGIN_PX, y, &line);
             }

@@ -19,8 +19,6 @@ const LEAP_DIVISOR: u64 = 10;
 const LEAP_MIN: Span = Span::millis(20);
 /// The room at the right of a label for the button that opens its row.
 const BUTTON_PX: f64 = 16.0;
-/// A box that is wider than this many columns no longer shows which one it belongs to.
-const OWN_COLUMNS: f64 = 1.7;
 /// The width of the bar at a note's left edge.
 const ACCENT_PX: f64 = 3.0;
 
@@ -67,7 +65,7 @@ fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
             true => before.is_some_and(|before| at.since(before) >= leap),
             false => before.map(instant) != Some(instant(at)),
         };
-        is_news.then(|| with_units_attached(&instant(at)))
+        is_news.then(|| instant(at))
     };
     rows.iter().map(time).collect()
 }
@@ -119,6 +117,7 @@ impl Drawing<'_> {
         let row = self.row;
         match &row.kind {
             RowKind::Messages(arrow) => self.messages(arrow),
+            RowKind::Fault(columns) if row.is_operation => self.pill(columns, STRONG, ("operation", "")),
             RowKind::Fault(columns) => self.pill(columns, STRONG, ("fault", "fault")),
             RowKind::Local(columns) if row.is_culprit => self.pill(columns, LABEL, ("culprit", "culprit")),
             RowKind::Local(columns) => self.pill(columns, LABEL, ("timer", "waiting")),
@@ -157,7 +156,7 @@ impl Drawing<'_> {
     fn pill(&mut self, columns: &[usize], style: Style<'static>, classes: (&str, &str)) -> f64 {
         // The label names its nodes unless its place shows them.
         let block = self.label(&self.row.label, style, INSET_PX);
-        let is_placed = columns.len() == 1 && block.width + 2.0 * INSET_PX <= OWN_COLUMNS * self.grid.pitch;
+        let is_placed = columns.len() == 1 && self.covers_only(columns[0], block.width + 2.0 * INSET_PX);
         let block =
             if is_placed { block } else { self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX) };
 
@@ -172,6 +171,13 @@ impl Drawing<'_> {
         self.strip.write_boxed(&block, classes, area);
         self.strip.height = area.y + area.height;
         area.y + area.height / 2.0
+    }
+
+    /// Whether a box at a column stays clear of the other lifelines, and so shows which one it belongs to.
+    fn covers_only(&self, column: usize, width: f64) -> bool {
+        let left = self.place(self.grid.x(column), width);
+        let covers = |other: usize| (left - INSET_PX..left + width + INSET_PX).contains(&self.grid.x(other));
+        (0..self.row.lifelines.len()).all(|other| other == column || !covers(other))
     }
 
     fn effects(&mut self, anchor: f64) {
@@ -191,8 +197,9 @@ impl Drawing<'_> {
             _ => grid.span(&[]),
         };
 
-        let block = Block::of(note.in_language(grid.language), PROSE, grid.room() - INSET_PX - ACCENT_PX);
-        let width = block.width + INSET_PX + ACCENT_PX;
+        let block = Block::filled(note.in_language(grid.language), PROSE, grid.room() - INSET_PX - ACCENT_PX);
+        let is_wide = grid.is_narrow || block.height() > LINE_PX;
+        let width = if is_wide { grid.room() } else { block.width + INSET_PX + ACCENT_PX };
         let x = grid.place(f64::midpoint(left, right), width);
         let area = Area { x, y: strip.height + PADDING_PX, width, height: block.height() + 4.0 };
         let accent = if row.is_culprit { "number culprit" } else { "fault" };
@@ -221,7 +228,8 @@ impl Drawing<'_> {
 
     fn gutter(&mut self, anchor: f64) {
         let lift = if matches!(self.row.kind, RowKind::Messages(_)) { 6.0 } else { 0.0 };
-        let top = (anchor - NUMBER_PX / 2.0 - lift).max(PADDING_PX);
+        let is_under_time = self.grid.is_narrow && self.time.is_some();
+        let top = if is_under_time { PADDING_PX } else { (anchor - NUMBER_PX / 2.0 - lift).max(PADDING_PX) };
         number(&mut self.strip, self.row, top);
 
         let Some(time) = self.time.as_ref().filter(|_| !self.grid.is_narrow) else { return };
@@ -230,13 +238,4 @@ impl Drawing<'_> {
         self.strip.write(&block, "key", TIME_LEFT_PX + block.width / 2.0, top);
         self.strip.height = self.strip.height.max(top + block.height() - PADDING_PX);
     }
-}
-
-/// Makes a time such as "1 min 30 s" wrap only after a unit.
-fn with_units_attached(time: &str) -> String {
-    let attached = |word: &str| match word.strip_suffix(' ') {
-        Some(number) if number.ends_with(|letter: char| letter.is_ascii_digit()) => format!("{number}\u{a0}"),
-        _ => word.to_owned(),
-    };
-    time.split_inclusive(' ').map(attached).collect()
 }

@@ -1,8 +1,9 @@
 //! A horizontal strip of the diagram, and text that wraps within it.
 
+use super::wrapped_by_phrase;
 use crate::flow::Area;
 use crate::svg::{self, Style};
-use crate::text_metrics::{BOLD, wrapped};
+use crate::text_metrics::BOLD;
 
 pub(super) const LABEL: Style = Style { class: "middle", size: 13.0 };
 pub(super) const PROSE: Style = Style { class: "", size: 13.0 };
@@ -36,15 +37,24 @@ pub(super) struct Block {
 }
 
 impl Block {
-    /// A label. One that must wrap breaks between the request and its response, or before a remark, if that costs no line.
+    /// A label. One that must wrap breaks before each response, or else before a remark if that costs no line.
     pub fn label(text: &str, style: Style<'static>, room: f64) -> Block {
         let plain = Block::of(text, style, room);
-        let broken_at = |mark: &str| {
-            let (before, after) = text.split_at(text.find(mark)?);
-            let lines = [before, after].map(|part| Block::of(part.trim_start(), style, room).lines).concat();
-            (lines.len() <= plain.lines.len()).then(|| Block::new(lines, style))
+        let broken = |text: String, extra_lines: usize| {
+            let lines: Vec<String> = text.lines().flat_map(|part| Block::of(part, style, room).lines).collect();
+            (text.contains('\n') && lines.len() <= plain.lines.len() + extra_lines).then(|| Block::new(lines, style))
         };
-        [" → ", " (", "（", " | "].into_iter().find_map(broken_at).unwrap_or(plain)
+
+        let by_response = text.replace("; ", ";\n").replace('；', "；\n");
+        let by_clause = by_response.replacen(" → ", "\n→ ", 1);
+        let by_remark = text.replacen(" (", "\n(", 1).replacen('（', "\n（", 1);
+        let slack = usize::from(plain.lines.len() > 2);
+        broken(by_clause, slack).or_else(|| broken(by_response, 0)).or_else(|| broken(by_remark, 0)).unwrap_or(plain)
+    }
+
+    /// A paragraph, with as much on each line as fits.
+    pub fn filled(text: &str, style: Style<'static>, room: f64) -> Block {
+        Block::new(lines(text, style, room), style)
     }
 
     pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {
@@ -53,7 +63,7 @@ impl Block {
         // Lines of about equal length read better than a long one and a single word.
         if lines.len() > 1 {
             let even = style.width(text) / lines.len() as f64;
-            let narrower = [1.1, 1.25].map(|slack| wrapped_at_spaces(text, style, (even * slack).min(room)));
+            let narrower = [1.1, 1.25].map(|slack| wrapped_by_phrase(text, (even * slack).min(room), style.size));
             let fits =
                 |other: &Vec<String>| other.len() == lines.len() && other.iter().all(|line| style.width(line) <= room);
             lines = narrower.into_iter().find(fits).unwrap_or(lines);
@@ -74,7 +84,7 @@ impl Block {
 /// A word that is wider than a line, such as a program's identifier, is broken anywhere.
 fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
     let mut lines = Vec::new();
-    for mut line in wrapped_at_spaces(text, style, room).into_iter().filter(|line| !line.is_empty()) {
+    for mut line in wrapped_by_phrase(text, room, style.size).into_iter().filter(|line| !line.is_empty()) {
         let overflow = |line: &str| {
             let mut letters = line.char_indices().skip(1);
             letters
@@ -88,16 +98,6 @@ fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
         lines.push(line);
     }
     lines
-}
-
-/// Keeps "x = 1" and "3 × SET" on one line, if there is room for that.
-fn wrapped_at_spaces(text: &str, style: Style, room: f64) -> Vec<String> {
-    let attached = text.replace(" = ", "\u{a0}=\u{a0}").replace(" × ", "\u{a0}×\u{a0}");
-    let lines = wrapped(&attached, room, style.size);
-    if lines.iter().any(|line| style.width(line) > room) {
-        return wrapped(text, room, style.size);
-    }
-    lines.iter().map(|line| line.replace('\u{a0}', " ")).collect()
 }
 
 impl Strip {

@@ -26,10 +26,10 @@ impl Tag {
         let label = label.in_language(grid.language);
 
         let own = columns.iter().map(|column| grid.width(*column)).sum::<f64>() - INSET_PX - 2.0 * GAP_PX;
-        let narrow =
-            (wraps && label.split(' ').all(|word| SMALL.width(word) <= own)).then(|| Block::of(label, SMALL, own));
+        let narrow = (wraps && !label.contains(" = ") && label.split(' ').all(|word| SMALL.width(word) <= own))
+            .then(|| Block::of(label, SMALL, own));
         let narrow = narrow.filter(|block| block.height() <= 2.0 * LINE_PX);
-        let block = narrow.unwrap_or_else(|| Block::of(label, SMALL, grid.room() - INSET_PX));
+        let block = narrow.unwrap_or_else(|| Block::label(label, SMALL, grid.room() - INSET_PX));
 
         let (first, last) = grid.span(columns);
         let width = (block.width + INSET_PX).max(last - first + 3.0 * INSET_PX).min(grid.room());

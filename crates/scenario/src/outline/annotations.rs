@@ -32,6 +32,7 @@ pub struct Annotations {
     pub unknown: Vec<&'static str>,
     pub(super) subject_at: Option<EventIndex>,
     pub(super) kept: Vec<Item>,
+    pub(super) culprit: Option<Item>,
     pub(super) notes: Texts,
     pub(super) folds: Texts,
     pub(super) labels: Texts,
@@ -70,6 +71,7 @@ impl Annotations {
                     all.columns = names.iter().filter_map(|name| all.known(name, source.node_named(name))).collect();
                 }
                 Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
+                Annotation::Culprit(name) => all.culprit = all.keep(source, name),
                 Annotation::HideTags(tags) => all.hidden_tags = tags,
                 Annotation::Results(ids) => all.results = Some(ids),
                 Annotation::Show(show) => all.show = Some(*show),
@@ -110,7 +112,10 @@ impl Annotations {
 impl Source<'_> {
     /// What shows an event, or the one whose fsync it completes.
     pub fn item_at(self, event: EventIndex) -> Item {
-        let event = self.trigger_at_node(event);
+        self.item_of(self.trigger_at_node(event))
+    }
+
+    fn item_of(self, event: EventIndex) -> Item {
         match self.kind(event) {
             StepKind::Deliver(message) | StepKind::Lose(message, _) => Item::End(message, event),
             _ => Item::Local(event),
@@ -132,11 +137,11 @@ impl Source<'_> {
                 let mut matches = self.story.expiries.iter().enumerate().filter(|(_, expiry)| expiry.node == node);
                 matches.nth(skipped).map(|(index, _)| Item::Expiry(index))
             }
-            _ => self.run.find_event(name, 0).map(|event| self.item_at(event)),
+            _ => self.run.find_event(name, 0).map(|event| self.item_of(event)),
         }
     }
 
-    fn node_named(self, name: &str) -> Option<NodeId> {
+    pub fn node_named(self, name: &str) -> Option<NodeId> {
         let topology = &self.run.topology;
         (0..topology.nodes.len() as u8).map(NodeId).find(|node| topology.name(*node) == name)
     }

@@ -5,7 +5,7 @@ use super::exchanges::Traffic;
 use super::gaps::{self, Gap};
 use super::order::{Item, Order, Part, is_late};
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_sim::trace::{EventIndex, MessageIndex, StretchKind};
 use std::ops::Range;
 
 /// How many messages opening a fold shows. The rest stays folded.
@@ -80,14 +80,21 @@ impl Arrangement<'_> {
             let request = self.traffic.requests[echo as usize]
                 .filter(|it| part.is_whole(*it) && source.parent(echo) == Some(*it));
             let deadline = source.start_of(part) + source.latencies(PROMPT_LATENCIES);
-            request.is_some() && source.ends(echo).any(|end| source.at(end) <= deadline && end <= source.last)
+            let is_in_time = |end| source.at(end) <= deadline && end <= source.last;
+            request.is_some() && (source.is_buffered(echo) || source.ends(echo).any(is_in_time))
+        };
+        let outlives_receiver = |echo: MessageIndex| {
+            let events = part.start().event..source.ends(echo).next().unwrap_or(EventIndex::MAX);
+            let mut outages = source.run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down);
+            outages.any(|it| it.node == source.message(echo).name.to && events.contains(&it.from))
         };
         let repeats = |echo: &MessageIndex| {
             let is_same =
                 |it: &MessageIndex| self.traffic.is_response(*it) && source.label(*it).long == source.label(*echo).long;
             !shown.contains(echo)
                 && !source.is_lost(*echo)
-                && !is_late(source, *echo)
+                && !outlives_receiver(*echo)
+                && (!is_late(source, *echo) || source.is_buffered(*echo))
                 && if has_response { messages.iter().any(is_same) } else { is_prompt(*echo) }
         };
         messages.iter().filter_map(|request| self.traffic.response(*request)).filter(repeats).collect()

@@ -18,6 +18,15 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
         nodes.push(source.run.trace.event(source.decisive).node);
     }
 
+    // A program declares its nodes in any order. That of their first messages keeps the arrows short.
+    if source.is_own_program() {
+        let names = parts.iter().flat_map(Part::messages).map(|message| source.message(message).name);
+        let roles: Vec<u32> = names.flat_map(|name| [name.from, name.to]).map(|node| source.role(node)).collect();
+        sort_by_key(&mut nodes, |node| {
+            roles.iter().position(|role| *role == source.role(*node)).unwrap_or(roles.len())
+        });
+    }
+
     // The latest partition decides first, because the failure usually happens under it.
     let sides = |part: &Part| if let Item::Local(event) = part.items[0] { source.partition(event) } else { None };
     let partitions: Vec<&[Vec<NodeId>]> = parts.iter().rev().filter_map(sides).collect();
@@ -48,7 +57,8 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
 
 /// One bit for each way in which a node takes part in a row.
 fn involvement(source: Source, part: &Part, node: NodeId) -> u8 {
-    let bits = part.items.iter().map(|item| match *item {
+    let items = part.items.iter().copied().chain(part.unordered.iter().copied().map(Item::Send));
+    let bits = items.map(|item| match item {
         Item::Send(message) | Item::End(message, _) => {
             let name = source.message(message).name;
             let is_lost = source.is_lost(message);

@@ -20,8 +20,8 @@ pub(super) struct Effects<'a> {
     columns: &'a [Column],
     /// For each node and category of band, the one that was named last.
     named: SortedMap<(NodeId, u32), &'a BandSpan>,
-    /// For each node of a program, the assignment that was named last.
-    assigned: SortedMap<NodeId, Text>,
+    /// For each node of a program, the latest event whose assignments have been named.
+    assigned: SortedMap<NodeId, EventIndex>,
     /// For each node, whether it is a client.
     clients: Vec<bool>,
 }
@@ -66,6 +66,11 @@ impl<'a> Effects<'a> {
                 BandKind::Leader if !after.has_row && after.unshared.contains(&span.event) => {
                     takes_part && span.event <= source.last
                 }
+                BandKind::Held | BandKind::Leader
+                    if part.unordered.iter().any(|it| source.ends(*it).any(|end| end == span.event)) =>
+                {
+                    takes_part
+                }
                 BandKind::Waiting if is_ordinary_wait(source, span, part) => false,
                 // A fault can block other nodes.
                 BandKind::Waiting if matches!(part.items[0], Item::Local(_)) => begins_at(source, span, part, &own),
@@ -82,27 +87,37 @@ impl<'a> Effects<'a> {
             let Some(reset) = start.and_then(|start| fields::reset(source, node, start)) else {
                 return effects.state(node, &|event| own.contains(&(node, event)), &is_wanted);
             };
-            effects.assigned.remove(&node);
-            Some((BandKind::Value, reset))
+            // A program's row has a note instead.
+            (!source.is_own_program()).then_some((BandKind::Value, reset))
         })
     }
 
     /// A part's events, and the fsyncs that its handlers wait for. An fsync that sends a shown message belongs to that one's row,
-    /// unless the node's rows in between are all later writes, whose effects would then come first.
+    /// unless the node's rows in between are all later writes, whose effects would then come first. In a program, an
+    /// assignment belongs to the request that causes it.
     fn events_of(&self, part: &Part) -> Vec<(NodeId, EventIndex)> {
         let moments = || self.parts.iter().flat_map(|part| &part.moments);
         let has_row = |node: NodeId, event: EventIndex, synced: EventIndex| {
             let between = || moments().filter(|(own, it)| *own == node && event < it.event && it.event < synced);
             let is_overtaken =
                 between().count() > 0 && between().all(|(_, it)| self.source.synced(it.event) > Some(synced));
-            !is_overtaken && moments().any(|(_, it)| *it == Moment { event: synced, phase: Phase::Sending })
+            let is_prompt =
+                self.source.at(synced).since(self.source.at(event)) <= self.source.latencies(LATE_LATENCIES);
+            let is_assignment = self.source.is_own_program() && is_prompt && between().count() == 0;
+            !is_overtaken
+                && !is_assignment
+                && moments().any(|(_, it)| it.event == synced && matches!(it.phase, Phase::During | Phase::Sending))
         };
 
         let mut events = Vec::new();
         for &(node, Moment { event, phase }) in &part.moments {
             let synced =
                 self.source.synced(event).filter(|synced| phase == Phase::During && !has_row(node, event, *synced));
-            events.extend([event].into_iter().chain(synced).map(|event| (node, event)));
+            let trigger = self.source.trigger_at_node(event);
+            let is_hidden = self.source.is_own_program() && !moments().any(|(_, it)| it.event == trigger);
+            events.extend(
+                [Some(event), synced, is_hidden.then_some(trigger)].into_iter().flatten().map(|event| (node, event)),
+            );
         }
         events
     }
@@ -115,12 +130,13 @@ impl<'a> Effects<'a> {
         is_wanted: &dyn Fn(&BandSpan) -> bool,
     ) -> Option<State> {
         let source = self.source;
-        if source.run.scenario.own_source().is_some() {
+        if source.is_own_program() {
             // What a crash loses is named at the restart.
-            let is_assigning = |event| events(event) && !source.is_crash(event);
-            let label = fields::assigned(source, node, &is_assigning)?;
-            let is_new = self.assigned.insert(node, label.clone()).as_ref() != Some(&label);
-            return is_new.then_some((BandKind::Value, label));
+            let named = self.assigned.get(&node).copied();
+            let is_assigning = |event| events(event) && !source.is_crash(event) && named < Some(event);
+            let (last, label) = fields::assigned(source, node, &is_assigning)?;
+            self.assigned.insert(node, last);
+            return Some((BandKind::Value, label));
         }
 
         let latest = source.story.bands.iter().rfind(|span| span.node == node && is_wanted(span));

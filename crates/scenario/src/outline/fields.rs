@@ -2,7 +2,7 @@
 
 use super::Source;
 use super::labels::{joined, titled};
-use faultline_protocol::card::{Field, FieldValue};
+use faultline_protocol::card::{Card, Field, FieldValue, Icon};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StretchKind};
 use faultline_text::{Text, say};
@@ -10,29 +10,63 @@ use faultline_text::{Text, say};
 /// How many fields of one node a row names.
 const FIELDS_MAX: usize = 2;
 /// A longer dict is shown by the entries that changed.
-const VALUE_CHARS_MAX: usize = 40;
+const VALUE_CHARS_MAX: usize = 32;
 
-/// "balance = 70" for the fields that these events change.
-pub(super) fn assigned(source: Source, node: NodeId, events: &dyn Fn(EventIndex) -> bool) -> Option<Text> {
+/// "balance = 70" for the fields that these events change, with the last of those events.
+pub(super) fn assigned(
+    source: Source,
+    node: NodeId,
+    events: &dyn Fn(EventIndex) -> bool,
+) -> Option<(EventIndex, Text)> {
     let changes = || source.story.changes.iter().filter(|it| it.node == node && it.fields != 0 && events(it.event));
-    let changed = changes().fold(0, |fields, change| fields | change.fields);
-    let fields = fields_at(source, node, changes().next_back()?.event);
-    let mut fields: Vec<&Field> =
-        fields.iter().zip(0..u32::BITS).filter(|(_, bit)| changed >> bit & 1 == 1).map(|(it, _)| it).collect();
+    let last = changes().next_back()?.event;
+    let card = card_at(source, node, last);
+    let mut fields: Vec<&Field> = among(&card, changes().fold(0, |fields, change| fields | change.fields)).collect();
 
-    // The reason for a violation quotes the fields that the property reads.
-    let reason = source.story.note.as_ref().map_or("", |note| &note.text.en);
-    sort_by_key(&mut fields, |field| !reason.contains(&format!(".{}", field.label.en)));
-    listed(fields.into_iter().filter_map(assignment))
+    // A queue's contents repeat its arrows.
+    fields.retain(|field| card.icon != Icon::Queue || is_quoted(source, field));
+    sort_by_key(&mut fields, |field| !is_quoted(source, field));
+    Some((last, listed(fields.into_iter().filter_map(assignment))?))
+}
+
+/// Whether an event changes a field that the violated property reads. Without a violation, any field counts.
+pub(super) fn changes_quoted(source: Source, event: EventIndex) -> bool {
+    source.story.changes.iter().filter(|change| change.event == event && change.fields != 0).any(|change| {
+        source.story.note.is_none()
+            || among(&card_at(source, change.node, source.decisive), change.fields)
+                .any(|field| is_quoted(source, field))
+    })
+}
+
+/// The reason for a violation quotes the fields that the property reads.
+fn is_quoted(source: Source, field: &Field) -> bool {
+    source.story.note.as_ref().is_some_and(|note| note.text.en.contains(&format!(".{} ", field.label.en)))
+}
+
+/// The fields whose bits are set.
+fn among(card: &Card, bits: u32) -> impl Iterator<Item = &Field> {
+    card.fields.iter().zip(0..u32::BITS).filter(move |(_, bit)| bits >> bit & 1 == 1).map(|(field, _)| field)
+}
+
+/// A node's fields just before its crash, and at its `start`.
+fn across_outage(source: Source, node: NodeId, start: EventIndex) -> Option<[Vec<Field>; 2]> {
+    let mut stretches = source.run.trace.stretches.iter();
+    let outage = stretches.rfind(|it| it.node == node && it.what == StretchKind::Down && it.from < start)?;
+    Some([outage.from.checked_sub(1)?, start].map(|event| card_at(source, node, event).fields))
+}
+
+/// "seen = {1}" for the values that a program's node had before its crash, and has no longer at its `start`.
+pub(super) fn lost(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
+    let [before, after] = across_outage(source, node, start)?;
+    let lost =
+        before.iter().zip(&after).filter(|(old, new)| old.value != FieldValue::Absent && value(old) != value(new));
+    let lost: Vec<Text> = lost.filter_map(|(old, _)| equation(old)).take(FIELDS_MAX).collect();
+    (!lost.is_empty()).then(|| Text::list(lost))
 }
 
 /// "promised: 1.1 → none" for the fields that differ between a node's crash and its `start`.
 pub(super) fn reset(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
-    let mut stretches = source.run.trace.stretches.iter();
-    let outage = stretches.rfind(|it| it.node == node && it.what == StretchKind::Down && it.from < start)?;
-    let before = fields_at(source, node, outage.from.checked_sub(1)?);
-    let after = fields_at(source, node, start);
-
+    let [before, after] = across_outage(source, node, start)?;
     let change = |(old, new): (&Field, &Field)| {
         let label = &new.label;
         let was = value(old).filter(|_| old.label == new.label && old.value != FieldValue::Absent)?;
@@ -42,8 +76,8 @@ pub(super) fn reset(source: Source, node: NodeId, start: EventIndex) -> Option<T
     listed(before.iter().zip(&after).filter_map(change))
 }
 
-fn fields_at(source: Source, node: NodeId, event: EventIndex) -> Vec<Field> {
-    source.run.scene(event).cards.into_iter().nth(node.index()).unwrap_or_default().fields
+fn card_at(source: Source, node: NodeId, event: EventIndex) -> Card {
+    source.run.scene(event).cards.into_iter().nth(node.index()).unwrap_or_default()
 }
 
 fn listed(fields: impl Iterator<Item = Text>) -> Option<Text> {
@@ -59,12 +93,17 @@ fn assignment(field: &Field) -> Option<Text> {
         }
         _ => None,
     };
+    match excerpt {
+        Some(excerpt) => Some(titled(label, excerpt)),
+        None if field.value == FieldValue::Absent => Some(say!("{label}: empty", "{}：空", label.zh)),
+        None => equation(field),
+    }
+}
+
+fn equation(field: &Field) -> Option<Text> {
+    let label = &field.label;
     let value = value(field)?;
-    Some(match excerpt {
-        Some(excerpt) => titled(label, excerpt),
-        None if field.value == FieldValue::Absent => say!("{label} is cleared", "{label:#}已清空"),
-        None => say!("{label} = {value}", "{} = {}", label.zh, value.zh),
-    })
+    Some(say!("{label} = {value}", "{} = {}", label.zh, value.zh))
 }
 
 /// `None` for a lease or a log, which are pictures.

@@ -5,12 +5,11 @@ use super::gaps::Gap;
 use super::order::{Item, is_late, lateness};
 use super::{Arrow, Leg, Source};
 use crate::story::{category, term};
-use crate::words::{Words, clock_jump, span};
 use faultline_protocol::card::literal;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind, StretchKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind, StretchKind};
 use faultline_text::{Text, counted, grouped, say};
 
 /// How many kinds of message a fold names.
@@ -20,27 +19,16 @@ impl Source<'_> {
     /// A fault or a local event in a few words, or else its narration.
     pub fn local_label(self, event: EventIndex) -> Text {
         let written = self.annotations.labels.at(Item::Local(event)).cloned();
-        written.or_else(|| self.term_of(event)).unwrap_or_else(|| {
-            let narration = self.run.scene(event).narration;
-            if self.run.scenario.own_source().is_some() {
-                self.with_wait(event, first_clause(&narration))
-            } else {
-                narration
-            }
-        })
+        let of_program = || match self.kind(event) {
+            _ if !self.is_own_program() => None,
+            StepKind::Start => Some(Text::new("Starts", "启动")),
+            _ => self.timer_label(event),
+        };
+        written.or_else(|| self.term_of(event)).or_else(of_program).unwrap_or_else(|| self.run.scene(event).narration)
     }
 
     pub fn expiry_label(self, index: usize) -> Text {
         self.annotations.labels.at(Item::Expiry(index)).unwrap_or(&self.story.expiries[index].label).clone()
-    }
-
-    /// Adds how long a timer has run.
-    fn with_wait(self, event: EventIndex, label: Text) -> Text {
-        let StepKind::Fire(timer) = self.kind(event) else { return label };
-        let set = self.run.trace.steps.iter().find(|step| step.kind == StepKind::Set(timer));
-        let Some(set) = set.filter(|_| self.run.scenario.schedule.is_none()) else { return label };
-        let wait = self.at(event).since(set.at).short();
-        say!("{label} after {wait}", "{}（历时 {wait}）", label.zh)
     }
 
     /// The standard name of a fault or a local event, if it has one. It does not name the node.
@@ -66,71 +54,21 @@ impl Source<'_> {
         })
     }
 
-    fn fault_label(self, fault: &Fault) -> Text {
-        let words = Words::new(self.run.scenario.protocol, &self.run.topology);
-        match fault {
-            Fault::Crash { .. } => Text::new("Crashed", "宕机"),
-            Fault::PowerLoss { .. } => Text::new("Power loss: unsynced writes are gone", "断电，未刷盘的写入丢失"),
-            Fault::Restart { .. } => Text::new("Restarted", "重启"),
-            Fault::Pause { lasting, .. } => {
-                let lasting = span(*lasting);
-                say!("Paused for {lasting}", "停顿 {lasting}")
-            }
-            Fault::Partition { groups, one_way: true, .. } => {
-                let (first, others) = groups.split_at(groups.len().min(1));
-                let [from, to] = [first, others].map(|sides| self.names(&sides.concat()));
-                say!("One-way partition: {from} cannot reach {to}", "单向分区：{from:#}发不到{to:#}")
-            }
-            Fault::Partition { groups, .. } => self.partition_label(groups),
-            Fault::SlowLink { from, to, by, .. } => {
-                let [from, to] = [from, to].map(|node| self.run.topology.display_name(*node));
-                let by = span(*by);
-                say!("Slow link from {from} to {to}: +{by}", "{from:#}到{to:#}的延迟增加 {by}")
-            }
-            Fault::ClockJump { by_micros, .. } => {
-                let jump = clock_jump(*by_micros);
-                say!("Clock jumps {jump}", "时钟{jump:#}")
-            }
-            Fault::ClockRate { error_ppm, .. } => {
-                let percent = f64::from(error_ppm.unsigned_abs()) / 10_000.0;
-                let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
-                say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
-            }
-            Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
-            _ => words.step(fault),
-        }
-    }
-
-    fn partition_label(self, sides: &[Vec<NodeId>]) -> Text {
-        let [one, other] = sides else {
-            let sides = joined(sides.iter().map(|side| self.names(side)), " | ");
-            return say!("Partition: {sides}", "网络分区：{}", sides.zh);
-        };
-
-        let is_total = one.len() + other.len() == self.run.topology.nodes.len();
-        let by_size = if one.len() <= other.len() { [one, other] } else { [other, one] };
-        let [few, many] = by_size.map(|side| self.names(side));
-        match is_total {
-            true => say!("Partition isolates {few}", "网络分区：{few:#}被隔离"),
-            false => say!("Partition separates {few} from {many}", "网络分区：{few:#}与{many:#}不通"),
-        }
-    }
-
     /// Whether a timer is a timeout, and not a pause between two requests.
     pub fn is_timeout(self, event: EventIndex) -> bool {
-        match self.run.scenario.protocol.source() {
-            Some(_) => names_timeout(&self.local_label(event)),
-            None => self.term_of(event).is_some(),
-        }
+        let StepKind::Fire(timer) = self.kind(event) else { return false };
+        names_timeout(&term(self.run, self.run.trace.local(timer).name.kind))
     }
 
     /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
-    pub fn arrow_label(self, arrow: &Arrow) -> Text {
+    pub fn arrow_label(self, traffic: &Traffic, arrow: &Arrow) -> Text {
         let Arrow { messages, responses, .. } = arrow;
         let sender = |message: &MessageIndex| self.message(*message).name.from;
         let is_broadcast = messages.iter().all(|it| sender(it) == sender(&messages[0]));
 
-        let label = self.summary(messages);
+        // A program's response is a bare value, so it names its call.
+        let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
+        let label = titled(&request.map_or(Text::NONE, |it| self.label(it).short.clone()), &self.summary(messages));
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
         let label = match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
@@ -151,8 +89,15 @@ impl Source<'_> {
                 false => response,
             }
         });
-        let responses = joined(named, "; ");
-        say!("{label} → {responses}", "{} → {}", label.zh, responses.zh)
+        let dropped = messages
+            .iter()
+            .filter(|it| self.ends(**it).any(|end| self.kind(end) == StepKind::Lose(**it, Loss::Dropped)));
+        let missing = self.names(&dropped.map(|it| self.message(*it).name.to).collect::<Vec<_>>());
+        let dropped =
+            (missing != Text::NONE).then(|| say!("dropped on the way to {missing}", "发往{missing:#}的请求丢失"));
+        let responses = joined(named.chain(dropped), "; ");
+        let en = without_topic(&label.en, &responses.en, ": ");
+        say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："))
     }
 
     fn remark(self, arrow: &Arrow) -> Option<Text> {
@@ -180,7 +125,7 @@ impl Source<'_> {
     /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
     fn summary(self, messages: &[MessageIndex]) -> Text {
         let mut labels: Vec<Text> = Vec::new();
-        for label in messages.iter().map(|message| self.label(*message).long.clone()) {
+        for label in messages.iter().map(|message| self.full_label(*message)) {
             if !labels.contains(&label) {
                 labels.push(label);
             }
@@ -199,6 +144,13 @@ impl Source<'_> {
                 Text { en: abridged(&first.en, &last.en).into(), zh: abridged(&first.zh, &last.zh).into() }
             }
         }
+    }
+
+    fn full_label(self, message: MessageIndex) -> Text {
+        let usual = &self.label(message).long;
+        let source = self.run.scenario.protocol.source();
+        let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
+        full.unwrap_or_else(|| usual.clone())
     }
 
     fn loss(self, message: MessageIndex) -> Option<Text> {
@@ -225,7 +177,7 @@ impl Source<'_> {
     }
 
     /// Whether a message is late only because its receiver is paused.
-    fn awaits_resume(self, index: MessageIndex) -> bool {
+    pub fn awaits_resume(self, index: MessageIndex) -> bool {
         let message = self.message(index);
         let end = self.ends(index).next().map(|end| self.at(end));
         let mut own = self.run.trace.stretches.iter().filter(|stretch| stretch.node == message.name.to);
@@ -257,7 +209,8 @@ impl Source<'_> {
         let named = kinds.iter().take(FOLD_KINDS_MAX).map(|kind| self.repeats(traffic, kind, gap.events.end));
         let messages = joined(named.chain(others), ", ");
 
-        let is_idle = requests.len() < 2 || requests.iter().all(|it| self.label(*it).is_routine && !self.is_lost(*it));
+        let is_routine = |it: &MessageIndex| self.label(*it).is_routine && !self.is_lost(*it) && !self.is_own_program();
+        let is_idle = requests.len() < 2 || requests.iter().all(is_routine);
         match gap.lasts.map(Span::short) {
             Some(lasts) if is_idle => say!("{lasts} later", "{lasts} 后"),
             Some(lasts) => say!("Over {lasts}: {messages}", "{lasts} 内：{}", messages.zh),
@@ -290,12 +243,6 @@ impl Source<'_> {
 /// "Client 1: holds the lock".
 pub fn titled(names: &Text, label: &Text) -> Text {
     if *names == Text::NONE { label.clone() } else { say!("{names}: {label}", "{}：{}", names.zh, label.zh) }
-}
-
-/// A program's narration without the consequences that it lists, which have their own marks.
-fn first_clause(narration: &Text) -> Text {
-    let before = |sentence: &str, separator| sentence.split(separator).next().unwrap_or_default().to_owned();
-    Text { en: before(&before(&narration.en, ", "), " and ").into(), zh: before(&narration.zh, "，").into() }
 }
 
 fn names_timeout(label: &Text) -> bool {
@@ -339,4 +286,10 @@ fn without_common_words<'a>(first: &str, last: &'a str) -> &'a str {
     let common = first.split_inclusive(' ').zip(last.split_inclusive(' ')).take_while(|(one, other)| one == other);
     let length: usize = common.map(|(word, _)| word.len()).sum();
     Some(&last[length..]).filter(|rest| !rest.is_empty()).unwrap_or(last)
+}
+
+/// A response without the "order 1: " that its request begins with too.
+fn without_topic<'a>(request: &str, response: &'a str, colon: &str) -> &'a str {
+    let topic = request.split_inclusive(colon).next().filter(|topic| topic.ends_with(colon));
+    topic.and_then(|topic| response.strip_prefix(topic)).unwrap_or(response)
 }

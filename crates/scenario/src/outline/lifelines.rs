@@ -32,8 +32,10 @@ impl<'a> Lifelines<'a> {
 
     pub fn after_part(&mut self, position: usize) -> Vec<Lifeline> {
         let part = &self.parts[position];
-        if let Item::Local(event) = part.items[0] {
-            self.update_cuts(event);
+        for item in &part.items {
+            if let Item::Local(event) = item {
+                self.update_cuts(*event);
+            }
         }
 
         let phase = if matches!(part.items[0], Item::Expiry(_)) { Phase::Before } else { Phase::After };
@@ -102,14 +104,20 @@ impl<'a> Lifelines<'a> {
     }
 }
 
-/// A bar is drawn only from a row that says what it means.
+/// A bar is drawn only from a row that says what it means. It may return to an earlier meaning.
 pub(super) fn hide_unnamed_bands(rows: &mut [Row]) {
     let mut above: Vec<Option<BandKind>> = Vec::new();
+    let mut known: Vec<(usize, BandKind)> = Vec::new();
     for row in rows {
         for (column, lifeline) in row.lifelines.iter_mut().enumerate() {
             let is_named =
                 |kind: &BandKind| row.effects.iter().any(|it| it.kind == *kind && it.columns.contains(&column));
-            lifeline.band = lifeline.band.filter(|kind| is_named(kind) || above.get(column) == Some(&Some(*kind)));
+            let continues = |kind: &BandKind| {
+                above.get(column).is_some_and(|it| it.is_some_and(|it| it != BandKind::Value))
+                    && known.contains(&(column, *kind))
+            };
+            lifeline.band = lifeline.band.filter(|kind| is_named(kind) || continues(kind));
+            known.extend(lifeline.band.filter(is_named).map(|kind| (column, kind)));
         }
         above = row.lifelines.iter().map(|lifeline| lifeline.band).collect();
     }

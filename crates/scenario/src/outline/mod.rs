@@ -15,6 +15,7 @@ mod arrangement;
 mod columns;
 mod effects;
 mod exchanges;
+mod faults;
 mod fields;
 mod gaps;
 mod labels;
@@ -25,6 +26,7 @@ mod order;
 mod relevance;
 mod rows;
 mod selection;
+mod timers;
 mod verdict;
 mod weights;
 
@@ -104,6 +106,8 @@ pub struct Row {
     pub sentence: Text,
     /// Whether it causes the violation.
     pub is_culprit: bool,
+    /// Whether it is a recovery or an operation, which is injected like a fault but need not do harm.
+    pub is_operation: bool,
     /// The state of each column after it.
     pub lifelines: Vec<Lifeline>,
     pub effects: Vec<Effect>,

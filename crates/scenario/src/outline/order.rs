@@ -8,9 +8,10 @@ use super::exchanges::Traffic;
 use super::{Ending, Source};
 use crate::story::category;
 use faultline_sim::fault::Fault;
+use faultline_sim::rules::Cut;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind, Stretch, StretchKind};
 
 /// A message that arrives this many latencies late, or a response that takes this long, has a row of its own.
 pub(super) const LATE_LATENCIES: u64 = 50;
@@ -67,6 +68,9 @@ pub(super) struct Part {
     /// The event at which it begins a partition or crashes a node, and the last at which it loses a message to either.
     cuts: Option<EventIndex>,
     is_cut_at: Option<EventIndex>,
+    /// The event at which it heals a partition, and the last at which it delivers a message across one.
+    heals: Option<EventIndex>,
+    crosses_at: Option<EventIndex>,
 }
 
 impl Part {
@@ -78,7 +82,9 @@ impl Part {
             Item::Expiry(index) => (source.story.expiries[index].event, Phase::Before),
             Item::Verdict(event) => (event, Phase::After),
         };
+        let heals = matches!(item, Item::Local(_) if source.node_of(event).is_none() && source.is_recovery(event));
         let node = match item {
+            _ if heals => NETWORK,
             Item::Send(message) => source.message(message).name.from,
             Item::Expiry(index) => source.story.expiries[index].node,
             Item::End(..) if matches!(source.kind(event), StepKind::Lose(_, loss) if loss != Loss::ReceiverDown) => {
@@ -106,6 +112,9 @@ impl Part {
             last,
             cuts,
             is_cut_at: is_cut.then_some(event),
+            heals: heals.then_some(event),
+            crosses_at: matches!(item, Item::End(message, _) if !is_cut && crosses_partition(source, message))
+                .then_some(event),
         }
     }
 
@@ -115,6 +124,7 @@ impl Part {
         self.first = self.first.min(later.first);
         self.last = self.last.max(later.last);
         self.is_cut_at = self.is_cut_at.max(later.is_cut_at);
+        self.crosses_at = self.crosses_at.max(later.crosses_at);
     }
 
     pub fn is_verdict(&self) -> bool {
@@ -148,7 +158,7 @@ impl Part {
     pub fn is_at(&self, source: Source, event: EventIndex) -> bool {
         let trigger = source.trigger_at_node(event);
         self.items.iter().any(|item| match *item {
-            Item::End(_, own) | Item::Local(own) => own == trigger,
+            Item::End(_, own) | Item::Local(own) => own == trigger || own == event,
             Item::Verdict(own) => own == event,
             Item::Send(_) | Item::Expiry(_) => false,
         })
@@ -166,13 +176,21 @@ impl Part {
                 .iter()
                 .any(|(other_node, other_moment)| node == other_node && *node != NETWORK && moment < other_moment)
         };
-        let causes_loss = self.cuts.is_some() && self.cuts < other.is_cut_at;
+        let of_network = [(self.cuts, other.is_cut_at), (self.is_cut_at, other.heals), (self.heals, other.crosses_at)];
+        let is_ordered_by_fault = of_network.iter().any(|(own, later)| own.is_some() && own < later);
         let sends = |item: &Item| matches!(item, Item::End(message, _) if self.items.contains(&Item::Send(*message)));
-        let is_cause = causes_loss || other.items.iter().any(sends);
+        let is_cause = is_ordered_by_fault || other.items.iter().any(sends);
 
         // The verdict is no event, so it can wait for the rest of an exchange.
         !self.is_verdict() && (self.last < other.first || is_cause || self.moments.iter().any(precedes))
     }
+}
+
+/// Whether any partition of the run separates a message's ends.
+fn crosses_partition(source: Source, index: MessageIndex) -> bool {
+    let name = source.message(index).name;
+    let blocks = |fault: &Fault| matches!(fault, Fault::Partition { groups, one_way, .. } if Cut::new(groups, *one_way).blocks(name.from, name.to));
+    source.run.scenario.faults.iter().any(blocks)
 }
 
 /// Whether a message is delayed, slowed, held on its connection or waits for a paused node.
@@ -294,8 +312,9 @@ impl<'a> Order<'a> {
 
         match (one, other) {
             (Item::Send(one), Item::Send(other)) => self.share_label(one, other) && is_whole(one) == is_whole(other),
-            (Item::End(one, _), Item::End(other, _)) => {
-                self.share_label(one, other) && source.is_lost(one) == source.is_lost(other)
+            (Item::End(one, end), Item::End(other, other_end)) => {
+                let fate = |message, end| (source.is_lost(message), source.ends(message).next() == Some(end));
+                self.share_label(one, other) && fate(one, end) == fate(other, other_end)
             }
             (Item::Expiry(one), Item::Expiry(other)) => {
                 let [one, other] = [one, other].map(|index| &source.story.expiries[index]);
@@ -304,7 +323,7 @@ impl<'a> Order<'a> {
             (Item::Local(one), Item::Local(other)) => {
                 let label =
                     |event| source.annotations.labels.at(Item::Local(event)).cloned().or_else(|| source.term_of(event));
-                source.node_of(one) != source.node_of(other)
+                (source.node_of(one).is_none() || source.node_of(one) != source.node_of(other))
                     && is_close(source.at(one), source.at(other))
                     && label(one).is_some_and(|own| Some(own) == label(other))
             }
@@ -370,6 +389,20 @@ impl<'a> Source<'a> {
             Item::Expiry(index) => self.story.expiries[index].at,
             _ => self.at(part.start().event),
         }
+    }
+
+    /// Whether a program is paused just as a message arrives, and assigns nothing when it reads it. That is no different from a
+    /// pause just after the message.
+    pub fn is_buffered(self, index: MessageIndex) -> bool {
+        let message = self.message(index);
+        let begins_pause = |it: &Stretch| {
+            it.node == message.name.to && it.what == StretchKind::Paused && self.at(it.from) == message.due
+        };
+        let assigns = |end| self.story.changes.iter().any(|change| change.event == end && change.fields != 0);
+        self.is_own_program()
+            && self.awaits_resume(index)
+            && self.run.trace.stretches.iter().any(begins_pause)
+            && !self.ends(index).any(assigns)
     }
 
     /// The sides of the partition that begins at this event.

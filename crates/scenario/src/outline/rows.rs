@@ -20,13 +20,16 @@ struct Writer<'a> {
     columns: &'a [Column],
     lifelines: Lifelines<'a>,
     effects: Effects<'a>,
+    /// The position of the part that causes the violation.
+    culprit: Option<usize>,
     rows: Vec<Row>,
 }
 
 pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
     let lifelines = Lifelines::new(source, parts, columns);
     let effects = Effects::new(source, parts, columns);
-    let mut writer = Writer { source, traffic, columns, lifelines, effects, rows: Vec::new() };
+    let mut writer =
+        Writer { source, traffic, columns, lifelines, effects, culprit: culprit(source, parts), rows: Vec::new() };
 
     let events = playhead_events(source, parts);
     for (position, gap) in gaps.iter().enumerate() {
@@ -42,6 +45,18 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
     numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
     writer.rows
+}
+
+/// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
+fn culprit(source: Source, parts: &[Part]) -> Option<usize> {
+    let event = source.violation()?;
+    if let Some(item) = source.annotations.culprit {
+        return parts.iter().position(|part| part.items.contains(&item));
+    }
+
+    let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
+    let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
+    Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))
 }
 
 /// For each part, the latest of its events that comes before the next part's.
@@ -112,14 +127,15 @@ impl Writer<'_> {
             }
         };
 
-        let is_culprit = source.violation().is_some_and(|event| part.is_at(source, event));
+        let is_culprit = self.culprit == Some(position);
+        let is_operation = matches!(part.items[0], Item::Local(own) if source.is_operation(own));
         let at = self.time_of(part);
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
 
         let state = (self.lifelines.after_part(position), self.effects.of_part(part, after));
         let row = self.row(kind, event, label, subject, state);
-        self.rows.push(Row { is_culprit, at, begins: source.start_of(part), fold, ..row });
+        self.rows.push(Row { is_culprit, is_operation, at, begins: source.start_of(part), fold, ..row });
     }
 
     /// When a part begins. One that began before the previous row has no time, so that the times read in order.
@@ -181,7 +197,7 @@ impl Writer<'_> {
             responses,
         };
 
-        let label = source.arrow_label(&arrow);
+        let label = source.arrow_label(self.traffic, &arrow);
         let [from, to] = [senders, receivers].map(|nodes| source.names(&nodes));
         (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
     }
@@ -209,7 +225,6 @@ impl Writer<'_> {
             sentence = say!("{sentence} [{effects}]", "{}【{}】", sentence.zh, effects.zh);
         }
 
-        let is_culprit = false;
         Row {
             kind,
             number: None,
@@ -221,7 +236,8 @@ impl Writer<'_> {
             details: Vec::new(),
             note: None,
             sentence,
-            is_culprit,
+            is_culprit: false,
+            is_operation: false,
             lifelines,
             effects,
             fold: None,

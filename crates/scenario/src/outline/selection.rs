@@ -65,7 +65,11 @@ fn required(source: Source) -> Vec<Item> {
         let hit = trace.messages.iter().position(|message| message.name == name);
         items.extend(hit.map(|index| Item::Send(index as MessageIndex)));
     }
-    items.extend(source.violation().map(|event| source.item_at(event)));
+    let shows = |event: &EventIndex| match source.annotations.culprit {
+        Some(Item::Send(message)) => source.sent(message) == *event,
+        culprit => culprit == Some(Item::Local(*event)),
+    };
+    items.extend(source.violation().filter(|event| !shows(event)).map(|event| source.item_at(event)));
 
     for event in source.narrated {
         let local =
@@ -166,7 +170,12 @@ impl Planner<'_> {
             match *candidate {
                 Candidate::Wave(index) => merged.extend(self.traffic.waves[index].messages()),
                 Candidate::Other(item) if others.contains(&item) => {}
-                Candidate::Other(item) => others.push(item),
+                Candidate::Other(item) => {
+                    // A timeout means nothing without its request.
+                    let request = if let Item::Local(event) = item { source.timed_out(event) } else { None };
+                    merged.extend(request.into_iter().flat_map(|it| self.traffic.wave(it).messages()));
+                    others.push(item);
+                }
             }
         }
 
@@ -198,6 +207,16 @@ impl Planner<'_> {
         let source = self.source;
         let Some(request) = self.traffic.requests[message as usize] else { return false };
         let is_one_of_many = self.traffic.wave(message).exchanges.len() > 1;
+
+        // A program's acknowledgement of the violating request adds nothing, and nor does a response that waits out a pause.
+        let is_afterwards =
+            source.is_own_program() && source.sent(message) >= source.last && source.label(message).long.en == "OK";
+        if (is_afterwards || source.is_buffered(message))
+            && self.weights.of_message(message) < ESSENTIAL
+            && !source.is_narrated(message)
+        {
+            return true;
+        }
 
         // What becomes of a cause or of a late request is part of the story, even if it changes nothing.
         let is_cause = self.weights.of_message(request) >= CAUSE && !is_one_of_many;

@@ -19,11 +19,12 @@ impl Summary {
         let run = source.run;
         let ending = source.ending()?;
         let label = source.verdict_label();
-        let reason = Some(source.reason()).filter(|reason| *reason != Text::NONE);
+        let mut reason = source.reason();
+        reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
 
         let Some(ids) = source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.
-            let measures = if reason.is_none() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
+            let measures = if reason.is_empty() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
             return Some(Summary { ending, label, details: reason.into_iter().chain(measures).collect() });
         };
 
@@ -75,22 +76,35 @@ impl Source<'_> {
     }
 
     /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
-    fn reason(self) -> Text {
-        let Some(note) = &self.run.story().note else { return Text::NONE };
-        let values =
-            |reason: &str, colon| reason.split_once(colon).map(|(_, values)| values.to_owned()).unwrap_or_default();
-        match note.text.en.split_once(" is false") {
-            Some((line, _)) if line.starts_with("Line ") => {
-                Text { en: values(&note.text.en, ": ").into(), zh: values(&note.text.zh, "：").into() }
-            }
-            _ => note.text.clone(),
+    fn reason(self) -> Vec<Text> {
+        let Some(note) = &self.run.story().note else { return Vec::new() };
+        let is_of_program = note.text.en.starts_with("Line ") && note.text.en.contains(" is false");
+        if !is_of_program {
+            return vec![note.text.clone()];
         }
+
+        let values = |reason: &str, colon| reason.split_once(colon).map_or(Vec::new(), |(_, all)| self.by_field(all));
+        let lines = values(&note.text.en, ": ").into_iter().zip(values(&note.text.zh, "："));
+        lines.map(|(en, zh)| Text { en: en.into(), zh: zh.into() }).collect()
+    }
+
+    /// Splits "a.x = [1, 2], b.y = 3" before each node's name.
+    fn by_field(self, values: &str) -> Vec<String> {
+        let mut fields: Vec<String> = Vec::new();
+        for piece in values.split(", ") {
+            let begins_field = piece.split_once('.').is_some_and(|(node, _)| self.node_named(node).is_some());
+            match fields.last_mut().filter(|_| !begins_field) {
+                Some(field) => *field += &format!(", {piece}"),
+                None => fields.push(piece.to_owned()),
+            }
+        }
+        fields
     }
 
     fn verdict_label(self) -> Text {
         match (&self.run.story().note, self.run.asked()) {
             // A user's property has no wording for its failure, and must not read as if it were true.
-            (Some(note), Some(asked)) if note.is_violation && self.run.scenario.own_source().is_some() => {
+            (Some(note), Some(asked)) if note.is_violation && self.is_own_program() => {
                 let title = &asked.property.title;
                 say!("Violates “{title}”", "违反性质“{}”", title.zh)
             }

@@ -7,7 +7,7 @@
 use super::exchanges::{Traffic, Wave};
 use super::novelty::Novelty;
 use super::order::{Item, is_late};
-use super::{Ending, Source};
+use super::{Ending, Source, fields};
 use crate::story::category;
 use faultline_protocol::card::BandKind;
 use faultline_sim::fault::InjectionPoint;
@@ -196,13 +196,20 @@ impl<'a> Weights<'a> {
         let news_weight = if sent > source.decisive { news.weight / self.aftermath_divisor() } else { news.weight };
         let weight = handling.max(sending) + news_weight;
         let is_dull = source.label(request).is_routine || (news.is_repeat && !self.changes_state(wave));
-        if is_dull && heaviest < CAUSE { weight / DULL_DIVISOR } else { weight }
+        match is_dull && heaviest < CAUSE {
+            true if news.is_repeat && source.is_own_program() && heaviest < LAST_CHANGE => 0,
+            true => weight / DULL_DIVISOR,
+            false => weight,
+        }
     }
 
     fn changes_state(&self, wave: &Wave) -> bool {
         let source = self.source;
         let ends = wave.messages().flat_map(|message| source.ends(message));
         let mut events = ends.flat_map(|end| [Some(end), source.synced(end)]).flatten();
+        if source.is_own_program() {
+            return events.any(|event| fields::changes_quoted(source, event));
+        }
         events.any(|event| {
             source.story.bands.iter().any(|span| span.event == event && span.band.kind != BandKind::Waiting)
         })
@@ -240,22 +247,26 @@ impl<'a> Weights<'a> {
     /// one that carries out an expiry, which has its own row.
     fn is_notable(&self, event: EventIndex) -> bool {
         let source = self.source;
-        let acts =
-            source.run.trace.steps_of(event).iter().any(|it| matches!(it.kind, StepKind::Send(_) | StepKind::Fsync));
+        let sends = |event: EventIndex| !source.sent_in(event..event + 1).is_empty();
+        let acts = sends(event) || source.synced(event).is_some();
         let node = source.run.trace.event(event).node;
         let is_own = |at: EventIndex| at == event || Some(at) == source.synced(event);
         let mut spans = source.story.bands.iter().filter(|span| span.node == node && is_own(span.event));
-        let assigns = source.run.scenario.own_source().is_some()
+        let assigns = source.is_own_program()
             && source
                 .story
                 .changes
                 .iter()
                 .any(|change| change.node == node && change.fields != 0 && is_own(change.event));
-        let stores = assigns || spans.any(|span| span.band.kind != BandKind::Waiting);
+        let stores = spans.any(|span| span.band.kind != BandKind::Waiting);
         let is_expiry = source.story.expiries.iter().any(|expiry| expiry.node == node && expiry.event == event);
 
         match source.kind(event) {
             StepKind::Fire(_) if is_expiry => false,
+            // The row of the request names what a program assigns with it.
+            StepKind::Fire(_) if source.is_own_program() => {
+                source.is_timeout(event) || (assigns && !sends(event) && !source.synced(event).is_some_and(sends))
+            }
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
             StepKind::Disconnected(_) => true,
             _ => false,

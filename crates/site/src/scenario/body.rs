@@ -46,7 +46,7 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                             button.button.first data-for="play" { (edition.words(&words::PLAY)) }
                             span.quiet {}
                         }
-                        (caption(run, edition.language))
+                        (caption(run, run.outline().resting_event(run), edition.language))
                         div.step-bar.brief {}
                         div.stage-body { (flow(run, edition.language, &SIZES)) }
                         div.time { div.rails { div.scrubber {} } }
@@ -103,7 +103,7 @@ fn chips(run: &Run, edition: Edition) -> Markup {
     html! {
         div.verdict-row {
             (chip("verdict-line", &asked, false))
-            @if let Some(also) = also { (chip("verdict-also", &also, run.story().decisive < decided_at(run, also.judged))) }
+            @if let Some(also) = also { (chip("verdict-also", &also, run.outline().resting_event(run) < decided_at(run, also.judged))) }
             @if more > 0 { span.quiet.verdict-more { (edition.words(&further_failures(more))) } }
         }
     }

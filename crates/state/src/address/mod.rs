@@ -268,6 +268,7 @@ fn open(state: &mut State, link: Link) {
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
         state.picture = link.picture.or(state.picture);
+        state.follow_picture();
         return seek_embed(state, &link);
     }
     state.frame.embedded = is_embed || link.embed;
@@ -292,6 +293,7 @@ fn open(state: &mut State, link: Link) {
     }
     state.bench = player;
     state.place = Route::Scenario;
+    state.follow_picture();
     match link.at {
         Some(at) => {
             let event = state.bench.run.trace.event_at(at);

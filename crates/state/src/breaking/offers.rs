@@ -33,7 +33,10 @@ pub fn offers(player: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
     let mut offers: Vec<Offer> = Vec::new();
     for (suggestion, purpose) in suggestions.iter().zip(purposes) {
         let done = player.history.has(&suggestion.name);
-        let change = read(&player.run, suggested_at(&player.run, player.cursor), suggestion).filter(|_| !done);
+        // A suggestion means the same whichever picture the run has opened on.
+        let playhead =
+            if player.cursor == player.resting_event() { player.run.story().decisive } else { player.cursor };
+        let change = read(&player.run, suggested_at(&player.run, playhead), suggestion).filter(|_| !done);
         if done || change.is_some() {
             offers.push(Offer { name: suggestion.name.clone(), purpose: *purpose, change });
         }

@@ -10,9 +10,9 @@ pub(crate) fn continue_playback(state: &mut State) {
     let player = &mut state.bench;
     // A picture-only embed has no pause button.
     if state.still || state.frame.only.is_some() {
-        return player.seek(playhead::resting_event(&player.run).min(player.plays_to()).max(player.cursor));
+        return player.seek(player.resting_event().min(player.plays_to()).max(player.cursor));
     }
-    if player.cursor >= playhead::resting_event(&player.run).min(player.plays_to())
+    if player.cursor >= player.resting_event().min(player.plays_to())
         && let Some(before) = &player.before
     {
         player.seek(playhead::telling(before, &player.run));

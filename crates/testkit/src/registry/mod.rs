@@ -24,6 +24,7 @@ macro_rules! registry_tests {
             declarations::suggestions_are_valid,
             titles::every_question_stands_alone,
             stories::every_scenario_rests_on_its_declared_event,
+            stories::every_annotation_is_in_the_picture,
             traces::every_kind_in_a_trace_has_a_term,
             traces::measures_and_charts_survive_worker_transfer,
             traces::every_event_is_narrated_in_both_languages,

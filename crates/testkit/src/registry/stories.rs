@@ -1,6 +1,7 @@
-//! Checks of the event on which a scenario opens.
+//! Checks of the event on which a scenario opens, and of its annotations.
 
 use crate::runs;
+use faultline_protocol::annotation::Annotation;
 use faultline_scenario::catalogue::{Catalogue, FRONT_SCENARIOS};
 use faultline_sim::trace::StepKind;
 use std::collections::BTreeSet;
@@ -18,6 +19,33 @@ pub fn every_scenario_rests_on_its_declared_event(catalogue: Catalogue) {
         assert!(story.is_step(event), "{id}: `{name}` is not a key step");
         if let StepKind::Deliver(message) | StepKind::Lose(message, _) = run.trace.event(event).kind {
             assert!(!story.is_folded(message), "{id}: the message of `{name}` is folded");
+        }
+    }
+}
+
+pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
+    for (listed, run) in runs(catalogue) {
+        let id = listed.entry.id;
+        let outline = run.outline();
+        let unknown = &outline.annotations().unknown;
+        assert!(unknown.is_empty(), "{id}: the run has no {unknown:?}. Its trace is in tests/golden/{id}.txt");
+
+        let is_result = |name: &&str| {
+            run.verdicts.iter().any(|it| it.property.id == *name) || run.measures().iter().any(|it| it.id == *name)
+        };
+        let written = listed.protocol.annotations().iter().filter(|(own, _)| *own == id);
+        for annotation in written.flat_map(|(_, annotations)| *annotations) {
+            let is_shown = match annotation {
+                Annotation::Note(_, text) => outline.rows.iter().any(|row| row.note.as_ref() == Some(text)),
+                Annotation::Fold(_, text) | Annotation::Label(_, text) => {
+                    outline.rows.iter().any(|row| row.label == *text)
+                }
+                Annotation::Culprit(_) => outline.rows.iter().any(|row| row.is_culprit),
+                Annotation::Results(names) => names.iter().all(is_result),
+                Annotation::Charts(charts) => charts.iter().all(|position| *position < run.charts().len()),
+                _ => true,
+            };
+            assert!(is_shown, "{id}: the picture lacks {annotation:?}");
         }
     }
 }

@@ -108,14 +108,19 @@ impl Plots<'_, '_> {
         }
     }
 
-    /// Each series with its peak.
+    /// Each series with its greatest value.
     fn legend(&mut self, chart: &Chart, series: &[(usize, &Series)]) {
         const SAMPLE_PX: f64 = 22.0;
         let mut x = AXIS_PX;
         self.top += LINE_PX;
         for (position, (index, Series { name, points, .. })) in series.iter().enumerate() {
-            let peak = amount(points.iter().filter_map(|point| point.value).max().unwrap_or(0), chart.unit);
-            let label = say!("{name} (peak {peak})", "{}（峰值 {peak}）", name.zh);
+            let values = || points.iter().filter_map(|point| point.value);
+            let most = amount(values().max().unwrap_or(0), chart.unit);
+            let label = match values().is_sorted() {
+                true if values().min() == values().max() => say!("{name} ({most})", "{}（{most}）", name.zh),
+                true => say!("{name} (ends at {most})", "{}（最终 {most}）", name.zh),
+                false => say!("{name} (peak {most})", "{}（峰值 {most}）", name.zh),
+            };
             let width = SAMPLE_PX + self.canvas.width(MUTED, &label);
             if x > AXIS_PX && x + width > self.right {
                 x = AXIS_PX;

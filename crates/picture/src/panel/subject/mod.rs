@@ -143,7 +143,8 @@ impl Subject {
             _ => SCALES.0,
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
-        Subject { topic, width, scale, ring_px: RING_PX.1, charts, is_alone: false }
+        let ring_px = if topic == Topic::Panel(Kind::Ring) && has_circle(run) { RING_PX.1 } else { RING_PX.0 };
+        Subject { topic, width, scale, ring_px, charts, is_alone: false }
     }
 
     /// The same with the faults and the notes, which the steps would otherwise show.
@@ -155,7 +156,7 @@ impl Subject {
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
     #[must_use]
     pub fn within(self, height: f64) -> Subject {
-        Subject { ring_px: ((height - TOP_PX - 1.0) / self.scale).clamp(RING_PX.0, RING_PX.1), ..self }
+        Subject { ring_px: ((height - TOP_PX - 1.0) / self.scale).clamp(RING_PX.0, self.ring_px), ..self }
     }
 
     /// The picture of a scene, and its height.
@@ -170,7 +171,11 @@ impl Subject {
             Topic::Lists => lists::draw(&mut canvas, width, scene),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
         };
-        let height = if self.is_alone { notes::draw(&mut canvas, &notes, (height, width)) } else { height };
+        let height = if self.is_alone {
+            notes::draw(&mut canvas, &notes, (height, width), topic == Topic::Charts)
+        } else {
+            height
+        };
 
         let key = topic.key();
         let group =
@@ -185,6 +190,16 @@ fn is_about_load(run: &Run) -> bool {
         && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
     let has_rates = || charts::of(run).iter().any(|chart| chart.shape == Shape::Slopes);
     run.has_charts() && run.len() >= LOAD_EVENTS_MIN && !corrupts && has_rates()
+}
+
+/// Algorithms without a ring have a row of keys for each server, which takes less room.
+fn has_circle(run: &Run) -> bool {
+    let values = &run.scenario.values;
+    let has_arcs = |panel: &Panel| match (panel, run.scenario.protocol.hashing()) {
+        (Panel::Ring(ring), Some(hashing)) => !(hashing.place)(values, ring, &(hashing.keys)(values)).arcs.is_empty(),
+        _ => false,
+    };
+    run.scene(run.story().decisive).panels.iter().any(has_arcs)
 }
 
 /// Draws a panel, and returns its height.

@@ -2,8 +2,8 @@
 
 use super::super::canvas::Canvas;
 use crate::flow::Area;
+use crate::steps::wrapped_by_phrase;
 use crate::svg::{self, Style};
-use crate::text_metrics::wrapped;
 use faultline_scenario::outline::{Row, RowKind, titled};
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
@@ -44,16 +44,16 @@ pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
 }
 
 /// Draws them from `top` down, and returns their lower edge.
-pub(super) fn draw(canvas: &mut Canvas, notes: &[Note], (mut top, width): (f64, f64)) -> f64 {
+pub(super) fn draw(canvas: &mut Canvas, notes: &[Note], (mut top, width): (f64, f64), has_times: bool) -> f64 {
     let left = MARGIN_PX + BADGE_PX + GAP_PX;
     for Note { number, at, words } in notes {
         let at = instant(*at);
         let timed = say!("{at} · {words}", "{at} · {}", words.zh);
-        let text = if canvas.run.scenario.schedule.is_none() { &timed } else { words }.in_language(canvas.language);
+        let text = if has_times { &timed } else { words }.in_language(canvas.language);
 
         top += GAP_PX / 2.0;
         badge(canvas, *number, (MARGIN_PX, top));
-        for line in wrapped(text, width - left - GAP_PX, WORDS.size) {
+        for line in wrapped_by_phrase(text, width - left - GAP_PX, WORDS.size) {
             top += BADGE_PX;
             svg::words(&mut canvas.svg, WORDS.class, left, top - 5.0, &line);
         }

@@ -1,0 +1,87 @@
+//! The words for a fault: its label, and a note on what it does.
+
+use super::labels::joined;
+use super::{Source, fields};
+use crate::words::{Words, clock_jump, span};
+use faultline_sim::disk::STALL;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
+use faultline_text::{Text, say};
+
+impl Source<'_> {
+    pub fn fault_label(self, fault: &Fault) -> Text {
+        let words = Words::new(self.run.scenario.protocol, &self.run.topology);
+        match fault {
+            Fault::Crash { .. } => Text::new("Crashed", "宕机"),
+            Fault::PowerLoss { .. } => Text::new("Power loss: unsynced writes are gone", "断电，未刷盘的写入丢失"),
+            Fault::Restart { .. } => Text::new("Restarted", "重启"),
+            Fault::Pause { lasting, .. } => {
+                let lasting = span(*lasting);
+                say!("Paused for {lasting}", "停顿 {lasting}")
+            }
+            Fault::Partition { groups, one_way: true, .. } => {
+                let (first, others) = groups.split_at(groups.len().min(1));
+                let [from, to] = [first, others].map(|sides| self.names(&sides.concat()));
+                say!("One-way partition: {from} cannot reach {to}", "单向分区：{from:#}发不到{to:#}")
+            }
+            Fault::Partition { groups, .. } => self.partition_label(groups),
+            Fault::SlowLink { from, to, by, .. } => {
+                let [from, to] = [from, to].map(|node| self.run.topology.display_name(*node));
+                let by = span(*by);
+                say!("Slow link from {from} to {to}: +{by}", "{from:#}到{to:#}的延迟增加 {by}")
+            }
+            Fault::ClockJump { by_micros, .. } => {
+                let jump = clock_jump(*by_micros);
+                say!("Clock jumps {jump}", "时钟{jump:#}")
+            }
+            Fault::ClockRate { error_ppm, .. } => {
+                let percent = f64::from(error_ppm.unsigned_abs()) / 10_000.0;
+                let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
+                say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
+            }
+            Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
+            _ => words.step(fault),
+        }
+    }
+
+    fn partition_label(self, sides: &[Vec<NodeId>]) -> Text {
+        let [one, other] = sides else {
+            let sides = joined(sides.iter().map(|side| self.names(side)), " | ");
+            return say!("Partition: {sides}", "网络分区：{}", sides.zh);
+        };
+
+        let is_total = one.len() + other.len() == self.run.topology.nodes.len();
+        let by_size = if one.len() <= other.len() { [one, other] } else { [other, one] };
+        let [few, many] = by_size.map(|side| self.names(side));
+        match is_total {
+            true => say!("Partition isolates {few}", "网络分区：{few:#}被隔离"),
+            false => say!("Partition separates {few} from {many}", "网络分区：{few:#}与{many:#}不通"),
+        }
+    }
+
+    /// See [`Row::is_operation`](super::Row::is_operation).
+    pub fn is_operation(self, event: EventIndex) -> bool {
+        let (StepKind::Strike(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
+        let fault = self.run.scenario.faults.get(usize::from(index));
+        self.is_recovery(event) || matches!(fault, Some(Fault::Intervention { key, .. }) if *key != STALL)
+    }
+
+    /// For a user's program, whose narration has only values.
+    pub fn fault_note(self, event: EventIndex) -> Option<Text> {
+        let StepKind::Strike(index) = self.kind(event) else { return None };
+        let node = self.node_of(event)?;
+        let name = self.names(&[node]);
+
+        Some(match self.run.scenario.faults.get(usize::from(index))? {
+            Fault::Restart { .. } => {
+                let lost = fields::lost(self, node, self.restarted(event)?)?;
+                say!("{name} has lost {lost}.", "{name:#}丢失了{lost:#}。")
+            }
+            Fault::Intervention { key, .. } if *key == STALL => say!(
+                "From its next write on, {name} sends nothing until the disk resumes.",
+                "从下一次写盘起，{name:#}要等磁盘恢复才能发出消息。"
+            ),
+            _ => return None,
+        })
+    }
+}
