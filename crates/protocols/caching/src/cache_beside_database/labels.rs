@@ -70,9 +70,10 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         Message::Update { price, .. } => command(format!("UPDATE price = {price}"), format!("UPDATE {price}")),
         Message::Committed(_) => word("committed", "已提交"),
         Message::RolledBack => word("rolled back", "已回滚"),
-        Message::Reload { price } => {
-            MessageLabel::new(say!("saved {price}, reloading", "已保存 {price}，刷新"), Text::new("reload", "刷新"))
-        }
+        Message::Reload { price } => MessageLabel::new(
+            say!("saved {price}, page refresh", "已保存 {price}，刷新页面"),
+            Text::new("reload", "刷新"),
+        ),
         Message::Logged { row, .. } => {
             command(format!("binlog: price = {}", versioned(row)), format!("binlog {}", row.price))
         }

@@ -24,7 +24,7 @@ pub mod property {
         "旧值的保留时间不超过过期时间、回源耗时与主从延迟之和",
     )
     .so_far("No stale price past the TTL so far", "目前没有读到超期的旧值")
-    .broken("A stale price outlived the TTL", "超过过期时间后仍读到旧值")
+    .broken("A stale price was served for too long", "旧值保留的时间过长")
     .held("No stale price outlived the TTL", "超过 TTL 后没有再读到旧值")
     .source("an entry expires one TTL after its fill");
     pub const OWN_WRITE: PropertySpec =

@@ -32,7 +32,14 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         Message::Miss { .. } => word("miss", "未命中"),
         Message::Overloaded(_) => word("queue full", "队列已满"),
         Message::Fill { read, item, .. } if item.is_row => command("SET", read.key),
-        Message::Fill { read, .. } => command("SET null", read.key),
+        Message::Fill { read, .. } => {
+            let key = read.key;
+            let long = match key > settings.next_key() {
+                true => Text::new("SET random ID = null", "SET 随机 ID = null"),
+                false => say!("SET key {key} = null", "SET 键 {key} = null"),
+            };
+            MessageLabel::new(long, Text::same("SET null"))
+        }
         Message::Lock(_) => MessageLabel::new(Text::same("SET lock NX"), Text::same("SET NX")),
         Message::Locked(_) => word("OK: locked", "加锁成功"),
         Message::Busy(_) => word("nil: lock busy", "锁被占用"),

@@ -58,7 +58,7 @@ pub mod property {
     )
     .so_far("Reads failing; not yet recovered", "有请求失败，还没恢复")
     .broken("Reads still failing near the end", "临近结束仍有请求失败")
-    .held("Reads eventually succeed", "请求最终都能成功")
+    .held("Reads succeed by the end of the run", "运行结束时请求能正常处理")
     .source("Bronson 2021: a metastable failure persists after its trigger is removed");
 }
 
