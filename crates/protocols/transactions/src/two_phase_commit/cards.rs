@@ -133,6 +133,9 @@ pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, busin
         }
         Message::Ack { .. } => (Text::same("ack"), None),
         Message::Inquire { .. } => (Text::new("decision?", "查询决定"), None),
+        Message::Heuristic { .. } if business.orders == 1 => {
+            return MessageLabel::new(Text::new("already decided", "已无法更改"), Text::new("heuristic", "启发式决定"));
+        }
         Message::Heuristic { .. } => (Text::new("heuristic", "启发式决定"), Some(Text::new("too late", "已无法更改"))),
         Message::Result { outcome, .. } => (applied(outcome), None),
     };

@@ -139,7 +139,7 @@ pub mod property {
         "严格两阶段锁：从首次写入起持锁，决定落盘后释放",
     )
     .so_far("Locks are held correctly so far", "目前加锁和释放都正确")
-    .broken("A lock was released too early or late", "锁释放得过早或过晚")
+    .broken("A lock was released at the wrong time", "锁的释放时机不对")
     .held("Locks were held until the decision", "锁均持有至决定落盘")
     .source("strict two-phase locking");
     pub const FORGETTING: PropertySpec = always(

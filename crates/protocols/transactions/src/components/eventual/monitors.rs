@@ -156,10 +156,16 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
                 let here = service_name::<P>(view, node);
-                let what = operation.word();
+                let (verb, what_zh) = match operation {
+                    Operation::Try => ("applied Try for", "的 Try"),
+                    Operation::Confirm => ("applied Confirm for", "的 Confirm"),
+                    Operation::Cancel => ("applied Cancel for", "的 Cancel"),
+                    Operation::Compensate => ("compensated", "的补偿"),
+                    Operation::Action | Operation::Message => ("applied", "的本地事务"),
+                };
                 return MonitorOutput::Broken(say!(
-                    "{here} applied order {transaction:#} twice ({what})",
-                    "{}服务重复执行了订单 {transaction:#}（{what}）",
+                    "{here} {verb} order {transaction:#} twice",
+                    "{}服务重复执行了订单 {transaction:#} {what_zh}",
                     here.zh
                 ));
             }
@@ -180,10 +186,13 @@ impl<P: Probe> Watch<P> for NoLateEffect {
                 self.0.insert((*transaction, node));
             } else if operation.begins() && written.is_some() && self.0.contains(&(*transaction, node)) {
                 let here = service_name::<P>(view, node);
-                let what = operation.word();
+                let (what, what_zh) = match operation {
+                    Operation::Try => ("Try", " Try "),
+                    _ => ("action", "正向操作"),
+                };
                 return MonitorOutput::Broken(say!(
                     "{here} applied a late {what} after order {transaction:#} was rolled back, and nothing will undo it",
-                    "订单 {transaction:#} 在{}服务已回滚，但迟到的 {what} 仍然生效，且不会再被撤销",
+                    "订单 {transaction:#} 在{}服务已回滚，但迟到的{what_zh}仍然生效，且不会再被撤销",
                     here.zh
                 ));
             }
@@ -204,10 +213,9 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
                 self.0.insert((*transaction, node));
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
                 let here = service_name::<P>(view, node);
-                let what = operation.word();
                 return MonitorOutput::Broken(say!(
-                    "{here} rolled back order {transaction:#} ({what}), which it had never applied",
-                    "{}服务从未执行过订单 {transaction:#}，却对它做了回滚（{what}）",
+                    "{here} rolled back order {transaction:#}, which it had never applied",
+                    "{}服务从未执行过订单 {transaction:#}，却对它做了回滚",
                     here.zh
                 ));
             }
