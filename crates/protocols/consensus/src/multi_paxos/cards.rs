@@ -98,6 +98,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
     let named = |name: &'static str, content: String| {
         MessageLabel::new(literal(format_args!("{name} {content}")), Text::same(name))
     };
+    let ack = || MessageLabel { long: Text::new("ack", "确认"), ..heartbeat_label() };
     match message {
         Message::Prepare { number, .. } => named("Prepare", number.to_string()),
         Message::Promise { number, accepted, .. } => named(
@@ -105,6 +106,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
             match &accepted[..] {
                 [] => number.to_string(),
                 [(slot, proposal)] => format!("{number}, #{slot} {}", settings.called(proposal.command)),
+                [(first, _), (second, _)] => format!("{number}, #{first}, #{second}"),
                 [(first, _), .., (last, _)] => format!("{number}, #{first}…#{last}"),
             },
         ),
@@ -115,17 +117,17 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         Message::Accept { slot, command, .. } => named(
             "Accept",
             match command {
-                Command::Members(members) => format!("#{slot} cfg {}", server_numbers(*members)),
+                Command::Members(members) => format!("#{slot} config {}", server_numbers(*members)),
                 _ => format!("#{slot} {}", settings.called(*command)),
             },
         ),
         Message::Accepted { slot, .. } => named("Accepted", format!("#{slot}")),
         Message::Heartbeat { .. } => heartbeat_label(),
-        Message::Following { lacks, .. } => lacks.first().map_or_else(heartbeat_label, |first| {
+        Message::Following { lacks, .. } => lacks.first().map_or_else(ack, |first| {
             let more = if lacks.len() > 1 { "…" } else { "" };
             MessageLabel::new(say!("missing #{first}{more}", "缺少 #{first}{more}"), Text::new("missing", "缺槽位"))
         }),
-        Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#{}", snapshot.slots)),
+        Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#1–#{}", snapshot.slots)),
         // The logs show a command by its label, so the request introduces it.
         Message::Add { number } => {
             let command = settings.called(Command::Add(Request { client: context.step().node, number: *number }));

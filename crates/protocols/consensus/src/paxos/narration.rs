@@ -126,7 +126,7 @@ impl Event<'_> {
         let accepts = self.context.runs::<Acceptor>()?.0.state().accepted == Some(proposal);
         let promises = self.context.runs::<Acceptor>()?.0.state().promised == Some(number);
         Some(match kept.promised {
-            Some(promised) if promised > number && accepts => say!(
+            Some(promised) if promised > number && accepts && kept.accepted != Some(proposal) => say!(
                 "{here} accepts {value} ({number}), breaking its promise for {promised}",
                 "{here:#}接受 {value}（{number}），违背了对 {promised} 的承诺"
             ),
