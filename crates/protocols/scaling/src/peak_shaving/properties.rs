@@ -124,7 +124,7 @@ fn broken_by(why: Option<Text>) -> MonitorOutput {
 
 fn not_oversold(_: &mut (), view: &View) -> MonitorOutput {
     let below_zero = committed(view).and_then(|disk| disk.rows.iter().find(|left| **left < 0));
-    broken_by(below_zero.map(|left| say!("the stock in the database is {left}", "数据库里的库存变成了 {left}")))
+    broken_by(below_zero.map(|_| Text::new("the stock in the database is negative", "数据库里的库存被扣成了负数")))
 }
 
 fn one_each(orders_seen: &mut u32, view: &View) -> MonitorOutput {

@@ -50,11 +50,15 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         },
         Message::Order { order, .. } => match order {
             Order::Copy { .. } => plain("read batch", "读存量"),
-            Order::Follow { .. } => plain("read log", "读日志"),
+            Order::Follow { .. } => {
+                MessageLabel::new(Text::new("read binlog", "读 binlog"), Text::new("read log", "读日志"))
+            }
             Order::Load { changes: loaded, .. } => with(Text::new("load", "导入"), &changes(loaded, settings)),
             Order::Stop { .. } => plain("stop writes", "停写"),
             Order::Compare => plain("compare", "校验"),
-            Order::Switch(1) => plain("switch", "切换路由"),
+            Order::Switch(1) => {
+                MessageLabel::new(Text::new("switch routing", "切换路由"), Text::new("switch", "切换路由"))
+            }
             Order::Switch(_) => plain("switch back", "切回"),
             Order::Resume => plain("resume", "恢复写入"),
             Order::Importing => MessageLabel::new(Text::same("SETSLOT IMPORTING"), Text::same("IMPORTING")),
@@ -66,7 +70,8 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
                 MessageLabel::new(changes(batch, settings), rows(batch.len()))
             }
             Report::Stopped(Tail { changes, .. }) if changes.is_empty() => plain("stopped", "已停写"),
-            Report::Log(log) | Report::Stopped(log) => with(Text::new("log", "日志"), &changes(&log.changes, settings)),
+            Report::Log(log) => MessageLabel::new(changes(&log.changes, settings), Text::new("log", "日志")),
+            Report::Stopped(log) => with(Text::new("log", "日志"), &changes(&log.changes, settings)),
             Report::Done => plain("done", "完成"),
         },
         Message::Table(1) => plain("new routing", "新路由"),

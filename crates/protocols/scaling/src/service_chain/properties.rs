@@ -121,8 +121,8 @@ fn few_calls(calls: &mut u64, view: &View) -> MonitorOutput {
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "The database has been sent {calls} calls, but the bound for the requests so far is {allowed}",
-        "数据库已被调用 {calls} 次，而按当前请求数计算，上限为 {allowed} 次"
+        "The requests so far should cause at most {allowed} database calls; call {calls} exceeds that",
+        "按当前请求数，数据库调用不应超过 {allowed} 次，从第 {calls} 次起超限"
     ))
 }
 
@@ -173,8 +173,8 @@ fn goodput((done, answered_before): &mut (u32, u32), view: &View) -> MonitorOutp
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "The database executed {GOODPUT_CALLS} calls, and in that time {useful} of the requests succeeded",
-        "数据库处理了 {GOODPUT_CALLS} 次调用，同期成功的请求为 {useful} 个"
+        "During {GOODPUT_CALLS} consecutive database calls, {useful} of the requests succeeded",
+        "数据库连续处理了 {GOODPUT_CALLS} 次调用，同期成功的请求为 {useful} 个"
     ))
 }
 
