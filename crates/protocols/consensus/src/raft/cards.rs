@@ -115,19 +115,26 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
     let numbered = |name: Text, mark: &str, number: u32| {
         MessageLabel::new(say!("{name} {mark}{number}", "{} {mark}{number}", name.zh), name)
     };
+    let with_term =
+        |name: Text, term: u32| MessageLabel::new(say!("{name} term {term}", "{} 任期 {term}", name.zh), name);
     match message {
-        Message::PreVote { term, .. } => numbered(Text::same("PreVote"), "t", *term),
+        Message::PreVote { term, .. } => with_term(Text::same("PreVote"), *term),
         Message::PreVoted { granted: true, .. } => MessageLabel::of(Text::new("yes", "同意")),
         Message::PreVoted { granted: false, .. } => MessageLabel::of(Text::new("no", "拒绝")),
-        Message::Vote { term, .. } => numbered(Text::same("RequestVote"), "t", *term),
-        Message::Voted { term, granted: true } => numbered(Text::new("granted", "投票"), "t", *term),
-        Message::Voted { term, granted: false } => numbered(Text::new("denied", "拒绝"), "t", *term),
+        Message::Vote { term, .. } => with_term(Text::same("RequestVote"), *term),
+        Message::Voted { granted: true, .. } => MessageLabel::of(Text::new("granted", "投票")),
+        Message::Voted { granted: false, .. } => MessageLabel::of(Text::new("denied", "拒绝")),
         Message::Append(append) => append_label(append),
         Message::Heartbeat(_) => heartbeat_label(),
-        Message::Appended { .. } if matches!(context.delivered(), Some(Message::Heartbeat(_))) => heartbeat_label(),
+        Message::Appended { .. } if matches!(context.delivered(), Some(Message::Heartbeat(_))) => {
+            MessageLabel { long: Text::same("ack"), ..heartbeat_label() }
+        }
+        Message::Appended { matched: 0, .. } => MessageLabel::of(Text::same("ack")),
         Message::Appended { matched, .. } => numbered(Text::same("ack"), "#", *matched),
         Message::Refused { term, asked, .. } => match context.delivered().and_then(Message::term) {
-            Some(sent) if sent < *term => numbered(Text::new("reject", "拒绝"), "t", *term),
+            Some(sent) if sent < *term => {
+                MessageLabel::new(say!("reject: now term {term}", "拒绝：已是任期 {term}"), Text::new("reject", "拒绝"))
+            }
             _ => MessageLabel::new(
                 say!("reject: no match at #{asked}", "拒绝：#{asked} 不匹配"),
                 Text::new("reject", "拒绝"),
