@@ -176,8 +176,8 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
             let from = number(before.provider);
             let to = number(route.provider);
             return MonitorOutput::Broken(say!(
-                "Client {key} is remapped from Provider {from} to Provider {to}, although the former is still up and the latter is not new",
-                "客户端 {key} 从提供者 {from} 迁移到了提供者 {to}，但原节点仍然可用，目标节点也不是新加入的"
+                "Client {key} is remapped from Provider {from} to Provider {to}, although neither provider joined or left",
+                "客户端 {key} 从提供者 {from} 迁移到了提供者 {to}，但两者都没有上线或下线"
             ));
         }
         MonitorOutput::Unchanged
