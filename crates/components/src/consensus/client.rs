@@ -210,10 +210,10 @@ pub const LINEARIZABLE: PropertySpec = always(
 .held("The history was linearizable", "所有响应都满足线性一致性")
 .source("Herlihy, Wing 1990: Linearizability, §2");
 pub const ANSWERED: PropertySpec =
-    eventually("answered", "Every request eventually gets a response", "每个请求最终都得到响应")
-        .so_far("A client is waiting for a response", "有客户端在等待响应")
-        .broken("A client got no response", "有客户端一直得不到响应")
-        .held("Every request got a response", "所有请求都得到了响应");
+    eventually("answered", "Every request eventually gets a result", "每个请求最终都得到结果")
+        .so_far("A client is waiting for a result", "有客户端在等待结果")
+        .broken("A client got no result", "有客户端一直得不到结果")
+        .held("Every request got a result", "所有请求都得到了结果");
 
 /// A client's latest request.
 #[derive(Clone, Copy, Default, PartialEq, Serialize)]

@@ -24,7 +24,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Fire(timer) => {
             let timer = &context.trace.local(timer).payload;
             let arrived = timer.get().map(|Arrival(number)| say!("Request {number} arrives", "请求 {number} 到达"));
-            let finished = || timer.get().map(|Finished(number)| event.finished(*number));
+            let finished = || timer.get().map(|Finished(_)| event.finished());
             arrived.or_else(finished).or_else(|| event.fired(*timer.get()?))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
@@ -81,14 +81,14 @@ impl Event<'_> {
         say!("The clients start sending requests", "客户端开始发送请求")
     }
 
-    fn finished(&self, number: u32) -> Text {
+    fn finished(&self) -> Text {
         let here = &self.here;
         match provider(self.context.before, self.node).map(|provider| provider.load().1) {
             Some(waiting) if waiting > 0 => say!(
-                "{here} finishes request {number} and dequeues the next",
-                "{here:#} 的一个工作线程处理完请求 {number}，接着处理队首的请求"
+                "{here} finishes a request and dequeues the next",
+                "{here:#} 的工作线程处理完一个请求，接着处理队首的请求"
             ),
-            _ => say!("{here} finishes request {number}", "{here:#} 的一个工作线程处理完请求 {number}"),
+            _ => say!("{here} finishes a request", "{here:#} 的工作线程处理完一个请求"),
         }
     }
 

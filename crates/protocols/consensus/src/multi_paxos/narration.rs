@@ -268,8 +268,8 @@ fn delivered(context: &EventContext, from: &Text, message: &Message, before: &Se
         (Message::Following { lacks, .. }, _) => {
             let count = lacks.len();
             Some(say!(
-                "{from} is missing {count} of the slots, which {me} resends",
-                "{from:#}缺少 {count} 个槽位，由{me:#}补发"
+                "{from} is missing {count} of the slots: {me} resends them, or a snapshot if they are compacted",
+                "{from:#}缺少 {count} 个槽位，由{me:#}补发；若已被压缩，则改发快照"
             ))
         }
         _ => None,

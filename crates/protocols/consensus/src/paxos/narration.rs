@@ -24,7 +24,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
                 .map_or_else(|| event.round_persisted(payload.get()?), |record| event.durable(*record))
         }
         StepKind::Lose(message, _) => match context.trace.message(message).payload.get()? {
-            Message::Chosen { value, .. } => event.is_chosen(*value).then(|| event.missed_notification(*value)),
+            Message::Chosen { value, .. } => Some(event.missed_notification(*value)),
             _ => None,
         },
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
@@ -147,8 +147,8 @@ impl Event<'_> {
                 "{here:#}接受 {value}（{number}），却没有提高自己承诺的编号"
             ),
             _ => say!(
-                "{here} missed Prepare {number} but may still accept {value}; accepting also counts as a promise",
-                "{here:#}未收到 Prepare {number}，但仍可接受 {value}；接受该提案即视为做出承诺"
+                "{here} holds no promise for {number} but may still accept {value}; accepting also counts as a promise",
+                "{here:#}当前没有对 {number} 的承诺记录，但仍可接受 {value}；接受该提案即视为做出承诺"
             ),
         })
     }
@@ -221,10 +221,7 @@ impl Event<'_> {
 
     fn missed_notification(&self, value: Value) -> Text {
         let here = &self.here;
-        say!(
-            "{here} misses the notification that {value} was chosen. Any later round will find the same value",
-            "{here:#}没有收到“{value} 已选定”的通知，但之后任何一轮都会得到同一个值"
-        )
+        say!("{here} misses the Chosen notification for {value}", "{here:#}没有收到 {value} 的 Chosen 通知")
     }
 
     // -- At a proposer -----------------------------------------------------------------------------------------------

@@ -83,6 +83,10 @@ fn server(context: &EventContext) -> Option<Text> {
             false if !matches!(step.kind, StepKind::Fire(_)) && !after.has_vote(step.node) => {
                 say!("{me} has been removed from the cluster and steps down", "{me:#}已被移出集群，于是退位")
             }
+            false if matches!(step.kind, StepKind::Deliver(_)) => say!(
+                "{me} hears from another leader in the same term and steps down",
+                "{me:#}发现同一任期内还有另一个 Leader，转为 Follower"
+            ),
             false => say!(
                 "{me} hasn't heard from a majority and steps down (CheckQuorum)",
                 "{me:#}收不到多数派的响应，主动退位（CheckQuorum）"

@@ -334,8 +334,8 @@ fn leader_stability(support: &mut SortedMap<NodeId, Support>, view: &View) -> Mo
     if before.is_some_and(|it| it.has_quorum && it.lost_at.is_none() && it.term < term) {
         let me = me.0;
         return MonitorOutput::Broken(say!(
-            "Server {me} was forced to step down on seeing a higher term ({term}), although it still had a quorum",
-            "服务器 {me} 仍有多数派支持，却因发现更高的任期 {term} 而被迫退位"
+            "Server {me} had recently heard from a quorum, but a higher term ({term}) forced it to step down",
+            "服务器 {me} 不久前还收到多数派的响应，却因发现更高的任期 {term} 而被迫退位"
         ));
     }
     MonitorOutput::Unchanged

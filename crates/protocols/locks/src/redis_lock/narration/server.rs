@@ -39,7 +39,7 @@ impl Event<'_> {
                     "{client} deletes {other}'s lock: DEL does not check the owner",
                     "DEL 不校验持有者：{client:#}误删了{other:#}的锁"
                 ),
-                None => say!("{client} deletes the key, which releases the lock", "{client:#}删除 key，锁已释放"),
+                None => say!("After {client}'s DEL, no lock key exists", "{client:#}执行 DEL 后锁空闲"),
             },
             Command::Eval(Script::DeleteIfMine { .. } | Script::Leave { .. }) => self.release(from),
             Command::Eval(Script::ExpireIfMine { .. } | Script::Renew { .. }) => self.renew(from),

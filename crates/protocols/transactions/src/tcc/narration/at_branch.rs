@@ -65,8 +65,8 @@ impl Event<'_> {
                 "{here:#}找不到订单 {transaction:#} 的预留记录，Confirm 返回失败"
             ),
             Message::Confirm { .. } if self.writes() && !had_reserved => say!(
-                "With no guard in place, {here} runs Confirm although nothing was reserved for order {transaction:#}",
-                "订单 {transaction:#} 并未预留资源，但{here:#}没有防护，仍执行了 Confirm"
+                "{here} runs Confirm although it holds no reservation for order {transaction:#}",
+                "{here:#}当前没有订单 {transaction:#} 的预留资源，却仍执行了 Confirm"
             ),
             Message::Confirm { .. } if self.writes() => say!(
                 "{here} consumes the reservation for order {transaction:#}",
