@@ -121,7 +121,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         Message::CatchUp { content } => named(Text::new("resync", "重新同步"), &assignment(&content.values())),
         Message::Replicate { version, .. } => named(replicate, &value(version)),
         Message::Elect { epoch: number } => named(Text::new("campaign", "竞选"), &epoch(number)),
-        Message::Vote { epoch: number, .. } => named(Text::new("vote", "投票"), &epoch(number)),
+        Message::Vote { .. } => MessageLabel::of(Text::new("vote", "投票")),
         Message::Superseded { epoch: number } => named(Text::new("reject", "拒绝"), &epoch(number)),
     }
 }

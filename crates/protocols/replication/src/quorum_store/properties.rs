@@ -98,8 +98,8 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> MonitorOutput {
     }
     losses.lost(clients_overwrite).first().map_or(MonitorOutput::Unchanged, |value| {
         MonitorOutput::Broken(say!(
-            "The write of {value} was acknowledged, but neither it nor any causally later write is on any disk",
-            "值 {value} 的写入已确认，但所有磁盘上都找不到该写入或其因果后继"
+            "The write of {value} was acknowledged, but no disk has it or a write based on it",
+            "值 {value} 的写入已确认，但所有磁盘上都找不到它，也没有基于它的后续写入"
         ))
     })
 }
@@ -112,7 +112,7 @@ fn stays_deleted(has_deleted: &mut SortedSet<NodeId>, view: &View) -> MonitorOut
     }
     match versions.values().first().filter(|_| has_deleted.contains(&view.step.node)) {
         Some(value) => MonitorOutput::Broken(say!(
-            "A replica that had deleted {value} now has it again",
+            "A replica that had deleted the value {value} now has it again",
             "已删除的值 {value} 在副本上复活"
         )),
         None => MonitorOutput::Unchanged,

@@ -91,8 +91,8 @@ fn violation(guarantee: Guarantee, breach: GuaranteeViolation, found: &Text) -> 
         }
         (GuaranteeViolation::OlderThan(newer), Guarantee::Linearizable) => {
             say!(
-                "Stale read: a client read {found} after {newer} had been written",
-                "读到旧值：{newer} 已经写入，客户端却读到 {found:#}"
+                "A client read {found}, but earlier responses imply that {newer} had replaced it",
+                "按此前的响应，值应已变为 {newer}，客户端却读到 {found:#}"
             )
         }
         (GuaranteeViolation::OlderThan(newer), Guarantee::ReadYourWrites) => {
