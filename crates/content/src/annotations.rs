@@ -16,11 +16,27 @@ pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<Stri
 }
 
 fn scenario(node: Node) -> Result<String> {
-    node.with_keys(&["keep", "columns", "hide-tags", "results", "show", "charts", "subject-at", "culprit", "row"])?;
+    node.with_keys(&[
+        "keep",
+        "apart",
+        "columns",
+        "hide-tags",
+        "results",
+        "show",
+        "charts",
+        "subject-at",
+        "culprit",
+        "row",
+    ])?;
 
     let mut all = Vec::new();
-    for (key, variant) in [("keep", "Keep"), ("columns", "Columns"), ("hide-tags", "HideTags"), ("results", "Results")]
-    {
+    for (key, variant) in [
+        ("keep", "Keep"),
+        ("apart", "Apart"),
+        ("columns", "Columns"),
+        ("hide-tags", "HideTags"),
+        ("results", "Results"),
+    ] {
         if let Some(names) = node.optional(key) {
             all.push(format!("{variant}(&[{}])", list(names.items()?, Node::literal)?));
         }

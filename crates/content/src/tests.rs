@@ -1,6 +1,6 @@
 use crate::document::{Document, Result};
 use crate::tree::Tree;
-use crate::{chapters, index, programs, scenarios};
+use crate::{annotations, chapters, index, programs, scenarios};
 
 const SCENARIOS: &str = r#"[suggestion.restart]
 name.en = "Restart"
@@ -49,6 +49,16 @@ fn names_declared_in_rust_become_assertions_with_their_line() {
     let code = compiled(SCENARIOS).unwrap();
     assert!(code.contains(r#"has_parameter::<Owner>("nodes", "3"), "{}", "scenarios.toml:11: "#), "{code}");
     assert!(code.contains(r#"has_property::<Owner>("agreement"), "{}", "scenarios.toml:12: "#), "{code}");
+}
+
+#[test]
+fn a_wrong_annotation_is_an_error_on_its_line() {
+    let compiled =
+        |text| annotations::compile(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?);
+    assert!(compiled("[demo-crash]\ncharts = [1]").unwrap().contains("Annotation::Charts(&[0])"));
+    assert_error(compiled("[demo-crush]"), "a.toml:1: this protocol has no scenario `demo-crush`");
+    assert_error(compiled("[demo-crash]\nshow = 'all'"), "a.toml:2: unknown picture `all`");
+    assert_error(compiled("[demo-crash.row.'c starts']\nnote.en = 'Why'"), "a.toml:2: missing key `zh`");
 }
 
 #[test]

@@ -13,9 +13,7 @@ use faultline_text::Text;
 /// The most characters of a label, and of its short form.
 const LABEL_MAX: usize = 40;
 const SHORT_MAX: usize = 16;
-/// Of a label that may wrap.
-const FULL_MAX: usize = 80;
-/// Of a statement in a sentence.
+/// Of a statement in a sentence, and of a label that may wrap.
 const STATEMENT_MAX: usize = 120;
 
 fn icon(node: &ProgramNode) -> Icon {
@@ -132,10 +130,7 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
     let to = sent.name.to.0;
 
     let label = match content.body {
-        Body::Request { .. } if is_statement(system, sent) => {
-            database::fitting(&database::wordings(system, content, to)?, FULL_MAX)
-        }
-        Body::Request { .. } => {
+        Body::Request { .. } if !is_statement(system, sent) => {
             format!("{}({})", system.module.name(content.method), system.content_naming(content, to, true))
         }
         _ if system.component(sent.name.from.0) == Some(Component::Database)
@@ -145,7 +140,7 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
         }
         _ => message(system, sent)?.0,
     };
-    Some(literal(excerpt(&label, FULL_MAX)))
+    Some(literal(excerpt(&label, STATEMENT_MAX)))
 }
 
 pub fn marks(context: &EventContext, nodes: &[&ProgramNode]) -> ProgramMarks {

@@ -13,6 +13,8 @@ pub type AnnotationTable = &'static [(&'static str, &'static [Annotation])];
 pub enum Annotation {
     /// The rows to show besides the faults and the violation.
     Keep(&'static [&'static str]),
+    /// The messages that share their row with no other.
+    Apart(&'static [&'static str]),
     /// The row to mark as the cause of the violation, if that is not where it is detected.
     Culprit(&'static str),
     /// Why a row matters.

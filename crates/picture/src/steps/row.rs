@@ -17,6 +17,7 @@ const TIME_LEFT_PX: f64 = 37.0;
 /// Without a gutter for times, a row has its time above it if this part of the whole has passed since the last one.
 const LEAP_DIVISOR: u64 = 10;
 const LEAP_MIN: Span = Span::millis(20);
+const LEAP_MAX: Span = Span::seconds(60);
 /// The room at the right of a label for the button that opens its row.
 const BUTTON_PX: f64 = 16.0;
 /// The width of the bar at a note's left edge.
@@ -55,14 +56,14 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
 /// The time that each row shows: in the gutter whenever it changes, and without a gutter only after a long wait.
 fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
     let end = rows.iter().rev().find_map(|row| row.at).unwrap_or(Instant::START);
-    let leap = Span::micros(end.as_micros() / LEAP_DIVISOR).max(LEAP_MIN);
+    let leap = Span::micros(end.as_micros() / LEAP_DIVISOR).clamp(LEAP_MIN, LEAP_MAX);
 
     let mut previous = None;
     let time = |row: &Row| {
         let at = row.at?;
         let before = previous.replace(at);
         let is_news = match grid.is_narrow {
-            true => before.is_some_and(|before| at.since(before) >= leap),
+            true => at.since(before.unwrap_or(Instant::START)) >= leap,
             false => before.map(instant) != Some(instant(at)),
         };
         is_news.then(|| instant(at))

@@ -48,8 +48,12 @@ impl Block {
         let by_response = text.replace("; ", ";\n").replace('；', "；\n");
         let by_clause = by_response.replacen(" → ", "\n→ ", 1);
         let by_remark = text.replacen(" (", "\n(", 1).replacen('（', "\n（", 1);
-        let slack = usize::from(plain.lines.len() > 2);
-        broken(by_clause, slack).or_else(|| broken(by_response, 0)).or_else(|| broken(by_remark, 0)).unwrap_or(plain)
+        let slack = usize::from(plain.lines.len() > 2 || (plain.lines.len() > 1 && by_response != text));
+        broken(by_clause.clone(), 0)
+            .or_else(|| broken(by_response, 0))
+            .or_else(|| broken(by_clause, slack))
+            .or_else(|| broken(by_remark, 0))
+            .unwrap_or(plain)
     }
 
     /// A paragraph, with as much on each line as fits.

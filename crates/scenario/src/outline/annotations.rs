@@ -32,6 +32,7 @@ pub struct Annotations {
     pub unknown: Vec<&'static str>,
     pub(super) subject_at: Option<EventIndex>,
     pub(super) kept: Vec<Item>,
+    pub(super) apart: Vec<MessageIndex>,
     pub(super) culprit: Option<Item>,
     pub(super) notes: Texts,
     pub(super) folds: Texts,
@@ -56,6 +57,13 @@ impl Annotations {
                 Annotation::Keep(names) => {
                     for name in *names {
                         all.keep(source, name);
+                    }
+                }
+                Annotation::Apart(names) => {
+                    for name in *names {
+                        if let Some(Item::Send(message) | Item::End(message, _)) = all.keep(source, name) {
+                            all.apart.push(message);
+                        }
                     }
                 }
                 Annotation::Note(name, text) | Annotation::Fold(name, text) | Annotation::Label(name, text) => {

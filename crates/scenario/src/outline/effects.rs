@@ -13,6 +13,8 @@ use std::ops::Range;
 
 /// How many different bands a row names.
 const EFFECTS_MAX: usize = 3;
+/// How long an election takes with a PreVote.
+const ELECTION_LATENCIES: u64 = 6;
 
 pub(super) struct Effects<'a> {
     source: Source<'a>,
@@ -64,7 +66,8 @@ impl<'a> Effects<'a> {
                 BandKind::Wrong | BandKind::FalseBelief => begins_at(source, span, part, &own),
                 // The votes of an election are often left out, but its result must not be.
                 BandKind::Leader if !after.has_row && after.unshared.contains(&span.event) => {
-                    takes_part && span.event <= source.last
+                    let is_soon = span.from.since(source.at(part.end())) <= source.latencies(ELECTION_LATENCIES);
+                    takes_part && is_soon && span.event <= source.last
                 }
                 BandKind::Held | BandKind::Leader
                     if part.unordered.iter().any(|it| source.ends(*it).any(|end| end == span.event)) =>

@@ -75,7 +75,7 @@ impl Source<'_> {
         Some(match self.run.scenario.faults.get(usize::from(index))? {
             Fault::Restart { .. } => {
                 let lost = fields::lost(self, node, self.restarted(event)?)?;
-                say!("{name} has lost {lost}.", "{name:#}丢失了{lost:#}。")
+                say!("Lost in the crash: {lost}", "宕机时丢失：{}", lost.zh)
             }
             Fault::Intervention { key, .. } if *key == STALL => say!(
                 "From its next write on, {name} sends nothing until the disk resumes.",

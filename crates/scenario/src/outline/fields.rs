@@ -29,18 +29,38 @@ pub(super) fn assigned(
     Some((last, listed(fields.into_iter().filter_map(assignment))?))
 }
 
-/// Whether an event changes a field that the violated property reads. Without a violation, any field counts.
+/// Whether an event changes more than a number in a field that the violated property reads. Without a violation, any field counts.
 pub(super) fn changes_quoted(source: Source, event: EventIndex) -> bool {
-    source.story.changes.iter().filter(|change| change.event == event && change.fields != 0).any(|change| {
-        source.story.note.is_none()
-            || among(&card_at(source, change.node, source.decisive), change.fields)
-                .any(|field| is_quoted(source, field))
-    })
+    source.story.changes.iter().filter(|change| change.event == event && change.fields != 0 && !change.is_routine).any(
+        |change| {
+            source.story.note.is_none()
+                || among(&card_at(source, change.node, source.decisive), change.fields)
+                    .any(|field| is_quoted(source, field))
+        },
+    )
+}
+
+/// "Initially db.stock = {pen: 5}", for the fields that a program's violated property reads, unless they start empty.
+pub(super) fn initial(source: Source) -> Option<Text> {
+    let mut all = Vec::new();
+    for (card, node) in source.run.scene(0).cards.iter().zip(0..=u8::MAX) {
+        let name = source.run.topology.name(NodeId(node));
+        let is_set = |field: &&Field| value(field).is_some_and(|it| !["none", "0", "False", "True"].contains(&&*it.en));
+        let is_read = |field: &&Field| quotes(source, &format!("{name}.{} ", field.label.en));
+        let equations = card.fields.iter().filter(is_read).filter(is_set).filter_map(equation);
+        all.extend(equations.map(|it| say!("{name}.{it}", "{name}.{}", it.zh)));
+    }
+    let all = listed(all.into_iter())?;
+    Some(say!("Initially {all}", "初始状态：{}", all.zh))
+}
+
+fn quotes(source: Source, words: &str) -> bool {
+    source.story.note.as_ref().is_some_and(|note| note.text.en.contains(words))
 }
 
 /// The reason for a violation quotes the fields that the property reads.
 fn is_quoted(source: Source, field: &Field) -> bool {
-    source.story.note.as_ref().is_some_and(|note| note.text.en.contains(&format!(".{} ", field.label.en)))
+    quotes(source, &format!(".{} ", field.label.en))
 }
 
 /// The fields whose bits are set.
@@ -55,12 +75,16 @@ fn across_outage(source: Source, node: NodeId, start: EventIndex) -> Option<[Vec
     Some([outage.from.checked_sub(1)?, start].map(|event| card_at(source, node, event).fields))
 }
 
-/// "seen = {1}" for the values that a program's node had before its crash, and has no longer at its `start`.
+/// "seen = {1}" for the values that a program's node had before its crash, and that are back to their initial ones at its `start`.
 pub(super) fn lost(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
     let [before, after] = across_outage(source, node, start)?;
-    let lost =
-        before.iter().zip(&after).filter(|(old, new)| old.value != FieldValue::Absent && value(old) != value(new));
-    let lost: Vec<Text> = lost.filter_map(|(old, _)| equation(old)).take(FIELDS_MAX).collect();
+    let initial = card_at(source, node, 0).fields;
+    let is_reset = |index: &usize| {
+        let [was, is, first] = [&before, &after, &initial].map(|fields| fields.get(*index).and_then(value));
+        was != is && is == first && before[*index].value != FieldValue::Absent
+    };
+    let lost: Vec<Text> =
+        (0..before.len()).filter(is_reset).filter_map(|index| equation(&before[index])).take(FIELDS_MAX).collect();
     (!lost.is_empty()).then(|| Text::list(lost))
 }
 
@@ -88,9 +112,7 @@ fn assignment(field: &Field) -> Option<Text> {
     let label = &field.label;
     let fits = |text: &Text| text.en.chars().count() <= VALUE_CHARS_MAX;
     let excerpt = match &field.value {
-        FieldValue::Abridged(texts) if !texts.first().is_some_and(fits) => {
-            texts.iter().find(|it| fits(it)).or(texts.last())
-        }
+        FieldValue::Abridged(texts) if !texts.first().is_some_and(fits) => texts.get(1),
         _ => None,
     };
     match excerpt {

@@ -9,7 +9,7 @@ use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::Text;
 use std::ops::Range;
 
-/// A fold has a row if it has this many waves, of which routine ones count half. At the start or in a long gap, one is enough.
+/// A fold has a row if it has this many waves, of which routine ones count half. At the start one is enough, and in a long gap two.
 const FOLD_WAVES_MIN: usize = 3;
 /// A gap is long if it lasts this many latencies, and this part of the time up to the last row.
 const LONG_LATENCIES: u64 = 100;
@@ -52,10 +52,17 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
         let begins_wave = |it: &&MessageIndex| traffic.wave(**it).exchanges[0].request == **it;
         let waves = hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended);
         let halves: usize = waves.map(|it| if source.label(*it).is_routine { 1 } else { 2 }).sum();
-        let is_full = halves / 2 >= if is_first || lasts.is_some() { 1 } else { FOLD_WAVES_MIN };
+        let is_full = halves / 2
+            >= if is_first {
+                1
+            } else if lasts.is_some() {
+                2
+            } else {
+                FOLD_WAVES_MIN
+            };
 
-        // A fault or a timeout explains the wait before it.
-        let is_unexplained = lasts.is_some() && next.is_some_and(|part| !part.messages().is_empty());
+        // A fault or a timeout explains the wait before it, and the rows' times show a moderate one.
+        let is_unexplained = lasts > Some(long.times(2)) && next.is_some_and(|part| !part.messages().is_empty());
         let is_in_story = next.is_some_and(|part| !part.is_verdict()) && ended < source.last;
         let summary = next.and_then(|part| source.annotations.folds.of(part));
         let has_row =

@@ -68,7 +68,8 @@ impl Source<'_> {
 
         // A program's response is a bare value, so it names its call.
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
-        let label = titled(&request.map_or(Text::NONE, |it| self.label(it).short.clone()), &self.summary(messages));
+        let call = request.map(|it| self.label(it).short.clone()).filter(|call| !call.en.contains(' '));
+        let label = titled(&call.unwrap_or(Text::NONE), &self.summary(messages));
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
         let label = match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),

@@ -23,6 +23,7 @@ mod lifelines;
 mod notes;
 mod novelty;
 mod order;
+mod program_notes;
 mod relevance;
 mod rows;
 mod selection;

@@ -1,11 +1,10 @@
 //! A label says what is sent, and the note of a few rows says why it matters: the author's, or else the protocol's narration.
 
-use super::order::{Item, Moment, Part, Phase};
+use super::order::{Moment, Part, Phase};
 use super::relevance::{Sentence, stems};
-use super::{Leg, Row, RowKind, Source};
+use super::{Row, Source, program_notes};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
-use faultline_text::{Text, say};
 
 const NOTES_MAX: usize = 2;
 /// What it adds to an event's relevance to be the decisive one, and the least relevance of a note.
@@ -25,40 +24,11 @@ pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
     let mut rows: Vec<(&mut Row, &Part)> = numbered.zip(parts.iter().filter(|part| !part.is_verdict())).collect();
     for index in 0..rows.len() {
         rows[index].0.note = match source.is_own_program() {
-            true => of_program(source, &rows[..=index]),
+            true => program_notes::of(source, &rows[..=index]),
             false => source.annotations.notes.of(rows[index].1).cloned(),
         };
     }
     add_narration(source, &mut rows);
-}
-
-/// What the last of these rows means in any program: the effect of a fault, and what a timeout leaves open.
-fn of_program(source: Source, rows: &[(&mut Row, &Part)]) -> Option<Text> {
-    let ((row, part), earlier) = rows.split_last()?;
-    let step_of = |message| earlier.iter().find(|(_, part)| part.items.contains(&Item::Send(message)))?.0.number;
-
-    match (&row.kind, part.items[0]) {
-        (RowKind::Fault(_), Item::Local(event)) => source.fault_note(event),
-        (RowKind::Messages(arrow), Item::End(message, _)) if arrow.leg == Leg::Duplicate => {
-            let step = step_of(message)?;
-            Some(say!(
-                "The network delivers the message of step {step} a second time.",
-                "网络把第 {step} 步的消息又投递了一次。"
-            ))
-        }
-        (RowKind::Local(_), Item::Local(event)) => {
-            let request = source.timed_out(event)?;
-            let name = source.message(request).name;
-            let [caller, callee] = [name.from, name.to].map(|node| source.names(&[node]));
-            let has_arrived = !source.is_lost(request) && source.ends(request).any(|end| end < event);
-            let note = say!(
-                "{callee} did get the request, but {caller} cannot know that.",
-                "{callee:#}其实已收到请求，但{caller:#}无从得知。"
-            );
-            Some(note).filter(|note| has_arrived && earlier.iter().all(|(row, _)| row.note.as_ref() != Some(note)))
-        }
-        _ => None,
-    }
 }
 
 fn add_narration(source: Source, rows: &mut [(&mut Row, &Part)]) {

@@ -260,7 +260,7 @@ impl<'a> Order<'a> {
             let Some(arrival) = source.ends(request).next() else { continue };
             let took = source.at(source.sent(response)).since(source.at(arrival));
             let is_whole = self.parts.iter().any(|part| part.is_whole(response)) && !source.is_lost(response);
-            if is_whole && took <= source.latencies(LATE_LATENCIES) {
+            if is_whole && !source.annotations.apart.contains(&response) && took <= source.latencies(LATE_LATENCIES) {
                 self.merge(Item::End(request, arrival), Item::Send(response));
             }
         }
@@ -311,7 +311,10 @@ impl<'a> Order<'a> {
         let is_whole = |message| self.parts.iter().any(|part| part.is_whole(message));
 
         match (one, other) {
-            (Item::Send(one), Item::Send(other)) => self.share_label(one, other) && is_whole(one) == is_whole(other),
+            (Item::Send(one), Item::Send(other)) => {
+                let way = |message| (is_whole(message), is_late(source, message));
+                self.share_label(one, other) && way(one) == way(other)
+            }
             (Item::End(one, end), Item::End(other, other_end)) => {
                 let fate = |message, end| (source.is_lost(message), source.ends(message).next() == Some(end));
                 self.share_label(one, other) && fate(one, end) == fate(other, other_end)
@@ -335,7 +338,8 @@ impl<'a> Order<'a> {
     fn share_label(&self, one: MessageIndex, other: MessageIndex) -> bool {
         let source = self.source;
         let traffic = self.traffic;
-        if one == other || traffic.wave_of[one as usize] != traffic.wave_of[other as usize] {
+        let is_apart = [one, other].iter().any(|message| source.annotations.apart.contains(message));
+        if one == other || is_apart || traffic.wave_of[one as usize] != traffic.wave_of[other as usize] {
             return false;
         }
         if source.message(one).name.from == source.message(other).name.from && !traffic.is_response(one) {
@@ -396,7 +400,10 @@ impl<'a> Source<'a> {
     pub fn is_buffered(self, index: MessageIndex) -> bool {
         let message = self.message(index);
         let begins_pause = |it: &Stretch| {
-            it.node == message.name.to && it.what == StretchKind::Paused && self.at(it.from) == message.due
+            it.node == message.name.to
+                && it.what == StretchKind::Paused
+                && self.sent(index) < it.from
+                && self.at(it.from) <= message.due
         };
         let assigns = |end| self.story.changes.iter().any(|change| change.event == end && change.fields != 0);
         self.is_own_program()

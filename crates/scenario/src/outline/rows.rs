@@ -8,7 +8,7 @@ use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
-use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source};
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, fields};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -30,6 +30,11 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     let effects = Effects::new(source, parts, columns);
     let mut writer =
         Writer { source, traffic, columns, lifelines, effects, culprit: culprit(source, parts), rows: Vec::new() };
+
+    if let Some(label) = source.is_own_program().then(|| fields::initial(source)).flatten() {
+        let state = (vec![Lifeline::IDLE; columns.len()], Vec::new());
+        writer.rows.push(writer.row(RowKind::Fold, 0, label, Text::NONE, state));
+    }
 
     let events = playhead_events(source, parts);
     for (position, gap) in gaps.iter().enumerate() {

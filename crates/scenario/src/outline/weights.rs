@@ -180,7 +180,8 @@ impl<'a> Weights<'a> {
 
         let is_late = wave.messages().any(|message| is_late(source, message));
         let arrives = if is_late { sent } else { source.ends(request).next().unwrap_or(sent) };
-        if arrives > source.last && sent != source.last {
+        // A program's properties read only fields, so what it sends at the violation explains nothing.
+        if arrives > source.last && (sent != source.last || source.is_own_program()) {
             return heaviest;
         }
 
