@@ -162,13 +162,16 @@ pub(super) fn label(message: &Message) -> MessageLabel {
     match message {
         Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
         Message::PassOn(request) => named(Text::new("forward", "转发"), &cards::request_label(request.verb).long),
-        Message::Follow { term: number } => named(Text::new("repoint", "切主"), &term(number)),
+        Message::Follow { term: number } => {
+            let long = say!("follow me, term {number}", "切主通知，任期 {number}");
+            MessageLabel::new(long, Text::new("repoint", "切主"))
+        }
         Message::Subscribe { term_ends, .. } => {
             let next = term_ends.last().map_or(0, |end| end.index) + 1;
             named(Text::new("binlog dump", "请求 binlog"), &position(next))
         }
         Message::Log { writes, .. } => match &writes[..] {
-            [] => MessageLabel::of(Text::new("up to date", "已是最新")),
+            [] => MessageLabel::new(Text::new("no new binlog", "无新 binlog"), Text::new("up to date", "已是最新")),
             [write] if write.is_large => {
                 let value = write.value;
                 named(Text::same("binlog"), &say!("x = {value} (large)", "x = {value}（大事务）"))

@@ -101,8 +101,8 @@ fn writes_kept(observed: &mut Observed, view: &View) -> MonitorOutput {
         |event| if let Event::Ended(Verb::Write(value), Reply::Done) = event { Some(value) } else { None };
     observed.missing(view, acknowledged).map_or(MonitorOutput::Unchanged, |(value, term)| {
         MonitorOutput::Broken(say!(
-            "The write of {value} was acknowledged, but the new primary (term {term}) does not have it",
-            "值 {value} 的写入已确认，但新主库（任期 {term}）上没有这次写入"
+            "The write x = {value} was acknowledged, but the new primary (term {term}) does not have it",
+            "x = {value} 的写入已确认，但新主库（任期 {term}）上没有这次写入"
         ))
     })
 }
@@ -111,8 +111,8 @@ fn reads_kept(observed: &mut Observed, view: &View) -> MonitorOutput {
     let read = |event| if let Event::Ended(_, Reply::Found(values)) = event { values.first().copied() } else { None };
     observed.missing(view, read).map_or(MonitorOutput::Unchanged, |(value, term)| {
         MonitorOutput::Broken(say!(
-            "A client read {value}, but the new primary (term {term}) does not have it",
-            "客户端读到过 {value}，但新主库（任期 {term}）上没有这个值"
+            "A client read x = {value}, but the new primary (term {term}) does not have it",
+            "客户端读到过 x = {value}，但新主库（任期 {term}）上没有这个值"
         ))
     })
 }
@@ -140,8 +140,8 @@ fn one_leader(accepted: &mut Accepted, view: &View) -> MonitorOutput {
     }
     let value = write.value;
     MonitorOutput::Broken(say!(
-        "The old primary (term {term}) accepted {value} after the new one (term {newest}) had accepted a write",
-        "新主库（任期 {newest}）已开始处理写入，旧主库（任期 {term}）却仍写入了 {value}"
+        "The old primary (term {term}) accepted x = {value} after the new one (term {newest}) had accepted a write",
+        "新主库（任期 {newest}）已开始处理写入，旧主库（任期 {term}）却仍写入了 x = {value}"
     ))
 }
 

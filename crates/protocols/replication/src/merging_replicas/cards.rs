@@ -135,9 +135,13 @@ fn with_metadata(card: Card, state: &State) -> Card {
 
 pub(super) fn label(message: &Message) -> MessageLabel {
     match message {
-        Message::State(snapshot) | Message::StateBack(snapshot) => {
+        Message::State(snapshot) => {
             let value = snapshot.state.value().text();
             named(Text::new("sync", "同步"), &say!("[{value}]", "[{}]", value.zh))
+        }
+        Message::StateBack(snapshot) => {
+            let value = snapshot.state.value().text();
+            MessageLabel::new(say!("merged [{value}]", "合并为 [{}]", value.zh), Text::new("sync", "同步"))
         }
         Message::Ack(_) => MessageLabel::routine(Text::same("ACK")),
         Message::Operation(made) => MessageLabel::of(made.update.phrase()),
