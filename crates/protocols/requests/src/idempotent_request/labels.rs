@@ -63,7 +63,7 @@ pub(super) fn label(message: &Message, context: &EventContext) -> Option<Message
             }
             (Step::CheckToken, Response::Found(_)) => word("token valid", "Token 有效"),
             (Step::CheckToken | Step::DeleteToken, Response::Missing | Response::RolledBack(_)) => {
-                word("token used", "Token 已使用")
+                MessageLabel::new(Text::new("already used", "已被使用"), Text::new("token used", "Token 已使用"))
             }
             (_, Response::RolledBack(Some(_))) => {
                 MessageLabel::new(Text::new("stale version", "拒绝：版本已变"), Text::new("rejected", "拒绝"))
@@ -111,10 +111,16 @@ fn statement(step: Step, query: &Query<Row>) -> MessageLabel {
         _ => ("SELECT", "SELECT"),
     };
     let mut long = match writes.first() {
-        Some(Write::Update(_, version)) => say!("{en} if v{version}", "{zh}（条件：v{version}）"),
+        Some(Write::Update(_, version)) if step == Step::FinishAndCharge => {
+            say!("charge + save if version {version}", "扣款并存结果（若版本为 {version}）")
+        }
+        Some(Write::Update(_, version)) if step == Step::Finish => {
+            say!("save result if version {version}", "存结果（若版本为 {version}）")
+        }
+        Some(Write::Update(_, version)) => say!("{en} if version {version}", "{zh}（若版本为 {version}）"),
         _ => say!("{en} key {key}", "{zh} 键 {key}"),
     };
-    if amount > 0 {
+    if step == Step::InsertAndCharge {
         long = say!("{long} + charge", "{} + 扣款", long.zh);
     }
     MessageLabel::new(long, Text::new(en, zh))
