@@ -38,8 +38,8 @@ impl Event<'_> {
                 _ => say!("{here} ignores a late response from {from}", "{here:#}忽略{from:#}迟到的响应"),
             },
             Message::Refused { .. } if wrote.is_some() => say!(
-                "{from} rejects its step, so {here} starts compensating in reverse order",
-                "{from:#}执行失败，{here:#}开始逆序补偿"
+                "{from} rejects its step, so {here} starts compensating",
+                "{from:#}执行失败，{here:#}开始补偿"
             ),
             Message::Refused { .. } => match after.state(transaction) {
                 Some(SagaState::Forward(_)) => say!(
