@@ -44,7 +44,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
                 let kind = literal(format_args!("Node{:?}", event.kind));
                 MessageLabel::new(literal(format_args!("{kind} {}", znode(&event.path))), kind)
             }
-            ToClient::Pong => routine("ping"),
+            ToClient::Pong => MessageLabel { long: Text::same("ping OK"), ..routine("ping") },
             ToClient::Closed => MessageLabel::routine(Text::new("disconnect", "断开连接")),
         },
         Message::Between(said) => routine(match said {
@@ -71,7 +71,7 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
 fn request_label(request: &Request) -> MessageLabel {
     let (verb, path) = match request {
         Request::Create { .. } => {
-            return MessageLabel::new(Text::new("create ephemeral lock-", "create 临时顺序节点"), Text::same("create"));
+            return MessageLabel::new(Text::new("create ephemeral znode", "create 临时顺序节点"), Text::same("create"));
         }
         Request::GetChildren { .. } => return MessageLabel::of(Text::same("getChildren")),
         Request::Close => return MessageLabel::routine(Text::same("close")),

@@ -142,8 +142,8 @@ pub fn served<P: Probe>() -> Box<dyn Monitor> {
             Some(client) => {
                 let client = number(client);
                 MonitorOutput::Pending(say!(
-                    "Client {client} has not finished its critical section",
-                    "客户端 {client} 还没有执行完临界区代码"
+                    "Client {client} still has work that needs the lock",
+                    "客户端 {client} 仍有需要锁的业务未完成"
                 ))
             }
         }
