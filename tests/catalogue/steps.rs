@@ -6,20 +6,38 @@ use faultline::export::{Export, Form};
 use faultline::picture::flow::Area;
 use faultline::picture::steps::Steps;
 use faultline::picture::steps::stage::suited_to;
+use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::{Diagram, Link};
 use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline::scenario::run::Run;
 use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline::text::Language;
+use faultline_protocol::annotation::Annotation;
+use std::sync::OnceLock;
 
 fn sentences(outline: &Outline) -> Vec<String> {
     outline.rows.iter().map(|row| row.sentence.to_string()).collect()
 }
 
-/// Each phrase is in a later row than the one before it.
+/// A run whose rows the rules choose, as they do after any edit.
+fn plain(link: &str) -> Run {
+    run(link).with_annotations(&[])
+}
+
+fn plain_runs() -> &'static [(Listed, Run)] {
+    static RUNS: OnceLock<Vec<(Listed, Run)>> = OnceLock::new();
+    RUNS.get_or_init(|| KNOWN.scenarios().map(|it| (it, Run::of(it.scenario()).with_annotations(&[]))).collect())
+}
+
+/// Every scenario with its annotations, and without.
+fn both_ways() -> impl Iterator<Item = &'static (Listed, Run)> {
+    runs().iter().chain(plain_runs())
+}
+
+/// Without annotations, each phrase is in a later row than the one before it.
 #[track_caller]
 fn assert_tells(link: &str, phrases: &[&str]) {
-    let all = sentences(run(link).outline());
+    let all = sentences(plain(link).outline());
     let mut rows = all.iter();
     for phrase in phrases {
         assert!(rows.any(|row| row.contains(phrase)), "{link} lacks “{phrase}” in its place:\n{}", all.join("\n"));
@@ -74,7 +92,7 @@ fn a_quorum_is_not_undercounted() {
 
 #[test]
 fn nodes_that_behave_alike_share_a_column_and_the_sides_of_a_partition_are_adjacent() {
-    let herd = run("1/zookeeper-lock-herd");
+    let herd = plain("1/zookeeper-lock-herd");
     let names: Vec<&str> = herd.outline().columns.iter().map(|column| &*column.name.en).collect();
     assert_eq!(names, ["Client 1", "Clients 2–5", "ZooKeeper", "Storage"]);
 
@@ -91,11 +109,16 @@ fn a_run_that_is_too_long_for_a_story_has_an_outline() {
 
 #[test]
 fn opening_every_fold_shows_every_message() {
-    let run = run("1/redis-lock-pause");
+    for run in [plain("1/redis-lock-pause"), run("1/redis-lock-pause"), run("1/2pc-coordinator-and-database-gone")] {
+        assert_unfolds(&run);
+    }
+}
+
+fn assert_unfolds(run: &Run) {
     let mut outline = run.outline().clone();
     for _ in 0..run.trace.messages.len() {
         let Some(fold) = outline.rows.iter().find_map(|row| row.fold.clone()) else { break };
-        outline = outline.opening(&run, fold.events);
+        outline = outline.opening(run, fold.events);
     }
 
     for message in 0..run.trace.messages.len() as MessageIndex {
@@ -144,7 +167,7 @@ fn moments(run: &Run, arrow: &Arrow) -> Vec<(NodeId, (EventIndex, bool))> {
 
 #[test]
 fn every_column_reads_in_its_true_order() {
-    for (listed, run) in runs() {
+    for (listed, run) in both_ways() {
         let id = listed.entry.id;
         let outline = run.outline();
         let rows: Vec<_> = arrows(outline).map(|arrow| moments(run, arrow)).collect();
@@ -169,7 +192,7 @@ fn every_column_reads_in_its_true_order() {
 
 #[test]
 fn every_fault_and_every_violation_has_a_row() {
-    for (listed, run) in runs() {
+    for (listed, run) in both_ways() {
         let id = listed.entry.id;
         let outline = run.outline();
         for (fault, _) in run.scenario.faults.iter().zip(&run.trace.struck).filter(|(_, steps)| !steps.is_empty()) {
@@ -187,7 +210,7 @@ fn every_fault_and_every_violation_has_a_row() {
 
         // The page opens with the cause and the verdict in view.
         if run.story().note.as_ref().is_some_and(|note| note.is_violation) {
-            let shown = &outline.rows[..outline.reached(run.story().decisive)];
+            let shown = &outline.rows[..outline.reached(outline.resting_event(run))];
             assert!(shown.iter().any(|row| row.is_culprit && !row.label.en.is_empty()), "{id}");
             assert!(shown.iter().any(|row| matches!(row.kind, RowKind::Verdict(_))), "{id}");
         }
@@ -196,8 +219,38 @@ fn every_fault_and_every_violation_has_a_row() {
 
 #[test]
 fn four_outlines_of_five_have_at_most_fourteen_rows() {
-    let short = runs().iter().filter(|(_, run)| run.outline().rows.len() <= 14).count();
-    assert!(short * 5 >= runs().len() * 4, "{short} of {}", runs().len());
+    for all in [runs(), plain_runs()] {
+        let short = all.iter().filter(|(_, run)| run.outline().rows.len() <= 14).count();
+        println!("{short} of {}", all.len());
+        assert!(short * 5 >= all.len() * 4);
+    }
+}
+
+#[test]
+fn annotations_apply_only_to_their_own_run() {
+    let is_annotated = |query: &str| run(&format!("1/redis-lock-pause?{query}")).outline().annotations().has_rows();
+    assert!(is_annotated("lang=zh"));
+    for edit in ["seed=2", "until=35s", "clients=3", "crash=c2@50s"] {
+        assert!(!is_annotated(edit), "{edit}");
+    }
+}
+
+#[test]
+fn annotations_hide_neither_a_fault_nor_a_violation() {
+    static EVASIVE: [Annotation; 2] =
+        [Annotation::Keep(&["c1 sends set to m", "c9 starts"]), Annotation::Results(&["only-the-owner-releases"])];
+    let run = run("1/redis-lock-pause").with_annotations(&EVASIVE);
+    let rows = sentences(run.outline()).join("\n");
+    for phrase in ["Paused for 40 s", "Client 1 to Storage", "✗ Newer data was overwritten"] {
+        assert!(rows.contains(phrase), "{rows}");
+    }
+    assert_eq!(run.outline().annotations().unknown, ["c9 starts"]);
+}
+
+#[test]
+fn a_loss_comes_after_its_crash_and_before_its_partition_heals() {
+    assert_tells("1/resharding-half-written", &["Crashed", "lost: connection broken"]);
+    assert_tells("1/raft-mistake-previous-not-checked", &["Partition", "RequestVote term 2", "Partition healed"]);
 }
 
 fn overlap(one: &Area, other: &Area) -> bool {
@@ -209,7 +262,7 @@ fn overlap(one: &Area, other: &Area) -> bool {
 
 #[test]
 fn nothing_overlaps_or_leaves_the_picture() {
-    for (listed, run) in runs() {
+    for (listed, run) in both_ways() {
         for width in [360.0, 390.0, 680.0, 1366.0] {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let steps = Steps::of(run.outline(), width, language);
@@ -243,19 +296,14 @@ fn a_restart_names_what_it_has_lost() {
 
 #[test]
 fn a_response_that_differs_names_its_sender() {
-    assert_tells("1/2pc-one-no", &["prepare → no (Payments)"]);
+    assert_tells("1/2pc-one-no", &["prepare → no (from Payments)"]);
 }
 
 #[test]
 fn a_note_names_a_cause_that_changes_no_card() {
-    for has_answer in [true, false] {
-        let mut scenario = run("1/cache-beside-database-token-kept").scenario.clone();
-        scenario.origin = scenario.origin.filter(|_| has_answer);
-        let run = Run::of(scenario);
-
-        let delete = run.outline().rows.iter().find(|row| row.label.en.starts_with("DEL")).unwrap();
-        assert_eq!(delete.note.as_ref().map(|note| &*note.en), Some("The delete does not revoke the lease"));
-    }
+    let run = plain("1/cache-beside-database-token-kept");
+    let delete = run.outline().rows.iter().find(|row| row.label.en.starts_with("DEL")).unwrap();
+    assert_eq!(delete.note.as_ref().map(|note| &*note.en), Some("The delete does not revoke the lease"));
 }
 
 #[test]

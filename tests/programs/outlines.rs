@@ -31,16 +31,76 @@ def refunded_once():
     return shop.paid <= 10
 ";
 
+const LEASE: &str = "
+class Server(Node):
+    expires = None
+
+    def acquire(self):
+        if self.expires is not None and now() < self.expires:
+            return False
+        self.expires = now() + seconds(3)
+        return True
+
+class Early(Node):
+    holds = False
+
+    def main(self):
+        self.holds = server.acquire()
+        sleep(seconds(2))
+        self.holds = False
+
+class Late(Node):
+    holds = False
+
+    def main(self):
+        sleep(ms(3500))
+        self.holds = server.acquire()
+
+early, late, server = Early(), Late(), Server()
+
+@always
+def one_holder():
+    return not (early.holds and late.holds)
+";
+
+/// Each phrase is in a later row or note than the one before it.
+#[track_caller]
+fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
+    let run = run_of(source, query);
+    let texts = run.outline().rows.iter().flat_map(|row| [Some(&row.sentence), row.note.as_ref()]).flatten();
+    let texts: Vec<String> = texts.map(ToString::to_string).collect();
+
+    let mut rest = texts.iter();
+    for phrase in phrases {
+        assert!(rest.any(|text| text.contains(phrase)), "“{phrase}” is not in its place: {texts:#?}");
+    }
+}
+
 #[test]
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
-    let run = run_of(REFUNDS, "crash=shop@1s&restart=shop@2s&until=10s");
-    let rows: Vec<String> = run.outline().rows.iter().map(|row| row.sentence.to_string()).collect();
+    let phrases = [
+        "refund(key=1) → 10 [shop: paid = 10; seen = {1}]",
+        "Lost in the crash: seen = {1}",
+        "paid = 20",
+        "shop checks key in self.seen: false.",
+        "✗ Violates",
+    ];
+    assert_tells(REFUNDS, "crash=shop@1s&restart=shop@2s&until=10s", &phrases);
+}
 
-    let mut rest = rows.iter();
-    for phrase in ["[shop: paid = 10; seen = {1}]", "Restarted [shop: seen: {1} → none]", "paid = 20", "✗ Violates"]
-    {
-        assert!(rest.any(|row| row.contains(phrase)), "“{phrase}” is not in its place: {rows:#?}");
-    }
+#[test]
+fn a_timeout_says_whether_its_request_arrived() {
+    assert_tells(REFUNDS, "drop=client:refund:shop", &["refund times out after 1 s", "shop never got the request"]);
+    assert_tells(REFUNDS, "drop=shop:refund-reply:client", &["refund times out after 1 s", "shop got the request"]);
+}
+
+#[test]
+fn a_timer_that_a_scheduling_choice_holds_back_is_named() {
+    assert_tells(
+        LEASE,
+        "first=timer:late:sleep@1s&first=late:acquire:server@3500ms&first=server:acquire-reply:late@3501ms",
+        &["A timer of early is delayed"],
+    );
 }
 
 #[test]

@@ -19,7 +19,7 @@ use faultline::scenario::link::Range;
 use faultline::scenario::run::Run;
 use faultline::state::embedding::{Order, has_played};
 use faultline::state::shared::Shared;
-use faultline::state::{Action, State, address, playhead, verdict};
+use faultline::state::{Action, State, address, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use poster::Poster;

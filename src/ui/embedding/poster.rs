@@ -2,7 +2,7 @@
 
 use crate::ui::context::Dispatcher;
 use faultline::sim::trace::EventIndex;
-use faultline::state::{Action, playhead};
+use faultline::state::Action;
 use std::cell::Cell;
 
 #[derive(Default)]

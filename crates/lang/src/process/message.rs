@@ -122,8 +122,9 @@ impl System {
                 let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
                 let values = heap.unpack(arguments);
 
-                let is_bare =
-                    |value| matches!(value, Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_));
+                let is_bare = |value| {
+                    matches!(value, Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_) | Value::Time(_))
+                };
                 let shown =
                     |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
                         (name, _) if value == Value::Unset || name.starts_with('_') => None,

@@ -5,7 +5,7 @@ use crate::text_metrics::wrapped;
 
 const NO_BREAK: char = '\u{a0}';
 const UNITS: [&str; 5] = ["µs", "ms", "s", "min", "h"];
-const OPERATORS: [&str; 2] = ["=", "×"];
+const OPERATORS: [&str; 9] = ["=", "×", "+", "-", "<", ">", "≤", "≥", "≠"];
 
 /// Keeps "Client 2", "30 s" and "x = 1" on one line, if there is room for that.
 pub(crate) fn wrapped_by_phrase(text: &str, room: f64, size: f64) -> Vec<String> {

@@ -16,6 +16,8 @@ use faultline_text::{Text, say};
 /// The most characters of a label, and of its short form.
 const LABEL_MAX: usize = 46;
 const SHORT_MAX: usize = 16;
+/// Of the rows that a query returns.
+const RECORDS_MAX: usize = 120;
 
 /// A request's SQL in full, and then ever shorter.
 #[inline(never)]
@@ -46,11 +48,27 @@ pub(crate) fn response_label(system: &System, message: &Message) -> Option<Text>
     };
     match (system.module.name(message.method), value) {
         ("get" | "scan", value) if value.is_empty() => Some(Text::new("no rows", "没有结果")),
+        ("scan", Observed::Entries(found)) => {
+            let records: Option<Vec<String>> = found.iter().map(record).collect();
+            Some(literal(excerpt(&records?.join(", "), RECORDS_MAX)))
+        }
         ("get" | "next_id", _) => None,
         (_, Observed::Bool(has_matched)) => Some(rows(has_matched.into())),
         (_, Observed::Int(count)) => Some(rows(count as usize)),
         _ => None,
     }
+}
+
+/// "(id=1, state=ready)". `None` unless the row has columns of numbers and strings.
+fn record((id, row): &(Observed, Observed)) -> Option<String> {
+    let scalar = |value: &Observed| match value {
+        Observed::Int(number) => Some(number.to_string()),
+        Observed::Text(text) => Some(text.clone()),
+        _ => None,
+    };
+    let Observed::Entries(columns) = row else { return None };
+    let columns = columns.iter().map(|(name, value)| Some(format!(", {}={}", scalar(name)?, scalar(value)?)));
+    Some(format!("(id={}{})", scalar(id)?, columns.collect::<Option<String>>()?))
 }
 
 fn rows(count: usize) -> Text {

@@ -76,6 +76,11 @@ impl Arrangement<'_> {
         let source = self.source;
         let messages = part.messages();
         let has_response = messages.iter().any(|it| self.traffic.is_response(*it));
+        let responses = || messages.iter().filter_map(|request| self.traffic.response(*request));
+        if responses().any(|response| source.annotations.apart.contains(&response)) && !has_response {
+            return Vec::new();
+        }
+
         let is_prompt = |echo: MessageIndex| {
             let request = self.traffic.requests[echo as usize]
                 .filter(|it| part.is_whole(*it) && source.parent(echo) == Some(*it));
@@ -97,7 +102,7 @@ impl Arrangement<'_> {
                 && (!is_late(source, *echo) || source.is_buffered(*echo))
                 && if has_response { messages.iter().any(is_same) } else { is_prompt(*echo) }
         };
-        messages.iter().filter_map(|request| self.traffic.response(*request)).filter(repeats).collect()
+        responses().filter(repeats).collect()
     }
 
     /// Whether a message is a response that its receiver did not wait for, such as the last vote after a majority.

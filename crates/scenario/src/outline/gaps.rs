@@ -1,8 +1,8 @@
 //! What lies between the rows, and whether it gets a row of its own as a fold.
 
-use super::Source;
 use super::exchanges::Traffic;
 use super::order::Part;
+use super::{Fold, Source};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, MessageIndex};
@@ -29,6 +29,12 @@ pub(super) struct Gap {
     pub has_row: bool,
 }
 
+impl Gap {
+    pub fn fold(&self) -> Option<Fold> {
+        (!self.hidden.is_empty()).then(|| Fold { events: self.events.clone(), messages: self.hidden.len() as u32 })
+    }
+}
+
 /// One before each part, and one after the last.
 pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<Gap> {
     let mut shown: Vec<MessageIndex> =
@@ -51,7 +57,8 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
 
         let begins_wave = |it: &&MessageIndex| traffic.wave(**it).exchanges[0].request == **it;
         let waves = hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended);
-        let halves: usize = waves.map(|it| if source.label(*it).is_routine { 1 } else { 2 }).sum();
+        let halves: usize =
+            waves.map(|it| if source.label(*it).is_routine && !source.is_own_program() { 1 } else { 2 }).sum();
         let is_full = halves / 2
             >= if is_first {
                 1

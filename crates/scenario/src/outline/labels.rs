@@ -289,8 +289,11 @@ fn without_common_words<'a>(first: &str, last: &'a str) -> &'a str {
     Some(&last[length..]).filter(|rest| !rest.is_empty()).unwrap_or(last)
 }
 
-/// A response without the "order 1: " that its request begins with too.
+/// A response without the "order 1: " or ": order 1" that its request has too.
 fn without_topic<'a>(request: &str, response: &'a str, colon: &str) -> &'a str {
     let topic = request.split_inclusive(colon).next().filter(|topic| topic.ends_with(colon));
-    topic.and_then(|topic| response.strip_prefix(topic)).unwrap_or(response)
+    topic
+        .and_then(|topic| response.strip_prefix(topic))
+        .or_else(|| response.strip_suffix(&request[request.rfind(colon)?..]))
+        .unwrap_or(response)
 }

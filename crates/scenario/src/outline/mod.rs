@@ -12,6 +12,7 @@
 
 mod annotations;
 mod arrangement;
+mod branches;
 mod columns;
 mod effects;
 mod exchanges;
@@ -36,6 +37,7 @@ pub use labels::titled;
 
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
+use branches::Branch;
 use faultline_protocol::annotation::{Annotation, Show};
 use faultline_protocol::card::BandKind;
 use faultline_sim::driver::Limits;
@@ -71,6 +73,7 @@ struct Basis {
     decisive: EventIndex,
     last: EventIndex,
     relevance: Relevance,
+    branches: Vec<Branch>,
     annotations: Annotations,
 }
 
@@ -235,6 +238,7 @@ struct Source<'a> {
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
     last: EventIndex,
     relevance: &'a Relevance,
+    branches: &'a [Branch],
     annotations: &'a Annotations,
     narrated: &'a [EventIndex],
 }
@@ -260,15 +264,19 @@ impl Basis {
         let source = basis.source(run, &[]);
         match basis.annotations.last(source) {
             Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
+            None if source.is_own_program() => {
+                let handler = source.violation().map(|event| source.trigger_at_node(event));
+                basis.branches = handler.map_or(Vec::new(), |event| branches::deciding(run, event));
+            }
             None => basis.relevance = Relevance::of(run, last),
         }
         basis
     }
 
     fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
-        let Basis { beginning, decisive, last, relevance, annotations } = self;
+        let Basis { beginning, decisive, last, relevance, branches, annotations } = self;
         let story = beginning.as_ref().unwrap_or(run.story());
-        Source { run, story, decisive: *decisive, last: *last, relevance, annotations, narrated }
+        Source { run, story, decisive: *decisive, last: *last, relevance, branches, annotations, narrated }
     }
 }
 

@@ -42,8 +42,7 @@ pub(super) struct Sentence {
 impl Relevance {
     /// Of the events up to `last`.
     pub fn of(run: &Run, last: EventIndex) -> Relevance {
-        // A user's program narrates only its values.
-        if run.scenario.own_source().is_some() || run.is_remote() {
+        if run.is_remote() {
             return Relevance::default();
         }
 

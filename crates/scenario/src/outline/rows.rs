@@ -39,8 +39,12 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     let events = playhead_events(source, parts);
     for (position, gap) in gaps.iter().enumerate() {
         writer.gap(position, gap, events.get(position).copied());
+        let is_above_all = writer.rows.is_empty();
         if let Some(part) = parts.get(position) {
             writer.part(position, part, events[position], &gaps[position + 1]);
+        }
+        if is_above_all {
+            writer.attach(gap);
         }
     }
     writer.close();
@@ -90,16 +94,8 @@ fn playhead_events(source: Source, parts: &[Part]) -> Vec<EventIndex> {
 
 impl Writer<'_> {
     fn gap(&mut self, position: usize, gap: &Gap, next: Option<EventIndex>) {
-        let messages = gap.hidden.len() as u32;
-        let fold = (messages > 0).then(|| Fold { events: gap.events.clone(), messages });
         if !gap.has_row {
-            if let Some(row) = self.rows.last_mut() {
-                row.fold = row.fold.take().into_iter().chain(fold).reduce(|own, after| Fold {
-                    events: own.events.start.min(after.events.start)..own.events.end.max(after.events.end),
-                    messages: own.messages + after.messages,
-                });
-            }
-            return;
+            return self.attach(gap);
         }
 
         let last = gap.events.end.saturating_sub(1);
@@ -108,7 +104,16 @@ impl Writer<'_> {
         let state = (self.lifelines.after_fold(position, last), self.effects.of_fold(&gap.unshared));
         let label = gap.summary.cloned().unwrap_or_else(|| self.source.fold_label(self.traffic, gap));
         let row = self.row(RowKind::Fold, event, label, Text::NONE, state);
-        self.rows.push(Row { fold, ..row });
+        self.rows.push(Row { fold: gap.fold(), ..row });
+    }
+
+    /// Puts a gap's messages behind the last row.
+    fn attach(&mut self, gap: &Gap) {
+        let Some(row) = self.rows.last_mut() else { return };
+        row.fold = row.fold.take().into_iter().chain(gap.fold()).reduce(|own, other| Fold {
+            events: own.events.start.min(other.events.start)..own.events.end.max(other.events.end),
+            messages: own.messages + other.messages,
+        });
     }
 
     fn part(&mut self, position: usize, part: &Part, event: EventIndex, after: &Gap) {

@@ -20,7 +20,7 @@ impl Source<'_> {
                 say!("{call} times out", "{call:#}超时")
             }
             None if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
-            None => Text::new("Timer fires", "定时器触发"),
+            None => return Some(Text::new("Timer fires", "定时器触发")),
         };
         Some(if self.run.scenario.schedule.is_some() {
             label

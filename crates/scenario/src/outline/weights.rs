@@ -72,6 +72,9 @@ impl<'a> Weights<'a> {
         for sentence in source.relevance.sentences.iter().filter(|sentence| sentence.weight >= CAUSE) {
             weights.events[sentence.event as usize] += CAUSE;
         }
+        for branch in source.branches {
+            weights.events[branch.event as usize] += CAUSE;
+        }
         weights.add_chain(source.decisive);
         if let Some(note) = source.run.story().note.as_ref().filter(|note| note.event < source.decisive) {
             weights.add_chain(note.event);

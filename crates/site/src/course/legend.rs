@@ -12,8 +12,8 @@ const STEPS: [Text; 2] = [
         "每个节点占一列，时间自上而下。箭头表示一次调用，“→”后面是返回值。蓝色标签是这一步修改的字段。",
     ),
     Text::new(
-        "Black marks a fault, amber a timeout, and red the step that violates the property. “+” shows the messages that are left out.",
-        "黑色表示故障，黄色表示超时，红色是违反性质的那一步。点“+”可以展开省略的消息。",
+        "A solid label marks a fault, amber a timeout, and red the step that violates the property. “+” shows the messages that are left out.",
+        "实心标签表示故障，黄色表示超时，红色是违反性质的那一步。点“+”可以展开省略的消息。",
     ),
 ];
 

@@ -10,7 +10,8 @@ use faultline_scenario::words::instant;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
 
-const NOTES_MAX: usize = 8;
+/// Further faults are listed only if they have a note.
+const FAULTS_MAX: usize = 8;
 pub(super) const BADGE_PX: f64 = 18.0;
 const MARGIN_PX: f64 = 12.0;
 const GAP_PX: f64 = 6.0;
@@ -34,7 +35,8 @@ pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
         }
     };
 
-    let rows = outline.rows.iter().filter_map(|row| Some((row, words(row)?))).take(NOTES_MAX);
+    let rows = outline.rows.iter().filter_map(|row| Some((row, words(row)?)));
+    let rows = rows.enumerate().filter(|(index, (row, _))| *index < FAULTS_MAX || row.note.is_some()).map(|(_, it)| it);
     let note = |((row, words), position): ((&Row, Text), u32)| Note {
         number: row.number.filter(|_| !is_alone).unwrap_or(position),
         at: row.begins,

@@ -10,6 +10,7 @@ use crate::flow::Area;
 use crate::flow::cards::status;
 use crate::path::Path;
 use crate::svg::{self, Style};
+use crate::text_metrics::wrapped;
 use faultline_scenario::run::Scene;
 use faultline_sim::recorder::Status;
 use faultline_sim::show::Tables;
@@ -28,9 +29,7 @@ const LANES_PX: f64 = 53.0;
 #[inline(never)]
 pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, room): (&Tables, usize), scene: &Scene) {
     let names = column.max(NAMES_PX);
-    canvas.say(STRONG, (MARGIN_PX, RECORDS_PX + 12.0), &tables.engine, names - MARGIN_PX);
-    let level = canvas.fitting(MUTED, &tables.isolation, names - MARGIN_PX - 2.0);
-    canvas.say(MUTED, (MARGIN_PX, RECORDS_PX + 26.0), level, names - MARGIN_PX);
+    engine(canvas, tables, names - MARGIN_PX);
     let body = Area { x: names, y: 0.0, width: area.width - names - MARGIN_PX, height: area.height };
     if scene.nodes.get(tables.node.index()).is_some_and(|node| node.status == Status::Down) {
         let name = canvas.name(tables.node);
@@ -63,6 +62,21 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
     let style = Style { class: &format!("tiny {class}"), ..MUTED };
     let room = area.width - 2.0 * MARGIN_PX;
     canvas.say(style, (MARGIN_PX, area.height - 6.0), canvas.fitting(style, &wordings, room), room);
+}
+
+/// The engine's name over its isolation level, which takes two lines if it must.
+fn engine(canvas: &mut Canvas, tables: &Tables, room: f64) {
+    const LINE_PX: f64 = 14.0;
+    let level = tables.isolation[0].in_language(canvas.language);
+    let lines = wrapped(level, room, MUTED.size);
+    let mut y = RECORDS_PX + 26.0 - lines.len() as f64 * LINE_PX;
+
+    canvas.say(STRONG, (MARGIN_PX, y), &tables.engine, room);
+    canvas.description.push(level.to_owned());
+    for line in lines {
+        y += LINE_PX;
+        MUTED.write(&mut canvas.svg, (MARGIN_PX, y), &line, room);
+    }
 }
 
 fn lane_top(row: usize) -> f64 {

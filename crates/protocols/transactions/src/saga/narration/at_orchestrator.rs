@@ -37,10 +37,9 @@ impl Event<'_> {
                 ),
                 _ => say!("{here} ignores a late response from {from}", "{here:#}忽略{from:#}迟到的响应"),
             },
-            Message::Refused { .. } if wrote.is_some() => say!(
-                "{from} rejects its step, so {here} starts compensating",
-                "{from:#}执行失败，{here:#}开始补偿"
-            ),
+            Message::Refused { .. } if wrote.is_some() => {
+                say!("{from} rejects its step, so {here} starts compensating", "{from:#}执行失败，{here:#}开始补偿")
+            }
             Message::Refused { .. } => match after.state(transaction) {
                 Some(SagaState::Forward(_)) => say!(
                     "{from} rejects its step, but only forward recovery is possible, so {here} keeps retrying",
