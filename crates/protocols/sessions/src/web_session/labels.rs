@@ -61,6 +61,9 @@ fn response(response: &HttpResponse, settings: &Settings) -> MessageLabel {
         (Page::Shows { session, .. }, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
             carrying(&literal(format_args!("Cookie {} B", cookie.bytes())), items(session.contents.count()))
         }
+        (Page::Shows { session, .. }, _) if settings.users > 1 && session.contents.count() == 0 => {
+            MessageLabel::new(of_user(session.user, Text::new("empty cart", "空购物车"), settings).long, items(0))
+        }
         (Page::Shows { session, .. }, _) if settings.users > 1 => {
             of_user(session.user, items(session.contents.count()), settings)
         }
@@ -92,7 +95,8 @@ fn peer(message: &Peer, context: &EventContext) -> MessageLabel {
         }
         Peer::Everything { sessions, located, .. } => {
             let count = sessions.len() + located.len();
-            MessageLabel::of(say!("sessions: {count}", "{count} 个会话"))
+            let plural = if count == 1 { "" } else { "s" };
+            MessageLabel::of(say!("{count} session{plural}", "{count} 个会话"))
         }
     }
 }

@@ -151,8 +151,9 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
             missing => {
                 let user = user_of(*number);
                 let all = confirmed.count();
+                let plural = if all == 1 { "" } else { "s" };
                 MonitorOutput::Broken(say!(
-                    "User {user}'s page is missing confirmed items: {missing} of {all}",
+                    "User {user} had already added {all} item{plural}, but the page is missing {missing}",
                     "用户 {user} 已成功加购 {all} 件商品，页面上却少了 {missing} 件"
                 ))
             }
