@@ -62,11 +62,10 @@ impl InOrder {
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
             } else if let Some(first) = self.record_applied(row, transaction) {
-                let product = row + 1;
                 let first = first.0;
                 return MonitorOutput::Broken(say!(
-                    "Payments applied order {transaction:#} before order {first}, which Stock committed first for product {product}",
-                    "商品 {product} 的订单 {first} 先提交，支付服务却先执行了订单 {transaction:#}"
+                    "Payments applied order {transaction:#} before order {first}, which Stock committed first",
+                    "同一商品的订单 {first} 先提交，支付服务却先执行了订单 {transaction:#}"
                 ));
             }
         }

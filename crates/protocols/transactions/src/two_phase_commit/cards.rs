@@ -113,6 +113,11 @@ fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log:
     }
 }
 
+/// Whether a database is responding to `xa_recover` in this event.
+fn is_recovery_report(context: &EventContext) -> bool {
+    context.step().node != CLIENT && matches!(context.delivered::<Message>(), Some(Message::Recover))
+}
+
 pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, business: &Business) -> MessageLabel {
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
@@ -132,6 +137,9 @@ pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, busin
             (Text::same("abort"), is_presumed.then_some(Text::new("no record", "没有记录")))
         }
         Message::Ack { .. } => (Text::same("ack"), None),
+        Message::Inquire { .. } if business.orders == 1 && is_recovery_report(context) => {
+            return MessageLabel::new(Text::new("in doubt", "报告未决事务"), Text::new("decision?", "查询决定"));
+        }
         Message::Inquire { .. } => (Text::new("decision?", "查询决定"), None),
         Message::Heuristic { .. } if business.orders == 1 => {
             return MessageLabel::new(Text::new("already decided", "已无法更改"), Text::new("heuristic", "启发式决定"));

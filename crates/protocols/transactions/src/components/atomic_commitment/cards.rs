@@ -93,7 +93,7 @@ pub fn database_card(
         flagged(
             card,
             Text::new("Reopened", "重新开启"),
-            Text::new("prepared again after abort", "回滚后又进入准备状态"),
+            Text::new("prepared after abort", "回滚后又进入准备状态"),
         )
     } else if prepared().any(|open| !database.holds_all_it_wrote(open)) {
         flagged(

@@ -46,8 +46,16 @@ pub trait Probe: 'static {
 
 /// What sentences call a node that keeps books: "Stock", "Payments".
 pub fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
-    let number = view.nodes().filter(|other| *other <= node && P::books(view, *other).is_some()).count();
-    Business::name(number as u8)
+    Business::name(service_number::<P>(view, node))
+}
+
+fn service_number<P: Probe>(view: &View, node: NodeId) -> u8 {
+    view.nodes().filter(|other| *other <= node && P::books(view, *other).is_some()).count() as u8
+}
+
+/// A value in the service's unit: "19", "¥30".
+fn service_amount<P: Probe>(view: &View, node: NodeId, value: i64) -> String {
+    Business::amount(service_number::<P>(view, node), value)
 }
 
 /// The identifiers of the properties, as links and catalogue entries name them.

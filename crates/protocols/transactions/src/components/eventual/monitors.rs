@@ -2,7 +2,7 @@
 
 use super::ledger::imbalance_yuan;
 use super::service_rows::{Levels, Operation, Posting, Written};
-use super::{Probe, service_name};
+use super::{Probe, service_amount, service_name};
 use crate::components::database::{RowNumber, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
@@ -98,8 +98,8 @@ impl Order {
                 let done = service_name::<P>(view, done);
                 let clean = service_name::<P>(view, clean);
                 say!(
-                    "{done} has applied order {transaction:#}, but {clean} has not",
-                    "订单 {transaction:#} 在{}服务已生效，在{}服务却未生效",
+                    "order {transaction:#} is in effect at {done}, but not at {clean}",
+                    "订单 {transaction:#} 在{}服务已生效，在{}服务却未生效或已撤销",
                     done.zh,
                     clean.zh
                 )
@@ -268,19 +268,18 @@ pub struct NeverBelowZero;
 impl<P: Probe> Watch<P> for NeverBelowZero {
     fn check(&mut self, view: &View, postings: &[Posting]) -> MonitorOutput {
         for Posting { transaction, written, .. } in postings {
-            let Some(Written { change, after, .. }) = written else { continue };
+            let Some(Written { after, .. }) = written else { continue };
             if after.lowest() < 0 {
                 let here = service_name::<P>(view, view.step.node);
-                let row = change.row + 1;
-                let lowest = after.lowest();
+                let lowest = service_amount::<P>(view, view.step.node, after.lowest());
                 let (what, what_zh) = match after {
                     Levels { available: ..0, .. } => ("available", "可用量"),
-                    Levels { frozen: ..0, .. } => ("frozen", "冻结量"),
+                    Levels { frozen: ..0, .. } => ("reserved", "预留量"),
                     _ => ("pending", "待入账量"),
                 };
                 return MonitorOutput::Broken(say!(
-                    "after order {transaction:#}, row {row} of {here} has {lowest} {what}",
-                    "处理订单 {transaction:#} 之后，{}服务第 {row} 行的{what_zh}为 {lowest}",
+                    "after order {transaction:#}, {here} has {lowest} {what}",
+                    "处理订单 {transaction:#} 之后，{}服务的{what_zh}为 {lowest}",
                     here.zh
                 ));
             }
@@ -299,11 +298,10 @@ impl<P: Probe> Watch<P> for NoLostUpdate {
             let due = before.after(*operation, change.by);
             if due != *after {
                 let here = service_name::<P>(view, view.step.node);
-                let row = change.row + 1;
-                let lost = due.available - after.available;
+                let lost = service_amount::<P>(view, view.step.node, due.available - after.available);
                 return MonitorOutput::Broken(say!(
-                    "order {transaction:#} wrote a stale value back to row {row} of {here}, overwriting a change of {lost}",
-                    "订单 {transaction:#} 把旧值写回{}服务第 {row} 行，覆盖了其他订单的改动（{lost}）",
+                    "order {transaction:#} wrote a stale value back to {here}, overwriting a change of {lost}",
+                    "订单 {transaction:#} 把旧值写回{}服务，覆盖了其他订单的改动（{lost}）",
                     here.zh
                 ));
             }
@@ -335,13 +333,12 @@ impl<P: Probe> Watch<P> for NothingReserved {
         }
         match self.rows.first() {
             None => MonitorOutput::Met,
-            Some(((node, row), Levels { frozen, pending, .. })) => {
+            Some(((node, _), Levels { frozen, pending, .. })) => {
                 let here = service_name::<P>(view, *node);
-                let row = row + 1;
-                let held = if *frozen != 0 { frozen } else { pending };
+                let held = service_amount::<P>(view, *node, if *frozen != 0 { *frozen } else { *pending });
                 MonitorOutput::Pending(say!(
-                    "row {row} in {here} still has {held} reserved for an incomplete order",
-                    "{}服务第 {row} 行仍为未完成的订单预留 {held}",
+                    "{here} still has {held} reserved for an incomplete order",
+                    "{}服务仍为未完成的订单预留 {held}",
                     here.zh
                 ))
             }
