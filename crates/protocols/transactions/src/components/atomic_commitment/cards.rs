@@ -90,11 +90,7 @@ pub fn database_card(
     let prepared = || database.open().filter(|(_, state)| *state == TransactionState::Prepared).map(|(open, _)| open);
     let is_aborted = |transaction| database.outcome(stored, transaction) == Some(Outcome::Abort);
     if prepared().any(is_aborted) {
-        flagged(
-            card,
-            Text::new("Reopened", "重新开启"),
-            Text::new("prepared after abort", "回滚后又进入准备状态"),
-        )
+        flagged(card, Text::new("Reopened", "重新开启"), Text::new("prepared after abort", "回滚后又进入准备状态"))
     } else if prepared().any(|open| !database.holds_all_it_wrote(open)) {
         flagged(
             card,
