@@ -80,6 +80,9 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         Message::Found(Found::Rows(ids)) if settings.work == Work::Insert => {
             with(Text::new("IDs", "ID"), &listed(&mut ids.iter().map(|id| (*id).into()), ", "))
         }
+        Message::Found(Found::Rows(keys)) if settings.work == Work::TwoKeys && keys.len() == 2 => {
+            MessageLabel::new(Text::new("both values", "两个键的值"), rows(2))
+        }
         Message::Found(Found::Rows(keys)) => MessageLabel::of(rows(keys.len())),
         Message::Found(Found::Counts(counts)) => MessageLabel::of(rows(counts.iter().sum::<u32>() as usize)),
         Message::Found(Found::CrossSlot) => plain("CROSSSLOT", "CROSSSLOT"),
@@ -94,12 +97,14 @@ fn request_label(request: &Request, settings: &Settings) -> MessageLabel {
         Verb::Delete | Verb::SecondWrite(None) => ("DELETE", "DEL", None),
         Verb::Read => ("SELECT", "GET", None),
     };
-    let mut content = row_name(request.key);
+    let key = request.key;
+    let mut content = if settings.way == Strategy::Slots { say!("key {key}", "键 {key}") } else { row_name(key) };
     if value.is_some() {
         content = joined(&content, ": ", &row_value(value));
     }
     let label = with(Text::same(if settings.way == Strategy::Slots { redis } else { sql }), &content);
-    if request.is_asking { with(Text::same("ASKING"), &label.long) } else { label }
+    let asking = Text::same("ASKING");
+    if request.is_asking { MessageLabel::new(joined(&asking, "; ", &label.long), asking) } else { label }
 }
 
 fn query_label(query: Query, context: &EventContext) -> Option<MessageLabel> {

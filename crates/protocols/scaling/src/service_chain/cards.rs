@@ -122,6 +122,9 @@ fn call_label(call: &Call, settings: &Settings) -> MessageLabel {
         None => Text::new("request", "请求"),
     };
     let mut long = if retry > 0 { say!("retry {retry}", "第 {retry} 次重试") } else { short.clone() };
+    if retry == 0 && call.parent.is_none() && settings.clicks > 1 {
+        long = joined(&long, " ", &literal(call.ticket.click));
+    }
     if let Some(deadline) = call.deadline {
         let deadline = match deadline {
             Deadline::Within(left) => {

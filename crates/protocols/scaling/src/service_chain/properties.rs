@@ -55,9 +55,9 @@ pub mod property {
         "Fault isolation: no request on the second path fails",
         "故障隔离：第二条调用链路上的请求不会失败",
     )
-    .so_far("The second path is unaffected so far", "目前第二条路径没受影响")
+    .so_far("No failure on the second path so far", "目前第二条路径没有失败")
     .broken("A request on the second path failed", "第二条路径的请求失败")
-    .held("The second path was unaffected", "第二条路径没受影响")
+    .held("No request on the second path failed", "第二条路径没有请求失败")
     .source("services are split so that they fail independently");
     pub const ONE_ORDER: PropertySpec =
         always("one-order", "A request creates at most one order", "一个请求最多生成一笔订单")
@@ -121,8 +121,8 @@ fn few_calls(calls: &mut u64, view: &View) -> MonitorOutput {
         return MonitorOutput::Unchanged;
     }
     MonitorOutput::Broken(say!(
-        "The requests so far should cause at most {allowed} database calls; call {calls} exceeds that",
-        "按当前请求数，数据库调用不应超过 {allowed} 次，从第 {calls} 次起超限"
+        "Without amplification, the database would have had at most {allowed} calls so far",
+        "若没有重试放大，数据库至此最多只会收到 {allowed} 次调用"
     ))
 }
 
