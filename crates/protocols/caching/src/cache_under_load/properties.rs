@@ -6,7 +6,7 @@ use super::database::Database;
 use super::instance::Instance;
 use super::message::{Message, Read};
 use super::meter::excess;
-use super::settings::Settings;
+use super::settings::{Capacity, Settings};
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
 
@@ -89,10 +89,13 @@ fn database_copes(arrivals: &mut VecDeque<LocalTime>, view: &View) -> MonitorOut
     let Some(Message::Load(_)) = delivered(view) else { return MonitorOutput::Unchanged };
     let capacity = at::<Database>(view, view.step.node).map(|database| database.settings.database_capacity());
     match capacity.and_then(|capacity| excess(arrivals, view.now(view.step.node), capacity)) {
-        Some((arrived, possible, window)) => MonitorOutput::Broken(say!(
-            "{arrived} queries arrive within {window}, but the database can handle only {possible}",
-            "{window} 内来了 {arrived} 次查询，数据库只能处理 {possible} 次"
-        )),
+        Some((_, possible, window)) => {
+            let window = window.short();
+            MonitorOutput::Broken(say!(
+                "queries exceed the database's capacity of {possible} per {window}",
+                "查询量超过了数据库的处理上限：每 {window} 最多 {possible} 次"
+            ))
+        }
         None => MonitorOutput::Unchanged,
     }
 }
@@ -102,10 +105,13 @@ fn servers_cope(arrivals: &mut BTreeMap<NodeId, VecDeque<LocalTime>>, view: &Vie
     let server = view.step.node;
     let capacity = at::<Cache>(view, server).and_then(|cache| cache.settings.cache_capacity());
     match capacity.and_then(|capacity| excess(arrivals.entry(server).or_default(), view.now(server), capacity)) {
-        Some((arrived, possible, window)) => MonitorOutput::Broken(say!(
-            "{arrived} lookups reach one server within {window}, but it can handle only {possible}",
-            "{window} 内有 {arrived} 次查询落到同一个缓存节点，超过其处理上限 {possible} 次"
-        )),
+        Some(_) => {
+            let limit = capacity.map_or(0, Capacity::per_second);
+            MonitorOutput::Broken(say!(
+                "lookups exceed one server's capacity of {limit} per second",
+                "一个缓存节点的查询量超过了每秒 {limit} 次的处理上限"
+            ))
+        }
         None => MonitorOutput::Unchanged,
     }
 }
@@ -169,8 +175,8 @@ fn recovers(outstanding: &mut Outstanding<u32>, view: &View) -> MonitorOutput {
     }
     outstanding.evaluate(client.and_then(Client::unrecovered), |_| {
         Text::new(
-            "too few successful reads since the failures to count as recovered",
-            "有请求失败，之后的成功请求数还不足以判定系统已恢复",
+            "reads failed, and no sustained run of successes followed",
+            "有请求失败，此后未能恢复到持续成功的状态",
         )
     })
 }
