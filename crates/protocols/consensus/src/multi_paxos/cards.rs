@@ -95,43 +95,55 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
 }
 
 pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
-    let named = |name: &'static str, content: String| {
-        MessageLabel::new(literal(format_args!("{name} {content}")), Text::same(name))
+    let named = |name: &'static str, content: Text| {
+        MessageLabel::new(say!("{name} {content}", "{name} {}", content.zh), Text::same(name))
+    };
+    let in_slot = |slot: u32, command: Command| match command {
+        Command::Members(members) => {
+            let voters = server_numbers(members);
+            say!("voters {voters} in slot {slot}", "槽位 {slot} = 成员 {voters}")
+        }
+        _ => {
+            let command = settings.called(command);
+            say!("{command} in slot {slot}", "槽位 {slot} = {command}")
+        }
     };
     let ack = || MessageLabel { long: Text::new("ack", "确认"), ..heartbeat_label() };
     match message {
-        Message::Prepare { number, .. } => named("Prepare", number.to_string()),
-        Message::Promise { number, accepted, .. } => named(
-            "Promise",
-            match &accepted[..] {
-                [] => number.to_string(),
-                [(slot, proposal)] => format!("{number}, #{slot} {}", settings.called(proposal.command)),
-                [(first, _), (second, _)] => format!("{number}, #{first}, #{second}"),
-                [(first, _), .., (last, _)] => format!("{number}, #{first}…#{last}"),
-            },
-        ),
+        Message::Prepare { number, .. } => named("Prepare", say!("ballot {number}", "编号 {number}")),
+        Message::Promise { number, accepted, .. } => {
+            let report = match &accepted[..] {
+                [] => return named("Promise", literal(*number)),
+                [(slot, proposal)] => in_slot(*slot, proposal.command),
+                [(first, _), (second, _)] => say!("has slots {first}, {second}", "已有槽位 {first}、{second}"),
+                [(first, _), .., (last, _)] => say!("has slots {first}…{last}", "已有槽位 {first}…{last}"),
+            };
+            named("Promise", say!("{number}, {report}", "{number}，{}", report.zh))
+        }
         Message::Refuse { promised } => MessageLabel::new(
             say!("Reject: promised {promised}", "拒绝：已承诺 {promised}"),
             Text::new("Reject", "拒绝"),
         ),
-        Message::Accept { slot, command, .. } => named(
-            "Accept",
-            match command {
-                Command::Members(members) => format!("#{slot} config {}", server_numbers(*members)),
-                _ => format!("#{slot} {}", settings.called(*command)),
-            },
-        ),
-        Message::Accepted { slot, .. } => named("Accepted", format!("#{slot}")),
+        Message::Accept { slot, command, .. } => named("Accept", in_slot(*slot, *command)),
+        Message::Accepted { slot, .. } => named("Accepted", say!("slot {slot}", "槽位 {slot}")),
         Message::Heartbeat { .. } => heartbeat_label(),
-        Message::Following { lacks, .. } => lacks.first().map_or_else(ack, |first| {
-            let more = if lacks.len() > 1 { "…" } else { "" };
-            MessageLabel::new(say!("missing #{first}{more}", "缺少 #{first}{more}"), Text::new("missing", "缺槽位"))
-        }),
-        Message::Snapshot { snapshot, .. } => named("Snapshot", format!("#1–#{}", snapshot.slots)),
+        Message::Following { lacks, .. } => {
+            let long = match &lacks[..] {
+                [] => return ack(),
+                [slot] => say!("missing slot {slot}", "缺少槽位 {slot}"),
+                [first, .., last] => say!("missing slots {first}…{last}", "缺少槽位 {first}…{last}"),
+            };
+            MessageLabel::new(long, Text::new("missing", "缺槽位"))
+        }
+        Message::Snapshot { snapshot, .. } => {
+            let last = snapshot.slots;
+            named("Snapshot", say!("up to slot {last}", "截至槽位 {last}"))
+        }
         // The logs show a command by its label, so the request introduces it.
         Message::Add { number } => {
             let command = settings.called(Command::Add(Request { client: context.step().node, number: *number }));
-            MessageLabel { long: say!("add 1 ({command})", "加 1（{command}）"), ..request_label(false) }
+            let long = say!("add 1 (command {command})", "加 1（命令 {command}）");
+            MessageLabel { long, ..request_label(false) }
         }
         Message::Read { .. } => request_label(true),
         &Message::Value { number, value } => response_label(Response::Value { number, value }, context),

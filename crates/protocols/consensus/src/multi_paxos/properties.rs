@@ -103,7 +103,7 @@ fn one_command(acceptances: &mut Acceptances, view: &View) -> MonitorOutput {
             let other = settings.called(command);
             let first = before.number;
             return MonitorOutput::Broken(say!(
-                "In slot {slot}, command {one} was chosen under proposal {first}, and {other} under proposal {number}",
+                "In slot {slot}, command {one} was chosen under ballot {first}, and {other} under ballot {number}",
                 "槽位 {slot} 先以编号 {first} 选定了 {one}，又以编号 {number} 选定了 {other}"
             ));
         }

@@ -136,7 +136,7 @@ fn one_value(acceptances: &mut AcceptanceLog, view: &View) -> MonitorOutput {
             let Proposal { number, value } = first;
             MonitorOutput::Broken(say!(
                 "{value} was chosen with proposal number {number}, and {other} with {later}",
-                "提案 {number} 选定了 {value}，提案 {later} 却又选定了 {other}"
+                "提案 {number} 选定了 {value}，提案 {later} 也选定了 {other}"
             ))
         }
         None => MonitorOutput::Unchanged,
