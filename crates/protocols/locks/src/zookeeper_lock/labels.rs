@@ -60,7 +60,14 @@ pub(super) fn label(message: &Message, request: Option<&Message>, context: &Even
             PeerMessage::Loaded { .. } | PeerMessage::Accepted { .. } => "ACK",
             PeerMessage::UpToDate => "UPTODATE",
             PeerMessage::Forward { .. } | PeerMessage::Open { .. } => "REQUEST",
-            PeerMessage::Revalidate { .. } | PeerMessage::Valid { .. } => "REVALIDATE",
+            PeerMessage::Revalidate { .. } => "REVALIDATE",
+            PeerMessage::Valid { timeout, .. } => {
+                let long = match timeout {
+                    Some(_) => Text::new("session valid", "会话有效"),
+                    None => Text::new("session expired", "会话已过期"),
+                };
+                return MessageLabel { long, ..MessageLabel::routine(Text::same("REVALIDATE")) };
+            }
             PeerMessage::Propose(_) => "PROPOSAL",
             PeerMessage::Commit { .. } => "COMMIT",
             PeerMessage::Heartbeat | PeerMessage::Touched { .. } => "ping",

@@ -120,7 +120,7 @@ impl Event<'_> {
                 "节点在注册 watch 之前已被删除，{here:#}重新查询子节点"
             ),
             (Ok(Response::Done), Stage::Releasing, _) => {
-                say!("{here} has released the lock: its znode is deleted", "{here:#}已释放锁：它的节点已删除")
+                say!("{here} learns that its delete succeeded", "{here:#}得知节点删除成功")
             }
             (Err(Error::NoNode), Stage::Releasing, _) => {
                 say!("The znode no longer exists: there is nothing to release", "节点已不存在，无需释放锁")

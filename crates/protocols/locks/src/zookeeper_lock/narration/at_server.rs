@@ -28,6 +28,10 @@ impl Event<'_> {
                 "{client} reconnects with its existing session, which the leader must validate",
                 "{client:#}带着原会话重连，由 Leader 校验是否有效"
             ),
+            FromClient::Ping if !super::server(self.moment.before, self.node)?.is_leader() => say!(
+                "{here} receives {client}'s heartbeat, but only the leader can reset the session timeout",
+                "{here:#}收到{client:#}的心跳，但只有 Leader 才能重置会话超时"
+            ),
             FromClient::Ping => {
                 say!("{client}'s heartbeat resets its session timeout", "收到{client:#}的心跳，会话超时重新计时")
             }
