@@ -112,9 +112,8 @@ fn alert(server: &Server, servers: &[&Server]) -> Option<Text> {
 }
 
 pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
-    let numbered = |name: Text, mark: &str, number: u32| {
-        MessageLabel::new(say!("{name} {mark}{number}", "{} {mark}{number}", name.zh), name)
-    };
+    let with_index =
+        |name: Text, index: u32| MessageLabel::new(say!("{name} index {index}", "{} 索引 {index}", name.zh), name);
     let with_term =
         |name: Text, term: u32| MessageLabel::new(say!("{name} term {term}", "{} 任期 {term}", name.zh), name);
     match message {
@@ -130,23 +129,25 @@ pub(super) fn label(message: &Message, context: &EventContext) -> MessageLabel {
             MessageLabel { long: Text::same("ack"), ..heartbeat_label() }
         }
         Message::Appended { matched: 0, .. } => MessageLabel::of(Text::same("ack")),
-        Message::Appended { matched, .. } => numbered(Text::same("ack"), "#", *matched),
+        Message::Appended { matched, .. } => with_index(Text::same("ack"), *matched),
         Message::Refused { term, asked, .. } => match context.delivered().and_then(Message::term) {
             Some(sent) if sent < *term => {
                 MessageLabel::new(say!("reject: now term {term}", "拒绝：已是任期 {term}"), Text::new("reject", "拒绝"))
             }
             _ => MessageLabel::new(
-                say!("reject: no match at #{asked}", "拒绝：#{asked} 不匹配"),
+                say!("reject: no match at index {asked}", "拒绝：索引 {asked} 不匹配"),
                 Text::new("reject", "拒绝"),
             ),
         },
         Message::Snapshot { snapshot, .. } => MessageLabel {
             short: Text::same("Snapshot"),
-            ..numbered(Text::same("InstallSnapshot"), "#", snapshot.last.index)
+            ..with_index(Text::same("InstallSnapshot"), snapshot.last.index)
         },
         Message::Lead { .. } => MessageLabel::of(Text::same("TimeoutNow")),
         Message::AskIndex { .. } => MessageLabel::of(Text::same("ReadIndex")),
-        Message::Index { index, .. } => numbered(Text::same("commitIndex"), "= ", *index),
+        Message::Index { index, .. } => {
+            MessageLabel::new(literal(format_args!("commitIndex = {index}")), Text::same("commitIndex"))
+        }
         Message::Add { .. } => request_label(false),
         Message::Read { .. } => request_label(true),
         &Message::Value { number, value } => response_label(Response::Value { number, value }, context),
@@ -159,8 +160,8 @@ fn append_label(Append { previous, entries, .. }: &Append) -> MessageLabel {
     let last = previous.index + entries.len() as u32;
     let long = match entries.len() {
         0 => Text::same("AppendEntries"),
-        1 => literal(format_args!("AppendEntries #{first}")),
-        _ => literal(format_args!("AppendEntries #{first}–{last}")),
+        1 => say!("AppendEntries index {first}", "AppendEntries 索引 {first}"),
+        _ => say!("AppendEntries index {first}–{last}", "AppendEntries 索引 {first}–{last}"),
     };
     MessageLabel::new(long, Text::same("Append"))
 }
