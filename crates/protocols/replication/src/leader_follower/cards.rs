@@ -157,7 +157,7 @@ impl Cluster<'_> {
 }
 
 pub(super) fn label(message: &Message) -> MessageLabel {
-    let position = |index: u32| literal(format_args!("#{index}"));
+    let position = |index: u32| say!("position {index}", "位点 {index}");
     let term = |term: &u32| say!("(term {term})", "任期 {term}");
     match message {
         Message::Client(message) | Message::PassBack { answer: message, .. } => cards::label(message),
@@ -184,7 +184,7 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         Message::Heartbeat { .. } | Message::Lease { .. } => heartbeat_label(),
         Message::Poll { .. } => MessageLabel::of(Text::new("position?", "查询位点")),
         Message::Position { term_ends, .. } => {
-            named(Text::new("position", "位点"), &position(term_ends.last().map_or(0, |end| end.index)))
+            MessageLabel::new(position(term_ends.last().map_or(0, |end| end.index)), Text::new("position", "位点"))
         }
         Message::Promote { term: number, .. } => named(Text::new("promote", "升为主库"), &term(number)),
     }

@@ -151,7 +151,7 @@ fn copies_equal(outstanding: &mut Outstanding<(Option<u32>, Option<u32>)>, view:
     outstanding.evaluate(differing, |(one, other)| {
         let one = value_text(one);
         let other = value_text(other);
-        say!("One server has {one}, but another has {other}", "一个库的值是 {one}，另一个却是 {other}")
+        say!("One server has x = {one}, but another has x = {other}", "一个库上 x = {one}，另一个却是 x = {other}")
     })
 }
 

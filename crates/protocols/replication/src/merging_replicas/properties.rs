@@ -138,8 +138,8 @@ fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
 fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
     Some(say!(
-        "{here} lists {en}, although it has seen every add of it removed",
-        "{here:#}已见过与每次添加对应的删除操作，清单上却仍有{zh}"
+        "{here} lists {en}, although it has seen the removal and no new add",
+        "{here:#}已见过删除操作，也没有收到新的添加，清单上却仍有{zh}"
     ))
 }
 
