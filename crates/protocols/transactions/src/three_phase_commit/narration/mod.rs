@@ -187,15 +187,21 @@ impl Event<'_> {
         behind.retain(|node| !ahead.contains(node));
         let precommitted = self.context.names(&ahead);
         let ready = self.context.names(&behind);
+        let decided = matches!(self.phase_before(open), Some(Phase::Decided { .. }));
         Some(match (ahead.is_empty(), behind.is_empty()) {
+            (false, false) if decided => say!(
+                "The coordinator crashes in phase 3, leaving {precommitted} in PRECOMMIT and {ready} in READY. It \
+                 can't resend its decision while it is down",
+                "协调者在阶段 3 宕机：{precommitted:#}处于 PRECOMMIT，{ready:#}处于 READY。宕机期间它无法重发决定"
+            ),
             (false, false) if self.terminates() => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in READY. They must reach the same state before deciding",
                 "协调者只发出部分 preCommit 就宕机了：{precommitted:#}将处于 PRECOMMIT，{ready:#}处于 READY。必须先统一状态，才能作出决定"
             ),
             (false, false) => say!(
                 "The coordinator crashes between two preCommits, leaving {precommitted} in PRECOMMIT and {ready} in \
-                 READY. Their timeouts will lead to opposite decisions",
-                "协调者只发出部分 preCommit 就宕机了：{precommitted:#}将进入 PRECOMMIT，{ready:#}仍处于 READY，超时后双方会做出相反的决定"
+                 READY. Their timeouts would lead to opposite decisions",
+                "协调者只发出部分 preCommit 就宕机了：{precommitted:#}将进入 PRECOMMIT，{ready:#}仍处于 READY，一旦超时，双方会做出相反的决定"
             ),
             (false, true) => say!(
                 "The coordinator crashes after sending preCommit to {precommitted}. No participant is left in READY, \
