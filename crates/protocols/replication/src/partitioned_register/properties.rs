@@ -87,8 +87,8 @@ fn nothing_lost((writes, outstanding): &mut (Writes, Outstanding<u32>), view: &V
     let lost = writes.lost(replicas(view).iter().map(|replica| &replica.disk.content));
     outstanding.evaluate(lost.first().copied(), |value| {
         say!(
-            "The write of {value} was acknowledged, then overwritten by a write that had not seen it",
-            "已确认写入的值 {value} 被覆盖，而覆盖方从未读到过该值"
+            "The write x = {value} was acknowledged, then overwritten by a write that had not seen it",
+            "已确认写入的 x = {value} 被覆盖，而覆盖方从未读到过该值"
         )
     })
 }

@@ -85,8 +85,8 @@ fn fresh(freshness: &mut Freshness, view: &View) -> MonitorOutput {
     };
     let found = listed(&found);
     MonitorOutput::Broken(say!(
-        "A read returned {found}, although the write of {missed} was acknowledged before the read began",
-        "值 {missed} 的写入已确认，之后发起的读请求却返回 {}",
+        "A read returned {found}, although x = {missed} was acknowledged before the read began",
+        "x = {missed} 的写入已确认，之后发起的读请求却返回 {}",
         found.zh
     ))
 }
@@ -98,8 +98,8 @@ fn kept((known, losses): &mut (Known, Losses), view: &View) -> MonitorOutput {
     }
     losses.lost(clients_overwrite).first().map_or(MonitorOutput::Unchanged, |value| {
         MonitorOutput::Broken(say!(
-            "The write of {value} was acknowledged, but no disk has it or a write based on it",
-            "值 {value} 的写入已确认，但所有磁盘上都找不到它，也没有基于它的后续写入"
+            "The write x = {value} was acknowledged, but no disk has it or a write based on it",
+            "x = {value} 的写入已确认，但所有磁盘上都找不到它，也没有基于它的后续写入"
         ))
     })
 }

@@ -91,8 +91,8 @@ fn violation(guarantee: Guarantee, breach: GuaranteeViolation, found: &Text) -> 
         }
         (GuaranteeViolation::OlderThan(newer), Guarantee::Linearizable) => {
             say!(
-                "A client read {found}, but earlier responses imply that {newer} had replaced it",
-                "按此前的响应，值应已变为 {newer}，客户端却读到 {found:#}"
+                "A client read x = {found}, but earlier responses imply that x was already {newer}",
+                "按此前的响应，x 应已变为 {newer}，客户端却读到 {found:#}"
             )
         }
         (GuaranteeViolation::OlderThan(newer), Guarantee::ReadYourWrites) => {
