@@ -34,6 +34,10 @@ impl Event<'_> {
                 "This Try is late: {here} has no record of cancelling order {transaction:#}, so it reserves resources for a finished order",
                 "Try 迟到了：{here:#}没有记录订单 {transaction:#} 已取消，于是为已结束的订单预留资源，造成悬挂"
             ),
+            Message::Try { .. } if self.context.writes("fence-row") => say!(
+                "{here} writes the fence row for order {transaction:#} in a separate transaction, before reserving",
+                "{here:#}在预留资源之前，先用单独的事务写入订单 {transaction:#} 的控制记录"
+            ),
             Message::Try { .. } if self.writes() && before.is_guarded() => say!(
                 "{here} reserves resources for order {transaction:#} and records the Try in the same local \
                  transaction",
@@ -56,9 +60,8 @@ impl Event<'_> {
                 "{here:#}已处理过订单 {transaction:#}，跳过 Try，直接返回成功"
             ),
             Message::Confirm { .. } if self.context.sends("failed") && before.is_failing(transaction) => say!(
-                "{here} fails to confirm order {transaction:#}: its local transaction rolls back, and the Confirm \
-                 will be retried",
-                "{here:#}对订单 {transaction:#} 执行 Confirm 失败：本地事务回滚，等待重试"
+                "{here} fails to confirm order {transaction:#}: its local transaction rolls back",
+                "{here:#}对订单 {transaction:#} 执行 Confirm 失败：本地事务回滚"
             ),
             Message::Confirm { .. } if self.context.sends("failed") => say!(
                 "{here} has no reservation to confirm for order {transaction:#} and returns an error",
@@ -80,9 +83,17 @@ impl Event<'_> {
                 "{here} has already confirmed order {transaction:#}, so the Cancel fails",
                 "{here:#}已确认订单 {transaction:#}，Cancel 返回失败"
             ),
+            Message::Cancel { .. } if self.context.writes("empty-rollback") && had_reserved => say!(
+                "{here} finds no record of the Try for order {transaction:#}, so it never releases the reservation",
+                "{here:#}查不到订单 {transaction:#} 的 Try 记录，按空回滚处理：预留的资源不会被释放"
+            ),
             Message::Cancel { .. } if self.writes() && had_reserved => say!(
                 "{here} releases the reservation for order {transaction:#}",
                 "{here:#}释放为订单 {transaction:#} 预留的资源"
+            ),
+            Message::Cancel { .. } if self.context.writes("fence-row") => say!(
+                "{here} trusts the TRIED fence row for order {transaction:#} and releases what it never reserved",
+                "{here:#}查到订单 {transaction:#} 的控制记录为 TRIED，于是释放了从未预留的资源"
             ),
             Message::Cancel { .. } if self.context.writes("released") => say!(
                 "{here} releases what it never reserved for order {transaction:#}: no guard stops it",

@@ -30,6 +30,10 @@ impl Event<'_> {
                 )
             }
             Message::Submit { .. } | Message::GiveUp { .. } if self.writes() => match message {
+                Message::Submit { .. } if self.context.sends("confirm") => say!(
+                    "Every Try has succeeded: {here} sends Confirm before the commit decision is on disk",
+                    "Try 全部成功：提交决定还没落盘，{here:#}就发出了 Confirm"
+                ),
                 Message::Submit { .. } => say!(
                     "Every Try has succeeded: {here} logs the commit decision before sending Confirm",
                     "Try 全部成功：{here:#}先记录提交决定，再通知各分支"
