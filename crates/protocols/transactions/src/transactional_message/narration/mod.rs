@@ -302,6 +302,8 @@ impl Narrator<'_> {
         match timer {
             BrokerTimer::CheckHalves => {
                 let parks = self.context.writes("park");
+                // With synchronous flushing, any check-back is sent by a later event.
+                let syncs = self.context.effects().iter().any(|effect| effect.kind == StepKind::Fsync);
                 if self.context.ran::<Broker>()?.0.log().halves().next().is_none() {
                     return Some(say!(
                         "{here} scans its half messages and finds none unresolved",
@@ -316,6 +318,10 @@ impl Narrator<'_> {
                     (_, true, _) => say!(
                         "{here} finds an unresolved half message and checks back with a producer in the group",
                         "{here:#}扫描到未决的半消息，向生产者组的一个实例回查",
+                    ),
+                    (_, false, true) if syncs => say!(
+                        "{here} finds an unresolved half message and flushes its new check count before any check-back",
+                        "{here:#}扫描到未决的半消息，先把回查次数加一并刷盘",
                     ),
                     (_, false, true) if self.context.ran::<Broker>()?.0.has_message_immunity() => say!(
                         "{here} sends no check-back in this scan, but the scan still counts towards the message's check-back limit",
