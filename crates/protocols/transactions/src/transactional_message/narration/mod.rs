@@ -192,8 +192,8 @@ impl Narrator<'_> {
                 "{from:#}对订单 {transaction:#} 返回 UNKNOWN，半消息保持不变",
             ),
             (Some(Outcome::Commit), before) if before.is_none() || resolves_copy => say!(
-                "{here} copies order {transaction:#} to the real topic, making it visible to consumers, then records the commit in the op topic",
-                "{here:#}把订单 {transaction:#} 的消息复制到目标主题，使其对消费者可见，随后在 Op 主题中记录半消息已提交",
+                "{here} copies order {transaction:#} to the real topic for consumers; recording the commit in the op topic is a second write",
+                "{here:#}把订单 {transaction:#} 的消息复制到目标主题，使其对消费者可见；在 Op 主题中记录已提交是另一次写入",
             ),
             (Some(Outcome::Commit), Some(End::Resolved(Outcome::Abort))) => say!(
                 "Order {transaction:#} was already rolled back, but {from} now sends a commit. {here} doesn't check for an earlier outcome, so it delivers the message",
