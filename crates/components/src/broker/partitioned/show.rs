@@ -21,7 +21,7 @@ pub fn card<B>(context: &EventContext, world: &World, node: NodeId, log: &Log<B>
     let is_shared =
         |other: &Partition| owners.and_then(|it| it.of(*other, clock.wall(now))).map(|it| it.0) == owner.map(|it| it.0);
     let owner = owner.filter(|_| is_named && used.iter().all(is_shared));
-    let partitions = if is_named { names(&used) } else { used.len().to_string() };
+    let partitions = if is_named { names("P", &used) } else { used.len().to_string() };
     let consumer = owner.map(|(owner, _)| context.display_name(owner));
     let card = Card::new(Icon::Queue)
         .field(Text::new("lag", "积压"), literal(log.lag()))
@@ -48,10 +48,12 @@ pub fn card<B>(context: &EventContext, world: &World, node: NodeId, log: &Log<B>
     card.band(Some(Band::new(BandKind::Held, label, consumer))).expiry(expiry)
 }
 
-fn names(partitions: &[Partition]) -> String {
+fn names(prefix: &str, partitions: &[Partition]) -> String {
     match partitions {
-        [first, _, .., last] if (last.abs_diff(*first) as usize) < partitions.len() => format!("P{first}–P{last}"),
-        _ => partitions.iter().map(|partition| format!("P{partition}")).collect::<Vec<_>>().join(", "),
+        [first, _, .., last] if (last.abs_diff(*first) as usize) < partitions.len() => {
+            format!("{prefix}{first}–{prefix}{last}")
+        }
+        _ => partitions.iter().map(|partition| format!("{prefix}{partition}")).collect::<Vec<_>>().join(", "),
     }
 }
 
@@ -59,31 +61,43 @@ impl<B: Body + Named> Message<B> {
     /// The arrow's label, given those of the bodies.
     pub fn label(&self, body_label: &dyn Fn(&B) -> MessageLabel) -> MessageLabel {
         let word = |en, zh| MessageLabel::of(Text::new(en, zh));
-        let of = |en: &'static str, zh: &'static str, partitions: &[Partition]| {
-            let names = if partitions.is_empty() { "∅".to_owned() } else { names(partitions) };
-            MessageLabel::new(say!("{en} {names}", "{zh} {names}"), Text::new(en, zh))
+        let with_noun = |verb: Text, noun: Text, partitions: &[Partition]| {
+            let numbers = names("", partitions);
+            let long = match partitions {
+                [] => say!("{verb} no {noun}s", "未{verb:#}{noun:#}"),
+                [_] => say!("{verb} {noun} {numbers}", "{verb:#}{noun:#} {numbers}"),
+                _ => say!("{verb} {noun}s {numbers}", "{verb:#}{noun:#} {numbers}"),
+            };
+            MessageLabel::new(long, verb)
+        };
+        let of = |en: &'static str, zh: &'static str, queues: &[Partition]| {
+            with_noun(Text::new(en, zh), Text::new("queue", "队列"), queues)
         };
         match self {
             Message::Produce { body, partition, batch } => {
                 let MessageLabel { long, short, .. } = body_label(body);
-                let sequence = batch.map(|batch| format!(", seq {}", batch.first)).unwrap_or_default();
-                MessageLabel::new(
-                    say!("{long} → P{partition}{sequence}", "{} → P{partition}{sequence}", long.zh),
-                    short,
-                )
+                let long = match batch.map(|batch| batch.first) {
+                    Some(first) => {
+                        say!("{long}, partition {partition}, seq {first}", "{long:#}，分区 {partition}，序号 {first}")
+                    }
+                    None => say!("{long}, partition {partition}", "{long:#}，分区 {partition}"),
+                };
+                MessageLabel::new(long, short)
             }
             Message::Deliver { body, .. } => body_label(body),
             Message::Stored { .. } => word("ack", "已保存"),
-            Message::OutOfSequence { .. } => MessageLabel::new(
-                Text::new("rejected: sequence gap", "拒绝：序号不连续"),
-                Text::new("rejected", "拒绝"),
-            ),
+            Message::OutOfSequence { .. } => {
+                MessageLabel::new(Text::new("rejected: gap", "拒绝：序号不连续"), Text::new("rejected", "拒绝"))
+            }
             Message::Metadata { partitions } => MessageLabel::new(
                 say!("now {partitions} partitions", "现有 {partitions} 个分区"),
                 Text::new("metadata", "元数据"),
             ),
             Message::Join => MessageLabel::of(Text::same("JoinGroup")),
-            Message::Assigned { partitions, .. } => of("assigned", "分配", &partitions.clone().collect::<Vec<_>>()),
+            Message::Assigned { partitions, .. } => {
+                let partitions: Vec<Partition> = partitions.clone().collect();
+                with_noun(Text::new("assigned", "分配"), Text::new("partition", "分区"), &partitions)
+            }
             Message::Heartbeat { .. } => MessageLabel::routine(Text::new("heartbeat", "心跳")),
             Message::Refused(Refusal::UnknownMember) => word("unknown member", "已不在组内"),
             Message::Refused(Refusal::IllegalGeneration) => word("stale generation", "generation 过期"),

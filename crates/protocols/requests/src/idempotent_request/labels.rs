@@ -39,22 +39,19 @@ pub(super) fn label(message: &Message, context: &EventContext) -> Option<Message
     Some(match message {
         Message::Request(request) => request_label(*request),
         Message::Reply { request, reply: Reply::Paid(Receipt { customer, .. }) } if *customer != request.customer => {
-            let long = say!("receipt of Client {customer}", "客户端 {customer} 的回执");
+            let long = say!("Client {customer}'s receipt", "客户端 {customer} 的回执");
             MessageLabel::new(long, Text::new("receipt", "回执"))
         }
         Message::Reply { reply, .. } => response(*reply),
         Message::Collect { key, receipt: Receipt { amount, .. }, .. } => MessageLabel::new(
-            say!("charge {amount}, ref. {key}", "扣款 {amount}，单号 {key}"),
+            say!("charge {amount}, reference {key}", "扣款 {amount}，单号 {key}"),
             say!("charge {amount}", "扣款 {amount}"),
         ),
         // A new charge is confirmed after its fsync, a repeated one at once.
         Message::Collected { .. } if context.delivered::<Message>().is_some() => {
             MessageLabel::new(Text::new("already charged", "此前已扣款"), Text::new("repeat", "重复调用"))
         }
-        Message::Collected { receipt: Receipt { number, .. }, .. } => MessageLabel::new(
-            say!("charged, receipt {number}", "已扣款，回执 {number}"),
-            Text::new("charged", "已扣款"),
-        ),
+        Message::Collected { .. } => word("charged", "已扣款"),
         Message::Store(store::Message::Ask { call, query }) => statement(call.step, query),
         Message::Store(store::Message::Answer { call, answer }) => match (call.step, answer) {
             (_, Response::Found(Row::Payment(row))) => MessageLabel::of(state(row.state)),
@@ -114,9 +111,8 @@ fn statement(step: Step, query: &Query<Row>) -> MessageLabel {
         Some(Write::Update(_, version)) if step == Step::FinishAndCharge => {
             say!("charge + save if version {version}", "扣款并存结果（若版本为 {version}）")
         }
-        Some(Write::Update(_, version)) if step == Step::Finish => {
-            say!("save result if version {version}", "存结果（若版本为 {version}）")
-        }
+        _ if matches!(step, Step::Record | Step::Finish) => say!("save result for key {key}", "保存键 {key} 的结果"),
+        _ if step == Step::TakeOver => say!("take over key {key}", "接管键 {key}"),
         Some(Write::Update(_, version)) => say!("{en} if version {version}", "{zh}（若版本为 {version}）"),
         _ => say!("{en} key {key}", "{zh} 键 {key}"),
     };

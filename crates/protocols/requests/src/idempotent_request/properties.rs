@@ -83,6 +83,14 @@ fn shown(view: &View, belief: Belief) -> impl Iterator<Item = u8> {
     clients.filter(move |client| client.belief() == belief).map(Client::customer)
 }
 
+/// Customers are numbered only if there are several.
+fn customer_name(view: &View, customer: u8) -> Text {
+    match view.all::<Client>().count() {
+        1 => Text::new("the customer", "用户"),
+        _ => say!("customer {customer}", "用户 {customer}"),
+    }
+}
+
 /// The response sent in this step.
 fn sent_response(view: &View) -> Option<(Request, Reply)> {
     let Message::Reply { request, reply } = view.sent()?.payload.get()? else { return None };
@@ -106,19 +114,18 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
     }
     confirmed.retain(|customer| times_charged(view, *customer) == 0);
     outstanding.evaluate(confirmed.first().copied(), |customer| {
-        say!(
-            "customer {customer} received “paid” but was not charged",
-            "用户 {customer} 收到“支付成功”，实际却没有扣款"
-        )
+        let customer = customer_name(view, customer);
+        say!("{customer} received “paid” but was not charged", "{customer:#}收到“支付成功”，实际却没有扣款")
     })
 }
 
 fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> MonitorOutput {
     let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
     outstanding.evaluate(unpaid, |customer| {
+        let customer = customer_name(view, customer);
         say!(
-            "customer {customer}'s retry is rejected as a duplicate, but the original request never resulted in a charge",
-            "用户 {customer} 的重试被判为重复请求，但原请求并未扣款"
+            "{customer}'s retry is rejected as a duplicate, but the original request never resulted in a charge",
+            "{customer:#}的重试被判为重复请求，但原请求并未扣款"
         )
     })
 }
@@ -161,10 +168,11 @@ fn own_receipt(_: &mut (), view: &View) -> MonitorOutput {
 }
 
 fn unpaid_is_uncharged(_: &mut (), view: &View) -> MonitorOutput {
-    match shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0) {
+    let charged = shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0);
+    match charged.map(|customer| customer_name(view, customer)) {
         Some(customer) => MonitorOutput::Broken(say!(
-            "customer {customer} is shown “not paid” but is charged",
-            "用户 {customer} 看到“未支付”，实际却已扣款"
+            "{customer} is shown “not paid” but is charged",
+            "{customer:#}看到“未支付”，实际却已扣款"
         )),
         None => MonitorOutput::Unchanged,
     }

@@ -1,6 +1,6 @@
 //! Arrow labels. A step keeps its name on every hop, so that one can follow it.
 
-use super::message::{Message, Step};
+use super::message::{BrokerMessage, Message, Step};
 use super::settings::{Guard, Settings};
 use super::tables::{Row, is_early};
 use faultline_components::redis::{Command, message::Message as Redis};
@@ -30,22 +30,29 @@ pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLab
         Message::Do(step) => named(step),
         Message::Accepted(_) => word("accepted", "已受理"),
         Message::Done(step) => {
-            let step = brief(*step, settings);
-            MessageLabel::new(say!("{step} done", "{}已完成", step.zh), Text::new("done", "已完成"))
+            let step = named(step).long;
+            MessageLabel::new(say!("done: {step}", "已完成：{step:#}"), Text::new("done", "已完成"))
         }
         Message::Register => word("register", "注册"),
+        // The producer's sequence numbers affect the order of steps only if it pipelines them.
+        Message::Broker(BrokerMessage::Produce { body, partition, .. }) if settings.client_waits => {
+            let unnumbered = BrokerMessage::Produce { body: *body, partition: *partition, batch: None };
+            unnumbered.label(&named)
+        }
         Message::Broker(message) => message.label(&named),
         Message::Store(store::Message::Ask { call, query }) => {
             let MessageLabel { long, short, .. } = named(&call.step);
             let number = call.step.action.number();
             let first = if let Query::Transact(writes) = query { writes.first().and_then(Write::row) } else { None };
-            let guard = match (first, settings.guard) {
-                (Some(Row::Fence { generation, .. }), _) => format!(", generation {generation}"),
-                (_, Guard::Sequence) => format!(", seq {number}"),
-                (_, Guard::Version) => format!(", v{number}"),
-                _ => String::new(),
+            let long = match (first, settings.guard) {
+                (Some(Row::Fence { generation, .. }), _) => {
+                    say!("{long}, generation {generation}", "{long:#}，generation {generation}")
+                }
+                (_, Guard::Sequence) => say!("{long}, seq {number}", "{long:#}，序号 {number}"),
+                (_, Guard::Version) => say!("{long}, version {number}", "{long:#}，版本 {number}"),
+                _ => long,
             };
-            MessageLabel::new(say!("{long}{guard}", "{}{guard}", long.zh), short)
+            MessageLabel::new(long, short)
         }
         Message::Store(store::Message::Answer { call, answer: Response::RolledBack(found) }) => {
             let long = match found {
