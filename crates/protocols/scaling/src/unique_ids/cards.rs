@@ -177,7 +177,9 @@ fn client_card(client: Option<&Client>, settings: &Settings) -> Card {
 
 pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
     match *message {
-        Message::Next { .. } => MessageLabel::of(Text::new("next ID", "取号")),
+        Message::Next { request } => {
+            MessageLabel::new(say!("order {request}: next ID", "订单 {request} 取号"), Text::new("next ID", "取号"))
+        }
         Message::Issued { id, .. } => {
             let id = shown(id, settings);
             MessageLabel::new(joined(&Text::same("ID"), " = ", &id), id)

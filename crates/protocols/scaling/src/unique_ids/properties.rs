@@ -88,7 +88,7 @@ fn unique(seen: &mut BTreeMap<Id, u32>, view: &View) -> MonitorOutput {
     seen.insert(id, request).map_or(MonitorOutput::Unchanged, |first| {
         let id = id.short();
         MonitorOutput::Broken(say!(
-            "order {request} gets the same ID as order {first}: {id}",
+            "orders {first} and {request} both get the ID {id}",
             "订单 {request} 和订单 {first} 拿到了同一个 ID：{id}"
         ))
     })
