@@ -68,8 +68,8 @@ impl<'a> Figure<'a> {
     /// From top to bottom.
     fn strips(&self) -> Vec<Strip> {
         let outline = self.run.outline();
-        let subject = Subject::of(self.run, self.width);
-        let subject = if self.has_steps { subject } else { subject.alone() };
+        let subject =
+            if self.has_steps { Subject::of(self.run, self.width) } else { Subject::alone(self.run, self.width) };
         let event = outline.subject_event(self.run).clamp(*self.events.start(), *self.events.end());
         let drawn = || subject_strip(&subject, (self.run, event), self.width, self.language);
         let is_shown = |row: &Row| self.events.contains(&row.event);

@@ -57,7 +57,7 @@ pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f6
     let height_of =
         |subject: Subject| subject_strip(&subject, (run, run.outline().resting_event(run)), width, language).height;
     if picture == Diagram::Subject {
-        return height_of(Subject::of(run, width).alone()) + SCROLL_MARGIN_PX;
+        return height_of(Subject::alone(run, width)) + SCROLL_MARGIN_PX;
     }
 
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, run.outline(), width, language);
@@ -108,7 +108,7 @@ fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: 
     let outline = run.outline();
     let decisive = outline.resting_event(run);
     if suited_to(run) == Diagram::Subject {
-        return subject_strip(&Subject::of(run, width).alone().within(height), (run, decisive), width, language).svg;
+        return subject_strip(&Subject::alone(run, width).within(height), (run, decisive), width, language).svg;
     }
 
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, outline, width, language);

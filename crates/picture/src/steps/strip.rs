@@ -56,9 +56,11 @@ impl Block {
             .unwrap_or(plain)
     }
 
-    /// A paragraph, with as much on each line as fits.
+    /// A paragraph, with as much on each line as fits, unless that leaves a single word on the last.
     pub fn filled(text: &str, style: Style<'static>, room: f64) -> Block {
-        Block::new(lines(text, style, room), style)
+        let lines = lines(text, style, room);
+        let has_orphan = lines.last().is_some_and(|last| style.width(last) < room / 6.0);
+        if has_orphan { Block::of(text, style, room) } else { Block::new(lines, style) }
     }
 
     pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {

@@ -37,7 +37,7 @@ pub fn SubjectAlone(AppProps { app }: &AppProps) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
     let subject = use_memo((player.run.clone(), size), |(run, size)| {
-        size.map(|(width, height)| Shared::new(Subject::of(run, width.into()).alone().within(height.into())))
+        size.map(|(width, height)| Shared::new(Subject::alone(run, width.into()).within(height.into())))
     });
 
     html! {

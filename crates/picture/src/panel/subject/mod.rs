@@ -23,6 +23,9 @@ const TOP_PX: f64 = 10.0;
 /// The least and the usual height of a ring with its legend.
 const RING_PX: (f64, f64) = (300.0, 464.0);
 const WIDTH_PX_MIN: f64 = 240.0;
+/// From this width on, the notes are beside the subject, and take so much of it.
+const NOTES_BESIDE_PX: f64 = 960.0;
+const NOTES_PX: f64 = 360.0;
 
 /// What kind of subject a run has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,7 +123,14 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
-    is_alone: bool,
+    notes: NotesPlace,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum NotesPlace {
+    InSteps,
+    Below,
+    Beside,
 }
 
 impl Subject {
@@ -144,13 +154,16 @@ impl Subject {
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
         let ring_px = if topic == Topic::Panel(Kind::Ring) && has_circle(run) { RING_PX.1 } else { RING_PX.0 };
-        Subject { topic, width, scale, ring_px, charts, is_alone: false }
+        Subject { topic, width, scale, ring_px, charts, notes: NotesPlace::InSteps }
     }
 
-    /// The same with the faults and the notes, which the steps would otherwise show.
-    #[must_use]
-    pub fn alone(self) -> Subject {
-        Subject { is_alone: true, ..self }
+    /// With the faults and the notes, which the steps would otherwise show.
+    pub fn alone(run: &Run, width: f64) -> Subject {
+        if width < NOTES_BESIDE_PX || notes::of(run, true).is_empty() {
+            return Subject { notes: NotesPlace::Below, ..Subject::of(run, width) };
+        }
+        let subject = Subject::of(run, width - NOTES_PX);
+        Subject { width: subject.width + NOTES_PX, notes: NotesPlace::Beside, ..subject }
     }
 
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
@@ -162,19 +175,20 @@ impl Subject {
     /// The picture of a scene, and its height.
     pub fn draw(&self, painter: &mut Painter, run: &Run, language: Language, scene: &Scene) -> (Drawing, f64) {
         let Subject { topic, scale, .. } = *self;
-        let width = self.width / scale;
+        let width = (self.width - if self.notes == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
-        let notes = notes::of(run, self.is_alone);
+        let notes = notes::of(run, self.notes != NotesPlace::InSteps);
         let height = match topic {
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
             Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
         };
-        let height = if self.is_alone {
-            notes::draw(&mut canvas, &notes, (height, width), topic == Topic::Charts)
-        } else {
-            height
+        let mut list = |corner| notes::draw(&mut canvas, &notes, corner, self.width / scale, topic == Topic::Charts);
+        let height = match self.notes {
+            NotesPlace::InSteps => height,
+            NotesPlace::Below => list((0.0, height)),
+            NotesPlace::Beside => list((width, 0.0)).max(height),
         };
 
         let key = topic.key();

@@ -1,4 +1,4 @@
-//! The faults and the author's notes, as a numbered list under a subject. Charts mark them on their time axis.
+//! The faults and the author's notes, as a numbered list at a subject. Charts mark them on their time axis.
 
 use super::super::canvas::Canvas;
 use crate::flow::Area;
@@ -45,17 +45,23 @@ pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
     rows.zip(1..).map(note).collect()
 }
 
-/// Draws them from `top` down, and returns their lower edge.
-pub(super) fn draw(canvas: &mut Canvas, notes: &[Note], (mut top, width): (f64, f64), has_times: bool) -> f64 {
-    let left = MARGIN_PX + BADGE_PX + GAP_PX;
+/// Draws them from their top left corner, and returns their lower edge.
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    notes: &[Note],
+    (edge, mut top): (f64, f64),
+    right: f64,
+    has_times: bool,
+) -> f64 {
+    let left = edge + MARGIN_PX + BADGE_PX + GAP_PX;
     for Note { number, at, words } in notes {
         let at = instant(*at);
         let timed = say!("{at} · {words}", "{at} · {}", words.zh);
         let text = if has_times { &timed } else { words }.in_language(canvas.language);
 
         top += GAP_PX / 2.0;
-        badge(canvas, *number, (MARGIN_PX, top));
-        for line in wrapped_by_phrase(text, width - left - GAP_PX, WORDS.size) {
+        badge(canvas, *number, (edge + MARGIN_PX, top));
+        for line in wrapped_by_phrase(text, right - left - GAP_PX, WORDS.size) {
             top += BADGE_PX;
             svg::words(&mut canvas.svg, WORDS.class, left, top - 5.0, &line);
         }

@@ -98,7 +98,7 @@ pub mod property {
         "同一订单不会出现部分服务执行 Confirm、部分服务执行 Cancel 的情况",
     )
     .so_far("Branches agree so far", "各分支目前一致")
-    .broken("One branch confirmed, another cancelled", "有的分支已确认，有的却已取消")
+    .broken("An order was confirmed and cancelled", "同一订单既被确认又被取消")
     .held("All branches agreed", "各分支结果一致")
     .source("Seata: a decision is retried, never changed");
     pub const NEVER_BELOW_ZERO: PropertySpec = always(
