@@ -80,9 +80,9 @@ fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
     let phrases = [
         "refund(key=1) → 10 [shop: paid = 10; seen = {1}]",
-        "Lost in the crash: seen = {1}",
+        "lost in the crash: seen = {1}",
         "paid = 20",
-        "shop checks key in self.seen: false.",
+        "shop finds that key is not in self.seen.",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, "crash=shop@1s&restart=shop@2s&until=10s", &phrases);

@@ -26,6 +26,7 @@ fn scenario(node: Node) -> Result<String> {
         "charts",
         "subject-at",
         "culprit",
+        "reason",
         "row",
     ])?;
 
@@ -44,6 +45,9 @@ fn scenario(node: Node) -> Result<String> {
     if let Some(choice) = node.optional("show") {
         all.push(format!("Show(Show::{})", show(choice)?));
     }
+    if let Some(reason) = node.optional("reason") {
+        all.push(format!("Reason({})", reason.text()?));
+    }
     if let Some(charts) = node.optional("charts") {
         let position = |number: Node| Ok((number.number_in(1..=CHARTS_MAX)? - 1).to_string());
         all.push(format!("Charts(&[{}])", list(charts.items()?, position)?));
@@ -55,8 +59,8 @@ fn scenario(node: Node) -> Result<String> {
     }
 
     for (name, row) in node.entries_of("row")? {
-        row.with_keys(&["fold", "label", "note"])?;
-        for (key, variant) in [("fold", "Fold"), ("label", "Label"), ("note", "Note")] {
+        row.with_keys(&["fold", "label", "detail", "note"])?;
+        for (key, variant) in [("fold", "Fold"), ("label", "Label"), ("detail", "Detail"), ("note", "Note")] {
             if let Some(words) = row.optional(key) {
                 all.push(format!("{variant}({name:?}, {})", words.text()?));
             }

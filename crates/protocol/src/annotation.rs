@@ -15,7 +15,7 @@ pub enum Annotation {
     Keep(&'static [&'static str]),
     /// The messages that share their row with no other.
     Apart(&'static [&'static str]),
-    /// The row to mark as the cause of the violation, if that is not where it is detected.
+    /// The row to mark as the cause of the failure, if that is not where it is detected.
     Culprit(&'static str),
     /// Why a row matters.
     Note(&'static str, Text),
@@ -23,6 +23,10 @@ pub enum Annotation {
     Fold(&'static str, Text),
     /// The name of a fault or a local event in this scenario.
     Label(&'static str, Text),
+    /// Content of a message that its label leaves out, and that matters in this scenario.
+    Detail(&'static str, Text),
+    /// What the verdict means in this run, in place of the checker's general wording.
+    Reason(Text),
     /// The order of the nodes.
     Columns(&'static [&'static str]),
     /// The state tags to omit, by the beginning of their English text.

@@ -45,6 +45,22 @@ pub(super) fn extent(grid: &Grid, arrow: &Arrow) -> (f64, f64) {
     points.iter().fold((f64::MAX, f64::MIN), |(left, right), x| (left.min(*x), right.max(*x)))
 }
 
+/// A broadcast's lost messages have a line of their own if the others would seem to pass through their crosses.
+pub(super) fn lines(arrow: &Arrow) -> Vec<Arrow> {
+    let (lost, reached): (Vec<usize>, Vec<usize>) = arrow.to.iter().partition(|to| arrow.lost.contains(to));
+    let is_passed = |column: &usize| {
+        arrow.from.iter().any(|from| reached.iter().any(|to| from.min(to) < column && column < from.max(to)))
+    };
+    let groups = if lost.iter().any(is_passed) { vec![reached, lost] } else { vec![arrow.to.clone()] };
+
+    let line = |to| {
+        let mut line = arrow.clone();
+        line.to = to;
+        line
+    };
+    groups.into_iter().map(line).collect()
+}
+
 pub(super) fn draw(strip: &mut Strip, grid: &Grid, arrow: &Arrow, tone: &str, y: f64) {
     let (left, right) = extent(grid, arrow);
     let mut ends = (left, right);

@@ -149,8 +149,12 @@ impl Drawing<'_> {
         self.strip.write(&block, tone, x + block.width / 2.0, PADDING_PX);
 
         let y = PADDING_PX + block.height() + arrow::REACH_PX;
-        arrow::draw(&mut self.strip, self.grid, arrow, tone, y);
-        self.strip.height = y + arrow::REACH_PX;
+        self.strip.height = y - arrow::REACH_PX;
+        for line in arrow::lines(arrow) {
+            let y = self.strip.height + arrow::REACH_PX;
+            arrow::draw(&mut self.strip, self.grid, &line, tone, y);
+            self.strip.height = y + arrow::REACH_PX;
+        }
         y
     }
 

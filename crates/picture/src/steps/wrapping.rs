@@ -32,7 +32,8 @@ fn belong_together(word: &str, next: &str) -> bool {
         && (word.starts_with(char::is_uppercase) || word.len() > 2);
     let is_unit = UNITS.contains(&next.trim_end_matches(|letter: char| !letter.is_alphabetic()));
     let has_operator = OPERATORS.contains(&word) || OPERATORS.contains(&next);
-    has_operator || (is_name && next.starts_with(is_digit)) || (word.ends_with(is_digit) && is_unit)
+    let is_key = word.ends_with(':') && (word.starts_with('{') || next.starts_with('{'));
+    has_operator || is_key || (is_name && next.starts_with(is_digit)) || (word.ends_with(is_digit) && is_unit)
 }
 
 #[cfg(test)]

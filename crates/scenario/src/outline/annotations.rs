@@ -37,6 +37,8 @@ pub struct Annotations {
     pub(super) notes: Texts,
     pub(super) folds: Texts,
     pub(super) labels: Texts,
+    pub(super) details: Texts,
+    pub(super) reason: Option<&'static Text>,
     pub(super) columns: Vec<NodeId>,
     pub(super) hidden_tags: &'static [&'static str],
     pub(super) results: Option<&'static [&'static str]>,
@@ -66,11 +68,15 @@ impl Annotations {
                         }
                     }
                 }
-                Annotation::Note(name, text) | Annotation::Fold(name, text) | Annotation::Label(name, text) => {
+                Annotation::Note(name, text)
+                | Annotation::Fold(name, text)
+                | Annotation::Label(name, text)
+                | Annotation::Detail(name, text) => {
                     let item = all.keep(source, name);
                     let Texts(texts) = match annotation {
                         Annotation::Note(..) => &mut all.notes,
                         Annotation::Fold(..) => &mut all.folds,
+                        Annotation::Detail(..) => &mut all.details,
                         _ => &mut all.labels,
                     };
                     texts.extend(item.map(|item| (item, text)));
@@ -80,6 +86,7 @@ impl Annotations {
                 }
                 Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
                 Annotation::Culprit(name) => all.culprit = all.keep(source, name),
+                Annotation::Reason(text) => all.reason = Some(text),
                 Annotation::HideTags(tags) => all.hidden_tags = tags,
                 Annotation::Results(ids) => all.results = Some(ids),
                 Annotation::Show(show) => all.show = Some(*show),

@@ -123,6 +123,17 @@ impl<'a> Source<'a> {
         later.find(|it| matches!(self.kind(*it), StepKind::Durable(_)) && self.trigger_at_node(*it) == event)
     }
 
+    pub fn is_own_program(self) -> bool {
+        self.run.scenario.own_source().is_some()
+    }
+
+    /// Whether an event, or its fsync, changes a field of its node.
+    pub fn assigns(self, event: EventIndex) -> bool {
+        let node = self.run.trace.event(event).node;
+        let events = [Some(event), self.synced(event)];
+        self.story.changes.iter().any(|it| it.node == node && it.fields != 0 && events.contains(&Some(it.event)))
+    }
+
     pub fn is_crash(self, event: EventIndex) -> bool {
         self.run.trace.stretches.iter().any(|stretch| stretch.from == event && stretch.what == StretchKind::Down)
     }

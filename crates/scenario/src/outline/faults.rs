@@ -66,22 +66,9 @@ impl Source<'_> {
         self.is_recovery(event) || matches!(fault, Some(Fault::Intervention { key, .. }) if *key != STALL)
     }
 
-    /// For a user's program, whose narration has only values.
-    pub fn fault_note(self, event: EventIndex) -> Option<Text> {
-        let StepKind::Strike(index) = self.kind(event) else { return None };
-        let node = self.node_of(event)?;
-        let name = self.names(&[node]);
-
-        Some(match self.run.scenario.faults.get(usize::from(index))? {
-            Fault::Restart { .. } => {
-                let lost = fields::lost(self, node, self.restarted(event)?)?;
-                say!("Lost in the crash: {lost}", "宕机时丢失：{}", lost.zh)
-            }
-            Fault::Intervention { key, .. } if *key == STALL => say!(
-                "From its next write on, {name} sends nothing until the disk resumes.",
-                "从下一次写盘起，{name:#}要等磁盘恢复才能发出消息。"
-            ),
-            _ => return None,
-        })
+    /// What a program's node has lost, if this event restarts it.
+    pub fn loss_note(self, event: EventIndex) -> Option<Text> {
+        let lost = fields::lost(self, self.node_of(event)?, self.restarted(event)?)?;
+        Some(say!("Only in memory, so lost in the crash: {lost}", "只在内存中，宕机时已丢失：{}", lost.zh))
     }
 }

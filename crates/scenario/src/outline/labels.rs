@@ -123,8 +123,16 @@ impl Source<'_> {
         }
     }
 
-    /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
     fn summary(self, messages: &[MessageIndex]) -> Text {
+        let label = self.common_label(messages);
+        match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {
+            Some(detail) => say!("{label}, {detail}", "{}，{}", label.zh, detail.zh),
+            None => label,
+        }
+    }
+
+    /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
+    fn common_label(self, messages: &[MessageIndex]) -> Text {
         let mut labels: Vec<Text> = Vec::new();
         for label in messages.iter().map(|message| self.full_label(*message)) {
             if !labels.contains(&label) {

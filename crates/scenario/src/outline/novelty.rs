@@ -36,9 +36,11 @@ impl Novelty {
     pub fn of(&mut self, source: Source, wave: &Wave, hit: Option<usize>) -> News {
         let first = &wave.exchanges[0];
         let labels = [Some(first.request), first.response].map(|it| it.map(|it| source.label(it)));
-        let sender = source.message(first.request).name.from;
+        let name = source.message(first.request).name;
+        // A program may write to its replicas one by one.
+        let ends = u16::from_le_bytes([name.from.0, if source.is_own_program() { name.to.0 } else { 0 }]);
         let mut words = labels.iter().flatten().flat_map(|label| label.long.en.bytes());
-        let is_repeat = !self.wordings.insert(hash(sender.0.into(), &mut words));
+        let is_repeat = !self.wordings.insert(hash(ends.into(), &mut words));
 
         if hit.is_some() {
             let is_first =

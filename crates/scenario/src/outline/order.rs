@@ -405,11 +405,10 @@ impl<'a> Source<'a> {
                 && self.sent(index) < it.from
                 && self.at(it.from) <= message.due
         };
-        let assigns = |end| self.story.changes.iter().any(|change| change.event == end && change.fields != 0);
         self.is_own_program()
             && self.awaits_resume(index)
             && self.run.trace.stretches.iter().any(begins_pause)
-            && !self.ends(index).any(assigns)
+            && !self.ends(index).any(|end| self.assigns(end))
     }
 
     /// The sides of the partition that begins at this event.

@@ -1,8 +1,9 @@
 //! The notes of a user's program, which has no author: what a fault does, what a timeout leaves open, and which condition
 //! lets the violation happen.
 
-use super::order::{Item, Part, is_late};
+use super::order::{Item, LATE_LATENCIES, Part, is_late};
 use super::{Leg, Row, RowKind, Source};
+use crate::words::instant;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
 use faultline_text::{Text, say};
 
@@ -12,16 +13,18 @@ type Rows<'a> = [(&'a mut Row, &'a Part)];
 pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let ((row, part), earlier) = rows.split_last()?;
     let of_event = match (&row.kind, part.items[0]) {
-        (RowKind::Fault(_), Item::Local(event)) => source.fault_note(event).or_else(|| resumed(source, event, earlier)),
+        (RowKind::Fault(_), Item::Local(event)) => source.loss_note(event).or_else(|| resumed(source, event, earlier)),
         (RowKind::Local(_), Item::Local(event)) => timed_out(source, event),
         (RowKind::Messages(arrow), Item::End(message, _)) if arrow.leg == Leg::Duplicate => step_of(earlier, message)
             .map(|step| say!("The network repeats the message of step {step}.", "网络重复投递了第 {step} 步的消息。")),
+        (RowKind::Messages(_), Item::End(message, _)) if !source.is_lost(message) => ignored(source, message, earlier),
+        (RowKind::Messages(_), Item::Send(message)) => held_back(source, message),
         _ => None,
     };
     let branch = source.branches.iter().rfind(|branch| part.is_at(source, branch.event));
     let pending = row.is_culprit.then(|| in_flight(source, rows)).flatten();
 
-    let sentences = [of_event, branch.map(|it| it.sentence(source.run)), pending].into_iter().flatten();
+    let sentences = [of_event, branch.map(|it| it.sentence(source)), pending].into_iter().flatten();
     let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
     earlier.iter().all(|(row, _)| row.note.as_ref() != Some(&note)).then_some(note)
 }
@@ -36,7 +39,41 @@ fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
     let name = source.names(&[source.node_of(event)?]);
     let is_pause = |item: &Item| matches!(item, Item::Local(own) if source.kind(*own) == StepKind::Strike(fault));
     let step = earlier.split_last()?.1.iter().find(|(_, part)| part.items.iter().any(is_pause))?.0.number?;
-    Some(say!("{name} continues with what it knew at step {step}.", "{name:#}仍按第 {step} 步时掌握的状态继续执行。"))
+    Some(say!("{name} does not know what has happened since step {step}.", "{name:#}不知道第 {step} 步之后发生的事。"))
+}
+
+/// The arrival of a response whose call has timed out.
+fn ignored(source: Source, response: MessageIndex, earlier: &Rows) -> Option<Text> {
+    let message = source.message(response);
+    let is_its_call = |request| {
+        source.message(request).payload.call() == message.payload.call()
+            && source.message(request).name.from == message.name.to
+    };
+    let gave_up =
+        |part: &Part| matches!(part.items[0], Item::Local(event) if source.timed_out(event).is_some_and(is_its_call));
+    let step = earlier.iter().find(|(_, part)| gave_up(part))?.0.number?;
+    let name = source.names(&[message.name.to]);
+    Some(say!(
+        "{name} gave up at step {step}, and ignores this response.",
+        "{name:#}已在第 {step} 步放弃等待，会忽略这个响应。"
+    ))
+}
+
+/// A message that has waited for a stalled disk.
+fn held_back(source: Source, message: MessageIndex) -> Option<Text> {
+    let sent = source.sent(message);
+    let ready = source.at(source.trigger_at_node(sent));
+    let is_held =
+        source.at(sent).since(ready) > source.latencies(LATE_LATENCIES) && source.run.scenario.schedule.is_none();
+
+    let name = source.names(&[source.message(message).name.from]);
+    let ready = instant(ready);
+    is_held.then(|| {
+        say!(
+            "{name} had this ready at {ready}, but was waiting for its disk.",
+            "{name:#}在 {ready} 时就要发出它，但一直在等刷盘。"
+        )
+    })
 }
 
 fn timed_out(source: Source, event: EventIndex) -> Option<Text> {

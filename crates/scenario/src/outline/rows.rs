@@ -6,9 +6,10 @@ use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
-use super::order::{Item, Part};
+use super::order::{Item, Part, is_late};
 use super::verdict::Summary;
 use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, fields};
+use faultline_check::PropertyKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -58,14 +59,33 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
 
 /// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
 fn culprit(source: Source, parts: &[Part]) -> Option<usize> {
-    let event = source.violation()?;
+    let failed = source.run.failed()?;
     if let Some(item) = source.annotations.culprit {
         return parts.iter().position(|part| part.items.contains(&item));
+    }
+
+    let event = source.violation()?;
+    let has_settled = source.is_own_program() && failed.property.kind == PropertyKind::Eventually;
+    if has_settled && let Some(position) = setback(source, parts, event) {
+        return Some(position);
     }
 
     let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
     let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
     Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))
+}
+
+/// The `last` change before a program settles in a wrong state is to blame only if a late or repeated message makes it.
+/// Otherwise it is the latest restart that loses state, or else the latest timeout or crash.
+fn setback(source: Source, parts: &[Part], last: EventIndex) -> Option<usize> {
+    if source.handled(last).is_some_and(|message| is_late(source, message) || source.ends(message).count() > 1) {
+        return None;
+    }
+    let latest = |applies: &dyn Fn(EventIndex) -> bool| {
+        parts.iter().rposition(|part| matches!(part.items[0], Item::Local(event) if applies(event)))
+    };
+    latest(&|event| source.loss_note(event).is_some())
+        .or_else(|| latest(&|event| source.is_timeout(event) || source.is_crash(event)))
 }
 
 /// For each part, the latest of its events that comes before the next part's.

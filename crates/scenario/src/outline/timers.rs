@@ -1,16 +1,13 @@
 //! The timers of a user's program, which have no names of their own.
 
 use super::Source;
+use faultline_protocol::card::Icon;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepIndex, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
-    pub fn is_own_program(self) -> bool {
-        self.run.scenario.own_source().is_some()
-    }
-
     /// "charge times out after 1 s".
     pub fn timer_label(self, event: EventIndex) -> Option<Text> {
         let wait = self.at(event).since(self.at(self.timer_set(event)?)).short();
@@ -19,6 +16,7 @@ impl Source<'_> {
                 let call = &self.label(request).short;
                 say!("{call} times out", "{call:#}超时")
             }
+            None if self.is_expiry(event) => return Some(Text::new("TTL expires", "TTL 到期")),
             None if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
             None => return Some(Text::new("Timer fires", "定时器触发")),
         };
@@ -27,6 +25,13 @@ impl Source<'_> {
         } else {
             say!("{label} after {wait}", "{}（{wait}）", label.zh)
         })
+    }
+
+    /// Whether a timer of a program's Redis removes a key.
+    fn is_expiry(self, event: EventIndex) -> bool {
+        let node = self.run.trace.event(event).node;
+        self.assigns(event)
+            && self.run.scene(event).cards.get(node.index()).is_some_and(|card| card.icon == Icon::Cache)
     }
 
     /// The call that times out at this event: the unanswered request of the handler that set the timer.

@@ -19,7 +19,7 @@ impl Summary {
         let run = source.run;
         let ending = source.ending()?;
         let label = source.verdict_label();
-        let mut reason = source.reason();
+        let mut reason = source.annotations.reason.map_or_else(|| source.reason(), |written| vec![written.clone()]);
         reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
 
         let Some(ids) = source.annotations.results else {
@@ -28,7 +28,7 @@ impl Summary {
             return Some(Summary { ending, label, details: reason.into_iter().chain(measures).collect() });
         };
 
-        // An author may add to a failure, but never replace it.
+        // An author may add to a failure, but never replace its verdict.
         let results = source.results(ids);
         let mut lines = results.iter().map(|(ending, label)| ending.signed(label));
         if run.failed().is_some() {
@@ -38,7 +38,7 @@ impl Summary {
         let first = lines.next()?;
         let has_failure = results.iter().any(|(ending, _)| matches!(ending, Ending::Violated | Ending::Unmet));
         let (ending, label) = if has_failure { (Ending::Measured, first) } else { results[0].clone() };
-        Some(Summary { ending, label, details: lines.collect() })
+        Some(Summary { ending, label, details: reason.into_iter().chain(lines).collect() })
     }
 }
 

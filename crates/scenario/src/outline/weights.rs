@@ -256,12 +256,6 @@ impl<'a> Weights<'a> {
         let node = source.run.trace.event(event).node;
         let is_own = |at: EventIndex| at == event || Some(at) == source.synced(event);
         let mut spans = source.story.bands.iter().filter(|span| span.node == node && is_own(span.event));
-        let assigns = source.is_own_program()
-            && source
-                .story
-                .changes
-                .iter()
-                .any(|change| change.node == node && change.fields != 0 && is_own(change.event));
         let stores = spans.any(|span| span.band.kind != BandKind::Waiting);
         let is_expiry = source.story.expiries.iter().any(|expiry| expiry.node == node && expiry.event == event);
 
@@ -269,7 +263,8 @@ impl<'a> Weights<'a> {
             StepKind::Fire(_) if is_expiry => false,
             // The row of the request names what a program assigns with it.
             StepKind::Fire(_) if source.is_own_program() => {
-                source.is_timeout(event) || (assigns && !sends(event) && !source.synced(event).is_some_and(sends))
+                source.is_timeout(event)
+                    || (source.assigns(event) && !sends(event) && !source.synced(event).is_some_and(sends))
             }
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
             StepKind::Disconnected(_) => true,

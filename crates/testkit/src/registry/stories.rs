@@ -40,6 +40,9 @@ pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
                 Annotation::Fold(_, text) | Annotation::Label(_, text) => {
                     outline.rows.iter().any(|row| row.label == *text)
                 }
+                Annotation::Detail(_, text) | Annotation::Reason(text) => {
+                    outline.rows.iter().any(|row| row.sentence.en.contains(&*text.en))
+                }
                 Annotation::Culprit(_) => outline.rows.iter().any(|row| row.is_culprit),
                 Annotation::Results(names) => names.iter().all(is_result),
                 Annotation::Charts(charts) => charts.iter().all(|position| *position < run.charts().len()),

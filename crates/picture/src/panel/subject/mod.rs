@@ -18,7 +18,7 @@ use faultline_text::{Language, Text};
 
 /// A subject is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
 const PANEL_PX: f64 = 380.0;
-const SCALES: (f64, f64) = (1.1, 1.4);
+const SCALES: (f64, f64) = (1.1, 1.2);
 const TOP_PX: f64 = 10.0;
 /// The least and the usual height of a ring with its legend.
 const RING_PX: (f64, f64) = (300.0, 464.0);
