@@ -32,24 +32,24 @@ test("a run opens on its steps, with the violation in view, and reads as a list"
 
     const list = await page.getByRole("list", { name: "Steps of the run" }).ariaSnapshot();
     assert.match(list, /1\. \(0 ms\) Client 1 to Redis: SET lock NX PX 30000 → OK/);
-    assert.match(list, /Client 1: Paused for 40 s/);
+    assert.match(list, /Client 1: GC pause, 40 s/);
   }));
 
-test("the keyboard steps from row to row, and Play stops at the violation", () =>
+test("the keyboard steps from row to row, and Play stops at the last", () =>
   visiting("1/cache-beside-database-late-fill", async (page) => {
-    await current(page, "arrives");
+    await current(page, "hit: 100");
     await press(page, "ArrowUp");
-    await current(page, "DEL price");
+    await current(page, "arrives");
     assert.ok(await row(page, "stale price").evaluate((item) => item.classList.contains("to-come")));
 
     await press(page, " ");
-    await current(page, "arrives");
+    await current(page, "hit: 100");
     await press(page, "Home", "ArrowDown", "ArrowDown", "Enter");
     await page.locator(".popover").waitFor();
   }));
 
 test("a fold opens in place, and closes again", () =>
-  visiting("1/redis-lock-pause", async (page) => {
+  visiting("1/redis-lock-pause?until=50s", async (page) => {
     const fold = page.locator(".sequence li.fold button");
     await fold.waitFor();
     const before = await rows(page).count();
@@ -137,7 +137,7 @@ for (const [width, locale] of [[390, "zh-CN"], [390, "en"], [1366, "en"]]) {
     visiting(
       "1/zookeeper-lock-herd",
       async (page) => {
-        for (const [id, phrase] of [["zookeeper-lock-herd", "NodeDeleted"], ["raft-figure-8", "RequestVote"], ["tcc-asks-again", "Confirm"]]) {
+        for (const [id, phrase] of [["zookeeper-lock-herd", "NodeDeleted"], ["raft-figure-8", "AppendEntries"], ["tcc-asks-again", "Confirm"]]) {
           await follow(page, `1/${id}`);
           await row(page, phrase).waitFor();
           assert.deepEqual(await page.evaluate(flaws), [], id);

@@ -137,7 +137,7 @@ fn export(text: &str, form: Form) -> String {
 #[test]
 fn exports_have_the_steps_only_if_the_link_says_so() {
     let mermaid = export("1/zookeeper-lock-herd?picture=steps", Form::Mermaid);
-    assert!(mermaid.lines().count() < 30 && mermaid.contains("as Clients 2–5"), "{mermaid}");
+    assert!(mermaid.lines().count() < 30 && mermaid.contains("as Clients 3–5"), "{mermaid}");
     assert!(mermaid.contains("NodeDeleted lock-0"), "{mermaid}");
     assert!(export("1/zookeeper-lock-herd", Form::Mermaid).lines().count() > 100);
 

@@ -125,6 +125,11 @@ impl Annotations {
 }
 
 impl Source<'_> {
+    /// The author's red row. It may come long before the failure, and would then give away a host page's guess.
+    pub fn named_culprit(self) -> Option<Item> {
+        self.annotations.culprit.filter(|_| self.narrated.is_empty())
+    }
+
     /// What shows an event, or the one whose fsync it completes.
     pub fn item_at(self, event: EventIndex) -> Item {
         self.item_of(self.trigger_at_node(event))

@@ -44,7 +44,7 @@ impl Branch {
         let finding = &self.finding;
         match self.is_taken || source.assigns(self.event) || source.synced(self.event).is_some() {
             true => say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。"),
-            false => say!("{node} finds that {finding}, and keeps its state.", "{node:#}判断{finding:#}，状态不变。"),
+            false => say!("{node} finds that {finding}, and stores nothing.", "{node:#}判断{finding:#}，状态不变。"),
         }
     }
 

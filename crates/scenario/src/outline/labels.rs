@@ -69,7 +69,8 @@ impl Source<'_> {
         // A program's response is a bare value, so it names its call.
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
         let call = request.map(|it| self.label(it).short.clone()).filter(|call| !call.en.contains(' '));
-        let label = titled(&call.unwrap_or(Text::NONE), &self.summary(messages));
+        let label = self.summary(messages);
+        let label = call.map_or_else(|| label.clone(), |call| say!("{call} returns {label}", "{call:#}返回{label:#}"));
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
         let label = match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),

@@ -324,10 +324,12 @@ impl Outline {
         &self.basis.annotations
     }
 
-    /// The event at which the page opens: the last of an author's rows, or else the decisive one.
+    /// The event at which the page opens: the last of an author's rows, or else the decisive one. A run that is shown
+    /// by its subject opens where its figure is, unless a failure has to be in view.
     pub fn resting_event(&self, run: &Run) -> EventIndex {
         let annotations = self.annotations();
-        let of_subject = annotations.subject_at.filter(|_| annotations.show == Some(Show::Subject));
+        let of_subject =
+            annotations.subject_at.filter(|_| annotations.show == Some(Show::Subject) && run.failed().is_none());
         let last = self.steps.last().copied().filter(|_| annotations.has_rows());
         of_subject.or(last).unwrap_or(run.story().decisive)
     }

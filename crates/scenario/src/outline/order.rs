@@ -176,7 +176,9 @@ impl Part {
                 .iter()
                 .any(|(other_node, other_moment)| node == other_node && *node != NETWORK && moment < other_moment)
         };
-        let of_network = [(self.cuts, other.is_cut_at), (self.is_cut_at, other.heals), (self.heals, other.crosses_at)];
+        // A partition loses whatever is in flight during it, although the loss is recorded when the message is due.
+        let cut_since = self.is_cut_at.map(|_| self.first);
+        let of_network = [(self.cuts, other.is_cut_at), (cut_since, other.heals), (self.heals, other.crosses_at)];
         let is_ordered_by_fault = of_network.iter().any(|(own, later)| own.is_some() && own < later);
         let sends = |item: &Item| matches!(item, Item::End(message, _) if self.items.contains(&Item::Send(*message)));
         let is_cause = is_ordered_by_fault || other.items.iter().any(sends);

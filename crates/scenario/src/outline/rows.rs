@@ -60,7 +60,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
 /// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
 fn culprit(source: Source, parts: &[Part]) -> Option<usize> {
     let failed = source.run.failed()?;
-    if let Some(item) = source.annotations.culprit {
+    if let Some(item) = source.named_culprit() {
         return parts.iter().position(|part| part.items.contains(&item));
     }
 

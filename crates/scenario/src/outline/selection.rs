@@ -65,7 +65,7 @@ fn required(source: Source) -> Vec<Item> {
         let hit = trace.messages.iter().position(|message| message.name == name);
         items.extend(hit.map(|index| Item::Send(index as MessageIndex)));
     }
-    let shows = |event: &EventIndex| match source.annotations.culprit {
+    let shows = |event: &EventIndex| match source.named_culprit() {
         Some(Item::Send(message)) => source.sent(message) == *event,
         culprit => culprit == Some(Item::Local(*event)),
     };
