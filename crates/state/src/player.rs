@@ -76,7 +76,7 @@ pub struct PlayerState {
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
     pub suited_picture: Diagram,
     /// Whether it rests where its outline ends. The timeline rests on the decisive event.
-    pub(crate) follows_outline: bool,
+    pub follows_outline: bool,
     /// The run's outline, if the user has opened a fold or a host page has added rows.
     pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.

@@ -42,10 +42,7 @@ impl Branch {
     pub fn sentence(&self, source: Source) -> Text {
         let node = source.names(&[source.run.trace.event(self.event).node]);
         let finding = &self.finding;
-        match self.is_taken || source.assigns(self.event) || source.synced(self.event).is_some() {
-            true => say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。"),
-            false => say!("{node} finds that {finding}, and stores nothing.", "{node:#}判断{finding:#}，状态不变。"),
-        }
+        say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。")
     }
 
     /// The effects of any other branch have their own tags.
