@@ -10,11 +10,13 @@ use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shar
 use crate::flow::Area;
 use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::annotation::Show;
+use faultline_protocol::placement::Keys;
 use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{ConditionKind, Panel};
 use faultline_sim::trace::{NodeId, StretchKind};
 use faultline_text::{Language, Text};
+use notes::Note;
 
 /// A subject is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
 const PANEL_PX: f64 = 380.0;
@@ -123,7 +125,9 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
-    notes: NotesPlace,
+    /// They are the same at every step. Empty if nothing shows them.
+    notes: Vec<Note>,
+    notes_place: NotesPlace,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -154,16 +158,21 @@ impl Subject {
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
         let ring_px = if topic == Topic::Panel(Kind::Ring) && has_circle(run) { RING_PX.1 } else { RING_PX.0 };
-        Subject { topic, width, scale, ring_px, charts, notes: NotesPlace::InSteps }
+
+        // Beside the steps, only charts mark the notes.
+        let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };
+        Subject { topic, width, scale, ring_px, charts, notes, notes_place: NotesPlace::InSteps }
     }
 
     /// With the faults and the notes, which the steps would otherwise show.
     pub fn alone(run: &Run, width: f64) -> Subject {
-        if width < NOTES_BESIDE_PX || notes::of(run, true).is_empty() {
-            return Subject { notes: NotesPlace::Below, ..Subject::of(run, width) };
+        let notes = notes::of(run, true);
+        if width < NOTES_BESIDE_PX || notes.is_empty() {
+            return Subject { notes, notes_place: NotesPlace::Below, ..Subject::of(run, width) };
         }
+
         let subject = Subject::of(run, width - NOTES_PX);
-        Subject { width: subject.width + NOTES_PX, notes: NotesPlace::Beside, ..subject }
+        Subject { width: subject.width + NOTES_PX, notes, notes_place: NotesPlace::Beside, ..subject }
     }
 
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
@@ -175,17 +184,17 @@ impl Subject {
     /// The picture of a scene, and its height.
     pub fn draw(&self, painter: &mut Painter, run: &Run, language: Language, scene: &Scene) -> (Drawing, f64) {
         let Subject { topic, scale, .. } = *self;
-        let width = (self.width - if self.notes == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
+        let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
-        let notes = notes::of(run, self.notes != NotesPlace::InSteps);
         let height = match topic {
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
-            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &notes, scene),
+            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
         };
-        let mut list = |corner| notes::draw(&mut canvas, &notes, corner, self.width / scale, topic == Topic::Charts);
-        let height = match self.notes {
+        let mut list =
+            |corner| notes::draw(&mut canvas, &self.notes, corner, self.width / scale, topic == Topic::Charts);
+        let height = match self.notes_place {
             NotesPlace::InSteps => height,
             NotesPlace::Below => list((0.0, height)),
             NotesPlace::Beside => list((width, 0.0)).max(height),
@@ -210,7 +219,8 @@ fn is_about_load(run: &Run) -> bool {
 fn has_circle(run: &Run) -> bool {
     let values = &run.scenario.values;
     let has_arcs = |panel: &Panel| match (panel, run.scenario.protocol.hashing()) {
-        (Panel::Ring(ring), Some(hashing)) => !(hashing.place)(values, ring, &(hashing.keys)(values)).arcs.is_empty(),
+        // The arcs do not depend on the keys, which are slow to place.
+        (Panel::Ring(ring), Some(hashing)) => !(hashing.place)(values, ring, &Keys::default()).arcs.is_empty(),
         _ => false,
     };
     run.scene(run.story().decisive).panels.iter().any(has_arcs)

@@ -17,6 +17,7 @@ const MARGIN_PX: f64 = 12.0;
 const GAP_PX: f64 = 6.0;
 const WORDS: Style = Style { class: "small", size: 12.0 };
 
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Note {
     pub number: u32,
     pub at: Instant,
