@@ -26,6 +26,7 @@ pub mod table;
 mod tests;
 pub mod text_metrics;
 pub mod thumbnail;
+mod wrapping;
 
 pub use axis::{Axis, Gap, Scale};
 pub use flow::{Flow, Geometry, Orientation, Target};

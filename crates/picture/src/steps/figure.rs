@@ -1,11 +1,12 @@
 //! The diagram as a standalone figure, under its question and answer, and with the run's subject.
 
 use super::stage::subject_strip;
-use super::{Steps, Strip, moved, verdict, wrapped_by_phrase};
+use super::{Steps, Strip, moved, verdict};
 use crate::flow::Area;
 use crate::panel::{Subject, Topic};
 use crate::svg::{self, ColourScheme, Document};
 use crate::text_metrics::BOLD;
+use crate::wrapping::wrapped_by_phrase;
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;

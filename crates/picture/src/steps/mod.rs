@@ -13,10 +13,8 @@ pub mod stage;
 mod strip;
 mod tags;
 mod verdict;
-mod wrapping;
 
 pub use strip::Strip;
-pub(crate) use wrapping::wrapped_by_phrase;
 
 use crate::path::written;
 use faultline_scenario::outline::Outline;

@@ -1,9 +1,9 @@
 //! A horizontal strip of the diagram, and text that wraps within it.
 
-use super::wrapped_by_phrase;
 use crate::flow::Area;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
+use crate::wrapping::wrapped_by_phrase;
 
 pub(super) const LABEL: Style = Style { class: "middle", size: 13.0 };
 pub(super) const PROSE: Style = Style { class: "", size: 13.0 };

@@ -2,8 +2,8 @@
 
 use super::super::canvas::Canvas;
 use crate::flow::Area;
-use crate::steps::wrapped_by_phrase;
 use crate::svg::{self, Style};
+use crate::wrapping::wrapped_by_phrase;
 use faultline_scenario::outline::{Row, RowKind, titled};
 use faultline_scenario::run::Run;
 use faultline_scenario::words::instant;
