@@ -192,8 +192,10 @@ impl Subject {
             Topic::Lists => lists::draw(&mut canvas, width, scene),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
         };
-        let mut list =
-            |corner| notes::draw(&mut canvas, &self.notes, corner, self.width / scale, topic == Topic::Charts);
+
+        // A run that follows a schedule has only an order.
+        let has_times = topic == Topic::Charts && run.scenario.schedule.is_none();
+        let mut list = |corner| notes::draw(&mut canvas, &self.notes, corner, self.width / scale, has_times);
         let height = match self.notes_place {
             NotesPlace::InSteps => height,
             NotesPlace::Below => list((0.0, height)),
