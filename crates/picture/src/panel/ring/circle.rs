@@ -1,7 +1,7 @@
 //! The ring itself: each arc has its owner's colour, virtual nodes are outside it and keys inside. A few of either are
 //! labelled, and many are ticks. Positions run clockwise from the top.
 
-use super::{KEY_RADIUS_PX, KEYS_MAX, Placed, colour, dot};
+use super::{KEY_RADIUS_PX, KEYS_MAX, Placed, colour, dot, is_striped};
 use crate::flow::Area;
 use crate::path::{Path, written};
 use crate::svg;
@@ -101,6 +101,9 @@ impl Circle {
         for (index, (path, owner)) in paths.iter().zip(&ring.owners).enumerate() {
             let joined = if owner.was_available { "" } else { " joined" };
             *text += &format!("<path class=\"arc {}{joined}\" d=\"{path}\"/>", colour(index));
+            if is_striped(index) {
+                *text += &format!("<path class=\"inlay\" d=\"{path}\"/>");
+            }
         }
     }
 

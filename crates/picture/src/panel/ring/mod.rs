@@ -23,10 +23,29 @@ const KEY_RADIUS_PX: f64 = 9.5;
 const LINE_PX: f64 = 15.0;
 /// The width of a column of the legend.
 const LEGEND_PX: f64 = 128.0;
+const COLOURS: usize = 8;
 
 /// The class that has the colour of an owner, or of a chart's line.
 pub fn colour(owner: usize) -> String {
-    format!("owner{}", owner % 8)
+    format!("owner{}", owner % COLOURS)
+}
+
+/// Whether an earlier owner has the same colour, so that a stripe must tell them apart.
+fn is_striped(owner: usize) -> bool {
+    owner >= COLOURS
+}
+
+/// An owner's sample in the legend, which looks like its arcs.
+fn chip(text: &mut String, index: usize, owner: &Owner, area: Area) {
+    let class = if owner.available { colour(index) } else { "track".to_owned() };
+    svg::rect(text, &class, area, 2.0);
+
+    if owner.available && is_striped(index) {
+        let y = area.y + area.height / 2.0;
+        let mut stripe = Path::default();
+        stripe.stroke((area.x, y), (area.x + area.width, y));
+        svg::path(text, "inlay", stripe);
+    }
 }
 
 /// The key placement for one state of the ring.
@@ -159,8 +178,7 @@ impl Frame {
         for (index, (owner, share)) in owners.iter().zip(&placed.placement.shares).enumerate() {
             let x = area.x + (index % columns) as f64 * width;
             let y = area.y + (index / columns) as f64 * pitch;
-            let chip = Area { x, y: y + 2.0, width: 9.0, height: 9.0 };
-            svg::rect(&mut canvas.svg, &if owner.available { colour(index) } else { "track".to_owned() }, chip, 2.0);
+            chip(&mut canvas.svg, index, owner, Area { x, y: y + 2.0, width: 9.0, height: 9.0 });
             let name = canvas.name(owner.node);
             let Text { en: has, zh: has_zh } = holding(owner, share.keys);
             let Text { en, zh } = &name;
