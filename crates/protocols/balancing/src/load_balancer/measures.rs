@@ -77,7 +77,14 @@ pub(super) fn lines(totals: &Totals, ending: Ending) -> Vec<Measure> {
             tenths(totals.busiest * totals.providers, totals.calls),
         ),
         line("at-once", "Peak concurrency per provider", "单个提供者的并发峰值", Unit::Count, Some(totals.at_once_max)),
-        line("keys-moved", "Keys remapped", "迁移的键数", Unit::Count, Some(totals.keys_moved)),
+        // Unlike the ring, this counts only keys that are requested both before and after they move.
+        line(
+            "keys-moved",
+            "Remapped keys seen in requests",
+            "请求中观测到的迁移键数",
+            Unit::Count,
+            Some(totals.keys_moved),
+        ),
     ]
 }
 

@@ -71,10 +71,10 @@ impl Load {
             let line = |name, line: &Line| Series { name, node: None, points: line.points() };
             charts.push(chart(
                 "keys-moved",
-                Text::new("Keys remapped", "迁移的键数"),
+                Text::new("Remappings seen in requests", "请求中观测到的迁移次数"),
                 Text::new(
-                    "Cumulative remappings. Ideally keys move only from a removed provider or to a new one.",
-                    "键的累计迁移次数。理想情况下，键只会从下线的提供者迁出，或迁入新加入的提供者。",
+                    "Cumulative, for keys requested both before and after they move. Ideally keys move only from a removed provider or to a new one.",
+                    "累计值，只统计迁移前后都被请求过的键。理想情况下，键只会从下线的提供者迁出，或迁入新加入的提供者。",
                 ),
                 Unit::Count,
                 Shape::Steps,
