@@ -122,6 +122,8 @@ pub(super) fn label(message: &Message, to: NodeId, context: &EventContext, busin
     let transaction = Transaction::of(message);
     let (name, content) = match *message {
         Message::Order { order, .. } => return business.order_label(transaction, order),
+        // The client is not an XA resource: it only learns that it can ask again.
+        Message::Recover if to == CLIENT => return MessageLabel::of(Text::new("restarted", "已重启")),
         Message::Recover => return MessageLabel::of(Text::same("xa_recover")),
         Message::BeginCommit { .. } => (Text::new("begin commit", "发起提交"), Some(Text::same("yes"))),
         Message::Prepare { order, .. } => {

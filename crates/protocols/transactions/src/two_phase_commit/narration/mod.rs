@@ -138,6 +138,7 @@ impl Event<'_> {
             Message::Prepare { transaction, .. } => self.prepare(transaction),
             Message::Commit { transaction } => self.decision(transaction, Outcome::Commit),
             Message::Abort { transaction } => self.decision(transaction, Outcome::Abort),
+            Message::Recover if self.node == CLIENT => Some(self.restart_notice()),
             Message::Recover => Some(self.recover()),
             Message::Result { transaction, outcome } => Some(shared::result_received(transaction, outcome)),
             _ => None,
@@ -192,6 +193,20 @@ impl Event<'_> {
             ),
             Timer::Answer(_) => shared::client_timed_out(transaction),
         })
+    }
+
+    fn restart_notice(&self) -> Text {
+        if self.context.sends("inquire") {
+            Text::new(
+                "The client learns that the coordinator has restarted, and asks about its pending orders",
+                "客户端得知协调者已重启，查询未完成订单的结果",
+            )
+        } else {
+            Text::new(
+                "The client learns that the coordinator has restarted, and has no pending orders",
+                "客户端得知协调者已重启，没有未完成的订单",
+            )
+        }
     }
 
     fn recover(&self) -> Text {
