@@ -78,11 +78,56 @@ fn with_literal_colours(picture: &str) -> String {
 mod tests {
     use super::*;
     use faultline_catalogue::CATALOGUE;
-    use faultline_picture::panel::Kind;
+    use faultline_picture::panel::{Kind, Topic};
     use faultline_scenario::catalogue::Catalogue;
 
+    /// An element, and the start of its class.
+    type Mark = (&'static str, &'static str);
+
+    const STEPS_MARKS: &[Mark] = &[("rect", "card"), ("path", "stem"), ("rect", "number")];
+
+    /// A subject's `data-panel`, and the marks that it has in every scenario.
+    fn subject_marks(topic: Topic) -> (&'static str, &'static [Mark]) {
+        match topic {
+            Topic::Panel(Kind::Queue | Kind::Lock) => ("queue", &[("rect", "place")]),
+            Topic::Panel(Kind::Ring) => ("ring", &[("text", "tally")]),
+            Topic::Panel(Kind::Shards { .. }) => ("shards", &[("rect", "place")]),
+            Topic::Panel(Kind::Tables { .. }) => ("tables", &[("rect", "card")]),
+            Topic::Panel(Kind::Views { .. }) => ("views", &[("text", "name")]),
+            Topic::Charts => ("charts", &[("path", "series"), ("path", "playhead")]),
+            Topic::Nodes => ("nodes", &[("path", "hatch"), ("text", "datum")]),
+            // Logs and lists may be empty.
+            Topic::Logs => ("logs", &[("path", "hatch"), ("text", "name")]),
+            Topic::Lists => ("lists", &[("text", "name"), ("text", "key")]),
+            _ => panic!("no marks are listed for {topic:?}"),
+        }
+    }
+
+    fn assert_marks(id: &str, picture: &str, marks: &[Mark]) {
+        for (element, class) in marks {
+            assert!(picture.contains(&format!("<{element} class=\"{class}")), "{id}: no {element}.{class}");
+        }
+    }
+
+    fn assert_run_is_drawn(id: &str, card: &str, run: &Run) {
+        let (key, marks) = subject_marks(Topic::of(run));
+
+        // Checked apart, because the steps and the subject share some classes.
+        let Some((steps, subject)) = card.split_once(&format!("data-panel=\"{key}\"")) else {
+            panic!("{id}: the {key} panel is missing");
+        };
+
+        assert_marks(id, subject, marks);
+        if key == "ring" {
+            assert!(subject.contains("class=\"arc ") || subject.contains("class=\"dot "), "{id}: no arcs or keys");
+        }
+        if stage::suited_to(run) == Diagram::Steps {
+            assert_marks(id, steps, STEPS_MARKS);
+        }
+    }
+
     #[test]
-    fn every_card_fits_its_question_in_two_lines_and_has_literal_colours() {
+    fn every_card_has_a_fitting_question_literal_colours_and_its_own_marks() {
         for &(listed, ref run) in faultline_testkit::runs(Catalogue(CATALOGUE)) {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let card = write(listed, run, language);
@@ -91,9 +136,7 @@ mod tests {
                 assert!((1..=QUESTION_LINES_MAX).contains(&lines), "{id}: {lines} lines");
                 let is_named = |token: &str| card.contains(&format!("var(--{token})"));
                 assert!(!TOKENS.iter().any(|(token, ..)| is_named(token)), "{id}: a colour is only named");
-                assert!(card.matches("<path ").chain(card.matches("<rect ")).count() > 4, "{id}: no run is drawn");
-                let has_panel = matches!(Kind::of(run), Some(Kind::Queue | Kind::Ring | Kind::Shards { .. }));
-                assert!(!has_panel || card.contains("data-panel"), "{id}: the panel is missing");
+                assert_run_is_drawn(id, &card, run);
             }
         }
     }
