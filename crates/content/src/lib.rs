@@ -11,6 +11,7 @@ mod document;
 mod index;
 mod limits;
 mod programs;
+mod sandboxes;
 mod scenarios;
 #[cfg(test)]
 mod tests;

@@ -5,6 +5,7 @@
 
 use crate::document::{Document, Error, Node, Result, list};
 use crate::programs::{has_parameter, has_property};
+use crate::sandboxes;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The keys of a link that hold faults. Any other key must be a parameter, so a fault missing here fails the build.
@@ -18,7 +19,7 @@ const BASELINE_NONE: &str = "none";
 
 /// `program` is the `program.toml` of a protocol that is not written in Rust.
 pub fn compile(document: &Document, program: Option<&Document>) -> Result<String> {
-    let root = document.root().with_keys(&["suggestion", "baseline", "scenario"])?;
+    let root = document.root().with_keys(&["suggestion", "baseline", "scenario", "sandbox"])?;
     let mut compiler =
         Compiler { root, program: program.map(Document::root), assertions: BTreeMap::new(), used: BTreeSet::new() };
     let scenarios = root.entries_of("scenario")?.into_iter().map(|(id, node)| compiler.scenario(id, node));
@@ -34,13 +35,14 @@ pub fn compile(document: &Document, program: Option<&Document>) -> Result<String
         compiler.require_use("baseline", name, node)?;
         code += &format!("const BASELINE_{index}: &[Expectation] = &[{}];\n", compiler.expectations(node.entries()?)?);
     }
+    code += &sandboxes::compile(root, &mut compiler)?;
     for (condition, message) in &compiler.assertions {
         code += &format!("const _: () = assert!({condition}, \"{{}}\", {message:?});\n");
     }
     Ok(code)
 }
 
-struct Compiler<'a> {
+pub struct Compiler<'a> {
     root: Node<'a>,
     program: Option<Node<'a>>,
     /// Each condition with the message of its first use.
@@ -71,7 +73,7 @@ impl<'a> Compiler<'a> {
     }
 
     /// The fields of an entry that its link sets.
-    fn run(&mut self, query: Vec<(&str, &str, Node)>) -> Result<String> {
+    pub fn run(&mut self, query: Vec<(&str, &str, Node)>) -> Result<String> {
         let mut seed = "ScenarioSpec::EMPTY.seed".to_owned();
         let mut until = "ScenarioSpec::EMPTY.until".to_owned();
         let mut parameters = Vec::new();
@@ -147,13 +149,13 @@ impl<'a> Compiler<'a> {
         self.assertions.entry(condition).or_insert(message.to_string());
     }
 
-    fn property(&mut self, id: &str, node: Node) -> String {
+    pub fn property(&mut self, id: &str, node: Node) -> String {
         let message = node.error(format!("this protocol has no property `{id}`"));
         self.require(format!("has_property::<Owner>({id:?})"), |program| has_property(program, id), message);
         format!("{id:?}")
     }
 
-    fn parameter(&mut self, key: &str, value: &str, node: Node) -> String {
+    pub fn parameter(&mut self, key: &str, value: &str, node: Node) -> String {
         let message =
             node.error(format!("this protocol has no parameter `{key}`, or `{value}` is not one of its choices"));
         let in_rust = format!("has_parameter::<Owner>({key:?}, {value:?})");
@@ -181,7 +183,7 @@ pub fn verdict(word: &str, node: Node) -> Result<&'static str> {
 }
 
 /// A time as links write it. The simulator's own parser would have to be compiled a second time, for the build machine.
-fn micros(time: &str) -> Option<u64> {
+pub fn micros(time: &str) -> Option<u64> {
     const UNITS: [(&str, u64); 5] =
         [("us", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000), ("h", 3_600_000_000)];
     let (number, unit) = UNITS.iter().find_map(|(suffix, unit)| Some((time.strip_suffix(suffix)?, *unit)))?;

@@ -327,9 +327,8 @@ impl<'a> Table<'a> {
                 );
             }
             Fault::Intervention { key, .. } => {
-                let all = self.run.scenario.protocol.interventions();
                 let name =
-                    faultline_protocol::disk::custom_fault(all, key).map(|known| known.name.in_language(self.language));
+                    self.run.scenario.protocol.custom_fault(key).map(|known| known.name.in_language(self.language));
                 row.push_str(name.unwrap_or(key));
             }
             // These apply to a message and have no event of their own.

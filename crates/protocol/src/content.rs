@@ -4,7 +4,7 @@ use crate::definition::{Definition, is_same};
 use crate::parameter::ParameterKind;
 use crate::setting::Settings;
 
-/// Declares the module `scenarios`, with `ENTRIES`, `FIRST` and `ANNOTATIONS`, from the content files in the protocol's folder.
+/// Declares the module `scenarios`, with `ENTRIES`, `FIRST`, `SANDBOXES` and `ANNOTATIONS`, from the content files in the protocol's folder.
 #[macro_export]
 macro_rules! scenarios {
     ($protocol:ident, $folder:literal) => {

@@ -7,6 +7,7 @@ use super::protocol::{ArrowLabel, BeginsCharting, ShownBy};
 use super::setting::Settings;
 use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
 use crate::annotation::AnnotationTable;
+use crate::sandbox::Sandbox;
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
@@ -34,6 +35,8 @@ pub trait Definition: Sync {
     #[doc(alias = "CUSTOM_FAULTS")]
     const INTERVENTIONS: &'static [CustomFault] = &[];
     const REQUESTS: &'static [&'static str] = &[];
+    const OPERATIONS: &'static [CustomFault] = &[];
+    const SANDBOXES: &'static [Sandbox] = &[];
     const PROPERTIES: &'static [Property];
     const SERVICE_PROPERTIES: &'static [&'static str] = &[];
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[];
@@ -160,6 +163,12 @@ impl<D: Definition> Protocol for D {
     }
     fn requests(&self) -> &'static [&'static str] {
         D::REQUESTS
+    }
+    fn operations(&self) -> &'static [CustomFault] {
+        D::OPERATIONS
+    }
+    fn sandboxes(&self) -> &'static [Sandbox] {
+        D::SANDBOXES
     }
     fn topology(&self, values: &Values) -> Topology {
         D::topology(&D::Settings::of(values))

@@ -15,6 +15,7 @@ pub mod parameter;
 pub mod placement;
 pub mod prelude;
 pub mod protocol;
+pub mod sandbox;
 pub mod setting;
 mod source;
 

@@ -137,19 +137,34 @@ impl Parameter {
 
 /// The values of all of a protocol's parameters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Values(SortedMap<&'static str, Value>);
+pub struct Values {
+    by_key: SortedMap<&'static str, Value>,
+    is_sandbox: bool,
+}
 
 impl Values {
     pub fn defaults(parameters: &'static [Parameter]) -> Values {
-        Values(map_of(parameters.iter().map(|parameter| (parameter.key, parameter.default()))))
+        let by_key = map_of(parameters.iter().map(|parameter| (parameter.key, parameter.default())));
+        Values { by_key, is_sandbox: false }
+    }
+
+    /// The same values for a [sandbox](crate::sandbox), whose operations replace the protocol's workload. This is not a
+    /// parameter, because searches vary those, and would report a run without requests as a fix.
+    #[must_use]
+    pub fn in_sandbox(self) -> Values {
+        Values { is_sandbox: true, ..self }
+    }
+
+    pub fn is_sandbox(&self) -> bool {
+        self.is_sandbox
     }
 
     pub fn set(&mut self, key: &'static str, value: Value) {
-        self.0.insert(key, value);
+        self.by_key.insert(key, value);
     }
 
     pub fn get(&self, key: &str) -> Option<Value> {
-        self.0.get(key).copied()
+        self.by_key.get(key).copied()
     }
 
     /// The value of a number parameter.

@@ -9,6 +9,7 @@ pub use super::parameter::{Choice, Choices, Parameter};
 pub use super::protocol::{
     Argument, ArgumentKind, ArrowLabel, CustomFault, EventContext, Family, Protocol, Term, term,
 };
+pub use super::sandbox::Sandbox;
 pub use super::setting::Settings as _;
 pub use super::setting::{DURATION_MAX, Setting, choice, either, mistakes, number, off, on, time, unless, word, wrong};
 #[doc(hidden)]

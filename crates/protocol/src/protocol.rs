@@ -9,6 +9,8 @@ use super::parameter::{Parameter, Values};
 use super::placement::Hashing;
 use super::source::Source;
 use crate::annotation::AnnotationTable;
+use crate::disk;
+use crate::sandbox::Sandbox;
 use faultline_check::chart::Charting;
 use faultline_check::measure::{Measure, measures};
 use faultline_check::{Property, View};
@@ -255,6 +257,14 @@ pub trait Protocol: Sync {
     fn requests(&self) -> &'static [&'static str] {
         &[]
     }
+    /// What the user can do in a sandbox, such as acquiring a lock. Links and roles treat operations like custom faults,
+    /// but no search injects them.
+    fn operations(&self) -> &'static [CustomFault] {
+        &[]
+    }
+    fn sandboxes(&self) -> &'static [Sandbox] {
+        &[]
+    }
     fn topology(&self, values: &Values) -> Topology;
     fn properties(&self) -> &'static [Property];
     /// The faults under which the properties are guaranteed. `topology` is that of these values.
@@ -352,5 +362,13 @@ pub trait Protocol: Sync {
     fn folder(&self) -> String {
         let path = std::any::type_name::<Self>().trim_start_matches("faultline_");
         path.split("::").take(2).collect::<Vec<_>>().join("/")
+    }
+}
+
+impl dyn Protocol + '_ {
+    /// The custom fault, disk fault or operation with this key.
+    pub fn custom_fault(&self, key: &str) -> Option<&'static CustomFault> {
+        let operation = || self.operations().iter().find(|operation| operation.key == key);
+        disk::custom_fault(self.interventions(), key).or_else(operation)
     }
 }

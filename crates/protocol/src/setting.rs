@@ -176,7 +176,11 @@ macro_rules! settings {
     }) => {
         $(#[$about])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        $visible struct $name { $($(#[$doc])* pub $field: $type,)* }
+        $visible struct $name {
+            $($(#[$doc])* pub $field: $type,)*
+            /// Whether the user's operations replace the workload.
+            pub is_sandbox: bool,
+        }
 
         impl $crate::setting::Settings for $name {
             const PARAMETERS: &'static [$crate::Parameter] = &[$({
@@ -185,7 +189,7 @@ macro_rules! settings {
             },)*];
 
             fn of(values: &$crate::Values) -> $name {
-                $name { $($field: {
+                $name { is_sandbox: values.is_sandbox(), $($field: {
                     const SETTING: $crate::setting::Setting<$type> = $setting;
                     SETTING.of(values)
                 },)* }

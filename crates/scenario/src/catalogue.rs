@@ -5,6 +5,7 @@ use super::notation::Notation;
 use super::parsing::nearest;
 use super::{About, Scenario};
 use faultline_check::Verdict;
+use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
 use std::iter;
@@ -40,14 +41,23 @@ impl Catalogue {
         self.protocols().flat_map(scenarios_of)
     }
 
+    pub fn sandboxes(self) -> impl Iterator<Item = Listed> {
+        self.protocols().flat_map(sandboxes_of)
+    }
+
     /// One protocol's scenarios. Unlike filtering [`Catalogue::entries`], this loads no other protocol's chunk.
     pub fn scenarios_in(self, protocol: &dyn Protocol) -> impl Iterator<Item = Listed> + use<> {
         self.protocol(protocol.id()).into_iter().flat_map(scenarios_of)
     }
 
-    /// The scenario with this ID. Protocols whose ID is a prefix of it are searched first, so that the page need not
+    /// The scenario or sandbox with this ID. Protocols whose ID is a prefix of it are searched first, so that the page need not
     /// load every protocol's chunk to open one scenario.
     pub fn find(self, id: &str) -> Option<Listed> {
+        if id.ends_with(ID_SUFFIX) {
+            let named = self.protocols().filter(|protocol| id.starts_with(protocol.id()));
+            return named.flat_map(sandboxes_of).find(|listed| listed.entry.id == id);
+        }
+
         let of = |named| {
             self.protocols().filter(move |protocol| id.starts_with(protocol.id()) == named).flat_map(scenarios_of)
         };
@@ -75,7 +85,7 @@ impl Catalogue {
 
     /// The scenario whose ID is closest to a misspelt one. A protocol ID selects that protocol's first scenario.
     pub fn nearest(self, id: &str) -> Option<Listed> {
-        let ids = self.scenarios().map(|listed| listed.entry.id);
+        let ids = self.scenarios().chain(self.sandboxes()).map(|listed| listed.entry.id);
         let known = nearest(id, ids.chain(self.protocols().map(|protocol| protocol.id())))?;
         self.find(known).or_else(|| self.protocol(known).and_then(|protocol| scenarios_of(protocol).next()))
     }
@@ -92,7 +102,17 @@ pub(super) fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Ite
     iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
 }
 
+fn sandboxes_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
+    protocol.sandboxes().iter().map(move |sandbox| Listed { protocol, entry: &sandbox.spec })
+}
+
 impl Scenario {
+    /// The sandbox that this scenario is played in.
+    pub fn sandbox(&self) -> Option<&'static Sandbox> {
+        let origin = self.origin.filter(|_| self.values.is_sandbox())?;
+        self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.entry.id)
+    }
+
     /// The catalogue scenario that this one is, however the user arrived at it and however long it runs.
     pub(crate) fn listed(&self) -> Option<Listed> {
         let about = self.about.as_ref()?.property;
@@ -114,6 +134,9 @@ impl Listed {
         let Listed { protocol, entry } = self;
         let mut scenario =
             Scenario { seed: entry.seed, until: entry.until, origin: Some(self), ..Scenario::of(protocol) };
+        if entry.id.ends_with(ID_SUFFIX) {
+            scenario.values = scenario.values.in_sandbox();
+        }
         for (key, value) in entry.parameters {
             let parameter = protocol.parameters().iter().find(|parameter| parameter.key == *key);
             let parameter = parameter.unwrap_or_else(|| panic!("{}: no parameter {key}", entry.id));

@@ -12,6 +12,7 @@ pub mod figures;
 pub(crate) mod fixture;
 pub mod key_event;
 pub mod link;
+pub mod live;
 pub mod monitors;
 pub mod narration;
 pub mod next;

@@ -49,7 +49,7 @@ pub struct RunMonitors {
     monitored: Vec<Monitored>,
     witnessed: Vec<(NodeId, Condition)>,
     /// The scenario's horizon.
-    until: Instant,
+    pub(super) until: Instant,
     /// When the state of any property last changed.
     pub(super) last_change: Instant,
     /// The limit of the interpreter that has ended the run.

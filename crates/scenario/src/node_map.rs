@@ -1,7 +1,7 @@
 //! Mapping of faults between two topologies of one protocol. A `NodeId` is an index, so it shifts when a parameter adds
 //! or removes nodes; names are stable.
 
-use faultline_protocol::{Protocol, disk};
+use faultline_protocol::Protocol;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
 use faultline_sim::schedule::Scheduled;
@@ -34,7 +34,7 @@ impl NodeMap<'_> {
             }
         }
         if let Fault::Intervention { node, key, .. } = &fault {
-            disk::custom_fault(self.protocol.interventions(), key).filter(|known| (known.applies)(*node, self.to))?;
+            self.protocol.custom_fault(key).filter(|known| (known.applies)(*node, self.to))?;
         }
         Some(fault)
     }

@@ -2,12 +2,21 @@
 //! into slices.
 
 use super::run::{Run, Scene};
+use faultline_protocol::EventContext;
 use faultline_sim::driver::Driver;
-use faultline_sim::trace::EventIndex;
+use faultline_sim::trace::{EventIndex, StepIndex};
+use faultline_sim::world::World;
 
 /// The cached replay state of one run; initially empty.
 #[derive(Default)]
 pub struct Replay(Option<Driver>);
+
+impl Replay {
+    /// The state that the last replay has reached.
+    pub(super) fn world(&self) -> Option<&World> {
+        self.0.as_ref().map(Driver::world)
+    }
+}
 
 impl Run {
     /// The simulator just after an event and its effects; `None` if the run was made in the worker.
@@ -24,15 +33,41 @@ impl Run {
     pub fn approach(&self, replay: &mut Replay, event: EventIndex, events_max: u32) -> Option<Scene> {
         let event = event.min(self.len().checked_sub(1)?);
         let target = self.trace.events[event as usize];
-        let nearest = self.snapshots.partition_point(|driver| driver.steps() <= target).checked_sub(1)?;
-        let snapshot = &self.snapshots[nearest];
-        let is_usable = |driver: &Driver| (snapshot.steps()..=target).contains(&driver.steps());
-        let mut driver = replay.0.take().filter(is_usable).unwrap_or_else(|| snapshot.clone());
+        let mut driver = self.driver_near(replay, target)?;
         let limit = self.trace.events.get(driver.events().saturating_add(events_max) as usize);
         driver.replay_to(limit.map_or(target, |step| target.min(*step)));
         let scene = (driver.steps() >= target).then(|| self.next_scene(event, &mut driver));
         replay.0 = Some(driver);
         scene
+    }
+
+    /// Replays to the end of an event, and looks at it. `None` for a run that was made in the worker.
+    pub(super) fn inspect<T>(
+        &self,
+        replay: &mut Replay,
+        event: EventIndex,
+        look: impl FnOnce(&EventContext, &World) -> T,
+    ) -> Option<T> {
+        let target = *self.trace.events.get(event as usize)?;
+        let mut driver = self.driver_near(replay, target)?;
+        driver.replay_to(target);
+
+        let before = driver.nodes().to_vec();
+        driver.replay_to(self.end_of(event));
+
+        let Run { trace, topology, .. } = self;
+        let seen =
+            look(&EventContext { trace, event, before: &before, after: driver.nodes(), topology }, driver.world());
+        replay.0 = Some(driver);
+        Some(seen)
+    }
+
+    /// The cached state or the snapshot that is closest before a step.
+    fn driver_near(&self, replay: &mut Replay, target: StepIndex) -> Option<Driver> {
+        let nearest = self.snapshots.partition_point(|driver| driver.steps() <= target).checked_sub(1)?;
+        let snapshot = &self.snapshots[nearest];
+        let is_usable = |driver: &Driver| (snapshot.steps()..=target).contains(&driver.steps());
+        Some(replay.0.take().filter(is_usable).unwrap_or_else(|| snapshot.clone()))
     }
 }
 

@@ -362,6 +362,13 @@ impl IncrementalRun {
         self.driver.now()
     }
 
+    /// Moves the scenario's horizon, which must not be in the past.
+    pub(super) fn stop_at(&mut self, until: Instant) {
+        self.scenario.until = until.since(Instant::START);
+        self.recording.watcher.until = until;
+        self.snapshots.iter_mut().chain([&mut self.driver]).for_each(|driver| driver.stop_at(until));
+    }
+
     /// A fingerprint of the state at the end of an instant, for cycle detection. `None` within an instant, or if
     /// randomness or pending faults could make equal states diverge.
     pub(super) fn cycle_fingerprint(&self) -> Option<u64> {

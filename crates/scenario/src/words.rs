@@ -105,7 +105,7 @@ impl<'a> Words<'a> {
 
     /// A protocol-specific fault with its arguments: "An operator forces abort (transaction 1)".
     pub fn custom_fault(&self, key: &'static str, arguments: &[u32]) -> Text {
-        let Some(declared) = faultline_protocol::disk::custom_fault(self.protocol.interventions(), key) else {
+        let Some(declared) = self.protocol.custom_fault(key) else {
             return Text::same(key);
         };
         if arguments.is_empty() {

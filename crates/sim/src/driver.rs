@@ -123,6 +123,11 @@ impl Driver {
         self
     }
 
+    /// Moves the horizon, which must not be in the past.
+    pub fn stop_at(&mut self, until: Instant) {
+        self.until = until;
+    }
+
     pub fn world(&self) -> &World {
         &self.world
     }

@@ -1,5 +1,6 @@
 //! Test support: the checks that every protocol must pass, and helpers for the tests of single protocols.
 
+mod player;
 pub mod registry;
 
 pub use faultline_check::PropertySpec;
@@ -10,6 +11,7 @@ pub use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
+pub use player::Player;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::sync::{Mutex, OnceLock};

@@ -142,7 +142,7 @@ pub fn term(protocol: &dyn Protocol, kind: &str, language: Language) -> String {
 
 /// A custom fault's name: its short term, or else its button's label.
 pub fn custom_fault(protocol: &dyn Protocol, key: &str, language: Language) -> String {
-    let named = faultline_protocol::disk::custom_fault(protocol.interventions(), key);
+    let named = protocol.custom_fault(key);
     match (protocol.terms().iter().any(|term| term.kind == key), named) {
         (false, Some(custom_fault)) => custom_fault.name.in_language(language).to_string(),
         _ => term(protocol, key, language),

@@ -69,10 +69,12 @@ pub enum Diagram {
     Timeline,
     /// Only what the run is about: its ring, queue, logs or charts, or else the state of its nodes.
     Subject,
+    /// The system at the playhead: its nodes, timers and messages in flight.
+    Live,
 }
 
 impl Diagram {
-    pub const ALL: [Diagram; 3] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject];
+    pub const ALL: [Diagram; 4] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject, Diagram::Live];
 
     /// Its key in links. It is not reserved: a parameter with this name takes precedence.
     pub const KEY: &str = "picture";
@@ -82,6 +84,7 @@ impl Diagram {
             Diagram::Steps => "steps",
             Diagram::Timeline => "timeline",
             Diagram::Subject => "subject",
+            Diagram::Live => "live",
         }
     }
 }

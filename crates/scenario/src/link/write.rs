@@ -25,6 +25,11 @@ impl fmt::Display for Link {
 impl Link {
     /// The catalogue scenario that the text is relative to, if it has the same protocol.
     fn listed(&self) -> Option<Listed> {
+        // Only its ID says that a run is played in a sandbox.
+        if self.scenario.values.is_sandbox() {
+            return self.scenario.origin;
+        }
+
         let protocol = self.scenario.protocol;
         self.entry.and_then(|spec| scenarios_of(protocol).find(|own| own.entry.id == spec.id))
     }

@@ -3,7 +3,6 @@
 use super::{FAULTS, Notation};
 use crate::alias;
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
-use faultline_protocol::disk;
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::fault::{Fault, GROUPS_MAX, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
@@ -263,9 +262,11 @@ impl Notation<'_> {
         let (node, point) = self.target(target)?;
         let mut parts = what.split_all('.');
         let key = parts.next().unwrap_or(what);
-        let declared = self.protocol.interventions();
-        let keys = declared.iter().map(|custom_fault| custom_fault.key);
-        let custom_fault = disk::custom_fault(declared, alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
+        let declared = self.protocol.interventions().iter().chain(self.protocol.operations());
+        let keys = declared.map(|custom_fault| custom_fault.key);
+        let custom_fault = self
+            .protocol
+            .custom_fault(alias::resolve(key.text(), keys.clone()).unwrap_or(key.text()))
             .ok_or_else(|| self.unknown(key, keys))?;
         if !(custom_fault.applies)(node, self.topology) {
             let name = self.topology.display_name(node);

@@ -59,7 +59,7 @@ pub fn all_text_is_bilingual(catalogue: Catalogue) {
                 choices.iter().for_each(|choice| named(&what, &choice.name));
             }
         }
-        for custom_fault in protocol.interventions() {
+        for custom_fault in protocol.interventions().iter().chain(protocol.operations()) {
             in_both_languages(custom_fault.key, &custom_fault.name);
             in_both_languages(custom_fault.key, &custom_fault.help);
             custom_fault.arguments.iter().for_each(|argument| named(argument.key, &argument.name));

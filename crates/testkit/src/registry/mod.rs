@@ -3,6 +3,7 @@
 
 pub mod declarations;
 pub mod golden;
+pub mod sandboxes;
 pub mod stories;
 mod text;
 pub mod timing;
@@ -22,6 +23,9 @@ macro_rules! registry_tests {
             declarations::scenario_links_round_trip,
             declarations::faults_use_canonical_syntax_and_have_descriptions,
             declarations::suggestions_are_valid,
+            sandboxes::a_sandbox_starts_small_and_healthy,
+            sandboxes::every_sandbox_control_works,
+            sandboxes::a_sandbox_link_replays_random_play,
             titles::every_question_stands_alone,
             stories::every_scenario_rests_on_its_declared_event,
             stories::every_annotation_is_in_the_picture,

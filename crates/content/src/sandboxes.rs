@@ -1,0 +1,82 @@
+//! Compiles the `[sandbox.<id>]` tables of `scenarios.toml`. Node IDs and operations need a run, so the family's tests
+//! check them.
+
+use crate::document::{Node, Result, list};
+use crate::scenarios::{Compiler, micros};
+
+const MODULE: &str = "faultline_protocol::sandbox";
+
+/// Empty if the protocol has no sandbox.
+pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
+    let all = list(root.entries_of("sandbox")?, |(id, node)| sandbox(id, node, compiler))?;
+    Ok(if all.is_empty() { all } else { format!("pub static SANDBOXES: &[Sandbox] = &[{all}];\n") })
+}
+
+fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
+    node.with_keys(&["title", "hint", "subjects", "about", "run", "warm-up", "outage", "tiers", "control"])?;
+    if !id.ends_with("-sandbox") {
+        return Err(node.error("a sandbox's ID ends with `-sandbox`"));
+    }
+
+    let title = node.get("title")?.text()?;
+    let hint = node.get("hint")?.text()?;
+    let about = compiler.property(node.get("about")?.str()?, node.get("about")?);
+    let run = compiler.run(node.optional("run").map_or(Ok(Vec::new()), Node::query)?)?;
+    let spec = format!(
+        "ScenarioSpec {{ id: {id:?}, question: {title}, answer: {hint}, about: {about}, {run} \
+         rests_on: None, suggestions: &[], expected: Expectations::of(&[]) }}"
+    );
+
+    let warm_up = node.optional("warm-up").map_or(Ok("Span::ZERO".to_owned()), span)?;
+    let outage = span(node.get("outage")?)?;
+    let tiers = list(node.get("tiers")?.items()?, Node::literal)?;
+    let controls = list(node.get("control")?.items()?, |node| control(node, compiler))?;
+    Ok(format!("Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], &[{controls}])"))
+}
+
+fn span(node: Node) -> Result<String> {
+    let micros = micros(node.str()?).ok_or_else(|| node.error("expected a time such as 12ms or 1.5s"))?;
+    Ok(format!("Span::micros({micros})"))
+}
+
+fn control(node: Node, compiler: &mut Compiler) -> Result<String> {
+    let name = || node.get("name")?.text();
+    let variant = if let Some(alternatives) = node.optional("either") {
+        node.with_keys(&["either"])?;
+        format!("Button(&[{}])", list(alternatives.items()?, command)?)
+    } else if let Some(items) = node.optional("menu") {
+        node.with_keys(&["name", "menu"])?;
+        format!("Menu({}, &[{}])", name()?, list(items.items()?, command)?)
+    } else if let Some(key) = node.optional("set") {
+        node.with_keys(&["name", "set", "values"])?;
+        let values = list(node.get("values")?.items()?, |value| {
+            compiler.parameter(key.str()?, value.str()?, value);
+            value.literal()
+        })?;
+        format!("Setting({}, {}, &[{values}])", name()?, key.literal()?)
+    } else {
+        format!("Button(&[{}])", command(node)?)
+    };
+    Ok(format!("{MODULE}::Control::{variant}"))
+}
+
+fn command(node: Node) -> Result<String> {
+    let mut entries = node.with_keys(&["name", "do", "crash", "pause"])?.entries()?;
+    entries.retain(|(key, _)| *key != "name");
+
+    let variant = match entries[..] {
+        [("do", operations)] => format!("Do(&[{}])", list(operations.items()?, Node::literal)?),
+        [("crash", role)] => format!("Crash({})", condition(role)?),
+        [("pause", role)] => format!("Pause({})", condition(role)?),
+        _ => return Err(node.error("a button has exactly one of do, crash and pause")),
+    };
+    Ok(format!("({}, {MODULE}::Command::{variant})", node.get("name")?.text()?))
+}
+
+fn condition(role: Node) -> Result<&'static str> {
+    match role.str()? {
+        "leader" => Ok("ConditionKind::Leads"),
+        "holder" => Ok("ConditionKind::Holds"),
+        other => Err(role.error(format!("unknown role `{other}`; expected leader or holder"))),
+    }
+}

@@ -1,0 +1,221 @@
+//! What the user can do at the playhead: the toolbar, and the menus of nodes and messages.
+
+use super::active_faults;
+use super::input::{Input, NOW};
+use crate::notation::Notation;
+use crate::run::Run;
+use crate::window::outlasting;
+use crate::words::span;
+use faultline_protocol::sandbox::{Command, Control};
+use faultline_protocol::{CustomFault, ParameterKind};
+use faultline_sim::fault::Fault;
+use faultline_sim::show::ConditionKind;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
+use faultline_sim::world::World;
+use faultline_text::{Text, say};
+
+/// A short delay, in typical latencies. It lets a few round trips overtake the message.
+const DELAY_LATENCIES: u64 = 8;
+
+/// A button or a menu item.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Choice {
+    pub name: Text,
+    /// `None` while it would have no effect.
+    pub input: Option<Input>,
+}
+
+/// An item of the toolbar.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Tool {
+    Button(Choice),
+    Menu(Text, Vec<Choice>),
+    /// The values of a parameter. The current one has no input.
+    Select(Text, Vec<Choice>),
+    /// The same for a number.
+    Slider(Text, Vec<Choice>),
+}
+
+impl Tool {
+    pub fn name(&self) -> &Text {
+        match self {
+            Tool::Button(Choice { name, .. }) | Tool::Menu(name, _) | Tool::Select(name, _) | Tool::Slider(name, _) => {
+                name
+            }
+        }
+    }
+
+    pub fn choices(&self) -> &[Choice] {
+        match self {
+            Tool::Button(choice) => std::slice::from_ref(choice),
+            Tool::Menu(_, choices) | Tool::Select(_, choices) | Tool::Slider(_, choices) => choices,
+        }
+    }
+}
+
+/// The controls just after one event.
+pub struct Controls<'a> {
+    pub(super) run: &'a Run,
+    pub(super) event: EventIndex,
+    /// `None` for a run that was made in the worker. Every operation is then offered.
+    pub(super) world: Option<&'a World>,
+}
+
+fn inject(name: Text, fault: Fault) -> Choice {
+    Choice { name, input: Some(Input::Inject(fault)) }
+}
+
+impl Controls<'_> {
+    /// A sandbox's controls, or a program's actions.
+    pub fn toolbar(&self) -> Vec<Tool> {
+        let protocol = self.run.scenario.protocol;
+        match self.run.scenario.sandbox() {
+            Some(sandbox) => sandbox.controls.iter().filter_map(|control| self.tool(control)).collect(),
+            None if protocol.source().is_none() => Vec::new(),
+            None => protocol.interventions().iter().map(|action| self.action(action)).collect(),
+        }
+    }
+
+    /// Restarts or resumes the node that has stopped last.
+    pub fn recovery(&self) -> Option<Choice> {
+        let Stretch { node, what, .. } = self.stretches().rfind(|it| !matches!(it.what, StretchKind::Condition(_)))?;
+        let name = self.run.topology.display_name(*node);
+        Some(match what {
+            StretchKind::Down => {
+                inject(say!("Restart {name}", "重启{name:#}"), Fault::Restart { node: *node, place: NOW })
+            }
+            _ => Choice { name: say!("Resume {name}", "恢复{name:#}"), input: Some(Input::Resume(*node)) },
+        })
+    }
+
+    pub fn heal(&self) -> Option<Choice> {
+        let is_partitioned =
+            active_faults(self.run, self.event).any(|(_, it, _)| matches!(it, Fault::Partition { .. }));
+        is_partitioned.then_some(Choice { name: Text::new("Heal partition", "恢复网络"), input: Some(Input::Heal) })
+    }
+
+    pub fn of_node(&self, node: NodeId) -> Vec<Choice> {
+        if self.is(node, &StretchKind::Down) {
+            return vec![inject(Text::new("Restart", "重启"), Fault::Restart { node, place: NOW })];
+        }
+
+        let pause = if self.is(node, &StretchKind::Paused) {
+            Choice { name: Text::new("Resume", "恢复运行"), input: Some(Input::Resume(node)) }
+        } else {
+            let lasting = self.outage();
+            let duration = span(lasting);
+            inject(say!("Pause for {duration}", "停顿 {duration}（如 GC）"), Fault::Pause { node, place: NOW, lasting })
+        };
+        let crash = inject(Text::new("Crash", "宕机"), Fault::Crash { node, place: NOW });
+        let isolate = Choice {
+            name: Text::new("Isolate", "隔离（网络分区）"),
+            input: Input::partition(self.run, &[node]),
+        };
+
+        let protocol = self.run.scenario.protocol;
+        let own = protocol.operations().iter().chain(protocol.interventions());
+        let own = own.filter(|it| it.arguments.is_empty() && (it.applies)(node, &self.run.topology));
+        let own = own.map(|it| Choice { name: it.name.clone(), input: self.operation(node, it) });
+        [crash, pause, isolate].into_iter().chain(own).filter(|choice| choice.input.is_some()).collect()
+    }
+
+    /// A connection retransmits a dropped message, so one on a connection can only be delayed.
+    pub fn of_message(&self, index: MessageIndex) -> Vec<Choice> {
+        let Some(sent) = self.run.trace.messages.get(index as usize) else { return Vec::new() };
+        let message = sent.name;
+        let drop = Some(Fault::Drop { message }).filter(|it| !sent.connected && !self.run.scenario.faults.contains(it));
+
+        let delays = [self.run.topology.base_latency.times(DELAY_LATENCIES), self.outage()].map(|by| {
+            let delay = span(by);
+            inject(say!("Delay by {delay}", "延迟 {delay}"), Fault::Delay { message, by })
+        });
+        drop.map(|drop| inject(Text::new("Drop", "丢弃"), drop)).into_iter().chain(delays).collect()
+    }
+
+    fn tool(&self, control: &'static Control) -> Option<Tool> {
+        let choice = |(name, command): &(Text, Command)| Choice { name: name.clone(), input: self.command(command) };
+        match control {
+            Control::Button(alternatives) => {
+                let possible = alternatives.iter().map(choice).find(|choice| choice.input.is_some());
+                possible.or_else(|| alternatives.first().map(choice)).map(Tool::Button)
+            }
+            Control::Menu(name, items) => Some(Tool::Menu(name.clone(), items.iter().map(choice).collect())),
+            Control::Setting(name, key, values) => self.setting(name, key, values),
+            _ => None,
+        }
+    }
+
+    /// A setting that has no effect with the others has no choices.
+    fn setting(&self, name: &Text, key: &'static str, offered: &[&str]) -> Option<Tool> {
+        let protocol = self.run.scenario.protocol;
+        let values = &self.run.scenario.values;
+        let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
+
+        let offered = offered.iter().filter_map(|text| parameter.parse(text).ok());
+        let choices = offered.filter(|_| protocol.applies(values, key)).map(|value| Choice {
+            name: parameter.named(value),
+            input: (values.get(key) != Some(value)).then_some(Input::Set(key, value)),
+        });
+        let tool = if matches!(parameter.kind, ParameterKind::Choice(_)) { Tool::Select } else { Tool::Slider };
+        Some(tool(name.clone(), choices.collect()))
+    }
+
+    /// A menu of nodes if several have the action.
+    fn action(&self, action: &'static CustomFault) -> Tool {
+        let topology = &self.run.topology;
+        let nodes = (0..topology.nodes.len() as u8).map(NodeId).filter(|node| (action.applies)(*node, topology));
+        let choice = |node| Choice { name: topology.display_name(node), input: self.operation(node, action) };
+
+        let name = action.name.clone();
+        match <[Choice; 1]>::try_from(nodes.map(choice).collect::<Vec<_>>()) {
+            Ok([only]) => Tool::Button(Choice { name, ..only }),
+            Err(choices) => Tool::Menu(name, choices),
+        }
+    }
+
+    fn command(&self, command: &Command) -> Option<Input> {
+        let notation = Notation::new(self.run.scenario.protocol, &self.run.topology);
+        let parsed = |text: &&str| notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok();
+        let fault = match command {
+            Command::Do(operations) => operations.iter().filter_map(parsed).find(|fault| self.accepts(fault))?,
+            Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, place: NOW },
+            Command::Pause(kind) => Fault::Pause { node: self.node_that(*kind)?, place: NOW, lasting: self.outage() },
+            _ => return None,
+        };
+        Some(Input::Inject(fault))
+    }
+
+    fn operation(&self, node: NodeId, declared: &'static CustomFault) -> Option<Input> {
+        let arguments = declared.arguments.iter().map(|argument| argument.minimum).collect();
+        let fault = Fault::Intervention { node, place: NOW, key: declared.key, arguments };
+        self.accepts(&fault).then_some(Input::Inject(fault))
+    }
+
+    fn accepts(&self, fault: &Fault) -> bool {
+        let Fault::Intervention { node, key, arguments, .. } = fault else { return false };
+        self.world.is_none_or(|world| world.accepts(*node, key, arguments))
+    }
+
+    fn outage(&self) -> Span {
+        self.run.scenario.sandbox().map_or_else(|| outlasting(&self.run.scenario), |sandbox| sandbox.outage)
+    }
+
+    fn node_that(&self, kind: ConditionKind) -> Option<NodeId> {
+        let having = self.stretches().filter(|it| matches!(&it.what, StretchKind::Condition(it) if it.kind == kind));
+        having
+            .map(|it| it.node)
+            .rfind(|node| !self.is(*node, &StretchKind::Down) && !self.is(*node, &StretchKind::Paused))
+    }
+
+    fn is(&self, node: NodeId, what: &StretchKind) -> bool {
+        self.stretches().any(|stretch| stretch.node == node && stretch.what == *what)
+    }
+
+    /// Those in progress, the oldest first.
+    fn stretches(&self) -> impl DoubleEndedIterator<Item = &Stretch> {
+        self.run.trace.stretches.iter().filter(|it| it.from <= self.event && it.to.is_none_or(|to| self.event < to))
+    }
+}

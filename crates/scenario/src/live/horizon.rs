@@ -1,0 +1,48 @@
+//! A sandbox keeps running: its horizon stays a few hundred events ahead of the playhead.
+
+use crate::Scenario;
+use crate::run::{IncrementalRun, Run};
+use crate::story;
+use faultline_sim::driver::Limits;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
+use faultline_sim::trace::{Ending, EventIndex};
+
+/// How many events are simulated beyond the playhead and the last input.
+const EVENTS_AHEAD: EventIndex = 400;
+/// The last instant is simulated in full, and the run must still be short enough for Steps.
+pub const EVENTS_MAX: EventIndex = story::EVENTS_MAX - 1_000;
+
+/// Simulates a scenario some way beyond `now`, and sets its horizon there.
+pub fn run_beyond(scenario: Scenario, now: Instant) -> Run {
+    let time = |fault: &Fault| if let InjectionPoint::At(at) = fault.injection_point()? { Some(at) } else { None };
+    let last_input = scenario.faults.iter().filter_map(time).fold(now, Instant::max);
+    let planned = Instant::START + scenario.until;
+
+    let limits = Limits { events_max: 2 * story::EVENTS_MAX, ..Limits::default() };
+    let mut run = IncrementalRun::new(Scenario { until: Span::micros(TIME_MAX_MICROS), ..scenario }, limits);
+    let mut wanted = EVENTS_AHEAD;
+    let mut has_ended = false;
+    while !has_ended && run.events() < wanted {
+        has_ended = run.advance(1);
+        if run.now() <= last_input {
+            wanted = (run.events() + EVENTS_AHEAD).min(EVENTS_MAX);
+        }
+    }
+
+    run.stop_at(if has_ended { planned.max(run.now()) } else { run.now() });
+    while !run.advance(u32::MAX) {}
+    run.finish()
+}
+
+/// Whether a sandbox has used up its events or its time.
+pub fn is_at_limit(run: &Run) -> bool {
+    let is_out_of_time = run.trace.end().as_micros() > TIME_MAX_MICROS / 2;
+    run.ending.is_limit() || run.len() >= EVENTS_MAX || is_out_of_time
+}
+
+/// Whether a sandbox's playhead is so near its horizon that more should be simulated.
+pub fn is_near(run: &Run, playhead: EventIndex) -> bool {
+    let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon && !is_at_limit(run);
+    can_continue && playhead + EVENTS_AHEAD / 2 >= run.len()
+}

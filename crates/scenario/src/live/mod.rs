@@ -1,0 +1,32 @@
+//! A run as it plays: its pace, what is in progress at the playhead, and what the user can do there.
+//!
+//! There is no second engine. An [`Input`] becomes a fault or an operation of the scenario, which is then simulated again.
+
+mod captions;
+mod controls;
+pub mod horizon;
+mod input;
+mod moment;
+mod pace;
+mod timers;
+
+pub use captions::Caption;
+pub use controls::{Choice, Controls, Tool};
+pub use input::{Applied, Input};
+pub use moment::{Flight, Moment, Observer};
+pub use pace::Pace;
+pub use timers::Countdown;
+
+use crate::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, StepKind};
+
+/// The faults that have begun by this event and have not been healed, each with its index and its start.
+fn active_faults(run: &Run, event: EventIndex) -> impl Iterator<Item = (usize, &Fault, Instant)> {
+    let end = run.end_of(event);
+    run.scenario.faults.iter().zip(&run.trace.struck).enumerate().filter_map(move |(index, (fault, steps))| {
+        let latest = run.trace.steps[*steps.iter().rfind(|step| **step < end)? as usize];
+        matches!(latest.kind, StepKind::Strike(_)).then_some((index, fault, latest.at))
+    })
+}
