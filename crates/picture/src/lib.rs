@@ -10,7 +10,9 @@ pub mod flow;
 pub mod history;
 mod inline_style;
 pub mod interval;
+pub mod live;
 pub mod log;
+#[doc(hidden)]
 pub mod map;
 pub mod marks;
 pub mod opening;

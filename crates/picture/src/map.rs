@@ -1,4 +1,4 @@
-//! The topology map: node positions, and the messages in flight between them.
+//! The topology map: node positions, and the messages in flight between them. [`crate::live`] has replaced it on the page.
 //!
 //! Clients are on the left, coordinators in the middle and data nodes on the right. On a narrow screen the first two
 //! share the left column.

@@ -6,13 +6,13 @@ use super::{Axis, Scale};
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 
-/// The frame on which the front page opens, in a picture of this width and height. It needs the page's style sheet.
+/// The timeline's resting frame, in a picture of this width and height. It needs the page's style sheet.
 pub fn opening(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
     let (axis, layout) = lay_out(run, orientation, size);
     draw(run, &axis, &layout, language)
 }
 
-/// The same for a scenario's page, which keeps the faults that lead to a failure in view.
+/// The same with the faults that lead to a failure in view.
 pub fn opening_with_faults(run: &Run, language: Language, orientation: Orientation, size: (f64, f64)) -> String {
     let (axis, layout) = lay_out(run, orientation, size);
     draw(run, &layout.resting_axis(run, &axis).unwrap_or(axis), &layout, language)

@@ -287,6 +287,11 @@ pub fn path(text: &mut String, class: &str, path: Path) {
     text.push_str(&format!("<path class=\"{class}\" d=\"{}\"/>", path.text()));
 }
 
+/// Elements in a group that is translated.
+pub(crate) fn moved(svg: &str, x: f64, y: f64) -> String {
+    format!("\n<g transform=\"translate({} {})\">{svg}</g>", written(x), written(y))
+}
+
 /// A text style: its CSS classes and font size.
 #[derive(Clone, Copy)]
 pub struct Style<'a> {

@@ -10,7 +10,7 @@ use faultline_text::{Language, Text, say};
 pub(super) const MUTED: Style = Style { class: "key tiny", size: 11.0 };
 pub(super) const STRONG: Style = Style { class: "name small", size: 12.0 * BOLD };
 
-pub(super) struct Canvas<'a> {
+pub(crate) struct Canvas<'a> {
     pub run: &'a Run,
     pub language: Language,
     pub svg: String,

@@ -1,9 +1,9 @@
 //! The panel that is drawn together with the messages: a lock's queue, a hash ring, shards, a ledger's conserved
 //! sum, a database's locks, or the views that a program declares.
 
-mod canvas;
+pub(crate) mod canvas;
 mod painter;
-mod queue;
+pub(crate) mod queue;
 pub mod ring;
 mod shards;
 mod subject;
@@ -12,6 +12,7 @@ mod tables;
 mod views;
 
 pub use painter::{Drawing, Painter};
+pub(crate) use subject::lists;
 pub use subject::{Subject, Topic};
 
 use crate::flow::lanes::LANE_GAP_PX_MIN;
@@ -82,6 +83,19 @@ impl Kind {
         self == Kind::Sum || (self == Kind::Lock && !is_about_waiting)
     }
 
+    /// Its height as a strip across a picture of this size.
+    pub(crate) fn strip_px(self, (width, height): (f64, f64)) -> f64 {
+        match self {
+            Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
+            Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
+            Kind::Shards { count } => shards::height(count, width),
+            Kind::Sum => sum::HEIGHT_PX,
+            Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,
+            Kind::Views { .. } => VIEW_ROW_PX,
+            Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
+        }
+    }
+
     fn key(self) -> &'static str {
         match self {
             Kind::Queue | Kind::Lock => "queue",
@@ -113,15 +127,7 @@ impl Dock {
             let area = Area { x: 0.0, y: 0.0, width: side, height };
             return (side >= 200.0).then_some(Dock { kind, area, flow: Point { x: side, y: 0.0 } });
         }
-        let strip = match kind {
-            Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
-            Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
-            Kind::Shards { count } => shards::height(count, width),
-            Kind::Sum => sum::HEIGHT_PX,
-            Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,
-            Kind::Views { .. } => VIEW_ROW_PX,
-            Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
-        };
+        let strip = kind.strip_px((width, height));
         let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
         let least = match (is_down, kind.is_optional(run)) {
             (true, true) => 424.0,

@@ -30,7 +30,7 @@ impl Painter {
         self.draw_in(flow.run, flow.language, kind, (area, column), scene)
     }
 
-    pub(super) fn draw_in(
+    pub(crate) fn draw_in(
         &mut self,
         run: &Run,
         language: Language,

@@ -157,7 +157,7 @@ fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
 }
 
 /// The title and the subtitle.
-fn heading(kind: Kind) -> (Text, Text) {
+pub(crate) fn heading(kind: Kind) -> (Text, Text) {
     match kind {
         Kind::Queue => (
             Text::new("Lock queue", "锁的等待队列"),
@@ -228,21 +228,42 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (queue, kin
         canvas.say(MUTED, (6.0, 13.0), &title, area.width);
         Area { x: 4.0, y: 18.0, width: area.width - 2.0, height: 41.0 }
     };
+    for tile in row_of_tiles(canvas, (row.width, row.height), queue, scene) {
+        canvas.svg += &svg::moved(&tile.svg, row.x + tile.x, row.y);
+    }
+}
+
+/// A tile in its own coordinates, and its place in a row.
+pub(crate) struct PlacedTile {
+    pub node: Option<NodeId>,
+    pub x: f64,
+    pub svg: String,
+}
+
+/// Adds only the tiles' description to the canvas.
+pub(crate) fn row_of_tiles(
+    canvas: &mut Canvas,
+    (width, height): (f64, f64),
+    queue: &Queue,
+    scene: &Scene,
+) -> Vec<PlacedTile> {
     let mut tiles = tiles(canvas, queue, scene);
-    abridge(&mut tiles, ((row.width / PITCH_PX.0) as usize).max(2));
-    let pitch = (row.width / tiles.len() as f64).min(PITCH_PX.1).floor();
+    abridge(&mut tiles, ((width / PITCH_PX.0) as usize).max(2));
+    let pitch = (width / tiles.len() as f64).min(PITCH_PX.1).floor();
     let gap = if pitch < 120.0 { 8.0 } else { 26.0 };
-    let mut previous = None;
-    for (tile, index) in tiles.iter().zip(0u32..) {
-        let area = Area { x: row.x + f64::from(index) * pitch, width: pitch - gap, ..row };
-        tile.draw(canvas, area, scene.at);
-        if tile.watches.is_some() && tile.watches == previous {
-            let tip = area.x - gap + 1.0;
-            let y = area.y + area.height / 2.0;
+
+    let mut placed: Vec<PlacedTile> = Vec::new();
+    for tile in tiles {
+        let start = canvas.svg.len();
+        tile.draw(canvas, Area { x: 0.0, y: 0.0, width: pitch - gap, height }, scene.at);
+        if tile.watches.is_some() && tile.watches == placed.last().and_then(|previous| previous.node) {
+            let tip = 1.0 - gap;
+            let y = height / 2.0;
             let mut arrow = Path::default();
-            arrow.stroke((area.x, y), (tip, y)).to(tip + 4.0, y - 4.0).line(tip, y).line(tip + 4.0, y + 4.0);
+            arrow.stroke((0.0, y), (tip, y)).to(tip + 4.0, y - 4.0).line(tip, y).line(tip + 4.0, y + 4.0);
             svg::path(&mut canvas.svg, "edge", arrow);
         }
-        previous = tile.node;
+        placed.push(PlacedTile { node: tile.node, x: placed.len() as f64 * pitch, svg: canvas.svg.split_off(start) });
     }
+    placed
 }

@@ -16,7 +16,7 @@ mod verdict;
 
 pub use strip::Strip;
 
-use crate::path::written;
+use crate::svg::moved;
 use faultline_scenario::outline::Outline;
 use faultline_text::Language;
 use grid::Grid;
@@ -52,8 +52,4 @@ impl Steps {
     pub fn strips(&self) -> impl Iterator<Item = &Strip> {
         [&self.header].into_iter().chain(&self.rows)
     }
-}
-
-fn moved(svg: &str, x: f64, y: f64) -> String {
-    format!("\n<g transform=\"translate({} {})\">{svg}</g>", written(x), written(y))
 }

@@ -107,7 +107,7 @@ impl Fields<'_> {
     }
 
     /// The cells of a log. All cards show the same indices, so that their logs line up.
-    fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), mut area: Area, is_changed: bool) {
+    pub fn log(&self, text: &mut String, (first, cells): (u32, &[Option<LogCell>]), mut area: Area, is_changed: bool) {
         let mut end = first;
         let mut widest = 0.0;
         for field in self.scene.cards.iter().flat_map(|card| &card.fields) {

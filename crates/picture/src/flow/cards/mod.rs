@@ -1,24 +1,26 @@
 //! State cards, which head the lanes: each node's name, status and fields.
 
 mod fields;
+mod icon;
 mod status;
 
 pub(crate) use fields::Fields;
 pub use fields::value_text;
+pub(crate) use icon::icon;
+pub(crate) use status::Badge;
 pub use status::status;
 
 use super::draw::hatch;
 use super::flow_layout::FlowLayout;
 use super::lanes::{Area, Geometry, Orientation};
 use super::ruler::RULER_RIGHT_PX;
-use crate::path::{Path, written};
+use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::{self, BOLD};
-use faultline_protocol::card::{Card, Icon};
+use faultline_protocol::card::Card;
 use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
-use status::Badge;
 
 /// The height of a card's first line, of each field where time runs right, and of each where it runs down.
 const HEADER_PX: f64 = 28.0;
@@ -104,7 +106,7 @@ impl CardPainter<'_> {
         self.frame(text, area, area.x + 8.0);
 
         let area = Area { y: area.y + padding - 3.0, ..area };
-        self.icon(text, area.x + 8.0, area.y + 6.0);
+        icon(text, self.card.icon, area.x + 8.0, area.y + 6.0);
         let pill_px = pill_px.min(if is_stacked { width - 16.0 } else { (width - 42.0 - name_px).max(width * 0.42) });
         let room = width - 36.0 - if is_stacked { 0.0 } else { pill_px + 6.0 };
         Style::NAME.write(text, (area.x + 30.0, area.y + 18.5), name, room);
@@ -162,20 +164,5 @@ impl CardPainter<'_> {
         let class = format!("status middle {class}");
         let point = (area.x + area.width / 2.0, area.y + area.height / 2.0 + 4.0);
         Style { class: &class, ..Style::PILL }.write(text, point, word, area.width - 5.0);
-    }
-
-    fn icon(&self, text: &mut String, x: f64, y: f64) {
-        let path = match self.card.icon {
-            Icon::Client => "m3 3.5h10v7h-10zm-1.5 9.5h13",
-            Icon::Server => "m2.5 2.5h11v4.5h-11zm0 6.5h11v4.5h-11z",
-            Icon::Cache => {
-                "m4 4h8v8h-8zm2.5-2.5v2.5m3-2.5v2.5m-3 8v2.5m3-2.5v2.5m-8-8h2.5m-2.5 3h2.5m8-3h2.5m-2.5 3h2.5"
-            }
-            Icon::Database => "m3 4c0-2.7 10-2.7 10 0s-10 2.7-10 0v8c0 2.7 10 2.7 10 0v-8m-10 4c0 2.7 10 2.7 10 0",
-            Icon::Coordinator => "m6 2h4v3.5h-4zm-4 8.5h4v3.5h-4zm8 0h4v3.5h-4zm-2-5v2.5m-4 2.5v-2.5h8v2.5",
-            Icon::Balancer => "m1.5 8h13m-8.5 0l4-5h4.5m-8.5 5l4 5h4.5",
-            Icon::Queue => "m1.5 3.5h13m-13 9h13m-11-6.5v4m4-4v4m4-4v4",
-        };
-        text.push_str(&format!("<path class=\"glyph\" d=\"M{} {}{path}\"/>", written(x), written(y)));
     }
 }

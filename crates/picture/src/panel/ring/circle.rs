@@ -28,7 +28,7 @@ pub struct Circle {
     has_tags: bool,
 }
 
-fn angle(position: u64) -> f64 {
+pub(crate) fn angle(position: u64) -> f64 {
     position as f64 / 2f64.powi(64) * TAU
 }
 
@@ -42,6 +42,11 @@ impl Circle {
             && placement.arcs.len() as f64 * TAG_GAP_PX <= 0.9 * TAU * (half - 18.0);
         let radius = (half - if has_tags { TAG_OFFSET_PX + 18.0 } else { 15.0 }).max(1.0);
         Circle { x: area.x + area.width / 2.0, y: area.y + area.height / 2.0, radius, has_tags }
+    }
+
+    /// A ring whose virtual nodes are ticks.
+    pub(crate) fn untagged(x: f64, y: f64, radius: f64) -> Circle {
+        Circle { x, y, radius, has_tags: false }
     }
 
     /// The point at an angle, so many pixels outside the ring.
@@ -193,7 +198,7 @@ impl Circle {
 }
 
 /// Pushes ascending angles apart until neighbours on the circle are about `gap` from each other.
-fn spread(mut angles: Vec<f64>, gap: f64) -> Vec<f64> {
+pub(crate) fn spread(mut angles: Vec<f64>, gap: f64) -> Vec<f64> {
     const ROUNDS_MAX: usize = 600;
     let count = angles.len();
     let gap = gap.min(TAU / count as f64);

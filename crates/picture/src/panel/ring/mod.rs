@@ -5,6 +5,7 @@ mod circle;
 mod rows;
 
 pub use circle::Circle;
+pub(crate) use circle::{angle, spread};
 
 use super::canvas::{Canvas, MUTED, STRONG};
 use crate::flow::Area;
@@ -18,8 +19,8 @@ use faultline_sim::trace::StepKind;
 use faultline_text::{Text, say};
 
 /// More keys than these are drawn as ticks or bars.
-const KEYS_MAX: usize = 40;
-const KEY_RADIUS_PX: f64 = 9.5;
+pub(crate) const KEYS_MAX: usize = 40;
+pub(crate) const KEY_RADIUS_PX: f64 = 9.5;
 const LINE_PX: f64 = 15.0;
 /// The width of a column of the legend.
 const LEGEND_PX: f64 = 128.0;
@@ -204,7 +205,7 @@ impl Frame {
 }
 
 /// How many keys an owner has, or why it gets none.
-fn holding(owner: &Owner, keys: u32) -> Text {
+pub(crate) fn holding(owner: &Owner, keys: u32) -> Text {
     match owner {
         Owner { available: false, .. } => Text::new("out", "不可用"),
         Owner { full: true, .. } => Text::new("full", "已满"),
@@ -229,7 +230,7 @@ fn latest_lookup(run: &Run, placed: Placed, scene: &Scene) -> Option<(usize, u16
 }
 
 /// A key as a dot in its owner's colour, filled if it has moved, and numbered if it is large enough.
-fn dot(text: &mut String, placement: &Placement, key: usize, (x, y): (f64, f64), radius: f64) {
+pub(crate) fn dot(text: &mut String, placement: &Placement, key: usize, (x, y): (f64, f64), radius: f64) {
     let Some(Some(owner)) = placement.now.get(key) else { return };
     let colour = colour(usize::from(*owner));
     let has_moved = placement.moved_from(key).is_some();

@@ -16,12 +16,12 @@ const GAP_PX: f64 = 4.0;
 const TILES_MAX: usize = 8;
 
 /// The scene's lists, if they are its main panel.
-pub(super) fn of(scene: &Scene) -> Option<&Mailboxes> {
+pub(crate) fn of(scene: &Scene) -> Option<&Mailboxes> {
     if let Panel::Mailboxes(lists) = scene.panels.first()? { Some(lists) } else { None }
 }
 
 /// Returns the height.
-pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
+pub(crate) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
     let Some(Mailboxes { title, boxes }) = of(scene) else { return 0.0 };
     canvas.heading(title, (MARGIN_PX, width - 2.0 * MARGIN_PX), scene);
     boxes.iter().fold(22.0, |top, own| list(canvas, own, (top, width - MARGIN_PX)))

@@ -1,7 +1,7 @@
 //! What a run is about, as a large picture that follows the playhead: its panel, charts, logs or lists, or else its nodes' state.
 
 mod charts;
-mod lists;
+pub(crate) mod lists;
 mod nodes;
 mod notes;
 

@@ -1,0 +1,217 @@
+//! Messages in flight: labels that travel along their routes. One that would cover another shrinks to a dot.
+
+use super::geometry::ORIGIN;
+use super::route::Route;
+use super::{Key, Source, Sprite, wall};
+use crate::flow::{Area, Point};
+use crate::path::Path;
+use crate::svg::{self, Style};
+use faultline_scenario::live::Flight;
+use faultline_sim::fault::Fault;
+use faultline_sim::payload::{Outcome, Tone};
+use faultline_sim::recorder::Status;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{Loss, MessageIndex};
+use faultline_text::{Text, say};
+use std::rc::Rc;
+
+const HEIGHT_PX: f64 = 20.0;
+const DOT_PX: f64 = 16.0;
+/// A long label is used if it fits the route, or else the first of these widths. No label exceeds the second.
+const LABEL_PX: (f64, f64) = (112.0, 190.0);
+/// How far along its route a delayed message waits, and one to a crashed node is marked as lost.
+const WAITS_AT: f64 = 0.5;
+const UNDELIVERABLE_AT: f64 = 0.7;
+
+/// A message, or several equal ones that travel together.
+pub(super) struct Packet {
+    message: MessageIndex,
+    route: Route,
+    field: Area,
+    sent: f64,
+    /// The flight time without faults.
+    trip: f64,
+    /// The share of its route at which it stops, and when it arrives after all.
+    stops_at: f64,
+    arrives: Option<f64>,
+    look: Look,
+    /// From this share of its flight time on, it looks lost.
+    lost: Option<(f64, Look)>,
+    description: Rc<str>,
+}
+
+struct Look {
+    width: f64,
+    label: Rc<str>,
+    dot: Rc<str>,
+}
+
+/// In the order in which they claim room for their labels.
+pub(super) fn packets(source: &Source) -> Vec<Packet> {
+    let journey = |flight: &Flight| {
+        let name = source.run.trace.message(flight.message).name;
+        (name.from, name.to, flight.sent, flight.ends, flight.loss)
+    };
+
+    let mut groups: Vec<(&Flight, usize)> = Vec::new();
+    for flight in &source.moment.flights {
+        match groups
+            .iter_mut()
+            .find(|(first, _)| journey(first) == journey(flight) && first.label.short == flight.label.short)
+        {
+            Some((_, count)) => *count += 1,
+            None => groups.push((flight, 1)),
+        }
+    }
+    sort_by_key(&mut groups, |(flight, _)| (fault_of(source, flight).is_none(), flight.label.is_routine));
+    groups.into_iter().map(|(flight, count)| Packet::of(source, flight, count)).collect()
+}
+
+pub(super) fn routes(packets: &[Packet]) -> Sprite {
+    let mut path = Path::default();
+    for (index, packet) in packets.iter().enumerate() {
+        if packets[..index].iter().all(|other| other.route != packet.route) {
+            packet.route.draw(&mut path);
+        }
+    }
+
+    let mut text = String::new();
+    svg::path(&mut text, "stem", path);
+    Sprite::new(Key::Routes, ORIGIN, &text)
+}
+
+pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f64) {
+    let first = sprites.len();
+    let mut labels: Vec<Area> = Vec::new();
+    for packet in packets {
+        let (share, look) = packet.progress(now_micros);
+        let point = packet.route.at(share);
+        let size = (look.width, HEIGHT_PX);
+
+        // Messages that travel together stack up, for as long as there is room.
+        let places = [0.0, -1.0, 1.0].map(|line| point + Point { x: 0.0, y: line * (HEIGHT_PX + 1.0) });
+        let mut places = places.into_iter().map(|place| Area::around(packet.field.confine(place, size), size));
+        let free = places.find(|place| !labels.iter().any(|other| other.meets(place)));
+        labels.extend(free);
+
+        let bounds = free.unwrap_or(Area::around(point, (DOT_PX, DOT_PX)));
+        sprites.push(Sprite {
+            key: Key::Message(packet.message),
+            at: bounds.middle(),
+            svg: if free.is_some() { look.label.clone() } else { look.dot.clone() },
+            description: Some(packet.description.clone()),
+            bounds: Some(bounds),
+        });
+    }
+    sprites[first..].reverse();
+}
+
+impl Packet {
+    fn of(source: &Source, flight: &Flight, count: usize) -> Packet {
+        let Source { run, scene, language, .. } = *source;
+        let message = run.trace.message(flight.message);
+        let name = message.name;
+        let route = Route::between(source, name.from, name.to);
+        let micros = |at: Instant| at.as_micros() as f64;
+
+        let wall = wall::crossing(source, &route, name.from, name.to);
+        let fault = fault_of(source, flight);
+        let is_late = flight.ends.map_or(wall.is_some() || fault.is_some(), |ends| ends > message.due);
+        let is_in_inbox = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Paused);
+        let is_receiver_down = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Down);
+        let (stops_at, lost_at) = match flight.loss {
+            Some(Loss::Dropped) => (WAITS_AT, Some(0.0)),
+            Some(Loss::Partitioned) if wall.is_some() => (wall.unwrap_or(WAITS_AT), wall),
+            _ if is_late && (wall.is_some() || !is_in_inbox) => (wall.unwrap_or(WAITS_AT), None),
+            loss => (1.0, loss.filter(|_| is_receiver_down).and(Some(UNDELIVERABLE_AT))),
+        };
+
+        let words = words(source, flight, &route, count);
+        let words = words.in_language(language);
+        let class = if fault.is_some() { "delayed" } else { class(flight, message.payload.tone()) };
+        let [from, to] = [name.from, name.to].map(|node| run.topology.display_name(node));
+        let label = &flight.label.long;
+        Packet {
+            message: flight.message,
+            route,
+            field: source.field,
+            sent: micros(flight.sent),
+            trip: (micros(message.due) - micros(flight.sent)).max(1.0),
+            stops_at,
+            arrives: flight.ends.filter(|_| flight.loss.is_none()).map(micros),
+            look: Look::of(words, class, Some(route.direction())),
+            lost: lost_at.map(|share| (share, Look::of(words, "dropped", None))),
+            description: say!("{from} → {to}: {label}", "{from:#} → {to:#}：{}", label.zh).in_language(language).into(),
+        }
+    }
+
+    /// How far it has come, and how it looks there.
+    fn progress(&self, now: f64) -> (f64, &Look) {
+        let flown = (now - self.sent) / self.trip;
+        let approach = self.arrives.map_or(0.0, |arrives| 1.0 - (arrives - now) / self.trip);
+        let lost = self.lost.as_ref().filter(|(from, _)| flown >= *from);
+        (flown.min(self.stops_at).max(approach).clamp(0.0, 1.0), lost.map_or(&self.look, |(_, look)| look))
+    }
+}
+
+/// The latest fault that hits it.
+fn fault_of<'a>(source: &Source<'a>, flight: &Flight) -> Option<&'a Fault> {
+    let name = source.run.trace.message(flight.message).name;
+    source.run.scenario.faults.iter().rfind(|fault| fault.message() == Some(name))
+}
+
+fn class(flight: &Flight, tone: Tone) -> &'static str {
+    match tone {
+        _ if flight.label.is_routine => "routine",
+        Tone::Request => "asks",
+        Tone::Reply => "responds",
+        Tone::Decision(Outcome::Commit) => "commits",
+        Tone::Decision(Outcome::Abort) => "aborts",
+    }
+}
+
+fn words(source: &Source, flight: &Flight, route: &Route, count: usize) -> Text {
+    let Text { en, zh } = &flight.label.short;
+    let room = (0.7 * (route.at(1.0) - route.at(0.0)).x.abs()).clamp(LABEL_PX.0, LABEL_PX.1);
+    let fits = Style::KEY.width(flight.label.long.in_language(source.language)) <= room;
+    match fault_of(source, flight) {
+        Some(Fault::Delay { .. }) => say!("{en} (delayed)", "{zh}（延迟）"),
+        Some(Fault::Duplicate { .. }) => say!("{en} (duplicated)", "{zh}（重复）"),
+        _ if count > 1 => say!("{en} ×{count}", "{zh} ×{count}"),
+        _ if fits && !flight.label.is_routine => flight.label.long.clone(),
+        _ => flight.label.short.clone(),
+    }
+}
+
+impl Look {
+    /// It has an arrowhead in its direction. Without one it is lost, and has a cross.
+    fn of(words: &str, class: &str, direction: Option<Point>) -> Look {
+        let style = Style { class: &format!("label packet {class}"), ..Style::NAME_ABOVE };
+        let words_px = style.width(words).min(LABEL_PX.1);
+        let width = words_px + DOT_PX + 8.0;
+        let side = if direction.is_some_and(|direction| direction.x < -0.1) { -1.0 } else { 1.0 };
+
+        let plate = |size: (f64, f64), sign_x: f64| {
+            let mut text = String::new();
+            svg::rect(&mut text, &format!("packet {class}"), Area::around(ORIGIN, size), size.1 / 2.0);
+            svg::path(&mut text, &format!("packet {class}"), sign(Point { x: sign_x, y: 0.0 }, direction));
+            text
+        };
+        let mut label = plate((width, HEIGHT_PX), side * (width - HEIGHT_PX) / 2.0);
+        style.write(&mut label, (-side * 5.0, 4.2), words, words_px);
+        Look { width, label: label.into(), dot: plate((DOT_PX, DOT_PX), 0.0).into() }
+    }
+}
+
+fn sign(centre: Point, direction: Option<Point>) -> Path {
+    let mut path = Path::default();
+    match direction {
+        Some(ahead) => {
+            let [left, right] = [3.5, -3.5].map(|aside| centre - ahead * 1.5 + ahead.normal() * aside);
+            path.stroke(left.pair(), (centre + ahead * 2.5).pair()).line(right.x, right.y);
+        }
+        None => wall::cross(&mut path, centre, 3.5),
+    }
+    path
+}

@@ -1,0 +1,68 @@
+//! The curve along which a message travels from one node to another.
+
+use super::Source;
+use crate::flow::Point;
+use crate::path::Path;
+use faultline_sim::trace::NodeId;
+
+/// How far a curve's control point may be to its left. The first keeps the two directions of a link apart.
+const BENDS_PX: [f64; 7] = [18.0, 130.0, -130.0, 220.0, -220.0, 320.0, -320.0];
+const SAMPLES: u32 = 24;
+/// The distance that a route keeps from nodes.
+const CLEARANCE_PX: f64 = 6.0;
+
+/// The part of a quadratic Bézier curve between two nodes' centres that is outside both.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Route {
+    points: [Point; 3],
+    start: f64,
+    end: f64,
+}
+
+/// Evenly spaced shares from 0 to 1.
+pub(super) fn samples() -> impl DoubleEndedIterator<Item = f64> {
+    (0..=SAMPLES).map(|index| f64::from(index) / f64::from(SAMPLES))
+}
+
+impl Route {
+    /// The straightest route that avoids the other nodes.
+    pub fn between(source: &Source, from: NodeId, to: NodeId) -> Route {
+        let [sender, receiver] = [from, to].map(|node| source.slots[node.index()].body().grown(CLEARANCE_PX));
+        let [start, end] = [sender.middle(), receiver.middle()];
+        let bent = |bend: f64| {
+            // A message to its own sender rises and returns.
+            let offset =
+                if from == to { Point { x: 0.0, y: -1.5 * sender.height } } else { (end - start).normal() * bend };
+            let whole = Route { points: [start, start.towards(end, 0.5) + offset, end], start: 0.0, end: 1.0 };
+            let first = samples().find(|share| !sender.has(whole.at(*share))).unwrap_or(0.0);
+            let last = samples().rfind(|share| !receiver.has(whole.at(*share))).unwrap_or(1.0);
+            Route { start: first.min(last), end: first.max(last), ..whole }
+        };
+
+        let is_free = |point: Point| source.field.has(point) && source.slots.iter().all(|slot| !slot.body().has(point));
+        let is_clear = |route: &Route| samples().all(|share| is_free(route.at(share)));
+        BENDS_PX.into_iter().map(bent).find(is_clear).unwrap_or_else(|| bent(BENDS_PX[0]))
+    }
+
+    pub fn at(&self, share: f64) -> Point {
+        let parameter = self.start + (self.end - self.start) * share;
+        self.blossom(parameter, parameter)
+    }
+
+    /// From its sender to its receiver.
+    pub fn direction(&self) -> Point {
+        (self.points[2] - self.points[0]).unit()
+    }
+
+    pub fn draw(&self, path: &mut Path) {
+        let [from, control, to] = [self.at(0.0), self.blossom(self.start, self.end), self.at(1.0)];
+        path.to(from.x, from.y).bow(control.x, control.y, to.x, to.y);
+    }
+
+    /// De Casteljau's construction with a parameter for each level. Two different ones give the control point of the
+    /// part between them.
+    fn blossom(&self, first: f64, second: f64) -> Point {
+        let [from, control, to] = self.points;
+        from.towards(control, first).towards(control.towards(to, first), second)
+    }
+}

@@ -1,0 +1,108 @@
+//! The run's subject: a strip below the nodes, lists beside them, or the ring between them. Logs are part of the nodes.
+
+use super::ring::{Ring, Share};
+use super::{Key, Source, Sprite};
+use crate::flow::{Area, Point};
+use crate::panel::canvas::Canvas;
+use crate::panel::{Kind, Painter, lists, queue};
+use crate::path::written;
+use crate::svg::{self, Style};
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::{LockState, Panel, Queue};
+use faultline_sim::trace::NodeId;
+
+/// It brings a panel's smallest text to 12 px.
+const SCALE: f64 = 1.1;
+/// The width of lists, and the least of a picture that has them. In a narrower one, the cards must do.
+const LISTS_PX: (f64, f64) = (230.0, 820.0);
+/// The least height that a ledger's total leaves to the nodes.
+const FIELD_PX_MIN: f64 = 380.0;
+
+pub(super) enum Subject {
+    None,
+    Strip(Kind, Area),
+    Lists(Area),
+    Ring(Box<Ring>),
+}
+
+impl Subject {
+    /// The subject in a picture of this size, and the room that it leaves to the nodes.
+    pub fn of(run: &Run, scene: &Scene, (width, height): (f64, f64)) -> (Subject, Area) {
+        let whole = Area { x: 0.0, y: 0.0, width, height };
+        match Kind::of(run).filter(|kind| *kind != Kind::Sum || height >= FIELD_PX_MIN) {
+            Some(Kind::Ring) => {
+                (Ring::of(run, scene, whole).map_or(Subject::None, |it| Subject::Ring(Box::new(it))), whole)
+            }
+            Some(kind) => {
+                let strip = SCALE * kind.strip_px((width / SCALE, height));
+                let field = Area { height: height - strip, ..whole };
+                (Subject::Strip(kind, Area { y: field.height, height: strip, ..whole }), field)
+            }
+            None if width >= LISTS_PX.1 && lists::of(scene).is_some() => {
+                let field = Area { width: width - LISTS_PX.0, ..whole };
+                (Subject::Lists(Area { x: field.width, width: LISTS_PX.0, ..whole }), field)
+            }
+            None => (Subject::None, whole),
+        }
+    }
+
+    pub fn draw(&mut self, source: &Source) -> Vec<Sprite> {
+        let Source { run, scene, language, .. } = *source;
+        let mut canvas = Canvas::new(run, language);
+        let queue = scene.panels.iter().find_map(|panel| if let Panel::Queue(it) = panel { Some(it) } else { None });
+
+        match (self, queue) {
+            (Subject::None, _) => Vec::new(),
+            (Subject::Ring(ring), _) => ring.draw(source),
+            (Subject::Strip(kind, area), Some(queue)) => lock(canvas, (queue.clone(), *kind), *area, scene),
+            (Subject::Strip(kind, area), None) => {
+                let drawing = Painter::default().draw_in(run, language, *kind, (inner(*area), 0.0), scene);
+                vec![backdrop(*area, &drawing.groups.concat(), &drawing.description)]
+            }
+            (Subject::Lists(area), _) => {
+                lists::draw(&mut canvas, inner(*area).width, scene);
+                vec![backdrop(*area, &svg::moved(&canvas.svg, 0.0, 4.0), &canvas.description.join(", "))]
+            }
+        }
+    }
+
+    /// A node's part of the ring, as it was last drawn.
+    pub fn share_of(&self, node: NodeId) -> Option<Share> {
+        if let Subject::Ring(ring) = self { ring.share_of(node) } else { None }
+    }
+}
+
+/// Each client's tile is a sprite of its own, so that it moves up the queue.
+fn lock(mut canvas: Canvas, (mut queue, kind): (Queue, Kind), area: Area, scene: &Scene) -> Vec<Sprite> {
+    // The lease runs down at its node. Here it would stand still between events.
+    if let LockState::Held(holder) = &mut queue.lock {
+        holder.lease = None;
+    }
+    let width = inner(area).width - 8.0;
+    canvas.say(Style::ID, (8.0, 13.0), &queue::heading(kind).0, width);
+    let tiles = queue::row_of_tiles(&mut canvas, (width, 40.0), &queue, scene);
+
+    let mut sprites = vec![backdrop(area, &canvas.svg, &canvas.description.join(", "))];
+    for (tile, spare) in tiles.iter().zip(u32::from(u8::MAX) + 1..) {
+        let own = tile.node.map(|node| Key::Item(node.0.into())).filter(|key| sprites.iter().all(|it| it.key != *key));
+        let at = Point { x: area.x, y: area.y } + Point { x: tile.x + 8.0, y: 18.0 } * SCALE;
+        sprites.push(Sprite::new(own.unwrap_or(Key::Item(spare)), at, &scaled(&tile.svg)));
+    }
+    sprites
+}
+
+/// An area in the panel's own coordinates.
+fn inner(area: Area) -> Area {
+    Area { x: 0.0, y: 0.0, width: area.width / SCALE, height: area.height / SCALE }
+}
+
+fn scaled(svg: &str) -> String {
+    format!("<g transform=\"scale({})\">{svg}</g>", written(SCALE))
+}
+
+fn backdrop(area: Area, contents: &str, description: &str) -> Sprite {
+    let mut text = String::new();
+    svg::rect(&mut text, "column", inner(area), 0.0);
+    let sprite = Sprite::new(Key::Subject, Point { x: area.x, y: area.y }, &scaled(&(text + contents)));
+    Sprite { description: Some(description.into()), ..sprite }
+}

@@ -1,0 +1,82 @@
+//! Nodes by role: clients first, then the nodes that they call, and so on.
+
+use faultline_protocol::card::Icon;
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::sorted::SortedSet;
+use faultline_sim::trace::NodeId;
+use std::ops::RangeInclusive;
+
+/// How many peers make a circle.
+const PEERS: RangeInclusive<usize> = 3..=12;
+
+pub(super) struct Tier {
+    pub nodes: Vec<NodeId>,
+    /// Whether they talk to each other, and so stand in a circle.
+    pub are_peers: bool,
+}
+
+/// Every node is in exactly one tier.
+pub(super) fn of(run: &Run, scene: &Scene) -> Vec<Tier> {
+    declared(run).unwrap_or_else(|| derived(run, scene))
+}
+
+/// A sandbox has no messages to go by. Nodes that a setting adds to it join their namesakes, or else form a last tier.
+fn declared(run: &Run) -> Option<Vec<Tier>> {
+    let tier = |text: &&str| {
+        let names = text.trim_matches(['(', ')']).split(' ');
+        Tier { nodes: names.filter_map(|name| run.topology.named(name)).collect(), are_peers: text.starts_with('(') }
+    };
+    let mut tiers: Vec<Tier> = run.scenario.sandbox()?.tiers.iter().chain(&[""]).map(tier).collect();
+
+    for node in nodes(run) {
+        if tiers.iter().all(|tier| !tier.nodes.contains(&node)) {
+            let own = tiers.iter().position(|tier| tier.nodes.iter().any(|other| are_namesakes(run, node, *other)));
+            let index = own.unwrap_or(tiers.len() - 1);
+            tiers[index].nodes.push(node);
+        }
+    }
+    tiers.retain(|tier| !tier.nodes.is_empty());
+    tiers.iter_mut().for_each(|tier| tier.are_peers &= PEERS.contains(&tier.nodes.len()));
+    Some(tiers)
+}
+
+/// A breadth-first search along the run's messages, in which namesakes stay together.
+fn derived(run: &Run, scene: &Scene) -> Vec<Tier> {
+    let links: SortedSet<_> = run.trace.messages.iter().map(|message| (message.name.from, message.name.to)).collect();
+    let talks_to = |node: NodeId, others: &[NodeId]| {
+        others
+            .iter()
+            .any(|other| *other != node && (links.contains(&(node, *other)) || links.contains(&(*other, node))))
+    };
+    let is_client = |node: &NodeId| scene.cards.get(node.index()).is_some_and(|card| card.icon == Icon::Client);
+
+    let mut tiers = Vec::new();
+    let mut rest: Vec<NodeId> = nodes(run).collect();
+    let mut reached: Vec<NodeId> = nodes(run).filter(is_client).collect();
+    while let Some(first) = rest.first().copied() {
+        reached.extend(reached.is_empty().then_some(first));
+        let is_reached = |node: &mut NodeId| reached.iter().any(|other| are_namesakes(run, *node, *other));
+        let level: Vec<NodeId> = rest.extract_if(.., is_reached).collect();
+        reached = rest.iter().copied().filter(|node| talks_to(*node, &level)).collect();
+
+        let group = |node: NodeId| level.iter().copied().filter(|other| are_namesakes(run, node, *other)).collect();
+        let is_circle =
+            |group: &Vec<NodeId>| PEERS.contains(&group.len()) && group.iter().any(|it| talks_to(*it, group));
+        let peers = level.iter().copied().map(group).find(is_circle).unwrap_or_default();
+        let others = level.iter().copied().filter(|node| !peers.contains(node)).collect();
+        tiers.extend([Tier { nodes: others, are_peers: false }, Tier { nodes: peers, are_peers: true }]);
+    }
+    tiers.retain(|tier| !tier.nodes.is_empty());
+    tiers
+}
+
+fn nodes(run: &Run) -> impl Iterator<Item = NodeId> {
+    (0..run.topology.nodes.len() as u8).map(NodeId)
+}
+
+/// Whether two nodes have the same title, apart from a number.
+fn are_namesakes(run: &Run, one: NodeId, other: NodeId) -> bool {
+    let title =
+        |node: NodeId| run.topology.nodes[node.index()].title.en.trim_end_matches(|it: char| it.is_ascii_digit());
+    title(one) == title(other)
+}
