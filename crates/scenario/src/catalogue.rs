@@ -10,8 +10,7 @@ use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
 use std::iter;
 
-/// The IDs of the front page's scenarios: a failure and its fix. `xtask/wasm/modules.txt` and `static/boot.js` name their
-/// protocol.
+/// The IDs of the default scenario, which is a failure, and of its fix.
 pub const FRONT_SCENARIOS: [&str; 2] = ["redis-lock-pause", "redis-lock-pause-fenced"];
 
 /// A list of protocols: `faultline::protocols::CATALOGUE`, or a test's own.
@@ -64,7 +63,7 @@ impl Catalogue {
         of(true).chain(of(false)).find(|listed| listed.entry.id == id)
     }
 
-    /// The front page's scenario, or the first scenario if this catalogue does not have it.
+    /// The default scenario, or the first scenario if this catalogue does not have it.
     pub fn opening(self) -> Option<Listed> {
         self.find(FRONT_SCENARIOS[0]).or_else(|| self.scenarios().next())
     }

@@ -4,7 +4,7 @@ use super::embedding::Order;
 use super::exploring::command::Command;
 use super::selection::{Anchor, Selection, Sweep, Target};
 use super::shared::Shared;
-use super::{PlayerState, Section, Speed, Theme, Unfolded, presenting, scheduling};
+use super::{PlayerState, Section, Speed, Theme, Unfolded, live, presenting, scheduling};
 use faultline_picture::axis::Scale;
 use faultline_protocol::{Protocol, Value};
 use faultline_scenario::assumed::Assumed;
@@ -72,6 +72,8 @@ pub enum Action {
     CompareEarlier(Shared<Run>),
     /// Switches to another picture of the run.
     Picture(Diagram),
+    /// Playback and input in Live.
+    Live(live::Command),
     /// Opens the fold of these events among the steps; `None` closes all.
     OpenFold(Option<Range<EventIndex>>),
     /// Compresses the time axis, or shows it to scale.
@@ -111,7 +113,14 @@ pub enum Action {
 impl Action {
     /// Whether it only moves the playhead, starts playback or delivers a scene.
     pub fn moves_only(&self) -> bool {
-        matches!(self, Action::Drag(_) | Action::Reach { .. } | Action::Play | Action::Shown(_))
+        matches!(
+            self,
+            Action::Drag(_)
+                | Action::Reach { .. }
+                | Action::Play
+                | Action::Shown(_)
+                | Action::Live(live::Command::Reach(_))
+        )
     }
 }
 

@@ -16,6 +16,9 @@ impl State {
     pub fn diagram(&self) -> Diagram {
         let player = &self.bench;
         let is_compared = player.beside.as_ref().is_some_and(|saved| saved.is_compared);
+        if self.place == Route::Front {
+            return Diagram::Live;
+        }
         // These need the time axis, or the messages in flight.
         if self.place != Route::Scenario || self.stage.is_some() || is_compared || player.choosing.is_some() {
             return Diagram::Timeline;
@@ -27,6 +30,7 @@ impl State {
     pub fn chosen_diagram(&self) -> Diagram {
         match self.picture {
             Some(picture) => picture,
+            None if self.bench.is_sandbox() => Diagram::Live,
             None if self.frame.embedded => Diagram::Timeline,
             None => self.preferred_picture.unwrap_or(self.bench.suited_picture),
         }
@@ -38,10 +42,43 @@ impl State {
         self.follow_picture();
     }
 
+    /// Live plays as soon as it is shown. It is paced differently, so leaving it pauses.
+    pub(crate) fn switch_to(&mut self, picture: Diagram) {
+        let player = &mut self.bench;
+        let is_resting = !player.touched && player.is_played();
+        player.leave();
+        player.choosing = None;
+        if player.is_live() {
+            player.pause();
+        }
+
+        self.picture = Some(picture);
+        self.prefer(self.preference(picture));
+
+        if self.bench.is_live() && !self.still {
+            if is_resting && !self.bench.is_sandbox() {
+                self.bench.seek(self.bench.plays_from());
+            }
+            self.bench.play();
+        }
+    }
+
+    /// What switching to a picture says about other runs. Going back to the one that suits this run clears the preference,
+    /// and so does a look at its subject. Playing with a system says nothing.
+    pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
+        if [picture, self.bench.suited_picture].contains(&Diagram::Live) {
+            return self.preferred_picture;
+        }
+        Some(picture).filter(|picture| ![self.bench.suited_picture, Diagram::Subject].contains(picture))
+    }
+
     /// Each picture has its own resting event. A playhead that the user has placed stays.
     pub(crate) fn follow_picture(&mut self) {
         let is_resting = !self.bench.touched && !self.bench.playing && self.bench.is_played();
-        self.bench.follows_outline = self.diagram() != Diagram::Timeline;
+        self.bench.picture = self.diagram();
+        if self.bench.is_sandbox() {
+            self.bench.rescale(self.bench.axis.scale());
+        }
         if is_resting {
             self.bench.rest();
         }
@@ -50,7 +87,8 @@ impl State {
     /// The events at which stepping and playback stop, in ascending order.
     pub fn stops(&self) -> &[EventIndex] {
         match self.diagram() {
-            Diagram::Timeline => &self.bench.run.story().steps,
+            Diagram::Live if self.bench.is_sandbox() => &[],
+            Diagram::Timeline | Diagram::Live => &self.bench.run.story().steps,
             _ => &self.bench.outline().steps,
         }
     }
@@ -74,13 +112,11 @@ impl PlayerState {
 
     /// Where the run opens, and where its playback ends.
     pub fn resting_event(&self) -> EventIndex {
-        if self.follows_outline { self.run.outline().resting_event(&self.run) } else { self.run.story().decisive }
-    }
-
-    /// What switching to a picture says about other runs. Going back to the one that suits this run says nothing, and
-    /// neither does a look at its subject.
-    pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
-        Some(picture).filter(|picture| ![self.suited_picture, Diagram::Subject].contains(picture))
+        match self.picture {
+            Diagram::Live if self.is_sandbox() => self.plays_from(),
+            Diagram::Timeline | Diagram::Live => self.run.story().decisive,
+            _ => self.run.outline().resting_event(&self.run),
+        }
     }
 
     /// Opens the fold of these events, or closes all.

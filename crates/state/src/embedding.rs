@@ -29,7 +29,10 @@ pub enum Order {
 pub fn has_played(state: &State) -> bool {
     let player = &state.bench;
     let rests = !player.touched && player.is_played();
-    state.place == Route::Scenario && !player.playing && (rests || player.cursor >= player.plays_to())
+    state.place == Route::Scenario
+        && !player.playing
+        && !player.is_endless()
+        && (rests || player.cursor >= player.plays_to())
 }
 
 impl State {

@@ -11,6 +11,7 @@ pub mod exploring;
 pub mod frames;
 pub mod headline;
 pub mod history;
+pub mod live;
 pub mod partial_run;
 pub mod player;
 pub mod playhead;
@@ -100,6 +101,7 @@ pub enum Section {
     Messages,
     Faults,
     Parameters,
+    /// A link that names it opens Live.
     Topology,
     Charts,
     Explore,
@@ -123,7 +125,14 @@ impl Section {
     /// The sections that apply to a run.
     pub fn of(run: &Run) -> impl Iterator<Item = Section> {
         let has_charts = run.has_charts();
-        Section::ALL.into_iter().filter(move |section| has_charts || *section != Section::Charts)
+        let is_sandbox = run.scenario.values.is_sandbox();
+        Section::ALL.into_iter().filter(move |section| match section {
+            Section::Charts => has_charts,
+            Section::Topology => false,
+            // A search would test only the requests that the user happens to have sent.
+            Section::Explore => !is_sandbox,
+            _ => true,
+        })
     }
 
     /// Whether it opens beside the picture, under Settings.

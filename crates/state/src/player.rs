@@ -75,8 +75,8 @@ pub struct PlayerState {
     pub axis: Shared<Axis>,
     /// The picture that suits the run as it was opened. An edit does not switch pictures.
     pub suited_picture: Diagram,
-    /// Whether it rests where its outline ends. The timeline rests on the decisive event.
-    pub follows_outline: bool,
+    /// The picture on the screen, which decides where it rests.
+    pub picture: Diagram,
     /// The run's outline, if the user has opened a fold or a host page has added rows.
     pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.
@@ -143,13 +143,17 @@ impl PlayerState {
     /// Runs and lays out a scenario, with the playhead at its start.
     pub fn open(scenario: Scenario, entry: Option<ScenarioHandle>) -> PlayerState {
         let run = partial_run::begin(scenario.clone());
+        let is_sandbox = scenario.values.is_sandbox();
+        let picture = if is_sandbox { Diagram::Live } else { Diagram::Timeline };
+        // A sandbox has no question and no answer.
+        let entry = entry.filter(|_| !is_sandbox);
         PlayerState {
             entry,
             as_written: entry.is_some(),
             author: Shared::new(scenario),
-            axis: Shared::new(Axis::of(&run, Scale::Folded)),
-            suited_picture: Diagram::Steps,
-            follows_outline: false,
+            axis: own_axis(&run, Scale::Folded, picture),
+            suited_picture: if is_sandbox { Diagram::Live } else { Diagram::Steps },
+            picture,
             unfolded: None,
             scene: Shared::new(run.scene(0)),
             behind: false,
@@ -217,13 +221,17 @@ impl PlayerState {
 
     /// The run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
-        self.asks().map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.0.question.clone())
+        let sandbox = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec);
+        let spec = sandbox.or_else(|| self.asks().map(|spec| spec.0));
+        spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone())
     }
 
     /// Moves the playhead and updates the scene.
     pub fn seek(&mut self, event: EventIndex) {
+        // Live draws nothing but the scene, so it cannot leave that to later frames.
+        let events_max = if self.is_live() { EventIndex::MAX } else { SNAPSHOT_EVERY_EVENTS };
         self.move_playhead(event, |player| {
-            player.run.approach(&mut player.replay.borrow_mut(), player.cursor, SNAPSHOT_EVERY_EVENTS)
+            player.run.approach(&mut player.replay.borrow_mut(), player.cursor, events_max)
         });
     }
 
@@ -267,7 +275,8 @@ impl PlayerState {
 
     /// The first event that plays.
     pub fn plays_from(&self) -> EventIndex {
-        self.range.from.map_or(0, |from| self.run.trace.event_at(from))
+        let warmed_up = self.run.scenario.sandbox().map(|sandbox| Instant::START + sandbox.warm_up);
+        self.range.from.or(warmed_up).map_or(0, |from| self.run.trace.event_at(from))
     }
 
     /// The last event that plays.
@@ -284,6 +293,9 @@ impl PlayerState {
 
     /// Whether the playhead is where playback ends, so that Play starts again.
     pub fn is_played(&self) -> bool {
+        if self.is_live() {
+            return !self.is_endless() && self.cursor >= self.plays_to();
+        }
         let is_resting = self.range.to.is_none() && self.cursor == self.resting_event();
         self.cursor >= self.plays_to() || (is_resting && self.cursor > self.plays_from())
     }
@@ -342,7 +354,7 @@ impl PlayerState {
     fn axis_of(&self, run: &Run, scale: Scale) -> Shared<Axis> {
         match &self.beside {
             Some(beside) if beside.is_compared => beside.axis_with(run, scale),
-            _ => Shared::new(Axis::of(run, scale)),
+            _ => own_axis(run, scale, self.picture),
         }
     }
 
@@ -371,4 +383,10 @@ impl PlayerState {
         self.took_micros = None;
         self.cursor = EventIndex::MAX;
     }
+}
+
+/// Live uses no axis, and in a sandbox one would cost a replay of the whole run at every click.
+fn own_axis(run: &Run, scale: Scale, picture: Diagram) -> Shared<Axis> {
+    let is_unused = picture == Diagram::Live && run.scenario.values.is_sandbox();
+    Shared::new(if is_unused { Axis::through([], run.topology.base_latency, scale) } else { Axis::of(run, scale) })
 }

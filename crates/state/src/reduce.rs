@@ -8,9 +8,10 @@ use super::player::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::presenting::{self, Command as Present};
 use super::selection::Selection;
 use super::shared::Shared;
-use super::{Announcement, Change, Route, Section, State, address, partial_run, playhead, scheduling, words};
+use super::{Announcement, Change, Route, Section, State, address, live, partial_run, playhead, scheduling, words};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -36,6 +37,10 @@ impl State {
         if state.inquiry.is_some() {
             design::search_again(&mut state);
         }
+        if (state.diagram() == Diagram::Live) != state.bench.is_live() {
+            state.follow_picture();
+        }
+        state.bench.keep_running();
         Some(state)
     }
 
@@ -62,6 +67,7 @@ impl State {
             | Action::Try(..)
             | Action::Choose(_)
             | Action::Rerun(_)
+            | Action::Live(live::Command::Input { .. })
             | Action::Undo
             | Action::Redo => self.frame.read_only,
             Action::Explore(command) => command::changes_nothing(self, command),
@@ -175,12 +181,8 @@ impl State {
                 player.has_settings = true;
                 player.section = Some(Section::Compare);
             }
-            Action::Picture(picture) => {
-                player.leave();
-                player.choosing = None;
-                self.picture = Some(picture);
-                self.prefer(self.bench.preference(picture));
-            }
+            Action::Picture(picture) => self.switch_to(picture),
+            Action::Live(command) => live::act(self, command),
             Action::OpenFold(events) => player.unfold(events),
             Action::Scale(scale) => player.rescale(scale),
             Action::Open(section) => {
@@ -339,7 +341,8 @@ impl PlayerState {
         self.touch();
         let old = self.run.clone();
         self.earlier.retain(|(earlier, _)| earlier.digest != run.digest);
-        if old.digest != run.digest {
+        // Every click in a sandbox would otherwise keep another long run.
+        if old.digest != run.digest && !self.is_sandbox() {
             self.remember(&old);
         }
         let event = place(&run, &old);

@@ -2,7 +2,7 @@
 
 use super::breaking::offers::offers;
 use super::breaking::purpose::{self, Purpose};
-use super::breaking::targets::{injection_points, telling_event};
+use super::breaking::targets::injection_points;
 use super::embedding::Order;
 use super::headline::Headline;
 use super::selection::Target;
@@ -36,17 +36,6 @@ fn add(state: &State, fault: &str) -> Action {
 }
 
 #[test]
-fn the_front_page_crashes_a_node_while_that_still_matters() {
-    let player = page("1/").bench;
-    let redis = (0..).map(NodeId).find(|node| player.run.topology.display_name(*node).en == "Redis").unwrap();
-    let event = telling_event(&player, redis).expect("the lock depends on Redis");
-
-    // The lock has been granted, and the stale write is still to come.
-    let at = player.run.trace.event(event).at;
-    assert!(Instant::START < at && at < player.at(), "{at}");
-}
-
-#[test]
 fn an_address_round_trips() {
     for link in ["1/", "1/2pc-all-yes", "1/2pc?seed=7&t=1ms&view=faults", "1/compare/locks", "1/nonsense?x"] {
         assert_eq!(address::of(&page(link)), link);
@@ -56,7 +45,7 @@ fn an_address_round_trips() {
 
 #[test]
 fn a_run_opens_on_its_decisive_event_unless_its_link_says_otherwise() {
-    for link in ["1/", "1/redis-lock-pause"] {
+    for link in ["1/2pc-all-yes?picture=timeline", "1/redis-lock-pause"] {
         let opened = page(link);
         assert_eq!((opened.bench.playing, opened.bench.cursor), (false, opened.bench.run.story().decisive));
         assert_eq!(address::of(&opened), link);

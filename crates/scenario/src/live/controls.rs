@@ -48,6 +48,16 @@ impl Tool {
         }
     }
 
+    /// The current value of a setting.
+    pub fn value(&self) -> Option<&Text> {
+        let (Tool::Select(_, choices) | Tool::Slider(_, choices)) = self else { return None };
+        choices.iter().find(|choice| choice.input.is_none()).map(|choice| &choice.name)
+    }
+
+    pub fn is_enabled(&self) -> bool {
+        self.choices().iter().any(|choice| choice.input.is_some())
+    }
+
     pub fn choices(&self) -> &[Choice] {
         match self {
             Tool::Button(choice) => std::slice::from_ref(choice),

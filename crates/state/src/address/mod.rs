@@ -7,7 +7,7 @@ use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
 use faultline_picture::steps::stage::suited_to;
 use faultline_scenario::catalogue::{Catalogue, Listed};
-use faultline_scenario::link::{self, Link};
+use faultline_scenario::link::{self, Diagram, Link};
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
 use faultline_scenario::talk::Talk;
@@ -33,7 +33,10 @@ pub const HISTORY: &str = "1/history/";
 /// The value of `view` that starts the default search.
 pub const SEARCH: &str = "search";
 
-/// The scenario that runs on the front page.
+/// The sandbox on the front page. `xtask/wasm/modules.txt` names its protocol.
+pub const FRONT_SANDBOX: &str = "redis-lock-sandbox";
+
+/// The scenario of an embed whose link names none.
 pub fn opening() -> Listed {
     CATALOGUE.opening().expect("the catalogue is not empty")
 }
@@ -50,7 +53,7 @@ pub fn of_comparison(id: &str) -> String {
 
 /// The state of a page that has just been opened at an address.
 pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) -> State {
-    let listed = opening();
+    let listed = CATALOGUE.find(FRONT_SANDBOX).unwrap_or_else(opening);
     let state = State {
         language,
         theme,
@@ -225,14 +228,14 @@ fn front(state: &mut State, query: &str) {
     read_appearance(state, query);
     if state.place != Route::Front {
         state.place = Route::Front;
-        show_on_front(state, opening().entry.id);
+        show_on_front(state, FRONT_SANDBOX);
     }
     state.frame = Default::default();
     state.picture = None;
-    state.bench.rest();
+    begin(state);
 }
 
-/// Replaces the front page's run with a catalogue scenario.
+/// Replaces the front page's run with a sandbox or a catalogue scenario.
 pub(crate) fn show_on_front(state: &mut State, id: &str) {
     if let Some(listed) = CATALOGUE.find(id).filter(|_| state.place == Route::Front) {
         state.bench = PlayerState::open(listed.scenario(), Some(ScenarioHandle(listed.entry)));
@@ -240,16 +243,17 @@ pub(crate) fn show_on_front(state: &mut State, id: &str) {
     }
 }
 
-/// Rests on the decisive event. An embed, and a link that names a range, play from the start instead.
+/// Rests on the decisive event. Live, an embed and a link that names a range play from the start instead.
 fn begin(state: &mut State) {
     let player = &mut state.bench;
-    let plays = state.frame.embedded || player.range != link::Range::default();
+    let plays = player.is_live() || state.frame.embedded || player.range != link::Range::default();
     if plays && !state.still {
         player.seek(player.plays_from());
         player.play();
     } else {
         player.rest();
     }
+    player.keep_running();
 }
 
 /// Applies a link's language and theme.
@@ -262,7 +266,11 @@ fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<l
     };
 }
 
-fn open(state: &mut State, link: Link) {
+fn open(state: &mut State, mut link: Link) {
+    if link.view.iter().any(|key| key == Section::Topology.key()) {
+        link.picture.get_or_insert(Diagram::Live);
+    }
+
     let same_run = state.place == Route::Scenario && state.bench.run.scenario == link.scenario;
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
@@ -276,11 +284,12 @@ fn open(state: &mut State, link: Link) {
     state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
-    state.picture = link.picture.or(state.picture.filter(|_| is_embed));
+    state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
     player.as_written = link.is_as_written(CATALOGUE);
-    player.suited_picture = suited_to(&player.run);
+    let is_live = player.is_sandbox() || state.picture == Some(Diagram::Live);
+    player.suited_picture = if is_live { Diagram::Live } else { suited_to(&player.run) };
     player.expected = link.digest;
     let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
     player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
@@ -299,13 +308,17 @@ fn open(state: &mut State, link: Link) {
             let event = state.bench.run.trace.event_at(at);
             state.bench.touched = true;
             state.bench.seek(event);
+            state.bench.keep_running();
         }
         None => begin(state),
     }
     if state.default_search().is_some() {
         state.inquiry = None;
     }
-    let may_search = !state.frame.embedded && !state.frame.read_only && link.scenario.schedule.is_none();
+    let may_search = !state.frame.embedded
+        && !state.frame.read_only
+        && link.scenario.schedule.is_none()
+        && !state.bench.is_sandbox();
     if may_search && link.view.iter().any(|key| key == SEARCH) {
         inquiry::begin(state, SubmittedTask::default_search(&state.bench, None));
     }
@@ -351,6 +364,10 @@ pub fn of(state: &State) -> String {
             let paused = player.touched && !player.playing;
             let at = paused.then(|| player.at()).filter(|_| player.cursor > 0);
             let mut link = Link { at, ..link_of(state) };
+            // A sandbox that has only kept running keeps its plain address.
+            if player.is_endless() && at.is_none() && !player.history.is_edited() {
+                link.scenario.until = player.author.until;
+            }
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
             link.to_string()
         }

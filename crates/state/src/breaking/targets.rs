@@ -1,11 +1,8 @@
 //! Fault targets at the selection, and their injection points.
 
-use crate::edit::edit;
+use crate::PlayerState;
 use crate::selection::{Selection, Target};
-use crate::verdict::changes;
-use crate::{Change, PlayerState};
-use faultline_scenario::run::Run;
-use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::fault::InjectionPoint;
 use faultline_sim::name::Anchor;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
@@ -21,17 +18,6 @@ pub fn selected(player: &PlayerState) -> Vec<Target> {
         Selection::Event(event) => with_messages(player, player.run.trace.event(event).node, event),
         Selection::None | Selection::Sweep(_) => with_messages(player, here, player.cursor),
     }
-}
-
-/// The last key step at which a crash of this node changes a verdict. A visitor who has not moved the playhead would
-/// otherwise crash it after everything has happened.
-pub fn telling_event(player: &PlayerState, node: NodeId) -> Option<EventIndex> {
-    let run = &player.run;
-    run.story().steps.iter().copied().rfind(|event| {
-        let crash = Fault::Crash { node, place: injection_points(player, node, *event)[0] };
-        let edited = edit(run, &Change::Add(vec![crash]));
-        edited.is_ok_and(|edited| !changes(run, &Run::of(edited.scenario)).is_empty())
-    })
 }
 
 /// The node, then the messages that its event delivers or sends.

@@ -1,0 +1,161 @@
+//! Live: playback that is paced by events, and the user's input while it plays.
+
+mod playback;
+mod status;
+pub mod words;
+
+pub use playback::{Playback, Toolbar};
+pub use status::Status;
+
+use crate::edit::{edit, setting};
+use crate::shared::Shared;
+use crate::{Change, PlayerState, Route, State, partial_run};
+use faultline_scenario::link::Diagram;
+use faultline_scenario::live::{Applied, Input, horizon};
+use faultline_scenario::notation::Notation;
+use faultline_scenario::run::Run;
+use faultline_scenario::words::Words;
+use faultline_scenario::{About, Scenario};
+use faultline_sim::fault::FAULTS_MAX;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Command {
+    /// Playback or the scrubber has reached an event.
+    Reach(EventIndex),
+    /// The playhead is usually between two events, so the input brings its time.
+    Input { input: Input, now: Instant },
+    /// Shows in Steps why this property fails.
+    Explain(&'static str),
+    /// Returns to the untouched sandbox or the link's run, as an edit that can be undone.
+    StartOver,
+}
+
+pub(crate) fn act(state: &mut State, command: Command) {
+    match command {
+        Command::Reach(event) => {
+            state.bench.seek(event);
+            state.bench.keep_running();
+        }
+        Command::Input { input, now } => apply(state, &input, now),
+        Command::Explain(property) => explain(state, property),
+        Command::StartOver => start_over(state),
+    }
+}
+
+fn apply(state: &mut State, input: &Input, now: Instant) {
+    let Applied { scenario, at, .. } = input.apply(&state.bench.run, now);
+    let run = match simulate(&state.bench, scenario, at) {
+        Ok(run) => run,
+        Err(why) => return state.notify(why),
+    };
+
+    let what = describe(&run, input);
+    let past = state.past(what.clone());
+    state.say(what);
+
+    let player = &mut state.bench;
+    player.history.edited(past);
+    player.install(run, |new, _| new.trace.event_at(at));
+    player.range.to = None;
+    player.playing = true;
+}
+
+fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<Run>, Text> {
+    if !player.is_sandbox() {
+        return edit(&player.run, &Change::Faults(scenario.faults)).map(|edited| partial_run::begin(edited.scenario));
+    }
+    if player.is_out_of_events() || scenario.faults.len() > FAULTS_MAX {
+        return Err(words::AT_LIMIT);
+    }
+    match scenario.protocol.conflict(&scenario.values) {
+        Some(why) => Err(why),
+        None => Ok(Shared::new(horizon::run_beyond(scenario, now))),
+    }
+}
+
+/// `run` has the input.
+fn describe(run: &Run, input: &Input) -> Text {
+    let protocol = run.scenario.protocol;
+    match (input, run.scenario.faults.last()) {
+        (Input::Inject(_), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
+        (Input::Set(key, value), _) => setting(protocol, key, &value.to_string()),
+        (Input::Heal, _) => Text::new("Heal the partition", "恢复网络"),
+        _ => Text::new("End the pause", "结束停顿"),
+    }
+}
+
+fn explain(state: &mut State, property: &'static str) {
+    if state.place == Route::Front {
+        state.place = Route::Scenario;
+        state.visits += 1;
+    }
+
+    let player = &mut state.bench;
+    if player.run.asked().is_none_or(|asked| asked.property.id != property) {
+        let about = Some(About::only(property));
+        player.continue_in(partial_run::begin(Scenario { about, ..player.run.scenario.clone() }));
+    }
+
+    state.picture = Some(Diagram::Steps);
+    state.follow_picture();
+    state.bench.rest();
+}
+
+fn start_over(state: &mut State) {
+    let scenario = untouched(&state.bench.author);
+    state.put(scenario, words::START_OVER);
+
+    let player = &mut state.bench;
+    player.seek(player.plays_from());
+    player.playing = !state.still;
+}
+
+/// A sandbox keeps the link's settings, but not what the link's author has played.
+fn untouched(author: &Scenario) -> Scenario {
+    let Some(sandbox) = author.sandbox() else { return author.clone() };
+    let topology = author.protocol.topology(&author.values);
+    let notation = Notation::new(author.protocol, &topology);
+
+    let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
+    Scenario { faults, until: sandbox.spec.until, ..author.clone() }
+}
+
+impl PlayerState {
+    pub fn is_live(&self) -> bool {
+        self.picture == Diagram::Live
+    }
+
+    pub fn is_sandbox(&self) -> bool {
+        self.run.scenario.values.is_sandbox()
+    }
+
+    /// Whether playback waits for input at the end of the run, and does not stop.
+    pub fn is_endless(&self) -> bool {
+        self.is_live() && self.is_sandbox() && self.range.to.is_none()
+    }
+
+    /// Simulates more of a sandbox before the playhead reaches its horizon.
+    pub(crate) fn keep_running(&mut self) {
+        if self.is_live() && horizon::is_near(&self.run, self.cursor) {
+            self.continue_in(Shared::new(horizon::run_beyond(self.run.scenario.clone(), self.at())));
+        }
+    }
+
+    /// Replaces the run with one that has the same past. That is no edit.
+    fn continue_in(&mut self, run: Shared<Run>) {
+        let cursor = self.cursor;
+        self.replace_run(run);
+        self.seek(cursor);
+    }
+
+    fn is_out_of_events(&self) -> bool {
+        match self.is_sandbox() {
+            true => horizon::is_at_limit(&self.run) && self.cursor + 1 >= self.run.len().min(horizon::EVENTS_MAX),
+            false => self.run.ending.is_limit() && self.cursor + 1 >= self.run.len(),
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! The playhead between two events. It moves every frame, so it is kept outside the reducer, which hears only of events.
+
+use super::{Command, Status};
+use crate::shared::Shared;
+use crate::{Action, PlayerState};
+use faultline_scenario::live::{Choice, Controls, Moment, Observer, Pace, Tool};
+use faultline_scenario::run::Run;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use std::ops::RangeInclusive;
+
+#[derive(Clone, PartialEq)]
+#[non_exhaustive]
+pub struct Toolbar {
+    pub tools: Vec<Tool>,
+    pub recovery: Option<Choice>,
+    pub heal: Option<Choice>,
+}
+
+/// Follows the player's run and event. Positions are those of [`Pace`].
+pub struct Playback {
+    run: Shared<Run>,
+    event: EventIndex,
+    pace: Pace,
+    observer: Observer,
+    position_ms: f64,
+    /// The furthest position that has been shown.
+    furthest_ms: f64,
+    moment: Moment,
+    toolbar: Toolbar,
+}
+
+impl Playback {
+    pub fn new(player: &PlayerState) -> Playback {
+        let run = player.run.clone();
+        let pace = Pace::of(&run);
+        let position_ms = pace.position_of(player.at());
+        let last_fault = run.trace.struck.iter().filter_map(|steps| steps.first()).max();
+        let furthest_ms = last_fault.map_or(0.0, |step| pace.position_of(run.trace.steps[*step as usize].at));
+
+        let mut observer = Observer::default();
+        let (moment, toolbar) = observe(&mut observer, &run, player.cursor);
+        Playback { run, event: player.cursor, pace, observer, position_ms, furthest_ms, moment, toolbar }
+    }
+
+    /// Catches up with the player. The playhead keeps its time if that belongs to the player's event.
+    pub fn follow(&mut self, player: &PlayerState) {
+        let now = self.now();
+        let keeps_time = player.run.trace.event_at(now) == player.cursor;
+
+        if self.run != player.run {
+            *self = Playback::new(player);
+            if keeps_time {
+                self.position_ms = self.pace.position_of(now);
+            }
+        } else if self.event != player.cursor {
+            self.event = player.cursor;
+            (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event);
+            if !keeps_time {
+                self.position_ms = self.pace.position_of(player.at());
+            }
+        }
+    }
+
+    /// Plays for so much wall-clock time. Returns what the reducer must hear of it.
+    pub fn advance(&mut self, player: &PlayerState, elapsed_ms: f64) -> Option<Action> {
+        let position_ms = self.position_ms + elapsed_ms * f64::from(player.speed.0) / 100.0;
+        let reached = self.seek(position_ms.min(self.end_ms(player)));
+        reached.or_else(|| (self.is_at_end(player) && !player.is_endless()).then_some(Action::Pause))
+    }
+
+    /// Moves the playhead. Returns an action if that takes it to another event.
+    pub fn seek(&mut self, position_ms: f64) -> Option<Action> {
+        self.furthest_ms = self.furthest_ms.max(self.position_ms);
+        self.position_ms = position_ms.max(0.0).min(self.pace.length_ms());
+
+        let event = self.run.trace.event_at(self.now());
+        (event != self.event).then_some(Action::Live(Command::Reach(event)))
+    }
+
+    /// Whether a sandbox has nothing to play until the next input.
+    pub fn is_idle(&self, player: &PlayerState) -> bool {
+        player.is_endless() && self.is_at_end(player) && self.event + 1 >= self.run.len()
+    }
+
+    pub fn now(&self) -> Instant {
+        self.pace.instant_at(self.position_ms)
+    }
+
+    /// The virtual time to draw. With reduced motion it changes only at events.
+    pub fn drawn_micros(&self, is_stepped: bool) -> f64 {
+        self.pace.micros_at(if is_stepped { self.pace.midpoint(self.position_ms) } else { self.position_ms })
+    }
+
+    pub fn is_hurried(&self) -> bool {
+        self.pace.is_hurried(self.position_ms)
+    }
+
+    pub fn position_ms(&self) -> f64 {
+        self.position_ms
+    }
+
+    /// The positions on the scrubber. A sandbox's ends at the present, like that of a live stream.
+    pub fn range_ms(&self, player: &PlayerState) -> RangeInclusive<f64> {
+        let start = self.pace.position_of(self.run.trace.event(player.plays_from()).at).min(self.position_ms);
+        start..=if player.is_endless() { self.furthest_ms.max(self.position_ms) } else { self.end_ms(player) }
+    }
+
+    pub fn moment(&self) -> &Moment {
+        &self.moment
+    }
+
+    pub fn toolbar(&self) -> &Toolbar {
+        &self.toolbar
+    }
+
+    pub fn controls(&mut self) -> Controls<'_> {
+        self.observer.controls(&self.run, self.event)
+    }
+
+    pub fn status(&self, player: &PlayerState) -> Status {
+        Status::of(player, &self.pace)
+    }
+
+    fn is_at_end(&self, player: &PlayerState) -> bool {
+        self.position_ms >= self.end_ms(player)
+    }
+
+    fn end_ms(&self, player: &PlayerState) -> f64 {
+        player.range.to.map_or(self.pace.length_ms(), |to| self.pace.position_of(to))
+    }
+}
+
+fn observe(observer: &mut Observer, run: &Run, event: EventIndex) -> (Moment, Toolbar) {
+    let moment = observer.moment(run, event);
+    let controls = observer.controls(run, event);
+    (moment, Toolbar { tools: controls.toolbar(), recovery: controls.recovery(), heal: controls.heal() })
+}

@@ -1,0 +1,21 @@
+//! Live's texts, shared by the app and the front page's static HTML.
+
+use faultline_text::Text;
+
+pub const LIVE: Text = Text::new("Live", "实时");
+pub const PICTURE: Text = Text::new("The running system", "运行中的系统");
+pub const OPERATIONS: Text = Text::new("Operations", "操作");
+pub const RECENT_EVENTS: Text = Text::new("Recent events", "最近的事件");
+pub const TAP_HINT: Text =
+    Text::new("Tap a node to crash it, or a message to delay it.", "点击节点让它宕机，点击消息让它延迟。");
+pub const RESTART: Text = Text::new("Restart a node", "重启节点");
+pub const PARTITION: Text = Text::new("Partition…", "网络分区…");
+pub const PICK_SIDE: Text = Text::new("Tap the nodes on one side of the partition.", "请点选分区一侧的节点。");
+pub const SPLIT: Text = Text::new("Split", "确定分区");
+pub const CANCEL: Text = Text::new("Cancel", "取消");
+pub const ON_CONNECTION: Text = Text::new("TCP would retransmit it if dropped.", "TCP 会重传，无法丢弃这条消息。");
+pub const NO_VIOLATION: Text = Text::new("No violation so far", "目前没有违反任何性质");
+pub const EXPLAIN: Text = Text::new("Explain", "查看原因");
+pub const AT_LIMIT: Text = Text::new("This run has reached its length limit.", "本次运行已达到长度上限。");
+pub const START_OVER: Text = Text::new("Start over", "重新开始");
+pub const FAST_FORWARD: Text = Text::new("Fast-forward", "快进");
