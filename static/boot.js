@@ -189,6 +189,7 @@
   async function preface(address) {
     if (!isElsewhere) return seen;
     const id = /^#1[/]([\w-]+)/.exec(address)?.[1];
+    if (id?.endsWith("-sandbox")) return undefined;
     if (isKept || !plain.test(address.slice(1)) || !parts.some(({ name }) => id?.startsWith(`${name}-`))) return undefined;
     const own = /lang=(en|zh)/.exec(address)?.[1] ?? root.lang;
     const response = await fetch(new URL(`s/${id}/${/^zh/.test(own) ? "zh/" : ""}`, keeper));

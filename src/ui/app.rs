@@ -87,7 +87,7 @@ pub fn App() -> Html {
     });
 
     let loaded = use_chunks(match state.place {
-        Route::Front => state.bench.playing,
+        Route::Front => false,
         // A run from outside the catalogue may need any chunk.
         _ => !state.bench.playing || state.bench.entry.is_none(),
     });

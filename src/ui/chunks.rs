@@ -1,6 +1,6 @@
 //! Lazy loading of the wasm chunks that `xtask/wasm` splits off.
 //!
-//! The front page loads the remaining chunks on the first input or on Play; other pages, once their first picture is
+//! The front page loads the remaining chunks on the first input; other pages, once their first picture is
 //! drawn and playback is idle. A link's chunks are loaded before it is followed. A call into a missing chunk blocks
 //! until it arrives, so timing never affects correctness.
 //!

@@ -6,7 +6,7 @@ use super::playhead::Playhead;
 use super::views::{Breakpoint, ViewContext};
 use faultline::scenario::run::Scene;
 use faultline::state::shared::Shared;
-use faultline::state::{Action, Route, State};
+use faultline::state::{Action, State};
 use faultline::text::{Language, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -135,7 +135,6 @@ impl AppContext {
             selection: player.selection.clone(),
             playing: player.playing,
             bare: self.state.frame.only.is_some(),
-            frames_faults: self.state.place != Route::Front,
             choosing: player.choosing.is_some(),
             breakpoint: self.breakpoint,
             language: self.state.language,

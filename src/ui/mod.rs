@@ -17,6 +17,7 @@ pub mod faults;
 pub mod history;
 pub mod icon;
 pub mod jobs;
+pub mod live;
 pub mod page;
 pub mod player;
 pub mod playground;

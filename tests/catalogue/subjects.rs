@@ -3,7 +3,7 @@
 use crate::KNOWN;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
-use faultline::scenario::front::VARIANTS;
+use faultline::scenario::front::INVITED_SANDBOX;
 use faultline::scenario::run::Run;
 
 #[test]
@@ -56,13 +56,13 @@ fn every_scenario_belongs_to_a_subject() {
 }
 
 #[test]
-fn the_front_page_shows_a_failure_and_its_fix() {
-    assert_eq!(KNOWN.opening().map(|listed| listed.entry.id), Some(VARIANTS[0].id));
-    let verdicts = VARIANTS.map(|variant| {
-        let run = Run::of(KNOWN.find(variant.id).expect("a scenario of the catalogue").scenario());
-        run.asked().map(|checked| (checked.property.id, checked.verdict.word()))
-    });
-    assert_eq!(verdicts, [Some(("no-stale-write", "violated")), Some(("no-stale-write", "holds"))]);
+fn every_rust_protocol_has_a_sandbox_that_a_card_links_to() {
+    for protocol in KNOWN.protocols().filter(|protocol| protocol.source().is_none()) {
+        assert!(!protocol.sandboxes().is_empty(), "{}", protocol.id());
+    }
+    for id in KNOWN.sandboxes().map(|listed| listed.entry.id).chain([INVITED_SANDBOX]) {
+        assert!(numbered().any(|(_, subject)| subject.sandbox() == Some(id)), "{id}");
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Compiles `contents.toml`, `subjects.toml`, `search.toml`, `references.toml` and the chapters' searchable text.
 
 use crate::document::{Node, Result, list, option};
+use crate::sandboxes;
 use crate::tree::Tree;
 use std::collections::BTreeMap;
 
@@ -16,6 +17,7 @@ pub fn subjects(tree: &Tree) -> Result<String> {
             }
         }
     }
+    let sandboxes = sandboxes::by_subject(tree, &|id| unlisted.contains_key(id))?;
     let groups = list(tree.groups()?, |group| {
         let title = group.with_keys(&["title", "subjects"])?.get("title")?.text()?;
         let subjects = list(group.get("subjects")?.items()?, |name| {
@@ -30,14 +32,16 @@ pub fn subjects(tree: &Tree) -> Result<String> {
     }
     let chapters: Vec<&str> = tree.chapters().map(|(id, _)| id).collect();
     let count = format!("pub const SCENARIO_COUNT: usize = {};", tree.scenario_count());
-    Ok(format!("const GROUPS: &[Group] = &[{groups}];\nconst CHAPTERS: &[&str] = &{chapters:?};\n{count}\n"))
+    Ok(format!(
+        "const GROUPS: &[Group] = &[{groups}];\nconst CHAPTERS: &[&str] = &{chapters:?};\n{sandboxes}\n{count}\n"
+    ))
 }
 
 fn subject(tree: &Tree, id: &str, node: Node) -> Result<String> {
     node.with_keys(&["name", "question", "picture", "scenarios", "protocol", "comparison"])?;
     let name = node.get("name")?.text()?;
     let question = node.get("question")?.text()?;
-    // `Subject::chapter` derives the ID from the name in the same way.
+    // `Subject::id` derives the ID from the name in the same way.
     let derived = node.get("name")?.get("en")?.str()?.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
     if id != derived {
         return Err(node.error(format!("a subject's ID follows its English name: write `{derived}`")));

@@ -3,6 +3,8 @@
 
 use crate::document::{Node, Result, list};
 use crate::scenarios::{Compiler, micros};
+use crate::tree::Tree;
+use std::collections::BTreeMap;
 
 const MODULE: &str = "faultline_protocol::sandbox";
 
@@ -10,6 +12,22 @@ const MODULE: &str = "faultline_protocol::sandbox";
 pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
     let all = list(root.entries_of("sandbox")?, |(id, node)| sandbox(id, node, compiler))?;
     Ok(if all.is_empty() { all } else { format!("pub static SANDBOXES: &[Sandbox] = &[{all}];\n") })
+}
+
+/// The table from subjects to their sandboxes.
+pub fn by_subject(tree: &Tree, is_subject: &dyn Fn(&str) -> bool) -> Result<String> {
+    let mut table = BTreeMap::new();
+    for document in tree.named("scenarios.toml") {
+        for (id, node) in document.root().entries_of("sandbox")? {
+            for name in node.items_of("subjects")? {
+                let subject = name.str()?;
+                if !is_subject(subject) || table.insert(subject, id).is_some() {
+                    return Err(name.error(format!("`{subject}` is no subject, or already has a sandbox")));
+                }
+            }
+        }
+    }
+    Ok(format!("const SANDBOXES: &[(&str, &str)] = &{:?};", Vec::from_iter(table)))
 }
 
 fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {

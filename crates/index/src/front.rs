@@ -1,9 +1,11 @@
 //! The front page's texts, shared by the app and the static HTML that precedes it.
 
 use crate::subjects::{SCENARIO_COUNT, Subject, numbered};
-use faultline_scenario::catalogue::FRONT_SCENARIOS;
 use faultline_text::Text;
 use faultline_text::say;
+
+#[doc(hidden)]
+pub use crate::deprecated::front::*;
 
 /// In Chinese, the headline only breaks between its two parts.
 pub const HEADLINE: [Text; 2] =
@@ -12,40 +14,15 @@ pub const PITCH: Text = Text::new(
     "Models of real protocols run in your browser. Crash a node, search for counterexamples, or check your own design.",
     "面试常问的分布式问题，用模型在浏览器里跑一遍：让节点宕机、自动搜索反例，也能检查你自己的设计。",
 );
-pub const CALL_TO_ACTION: Text = Text::new("Break this lock yourself", "亲手试试这把锁");
-/// Where the call to action leads: the lock without a fault, in a run that is long enough for its lease to expire.
-pub const INTACT_SCENARIO: &str = "redis-lock-calm";
-pub const INTACT_LINK: &str = "#1/redis-lock-calm?until=60s";
+pub const CALL_TO_ACTION: Text = Text::new("Play with a Raft cluster", "试玩 Raft 集群");
+/// Where the call to action leads.
+pub const INVITED_SANDBOX: &str = "raft-sandbox";
 pub const FINE_PRINT: Text = Text::new("No sign-up. Share any run as a link.", "无需注册，每次运行都能通过链接分享。");
 pub const MANUAL: Text = Text::new("Manual", "手册");
 /// The manual's folder in the site.
 pub const MANUAL_FOLDER: &str = "manual";
 pub const SOURCE: Text = Text::new("Source code", "源代码");
-pub const CLICK_HINT: Text = Text::new("Click a node to crash it", "点击节点，让它宕机");
-pub const REPLAY: Text = Text::new("Replay", "重放");
-
-/// A run that the front page can show.
-pub struct Variant {
-    /// The ID of its scenario.
-    pub id: &'static str,
-    /// Its name on the switch.
-    pub name: Text,
-    pub title: Text,
-}
-
-/// The page opens on the first.
-pub const VARIANTS: [Variant; 2] = [
-    Variant {
-        id: FRONT_SCENARIOS[0],
-        name: Text::new("Plain lock", "普通锁"),
-        title: Text::new("One GC pause breaks a Redis lock", "一次 GC 停顿，Redis 锁就失效了"),
-    },
-    Variant {
-        id: FRONT_SCENARIOS[1],
-        name: Text::new("With fencing", "启用 fencing"),
-        title: Text::new("A fencing token protects the data", "fencing token 防止数据被覆盖"),
-    },
-];
+pub const SANDBOX: Text = Text::new("Play", "试玩");
 
 pub const TOPICS: Text = Text::new("Topics", "专题");
 pub const SCENARIOS: Text = Text::new("Scenarios", "场景");
@@ -92,4 +69,10 @@ pub fn topic_count(count: usize) -> Text {
 pub fn runs_of(subject: &Subject) -> Text {
     let name = &subject.name;
     say!("Scenarios: {name}", "场景：{name:#}")
+}
+
+/// The name of the link to a subject's sandbox.
+pub fn sandbox_of(subject: &Subject) -> Text {
+    let name = &subject.name;
+    say!("Play: {name}", "试玩：{name:#}")
 }

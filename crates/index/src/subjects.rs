@@ -6,7 +6,8 @@ use faultline_text::Text;
 /// Every subject, as the front page lists them.
 pub static SUBJECTS: &[Group] = GROUPS;
 
-// `GROUPS`; `CHAPTERS`, the IDs of the subjects that have a chapter; and `SCENARIO_COUNT`, which saves loading every protocol.
+// `GROUPS`; `CHAPTERS`, the IDs of the subjects that have a chapter; `SANDBOXES`, the ID of each subject that has a sandbox
+// with the ID of that; and `SCENARIO_COUNT`, which saves loading every protocol.
 include!(concat!(env!("OUT_DIR"), "/subjects.rs"));
 
 /// Subjects that belong together.
@@ -37,10 +38,20 @@ pub const SHOP: &str = "shop";
 const COMPARISON: &str = "compare/";
 
 impl Subject {
-    /// Its chapter's folder, if any: the English name in lower case, with hyphens.
+    /// The English name in lower case, with hyphens.
+    fn id(&self) -> String {
+        self.name.en.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-")
+    }
+
+    /// Its chapter's folder, if any.
     pub fn chapter(&self) -> Option<String> {
-        let id = self.name.en.trim_end_matches('?').to_ascii_lowercase().replace(' ', "-");
-        CHAPTERS.contains(&&*id).then_some(id)
+        Some(self.id()).filter(|id| CHAPTERS.contains(&&**id))
+    }
+
+    /// The ID of its sandbox, if any.
+    pub fn sandbox(&self) -> Option<&'static str> {
+        let id = self.id();
+        SANDBOXES.iter().find(|(subject, _)| *subject == id).map(|(_, sandbox)| *sandbox)
     }
 
     /// The link path that answers the question: a scenario ID, `compare/<id>` or the shop.
@@ -59,6 +70,7 @@ impl Subject {
     /// Whether it lists a link path, in the form of [`Subject::answer`].
     fn names(&self, path: &str) -> bool {
         self.answer() == path
+            || self.sandbox() == Some(path)
             || self.scenarios.contains(&path)
             || path.strip_prefix(COMPARISON).is_some_and(|id| self.comparison == Some(id))
     }

@@ -3,28 +3,23 @@
 
 use crate::edition::{EDITIONS, Edition};
 use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
-use crate::first_frame::{Sizes, caption, flow};
-use faultline_index::front::{self as texts, VARIANTS};
+use crate::live;
+use faultline_index::front as texts;
 use faultline_index::subjects::{SUBJECTS, Subject, numbered};
 use faultline_scenario::program;
-use faultline_scenario::run::Run;
-use faultline_state::address::HISTORY;
+use faultline_state::address::{HISTORY, of_scenario};
 use faultline_state::words;
 use faultline_text::Text;
 use maud::{Markup, html};
 
-/// These follow from static/front.css.
-const SIZES: Sizes =
-    Sizes { phone: (356.0, 420.0), desktop: (962.0, 440.0), draw: faultline_picture::opening::opening };
-
 /// The page in both languages. static/boot.js decides which one is visible. `source` is the URL of the source code.
-pub(crate) fn frames(run: &Run, source: Option<&str>) -> Markup {
+pub(crate) fn frames(source: Option<&str>) -> Markup {
     html! {
         @for edition in EDITIONS {
             div.app.first-frame lang=(edition.tag) {
                 (bar(edition))
                 main.page.front {
-                    div.hero { (pitch(edition, source)) (live(run, edition)) }
+                    div.hero { (pitch(edition, source)) (live::front_sandbox(edition)) }
                     (tiles(edition))
                     (contents(edition))
                     section.drop-zone {
@@ -64,34 +59,13 @@ fn pitch(edition: Edition, source: Option<&str>) -> Markup {
         div.pitch {
             h1.question { @for part in &texts::HEADLINE { span { (edition.words(part)) } } }
             p { (edition.words(&texts::PITCH)) }
-            a.button.first href={ (SCENARIOS) "/" (texts::INTACT_SCENARIO) "/" (edition.under) (texts::INTACT_LINK) } {
+            a.button.first href=(of_scenario(texts::INVITED_SANDBOX)) {
                 (edition.words(&texts::CALL_TO_ACTION))
             }
             small {
                 span { (edition.words(&texts::FINE_PRINT)) }
                 a href={ (texts::MANUAL_FOLDER) "/" (edition.under) } { (edition.words(&texts::MANUAL)) }
                 @if let Some(source) = source { a href=(source) { (edition.words(&texts::SOURCE)) } }
-            }
-        }
-    }
-}
-
-fn live(run: &Run, edition: Edition) -> Markup {
-    html! {
-        section.live {
-            header {
-                h2 { (edition.words(&VARIANTS[0].title)) }
-                small { (edition.words(&texts::CLICK_HINT)) }
-                div.variants {
-                    @for (index, variant) in VARIANTS.iter().enumerate() {
-                        button data-for=(variant.id) aria-pressed=(index == 0) { (edition.words(&variant.name)) }
-                    }
-                }
-            }
-            (flow(run, edition.language, &SIZES))
-            div.go {
-                button.button data-for="play" { (edition.words(&texts::REPLAY)) }
-                (caption(run, run.story().decisive, edition.language))
             }
         }
     }
@@ -157,6 +131,9 @@ fn card(number: usize, subject: &Subject, edition: Edition) -> Markup {
                 span.drawing data-picture=(subject.picture) {}
                 span.name { (edition.words(&subject.name)) }
                 span.asks { (edition.words(&subject.question)) }
+            }
+            @if let Some(id) = subject.sandbox() {
+                a.to-sandbox href=(of_scenario(id)) aria-label=(edition.words(&texts::sandbox_of(subject))) { (edition.words(&texts::SANDBOX)) }
             }
             button.unfold data-for={ "unfold-" (number) } aria-label=(edition.words(&texts::runs_of(subject))) {}
         }

@@ -9,6 +9,7 @@ mod files;
 mod first_frame;
 mod front;
 mod interview;
+mod live;
 mod parallel;
 mod prose;
 mod scenario;

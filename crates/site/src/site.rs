@@ -31,7 +31,7 @@ pub fn write_with(
         let run = Run::of(listed.scenario());
         prepare(listed, &run).map_err(Failure::Input)?;
         if catalogue.opening().is_some_and(|opening| opening.entry.id == listed.entry.id) {
-            site.front(&run)?;
+            site.front()?;
         }
         site.scenario(listed, &run).map(|files| (files, run))
     };
@@ -67,10 +67,7 @@ pub fn write_page(catalogue: Catalogue, folder: &Path, page: &str) -> Result<Str
     let open = || Site::open(catalogue, folder, None);
     let unknown = |reason: &str| Failure::Input(format!("pages: unknown page “{page}”: {reason}"));
     let files = match page.split_once('/') {
-        None if page == "index" => {
-            let site = open()?;
-            catalogue.opening().map_or(Ok(0), |listed| site.front(&Run::of(listed.scenario())))?
-        }
+        None if page == "index" => open()?.front()?,
         None if page == COURSE_FOLDER => open()?.course()?,
         None if page == INTERVIEW_FOLDER => open()?.interview()?,
         Some((SCENARIOS, id)) => {
@@ -111,8 +108,8 @@ impl<'a> Site<'a> {
         Ok(Site { catalogue, folder, base, shell })
     }
 
-    fn front(&self, run: &Run) -> Result<usize, Failure> {
-        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(run, self.shell.source()))?)])
+    fn front(&self) -> Result<usize, Failure> {
+        self.save(&[("index.html".to_owned(), self.shell.front_page(&front::frames(self.shell.source()))?)])
     }
 
     fn scenario(&self, listed: Listed, run: &Run) -> Result<usize, Failure> {

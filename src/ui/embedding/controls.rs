@@ -10,7 +10,8 @@ use yew::prelude::*;
 /// Restores the author's run after the reader has edited it.
 pub fn restore_button(app: &AppContext) -> Html {
     let player = &app.state.bench;
-    if *player.author == player.run.scenario {
+    // A sandbox starts over in Live.
+    if *player.author == player.run.scenario || player.is_sandbox() {
         return Html::default();
     }
     let onclick = app.dispatcher.on(|_: MouseEvent| Action::Restore);

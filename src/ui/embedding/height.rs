@@ -14,6 +14,9 @@ const WITH_SECTION: f64 = 5.0 / 3.0;
 /// The most that the steps leave free for their scrollbar.
 const SCROLLBAR_PX: f64 = 12.0;
 
+/// Live fits itself to its room, so its embed has one height, whatever happens in it: in a blog's column, and on a phone.
+const LIVE_PX: (u32, u32) = (640, 700);
+
 fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
     match state.chosen_diagram() {
         Diagram::Timeline => Layout::height(&state.bench.run, orientation, width),
@@ -25,6 +28,10 @@ fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
 pub fn measured(state: &State) -> Option<u32> {
     let flow = environment::element(FLOW_ID).filter(|flow| flow.client_width() > 0)?;
     let is_phone = environment::breakpoint(true) == Breakpoint::Phone;
+    if state.bench.suited_picture == Diagram::Live {
+        return Some(if is_phone { LIVE_PX.1 } else { LIVE_PX.0 });
+    }
+
     let orientation = if is_phone { Orientation::Down } else { Orientation::Right };
     let scale = environment::text_scale();
     let wanted = of_picture(state, orientation, f64::from(flow.client_width()) / scale) * scale;
@@ -39,6 +46,10 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     const SCREENS: [(Orientation, f64, f64); 2] = [(Orientation::Right, 680.0, 56.0), (Orientation::Down, 380.0, 96.0)];
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
+    if state.bench.is_sandbox() || state.chosen_diagram() == Diagram::Live {
+        return LIVE_PX.1;
+    }
+
     let share = if has_section { WITH_SECTION } else { 1.0 };
     let listing = if state.bench.run.scenario.own_source().is_some() { LISTING_PX } else { 0.0 };
     let heights = SCREENS

@@ -19,6 +19,7 @@ use faultline::scenario::link::Range;
 use faultline::scenario::run::Run;
 use faultline::state::embedding::{Order, has_played};
 use faultline::state::shared::Shared;
+use faultline::state::verdict::PropertyStatus;
 use faultline::state::{Action, State, address, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -147,6 +148,10 @@ impl Host {
         }
         let link = address::here(state);
         let scenario = &player.run.scenario;
+        // A sandbox moves its horizon by itself, which is no edit.
+        if let Some(reported) = self.reported.scenario.as_mut().filter(|_| player.is_sandbox()) {
+            reported.until = scenario.until;
+        }
         if self.reported.scenario.as_ref() != Some(scenario) {
             let name = if self.reported.scenario.is_none() { "ready" } else { "edit" };
             self.reported = Reported { scenario: Some(scenario.clone()), ..Reported::default() };
@@ -174,8 +179,10 @@ impl Host {
         // Seeking backwards does not retract a verdict.
         let passed = |event: u32| before.is_none_or(|before| before < event) && event <= player.cursor;
         // Playback ends on the decisive event, so the verdicts that are still open are reported there.
-        let rest = player.resting_event();
-        for result in &player.run.verdicts {
+        // A sandbox has no end, and reports only violations.
+        let rest = if player.is_sandbox() { u32::MAX } else { player.resting_event() };
+        let is_reported = |result: &&_| !player.is_sandbox() || verdict::at_end(result) == PropertyStatus::Violated;
+        for result in player.run.verdicts.iter().filter(is_reported) {
             if passed(verdict::decided_at(&player.run, result).min(rest)) {
                 let id = result.property.id;
                 let word = result.verdict.word();

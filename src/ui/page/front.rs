@@ -1,4 +1,4 @@
-//! The front page: a headline beside a finished run, the entry points, and the topics. `crates/site/src/front.rs` writes
+//! The front page: a headline beside a sandbox, the entry points, and the topics. `crates/site/src/front.rs` writes
 //! the same layout as static HTML.
 
 use super::contents::Contents;
@@ -7,17 +7,12 @@ use super::visited::Visited;
 use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
-use crate::ui::faults::popover::Popover;
-use crate::ui::faults::targets::FLOW_ID;
-use crate::ui::icon::{self, icon};
-use crate::ui::player::caption::caption;
-use crate::ui::player::keys;
-use crate::ui::views::flow::Flow;
+use crate::ui::live::Live;
 use faultline::protocols::subjects::numbered;
 use faultline::say;
-use faultline::scenario::front::{self as texts, VARIANTS, Variant};
+use faultline::scenario::front as texts;
 use faultline::scenario::program;
-use faultline::state::{Action, address, words};
+use faultline::state::address;
 use faultline::text::{Language, Text};
 use yew::prelude::*;
 
@@ -49,7 +44,7 @@ fn pitch(app: &AppContext) -> Html {
                 { for texts::HEADLINE.iter().map(|part| html! { <span>{ app.text(part) }</span> }) }
             </h1>
             <p>{ app.text(&texts::PITCH) }</p>
-            <a class="button first" id="try" href={texts::INTACT_LINK}>{ app.text(&texts::CALL_TO_ACTION) }</a>
+            <a class="button first" id="try" href={address::of_scenario(texts::INVITED_SANDBOX)}>{ app.text(&texts::CALL_TO_ACTION) }</a>
             <small>
                 <span>{ app.text(&texts::FINE_PRINT) }</span>
                 { for links.into_iter().filter_map(|(href, name)| Some(html! { <a href={href?}>{ app.text(&name) }</a> })) }
@@ -58,45 +53,16 @@ fn pitch(app: &AppContext) -> Html {
     }
 }
 
-/// The run. Injecting a fault opens it on its own page.
+/// The sandbox. Explaining a violation opens it on its own page.
 fn live(app: &AppContext) -> Html {
     let player = &app.state.bench;
-    let is_shown = |variant: &Variant| player.entry.is_some_and(|spec| spec.0.id == variant.id);
-    let title = VARIANTS.iter().find(|variant| is_shown(variant)).map(|variant| app.text(&variant.title));
-    let button = |variant: &Variant| {
-        let id = variant.id;
-        let onclick = app.dispatcher.on(move |_: MouseEvent| Action::FrontScenario(id));
-        html! { <button {id} aria-pressed={is_shown(variant).to_string()} {onclick}>{ app.text(&variant.name) }</button> }
-    };
+    let hint = player.run.scenario.sandbox().map(|sandbox| app.text(&sandbox.spec.answer));
     html! {
         <section class="live">
-            <header>
-                <h2>{ title }</h2>
-                <small>{ app.text(&texts::CLICK_HINT) }</small>
-                <div class="variants">{ for VARIANTS.iter().map(button) }</div>
-            </header>
-            <div id={FLOW_ID} class="flow" tabindex="0" role="group" aria-label={app.text(&words::FLOW)}
-                aria-describedby="flow-keys" onkeydown={keys::on_flow(app)}>
-                <Flow ctx={app.view_context()} touch_draws={false} />
-            </div>
-            <p id="flow-keys" class="unseen">{ app.text(&words::FLOW_HINT) }</p>
-            <div class="go">{ play_button(app) }{ caption(app) }</div>
-            if player.popover.is_some() { <Popover app={app.clone()} /> }
+            <header><h2>{ app.text(&player.title()) }</h2><small>{ hint }</small></header>
+            <div class="live-stage"><Live app={app.clone()} /></div>
         </section>
     }
-}
-
-fn play_button(app: &AppContext) -> Html {
-    let player = &app.state.bench;
-    let (name, sign, action) = if player.playing {
-        (words::PAUSE, icon::PAUSE, Action::Pause)
-    } else if player.is_played() {
-        (texts::REPLAY, icon::REPLAY, Action::Play)
-    } else {
-        (words::PLAY, icon::PLAY, Action::Play)
-    };
-    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
-    html! { <button class="button" id="play" {onclick}>{ icon(sign) }<span>{ app.text(&name) }</span></button> }
 }
 
 /// The URL and the label of the chapter to go on with, or of the first subject.

@@ -5,7 +5,7 @@ use super::contents::ContentsProps;
 use super::visited::{CHAPTER, Visited};
 use crate::ui::environment;
 use faultline::protocols::subjects::{SUBJECTS, Subject, numbered};
-use faultline::scenario::front::{runs_of, topic_count};
+use faultline::scenario::front::{SANDBOX, runs_of, sandbox_of, topic_count};
 use faultline::state::address;
 use faultline::state::{Action, Unfolded, words};
 use faultline::text::{Language, Text};
@@ -75,6 +75,9 @@ fn card(contents: &ContentsProps, visited: &Visited, number: usize, subject: &'s
     html! {
         <li class={classes!(is_here.then_some("here"), (is_read && !is_here).then_some("read"))}>
             <a class="subject" href={beginning(subject, contents.language)} aria-current={current}>{ content }</a>
+            if let Some(id) = subject.sandbox() {
+                <a class="to-sandbox" href={address::of_scenario(id)} aria-label={translate(&sandbox_of(subject))}>{ translate(&SANDBOX) }</a>
+            }
             <button class="unfold" id={format!("unfold-{number}")} aria-expanded={is_open.to_string()}
                 aria-label={translate(&runs_of(subject))} {onclick} />
             if is_open && contents.has_all_chunks { <SubjectScenarios contents={contents.clone()} {number} /> }

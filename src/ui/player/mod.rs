@@ -2,8 +2,9 @@
 
 pub mod caption;
 pub mod keys;
-mod picture_switch;
+pub mod picture_switch;
 pub mod scrubber;
+pub mod speed;
 pub mod step_bar;
 pub mod transport;
 
@@ -136,6 +137,8 @@ fn run_loop(state: Rc<RefCell<Loop>>, frame: Rc<RefCell<Option<AnimationFrame>>>
 #[hook]
 pub fn use_player(app: &AppContext) {
     let player = &app.state.bench;
+    // Live has its own clock.
+    let is_playing = player.playing && !player.is_live();
     let input = {
         let run = player.run.clone();
         let axis = player.axis.clone();
@@ -144,7 +147,7 @@ pub fn use_player(app: &AppContext) {
         let speed = f64::from(player.speed.0) / 100.0;
         let language = app.language();
         let behind = player.behind;
-        let next_stop = player.playing.then(|| app.state.next_stop()).flatten();
+        let next_stop = is_playing.then(|| app.state.next_stop()).flatten();
         let jumps = app.state.diagram() != Diagram::Timeline;
         let last = player.stops_at();
         let fresh = PlayerInput { run, axis, scene, behind, cursor, next_stop, jumps, last, speed, language };
@@ -161,7 +164,7 @@ pub fn use_player(app: &AppContext) {
     {
         // Sync the playhead with the cursor, unless playback has it between this event and the next.
         let playhead = app.playhead.clone();
-        let playing = player.playing;
+        let playing = is_playing;
         let deps = (player.run.clone(), player.axis.clone(), player.cursor, player.playing, player.glides);
         use_effect_with(deps, move |(run, axis, cursor, _, glides)| {
             let px = axis.px(run.trace.event(*cursor).at);
@@ -175,7 +178,7 @@ pub fn use_player(app: &AppContext) {
     {
         let playhead = app.playhead.clone();
         let dispatcher = app.dispatcher.clone();
-        use_effect_with(player.playing, move |playing| {
+        use_effect_with(is_playing, move |playing| {
             let frame = Rc::new(RefCell::new(None));
             if *playing {
                 let reduced_motion = environment::prefers_reduced_motion();

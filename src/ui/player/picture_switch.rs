@@ -6,6 +6,7 @@ use crate::ui::icon::{self, icon};
 use faultline::picture::panel::Topic;
 use faultline::scenario::link::Diagram;
 use faultline::state::Action;
+use faultline::state::live::words::LIVE;
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -15,10 +16,12 @@ pub fn picture_switch(app: &AppContext) -> Html {
 
 #[component]
 fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
-    let topic = use_memo(app.state.bench.run.clone(), |run| Topic::of(run));
+    // In a sandbox, the subject is part of Live.
+    let topic =
+        use_memo(app.state.bench.run.clone(), |run| (!run.scenario.values.is_sandbox()).then(|| Topic::of(run)));
     let shown = app.state.diagram();
     let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
-        let preference = app.state.bench.preference(picture);
+        let preference = app.state.preference(picture);
         let onclick = app.dispatcher.on(move |_: MouseEvent| {
             environment::remember_picture(preference);
             Action::Picture(picture)
@@ -32,13 +35,14 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
     };
 
     let pictures = [
-        (Diagram::Steps, Text::new("Steps", "步骤"), icon::STEPS),
-        (Diagram::Subject, topic.name(), icon::SUBJECT),
-        (Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE),
+        Some((Diagram::Steps, Text::new("Steps", "步骤"), icon::STEPS)),
+        Some((Diagram::Live, LIVE, icon::LIVE)),
+        topic.map(|topic| (Diagram::Subject, topic.name(), icon::SUBJECT)),
+        Some((Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE)),
     ];
     html! {
         <div class="picture-switch" role="group" aria-label={app.text(&Text::new("Picture", "视图"))}>
-            { for pictures.map(button) }
+            { for pictures.into_iter().flatten().map(button) }
         </div>
     }
 }

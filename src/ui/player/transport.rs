@@ -2,6 +2,7 @@
 
 use super::picture_switch::picture_switch;
 use super::scrubber::use_scrubber;
+use super::speed::speeds;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
@@ -10,12 +11,11 @@ use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
 use faultline::picture::axis::Scale;
 use faultline::say;
+use faultline::scenario::link::Diagram;
 use faultline::scenario::words::instant;
 use faultline::state::player::PlaybackState;
-use faultline::state::{Action, Move, Speed, words};
+use faultline::state::{Action, Move, words};
 use faultline::text::Text;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// An icon button whose name is also its tooltip.
@@ -66,6 +66,9 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
     if run.scenario.schedule.is_none() {
         position += &format!(" · {}", instant(run.trace.event(event).at));
     }
+    // A sandbox has the switch in its header. Another embed needs it only to return to Live.
+    let has_switch =
+        !state.bench.is_sandbox() && (!state.frame.embedded || state.bench.suited_picture == Diagram::Live);
     html! {
         <div class="time">
             <span class="now"><span>{ position }</span></span>
@@ -73,7 +76,7 @@ pub fn Timeline(AppProps { app }: &AppProps) -> Html {
                 { scrubber }
                 if state.strip.is_some() { { strip(app) } }
             </div>
-            if !state.frame.embedded { <Deferred content={Content::Static(app.clone(), picture_switch)} /> }
+            if has_switch { <Deferred content={Content::Static(app.clone(), picture_switch)} /> }
             // A phone presents from the Share dialog.
             if !state.frame.embedded && !app.breakpoint.is_phone() { { full_screen(app) } }
         </div>
@@ -119,29 +122,6 @@ fn full_screen(app: &AppContext) -> Html {
     html! {
         <button class="quiet" id="full-screen" aria-label={name.clone()} title={name} {onclick}>{ icon(icon::FULL_SCREEN) }</button>
     }
-}
-
-fn speeds(app: &AppContext) -> Html {
-    let now = app.state.bench.speed;
-    let onchange = app.dispatcher.on(|event: Event| {
-        let value = event.target().and_then(|target| target.dyn_into::<HtmlSelectElement>().ok());
-        Action::Speed(value.and_then(|select| select.value().parse().ok()).map_or(Speed::NORMAL, Speed))
-    });
-    html! {
-        <select class="field wide" aria-label={app.text(&words::SPEED)} {onchange}>
-            { for Speed::ALL.iter().map(|speed| html! {
-                <option value={speed.0.to_string()} selected={*speed == now}>
-                    { times(*speed) }
-                </option>
-            }) }
-        </select>
-    }
-}
-
-/// Formats a speed: 0.25×, 0.5×, 1×.
-fn times(speed: Speed) -> String {
-    let number = format!("{}.{:02}", speed.0 / 100, speed.0 % 100);
-    format!("{}×", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
 fn scale_switch(app: &AppContext) -> Html {

@@ -17,7 +17,7 @@ pub mod verdicts;
 
 use super::context::Dispatcher;
 use super::playhead::Playhead;
-use details::{events, ledger, modelled, parameters, side_by_side, topology};
+use details::{events, ledger, modelled, parameters, side_by_side};
 use faultline::picture::axis::Axis;
 use faultline::scenario::replay::Replay;
 use faultline::scenario::run::{Run, Scene};
@@ -69,8 +69,6 @@ pub struct ViewContext {
     pub playing: bool,
     /// Whether this is an embed that shows only the picture.
     pub bare: bool,
-    /// Whether the resting frame brings earlier faults into view. The front page's first load does without that code.
-    pub frames_faults: bool,
     /// Whether the user is scheduling events manually, so that in-flight messages are numbered.
     pub choosing: bool,
     pub breakpoint: Breakpoint,
@@ -162,11 +160,6 @@ pub static VIEWS: &[View] = &[
         location: Location::Below(Section::Parameters),
         needs: |_| true,
         draw: |ctx| html! { <parameters::Parameters {ctx} /> },
-    },
-    View {
-        location: Location::Below(Section::Topology),
-        needs: |_| true,
-        draw: |ctx| html! { <topology::Topology {ctx} /> },
     },
     View {
         location: Location::Below(Section::Charts),

@@ -102,8 +102,17 @@ pub fn is_debug(name: &str) -> bool {
 
 /// Whether a function is a method of `Protocol` that only a scenario's page calls.
 pub fn is_detail(name: &str) -> bool {
-    const METHODS: [&str; 8] =
-        ["annotations", "measures", "interventions", "timeline", "charting", "summary", "modelled", "not_modelled"];
+    const METHODS: [&str; 9] = [
+        "annotations",
+        "entries",
+        "measures",
+        "interventions",
+        "timeline",
+        "charting",
+        "summary",
+        "modelled",
+        "not_modelled",
+    ];
     name.split_once(PROTOCOL).is_some_and(|(_, method)| METHODS.contains(&method))
 }
 

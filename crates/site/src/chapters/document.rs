@@ -52,7 +52,7 @@ impl Page<'_> {
                     main.page.chapter {
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
-                        (self.shop_link())
+                        (self.playable_link().unwrap_or_default())
                         (self.contents())
                         (self.calm())
                         (self.guess())
@@ -118,19 +118,24 @@ impl Page<'_> {
         }
     }
 
-    /// A link to the shop, if this is the chapter of its subject.
-    fn shop_link(&self) -> Markup {
-        let is_shop = numbered().any(|(index, subject)| index == number(self.chapter) && subject.is_the_shop());
-        html! {
-            @if is_shop {
-                p.following {
-                    span { (self.say("Raise the load, find the bottleneck and scale it.", "加大流量，找到瓶颈，动手扩容。")) }
-                    a.button href=(self.document.address(&format!("1/{SHOP}"))) {
-                        (self.say("Open the shop simulator", "打开商店模拟器"))
-                    }
-                }
+    /// A link to the subject's sandbox, or to the shop.
+    fn playable_link(&self) -> Option<Markup> {
+        let (_, subject) = numbered().find(|(index, _)| *index == number(self.chapter))?;
+        let (id, invitation, name) = if subject.is_the_shop() {
+            let invitation =
+                self.say("Raise the load, find the bottleneck and scale it.", "加大流量，找到瓶颈，动手扩容。");
+            (SHOP, invitation, self.say("Open the shop simulator", "打开商店模拟器"))
+        } else {
+            let invitation = self.say("Send requests and crash nodes yourself.", "亲手发请求、让节点宕机。");
+            (subject.sandbox()?, invitation, self.say("Open the sandbox", "打开沙盒"))
+        };
+
+        Some(html! {
+            p.following {
+                span { (invitation) }
+                a.button href=(self.document.address(&format!("1/{id}"))) { (name) }
             }
-        }
+        })
     }
 
     /// The front page's rows between this chapter and the next. They have no chapter, so they open in the app.

@@ -38,7 +38,8 @@ pub fn header(app: &AppContext) -> Html {
                     <p class="answer muted small">{ app.text(&spec.0.answer) }</p>
                 }
             </div>
-            { headline(&app.view_context()) }
+            // Live has the verdict at its playhead.
+            if !player.is_live() { { headline(&app.view_context()) } }
             if player.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }

@@ -4,6 +4,7 @@
 mod actions;
 mod drawer;
 mod header;
+mod sandbox;
 pub mod sections;
 mod suggestions;
 mod summary;
@@ -15,6 +16,7 @@ use crate::ui::exploring::counterexample::OriginalRun;
 use crate::ui::exploring::default_search::ResultPanel;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::live::Live;
 use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
 use crate::ui::player::step_bar::step_bar;
@@ -46,6 +48,8 @@ pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
         <main class="page">
             if app.state.bench.run.scenario.own_source().is_some() {
                 <Playground app={app.clone()} />
+            } else if app.state.bench.is_sandbox() && app.state.frame.only.is_none() {
+                { sandbox::screen(app) }
             } else if app.state.frame.embedded {
                 { embed(app) }
             } else if app.state.bench.run.scenario.protocol.source().is_some() {
@@ -53,7 +57,7 @@ pub fn ScenarioPage(AppProps { app }: &AppProps) -> Html {
             } else {
                 { screen(app, Classes::new(), Html::default()) }
             }
-            if !app.state.frame.embedded { <Deferred content={Content::Full(app.clone(), sections)} /> }
+            if !app.state.frame.embedded && !app.state.bench.is_endless() { <Deferred content={Content::Full(app.clone(), sections)} /> }
             if app.state.bench.popover.is_some() { <Popover app={app.clone()} /> }
         </main>
     }
@@ -93,7 +97,7 @@ pub fn embed(app: &AppContext) -> Html {
         <div class={classes!("screen", is_bare.then_some("bare"))}>
             if is_bare {
                 <h1 class="unseen">{ app.text(&app.state.bench.title()) }</h1>
-                <div class="stage">{ picture(app) }</div>
+                if app.state.bench.is_live() { { stage(app) } } else { <div class="stage">{ picture(app) }</div> }
             } else {
                 <Deferred content={Content::Full(app.clone(), header)} />
                 { stage(app) }
@@ -105,6 +109,10 @@ pub fn embed(app: &AppContext) -> Html {
 
 /// The picture with its controls and its narration.
 fn stage(app: &AppContext) -> Html {
+    if app.state.bench.is_live() {
+        return html! { <div class="live-stage"><Live app={app.clone()} /></div> };
+    }
+
     let is_embedded = app.state.frame.embedded;
     html! {
         <div class="stage">

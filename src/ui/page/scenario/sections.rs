@@ -31,8 +31,8 @@ static GROUPS: [SectionGroup; 2] = [
             let count = app.state.bench.run.len();
             say!("All {count} events", "全部 {count} 个事件")
         },
-        summary: |_| Text::new("table or topology", "表格或拓扑"),
-        sections: &[Section::Events, Section::Topology, Section::Charts],
+        summary: |_| Text::new("as a table", "表格"),
+        sections: &[Section::Events, Section::Charts],
     },
     SectionGroup {
         key: "checked",
@@ -136,7 +136,8 @@ fn tabs(app: &AppContext, group: &SectionGroup, open: Section) -> Html {
             </button>
         }
     };
-    html! { <p class="ways-to-see">{ for group.sections.iter().filter(has).map(tab) }</p> }
+    let tabs: Vec<Html> = group.sections.iter().filter(has).map(tab).collect();
+    html! { if tabs.len() > 1 { <p class="ways-to-see">{ for tabs }</p> } }
 }
 
 /// The panels that show the nodes' state at the playhead.

@@ -7,4 +7,3 @@ pub mod modelled;
 pub mod parameters;
 pub mod side_by_side;
 mod sources;
-pub mod topology;

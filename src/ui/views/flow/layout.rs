@@ -40,7 +40,7 @@ impl Layout {
         let orientation = if ctx.breakpoint == Breakpoint::Phone { Orientation::Down } else { Orientation::Right };
         let flow = Flow::of(&ctx.run, &ctx.axis);
         let picture = flow::Layout::fit(&ctx.run, &ctx.axis, &flow, orientation, size, zoom_factor);
-        let may_frame = ctx.frames_faults && zoom_factor <= 1.0;
+        let may_frame = zoom_factor <= 1.0;
         let resting_axis = may_frame.then(|| picture.resting_axis(&ctx.run, &ctx.axis)).flatten();
         let flow = resting_axis.as_ref().filter(|_| is_resting).map_or(flow, |axis| Flow::of(&ctx.run, axis));
         let painter = Painter::default();

@@ -6,9 +6,8 @@ use faultline::picture::flow::hit::{Here, REACH_PX};
 use faultline::picture::flow::{Area, FlowLayout, Point, Target as Marked};
 use faultline::sim::time::Instant;
 use faultline::sim::trace::{EventIndex, NodeId};
-use faultline::state::breaking::targets::telling_event;
 use faultline::state::selection::{Selection, Sweep, Target};
-use faultline::state::{Action, Pointing, Route, sentence};
+use faultline::state::{Action, Pointing, sentence};
 
 /// A pointer event, in viewport pixels.
 #[derive(Clone, Copy, Debug)]
@@ -168,7 +167,7 @@ fn pointed(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64, ctx: &
     let named = renderer.is_head(at).then(|| flow.here(at).node);
     let targets = match named {
         Some(node) if ctx.read_only => return Some(Action::Say(sentence::node(&ctx.run, &ctx.scene, node))),
-        Some(node) => vec![Target::Node { node, event: card_event(ctx, node) }],
+        Some(node) => vec![Target::Node { node, event: ctx.cursor }],
         None => targets(renderer, flow, at, reach),
     };
     let Some(first) = targets.first().copied() else {
@@ -181,13 +180,6 @@ fn pointed(renderer: &Renderer, flow: &FlowLayout, at: Point, reach: f64, ctx: &
     // Anchor the popover at the click, not at the whole of a long arrow.
     let here = Area { x: at.x, y: at.y, width: 0.0, height: 0.0 }.at_least(2.0 * reach);
     Some(Action::Point(Pointing { targets, anchor: renderer.anchor(here)? }))
-}
-
-/// The event at which a click on a node's card injects a fault.
-fn card_event(ctx: &ViewContext, node: NodeId) -> EventIndex {
-    let state = ctx.dispatcher.state();
-    let is_invited = state.place == Route::Front && state.bench.is_played();
-    is_invited.then(|| telling_event(&state.bench, node)).flatten().unwrap_or(ctx.cursor)
 }
 
 /// The fault targets within reach, nearest first: messages, and the node whose lifeline is near.

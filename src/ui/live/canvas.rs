@@ -1,0 +1,191 @@
+//! The picture in the DOM: one SVG group for each sprite, which is rewritten or moved only if it differs from the last frame.
+
+use super::is_editable;
+use crate::ui::context::AppContext;
+use faultline::picture::flow::Point;
+use faultline::picture::live::{Key, Shot, Sprite, Stage, target_at};
+use faultline::picture::path::written;
+use faultline::scenario::live::Moment;
+use faultline::scenario::run::{Run, Scene};
+use faultline::sim::trace::NodeId;
+use faultline::state::shared::Shared;
+use faultline::text::Language;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent, Node, SvgElement};
+use yew::prelude::*;
+
+const SVG: &str = "http://www.w3.org/2000/svg";
+
+#[derive(Default)]
+pub(super) struct Canvas {
+    svg: NodeRef,
+    layer: NodeRef,
+    size: (f64, f64),
+    is_editable: bool,
+    staged: Option<Staged>,
+    /// The last frame, and the element of each of its sprites.
+    sprites: Vec<Sprite>,
+    elements: Vec<SvgElement>,
+}
+
+/// A stage and a shot, with what they were made for.
+struct Staged {
+    stage: Stage,
+    run: Shared<Run>,
+    size: (f64, f64),
+    language: Language,
+    shot: Option<(Shared<Scene>, Shot)>,
+}
+
+impl Canvas {
+    /// `line` is the partition that is being drawn.
+    pub fn view(&self, line: Option<[Point; 2]>) -> Html {
+        let line = line.map(|[from, to]| ["M", &[from.x, from.y, to.x, to.y].map(written).join(" ")].concat());
+        html! { <svg ref={&self.svg} class="paper"><g ref={&self.layer} /><path class="barrier one-way" d={line} /></svg> }
+    }
+
+    pub fn container(&self) -> Option<Element> {
+        self.svg.get()?.parent_element()
+    }
+
+    pub fn measure(&mut self) {
+        if let Some(container) = self.container() {
+            self.size = (container.client_width().into(), container.client_height().into());
+        }
+    }
+
+    /// Prepares the frames after the player's event. No node moves when the user adds a fault.
+    pub fn follow(&mut self, app: &AppContext, moment: &Moment) {
+        let player = &app.state.bench;
+        let language = app.language();
+        let size = self.size;
+        let fits = |staged: &Staged| {
+            staged.size == size && staged.language == language && is_same_system(&staged.run, &player.run)
+        };
+
+        // Another system's nodes have other IDs.
+        if self.staged.as_ref().is_some_and(|staged| !node_ids(&staged.run).eq(node_ids(&player.run))) {
+            self.sprites.clear();
+            self.elements.drain(..).for_each(|element| element.remove());
+        }
+
+        let mut staged = self.staged.take().filter(fits).unwrap_or_else(|| {
+            let stage = Stage::of(&player.run, size, language);
+            if let Some(svg) = self.svg.cast::<Element>() {
+                set(&svg, "viewBox", &stage.view_box());
+                set(&svg, "data-written", "");
+            }
+            Staged { stage, run: player.run.clone(), size, language, shot: None }
+        });
+        if staged.shot.as_ref().is_none_or(|(scene, _)| *scene != player.scene) {
+            staged.shot = Some((player.scene.clone(), staged.stage.shot(&player.run, &player.scene, moment)));
+        }
+
+        staged.run = player.run.clone();
+        self.staged = Some(staged);
+        self.is_editable = is_editable(app);
+    }
+
+    pub fn draw(&mut self, now_micros: f64) {
+        let (Some(Staged { shot: Some((_, shot)), run, .. }), Some(layer)) = (&self.staged, self.layer.get()) else {
+            return;
+        };
+        let mut old: Vec<_> = self.sprites.drain(..).zip(self.elements.drain(..)).collect();
+
+        // From front to back, so that a new element can be inserted before its successor.
+        for sprite in shot.frame(now_micros).into_iter().rev() {
+            let known = old.iter().position(|(known, _)| known.key == sprite.key).map(|index| old.swap_remove(index));
+            let (before, element) = known.unzip();
+            let Some(element) = element.or_else(|| self.create(&layer, &sprite, run)) else { continue };
+
+            update(&element, before.as_ref(), &sprite);
+            self.sprites.push(sprite);
+            self.elements.push(element);
+        }
+        old.into_iter().for_each(|(_, element)| element.remove());
+    }
+
+    pub fn highlight(&self, picked: &[NodeId]) {
+        for (sprite, element) in self.sprites.iter().zip(&self.elements) {
+            match sprite.key {
+                Key::Node(node) if picked.contains(&node) => set(element, "aria-pressed", "true"),
+                Key::Node(_) => drop(element.remove_attribute("aria-pressed")),
+                _ => {}
+            }
+        }
+    }
+
+    /// Where an event is, in the stage's coordinates.
+    pub fn point_of(&self, event: &MouseEvent) -> Option<Point> {
+        let bounds = self.svg.cast::<Element>()?.get_bounding_client_rect();
+        let offset =
+            Point { x: f64::from(event.client_x()) - bounds.left(), y: f64::from(event.client_y()) - bounds.top() };
+        Some(offset * self.stage()?.zoom().recip())
+    }
+
+    pub fn stage(&self) -> Option<&Stage> {
+        self.staged.as_ref().map(|staged| &staged.stage)
+    }
+
+    pub fn target_at(&self, point: Point) -> Option<Key> {
+        target_at(&self.sprites, point)
+    }
+
+    pub fn key_of(&self, node: &Node) -> Option<Key> {
+        self.elements.iter().position(|element| element.contains(Some(node))).map(|index| self.sprites[index].key)
+    }
+
+    pub fn find(&self, key: Key) -> Option<(&Sprite, &SvgElement)> {
+        self.sprites.iter().zip(&self.elements).find(|(sprite, _)| sprite.key == key)
+    }
+
+    fn create(&self, layer: &Node, sprite: &Sprite, run: &Run) -> Option<SvgElement> {
+        let element = gloo::utils::document().create_element_ns(Some(SVG), "g").ok()?;
+        match sprite.key {
+            Key::Node(node) => set(&element, "data-node", run.topology.name(node)),
+            Key::Message(message) => set(&element, "data-message", &message.to_string()),
+            Key::Item(_) => set(&element, "class", "glides"),
+            _ => {}
+        }
+
+        if self.is_editable && sprite.bounds.is_some() {
+            set(&element, "role", "button");
+            set(&element, "tabindex", "0");
+        } else if sprite.description.is_some() {
+            set(&element, "role", "img");
+        } else {
+            set(&element, "aria-hidden", "true");
+        }
+
+        layer.insert_before(&element, self.elements.last().map(AsRef::as_ref)).ok()?;
+        Some(element.unchecked_into())
+    }
+}
+
+fn node_ids(run: &Run) -> impl Iterator<Item = &str> {
+    run.topology.nodes.iter().map(|node| node.name)
+}
+
+fn is_same_system(one: &Run, other: &Run) -> bool {
+    let identity = |run: &Run| (run.scenario.protocol.id(), run.scenario.own_source().map(|source| source.text()));
+    identity(one) == identity(other) && one.scenario.values == other.scenario.values
+}
+
+fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
+    if before.is_none_or(|before| before.svg != sprite.svg) {
+        element.set_inner_html(&sprite.svg);
+    }
+    if before.is_none_or(|before| before.at != sprite.at) {
+        let transform = format!("translate({}px,{}px)", written(sprite.at.x), written(sprite.at.y));
+        drop(element.style().set_property("transform", &transform));
+    }
+    if let Some(description) =
+        sprite.description.as_ref().filter(|_| before.is_none_or(|it| it.description != sprite.description))
+    {
+        set(element, "aria-label", description);
+    }
+}
+
+fn set(element: &Element, name: &str, value: &str) {
+    drop(element.set_attribute(name, value));
+}

@@ -1,0 +1,59 @@
+//! The words around the picture: the verdict so far, and the latest events.
+
+use super::{Message, Mode, Parts, is_editable};
+use crate::ui::icon::glyph;
+use faultline::scenario::live::Caption;
+use faultline::scenario::words::instant;
+use faultline::state::Action;
+use faultline::state::live::{Command, Status, words};
+use faultline::state::verdict::PropertyStatus;
+use yew::prelude::*;
+
+pub(super) fn status(parts: &Parts) -> Html {
+    let app = parts.app;
+    let status = parts.playback.status(&app.state.bench);
+    let (class, sign, offer) = match status {
+        Status::Violated(it) => {
+            ("is-violated", PropertyStatus::Violated, Some((words::EXPLAIN, Command::Explain(it.id))))
+        }
+        Status::Stuck(it) => ("is-unmet", PropertyStatus::Open, Some((words::EXPLAIN, Command::Explain(it.id)))),
+        Status::AtLimit => ("is-unmet", PropertyStatus::Undecided, Some((words::START_OVER, Command::StartOver))),
+        _ => ("", PropertyStatus::Holds, None),
+    };
+
+    html! {
+        <div class={classes!("live-status", class)}>
+            { glyph(sign) }
+            <span role="status">{ app.text(&status.text()) }</span>
+            if let Some((name, command)) = offer {
+                <button class="button" id="explain" onclick={parts.on_click(Some(Message::Dispatch(Action::Live(command))))}>
+                    { app.text(&name) }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// The newest first. A narrow view has room for only that.
+pub(super) fn captions(parts: &Parts) -> Html {
+    let app = parts.app;
+    let player = &app.state.bench;
+    let captions = &parts.playback.moment().captions;
+    let is_untouched = player.is_sandbox() && captions.last().is_none_or(|last| last.event <= player.plays_from());
+    let instruction = match parts.mode {
+        Mode::Picking(_) => Some(words::PICK_SIDE),
+        _ if player.run.is_remote() => Some(player.scene.narration.clone()),
+        _ => (is_editable(app) && (is_untouched || captions.is_empty())).then_some(words::TAP_HINT),
+    };
+
+    let item = |Caption { event, at, text, .. }: &Caption| {
+        let time = player.run.scenario.schedule.is_none().then(|| instant(*at));
+        html! { <li key={*event}><time>{ time }</time>{ app.text(text) }</li> }
+    };
+    html! {
+        <ol class="live-captions" aria-label={app.text(&words::RECENT_EVENTS)}>
+            if let Some(instruction) = instruction { <li>{ app.text(&instruction) }</li> }
+            { for captions.iter().rev().map(item) }
+        </ol>
+    }
+}

@@ -1,0 +1,112 @@
+//! Pointer and keyboard input on the picture. A touch only ever taps, so the page around it always scrolls.
+
+use super::menu::Menu;
+use super::{Live, Message, Mode, is_editable};
+use crate::ui::faults::targets::FLOW_ID;
+use faultline::picture::flow::Point;
+use faultline::picture::live::Key;
+use faultline::scenario::live::Input;
+use faultline::state::{Action, Move};
+use web_sys::{Element, Node};
+use yew::prelude::*;
+
+/// A shorter drag is a click.
+const LINE_PX_MIN: f64 = 40.0;
+
+#[derive(Clone)]
+pub enum Gesture {
+    Pointer(PointerEvent),
+    Click(MouseEvent),
+    /// Enter or Space on a node or a message.
+    Activate(Node),
+    Step(Move),
+    PlayOrPause,
+    Escape,
+}
+
+/// A pointer that is down. It stops the clock, so that a message is still there when the click comes.
+pub(super) struct Press {
+    from: Point,
+    to: Point,
+}
+
+impl Press {
+    pub fn line(&self) -> Option<[Point; 2]> {
+        ((self.to - self.from).length() >= LINE_PX_MIN).then_some([self.from, self.to])
+    }
+}
+
+impl Gesture {
+    pub fn of_key(event: &KeyboardEvent) -> Option<Gesture> {
+        let target = event.target_dyn_into::<Element>()?;
+        let is_picture = target.id() == FLOW_ID && !(event.ctrl_key() || event.meta_key() || event.alt_key());
+        let gesture = match event.key().as_str() {
+            "Escape" => return Some(Gesture::Escape),
+            "Enter" | " " if target.tag_name() == "g" => Gesture::Activate(target.into()),
+            " " if is_picture => Gesture::PlayOrPause,
+            "ArrowRight" if is_picture => Gesture::Step(Move::Next),
+            "ArrowLeft" if is_picture => Gesture::Step(Move::Previous),
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(gesture)
+    }
+}
+
+/// Returns whether to render.
+pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture) -> bool {
+    let app = &context.props().app;
+    match gesture {
+        Gesture::Escape => live.dismiss(),
+        Gesture::Step(by) => app.dispatcher.emit(Action::Move(*by)),
+        Gesture::PlayOrPause => app.dispatcher.emit(if app.state.bench.playing { Action::Pause } else { Action::Play }),
+        _ if !is_editable(app) => return false,
+        Gesture::Pointer(event) => track(live, context, event),
+        Gesture::Activate(node) => select(live, context, live.canvas.key_of(node)),
+        Gesture::Click(_) if live.has_drawn => {}
+        Gesture::Click(event) => {
+            // A screen reader's click has no useful position.
+            let pointed = live.canvas.point_of(event).and_then(|point| live.canvas.target_at(point));
+            select(live, context, pointed.or_else(|| live.canvas.key_of(&event.target_dyn_into()?)));
+        }
+    }
+    true
+}
+
+fn track(live: &mut Live, context: &Context<Live>, event: &PointerEvent) {
+    let Some(point) = live.canvas.point_of(event) else { return };
+    match (event.type_().as_str(), &mut live.press) {
+        ("pointerdown", _) => {
+            live.has_drawn = false;
+            live.press = (event.button() == 0).then_some(Press { from: point, to: point });
+            // The release must arrive even if it happens outside the picture.
+            drop(live.canvas.container().map(|picture| picture.set_pointer_capture(event.pointer_id())));
+        }
+        ("pointermove", Some(press)) if event.pointer_type() != "touch" => press.to = point,
+        ("pointerup", press) => {
+            let line = press.take().and_then(|press| press.line());
+            live.has_drawn = line.is_some();
+
+            let side = line.zip(live.canvas.stage()).map(|([from, to], stage)| stage.side_of(from, to));
+            if let Some(partition) = side.and_then(|side| Input::partition(&context.props().app.state.bench.run, &side))
+            {
+                context.link().send_message(Message::Apply(partition));
+            }
+        }
+        ("pointercancel", press) => *press = None,
+        _ => {}
+    }
+}
+
+fn select(live: &mut Live, context: &Context<Live>, key: Option<Key>) {
+    match (&mut live.mode, key) {
+        (Mode::Picking(side), Some(Key::Node(node))) if side.contains(&node) => side.retain(|other| *other != node),
+        (Mode::Picking(side), Some(Key::Node(node))) => side.push(node),
+        (Mode::Picking(_), _) | (_, None) => {}
+        (_, Some(key)) => {
+            let target = live.canvas.find(key);
+            let menu = target.and_then(|target| Menu::of_sprite(&context.props().app, &mut live.playback, target));
+            live.open(menu);
+        }
+    }
+}

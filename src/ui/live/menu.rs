@@ -1,0 +1,121 @@
+//! The menu of a node, a message or a tool. It stays inside the view, so an embed never grows or scrolls for it.
+
+use super::toolbar::tool_id;
+use super::{Message, Parts};
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use faultline::picture::flow::cards::value_text;
+use faultline::picture::live::{Key, Sprite};
+use faultline::picture::path::written;
+use faultline::protocols::card::{Field, literal};
+use faultline::say;
+use faultline::scenario::live::{Choice, Tool};
+use faultline::state::live::{Playback, words};
+use faultline::text::Text;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, SvgElement};
+use yew::prelude::*;
+
+const MARGIN_PX: f64 = 4.0;
+
+pub(super) struct Menu {
+    title: Text,
+    /// A node's fields in full, or a remark on a message.
+    details: Vec<Text>,
+    choices: Vec<Choice>,
+    /// Whether a choice without an input is the current value, and not an impossible one.
+    is_setting: bool,
+    anchor: Element,
+    element: NodeRef,
+    is_shown: bool,
+}
+
+impl Menu {
+    fn new(title: Text, details: Vec<Text>, choices: Vec<Choice>, anchor: Element) -> Menu {
+        Menu { title, details, choices, is_setting: false, anchor, element: NodeRef::default(), is_shown: false }
+    }
+
+    pub fn of_tool(playback: &Playback, index: usize) -> Option<Menu> {
+        let tool = playback.toolbar().tools.get(index)?;
+        let menu =
+            Menu::new(tool.name().clone(), Vec::new(), tool.choices().to_vec(), environment::element(&tool_id(index))?);
+        Some(Menu { is_setting: matches!(tool, Tool::Select(..)), ..menu })
+    }
+
+    pub fn of_sprite(
+        app: &AppContext,
+        playback: &mut Playback,
+        (sprite, element): (&Sprite, &SvgElement),
+    ) -> Option<Menu> {
+        let player = &app.state.bench;
+        let now = playback.now();
+        let line = |Field { label, value }: &Field| {
+            let value = value_text(value, now);
+            say!("{label}: {value}", "{}：{}", label.zh, value.zh)
+        };
+
+        let (title, details, choices) = match sprite.key {
+            Key::Node(node) => {
+                let fields = player.scene.cards.get(node.index()).into_iter().flat_map(|card| &card.fields);
+                (player.run.topology.display_name(node), fields.map(line).collect(), playback.controls().of_node(node))
+            }
+            Key::Message(message) => {
+                let remark = player.run.trace.messages.get(message as usize)?.connected.then_some(words::ON_CONNECTION);
+                (literal(sprite.description.as_ref()?), Vec::from_iter(remark), playback.controls().of_message(message))
+            }
+            _ => return None,
+        };
+        Some(Menu::new(title, details, choices, element.clone().into()))
+    }
+
+    pub fn view(&self, parts: &Parts) -> Html {
+        let app = parts.app;
+        let item = |Choice { name, input, .. }: &Choice| {
+            let is_current = self.is_setting && input.is_none();
+            let onclick = parts.on_click(Some(input.clone().map_or(Message::Dismiss, Message::Apply)));
+            html! {
+                <button class="quiet" aria-current={is_current.then_some("true")} disabled={input.is_none() && !is_current} {onclick}>
+                    { app.text(name) }
+                </button>
+            }
+        };
+
+        html! {
+            <>
+                <div class="live-backdrop" onclick={parts.on_click(Some(Message::Dismiss))} />
+                <div ref={&self.element} class="live-menu" role="dialog" aria-label={app.text(&self.title)}>
+                    <b>{ app.text(&self.title) }</b>
+                    { for self.choices.iter().map(item) }
+                    { for self.details.iter().map(|line| html! { <small>{ app.text(line) }</small> }) }
+                </div>
+            </>
+        }
+    }
+
+    /// Puts it below its anchor, or else above it. The first time, it takes the focus.
+    pub fn show(&mut self, root: &NodeRef) {
+        let Some((menu, root)) = self.element.cast::<HtmlElement>().zip(root.cast::<Element>()) else { return };
+        let [room, anchor, own] = [&root, &self.anchor, &menu].map(Element::get_bounding_client_rect);
+
+        let left = anchor.left() + (anchor.width() - own.width()) / 2.0 - room.left();
+        let fits_below = anchor.bottom() + own.height() + 2.0 * MARGIN_PX <= room.bottom();
+        let top =
+            if fits_below { anchor.bottom() + MARGIN_PX } else { anchor.top() - own.height() - MARGIN_PX } - room.top();
+        for (side, px) in [("left", left.min(room.width() - own.width() - MARGIN_PX)), ("top", top)] {
+            drop(menu.style().set_property(side, &(written(px.max(MARGIN_PX)) + "px")));
+        }
+
+        if !std::mem::replace(&mut self.is_shown, true) {
+            menu.query_selector("button:enabled").into_iter().flatten().for_each(|first| focus(&first));
+        }
+    }
+
+    pub fn return_focus(&self) {
+        focus(&self.anchor);
+    }
+}
+
+/// HTML and SVG elements have the same method.
+fn focus(element: &Element) {
+    drop(element.unchecked_ref::<HtmlElement>().focus());
+}

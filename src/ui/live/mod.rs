@@ -1,0 +1,239 @@
+//! Live: the running system with its verdict, captions, toolbar and playback controls.
+//!
+//! It renders when playback reaches an event. Between events, each frame only updates the [`Canvas`] and the clock.
+
+mod canvas;
+mod commentary;
+mod gesture;
+mod menu;
+mod toolbar;
+mod transport;
+mod visibility;
+
+use super::context::{AppContext, AppProps};
+use super::faults::targets::FLOW_ID;
+use super::resize::ResizeListener;
+use canvas::Canvas;
+use faultline::scenario::live::Input;
+use faultline::sim::trace::NodeId;
+use faultline::state::Action;
+use faultline::state::live::{Command, Playback, words};
+use gesture::{Gesture, Press};
+use gloo::render::{AnimationFrame, request_animation_frame};
+use menu::Menu;
+use transport::Transport;
+use visibility::VisibilityListener;
+use web_sys::Element;
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// Longer frames are clamped, so that a background tab does not jump ahead.
+const FRAME_MS_MAX: f64 = 100.0;
+
+pub struct Live {
+    playback: Playback,
+    canvas: Canvas,
+    transport: Transport,
+    mode: Mode,
+    press: Option<Press>,
+    /// Whether the last press drew a line. The click that follows it selects nothing.
+    has_drawn: bool,
+    is_visible: bool,
+    /// The pending frame, and the time of the previous one while the clock runs.
+    frame: Option<AnimationFrame>,
+    previous_ms: Option<f64>,
+    root: NodeRef,
+    _listeners: (Option<ResizeListener>, Option<VisibilityListener>),
+}
+
+/// The clock runs only while the user is watching, so that a choice applies to the moment that they saw.
+enum Mode {
+    Watching,
+    Choosing(Menu),
+    /// The nodes that are picked for one side of a partition.
+    Picking(Vec<NodeId>),
+}
+
+#[derive(Clone)]
+pub enum Message {
+    Frame(f64),
+    Resized,
+    Visible(bool),
+    Scrub(f64),
+    Gesture(Gesture),
+    /// Opens the menu of the tool with this index.
+    OpenTool(usize),
+    PickSide,
+    Apply(Input),
+    Dismiss,
+    Dispatch(Action),
+}
+
+/// What the parts of the view are rendered from.
+struct Parts<'a> {
+    app: &'a AppContext,
+    link: &'a Scope<Live>,
+    playback: &'a Playback,
+    mode: &'a Mode,
+}
+
+impl Parts<'_> {
+    fn on_click(&self, message: Option<Message>) -> Callback<MouseEvent> {
+        self.link.batch_callback(move |_| message.clone())
+    }
+}
+
+/// An interleaving has no times at which to inject anything.
+fn is_editable(app: &AppContext) -> bool {
+    !app.state.frame.read_only && app.state.bench.run.scenario.schedule.is_none()
+}
+
+impl Component for Live {
+    type Message = Message;
+    type Properties = AppProps;
+
+    fn create(context: &Context<Live>) -> Live {
+        Live {
+            playback: Playback::new(&context.props().app.state.bench),
+            canvas: Canvas::default(),
+            transport: Transport::default(),
+            mode: Mode::Watching,
+            press: None,
+            has_drawn: false,
+            is_visible: true,
+            frame: None,
+            previous_ms: None,
+            root: NodeRef::default(),
+            _listeners: (None, None),
+        }
+    }
+
+    fn changed(&mut self, context: &Context<Live>, before: &AppProps) -> bool {
+        let player = &context.props().app.state.bench;
+        if player.run != before.app.state.bench.run {
+            self.mode = Mode::Watching;
+            self.press = None;
+        }
+        self.playback.follow(player);
+        true
+    }
+
+    fn update(&mut self, context: &Context<Live>, message: Message) -> bool {
+        let app = &context.props().app;
+        match message {
+            Message::Frame(now_ms) => {
+                self.tick(context, now_ms);
+                return false;
+            }
+            Message::Resized => self.canvas.measure(),
+            Message::Visible(is_visible) => self.is_visible = is_visible,
+            Message::Scrub(position_ms) => {
+                let reached = self.playback.seek(position_ms);
+                reached.into_iter().chain([Action::Pause]).for_each(|action| app.dispatcher.emit(action));
+            }
+            Message::Gesture(gesture) => return gesture::handle(self, context, &gesture),
+            Message::OpenTool(index) => self.open(Menu::of_tool(&self.playback, index)),
+            Message::PickSide => self.mode = Mode::Picking(Vec::new()),
+            Message::Apply(input) => {
+                self.dismiss();
+                app.dispatcher.emit(Action::Live(Command::Input { input, now: self.playback.now() }));
+            }
+            Message::Dismiss => self.dismiss(),
+            Message::Dispatch(action) => app.dispatcher.emit(action),
+        }
+        true
+    }
+
+    fn view(&self, context: &Context<Live>) -> Html {
+        let app = &context.props().app;
+        let link = context.link();
+        let parts = Parts { app, link, playback: &self.playback, mode: &self.mode };
+        let on_pointer = link.callback(|event| Message::Gesture(Gesture::Pointer(event)));
+        let on_key = link.batch_callback(|event| Gesture::of_key(&event).map(Message::Gesture));
+        let is_bare = app.state.frame.only.is_some();
+
+        html! {
+            <div ref={&self.root} class={classes!("live-view", is_editable(app).then_some("editable"), is_bare.then_some("picture-only"))} onkeydown={on_key}>
+                if !is_bare { { commentary::status(&parts) } }
+                <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
+                    data-event={app.state.bench.cursor.to_string()}
+                    onpointerdown={&on_pointer} onpointermove={self.press.as_ref().map(|_| on_pointer.clone())}
+                    onpointerup={&on_pointer} onpointercancel={&on_pointer}
+                    onclick={link.callback(|event| Message::Gesture(Gesture::Click(event)))}>
+                    { self.canvas.view(self.press.as_ref().and_then(Press::line)) }
+                </div>
+                if !is_bare {
+                    { commentary::captions(&parts) }
+                    if is_editable(app) { { toolbar::view(&parts) } }
+                    { self.transport.view(&parts) }
+                }
+                if let Mode::Choosing(menu) = &self.mode { { menu.view(&parts) } }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, context: &Context<Live>, is_first: bool) {
+        if is_first {
+            let resized = context.link().callback(|()| Message::Resized);
+            let visible = context.link().callback(Message::Visible);
+            self._listeners = (
+                ResizeListener::new(self.canvas.container(), move || resized.emit(())),
+                self.root.cast::<Element>().and_then(|root| VisibilityListener::new(&root, visible)),
+            );
+            self.canvas.measure();
+        }
+
+        self.canvas.follow(&context.props().app, self.playback.moment());
+        self.draw(context);
+        self.canvas.highlight(if let Mode::Picking(side) = &self.mode { side } else { &[] });
+        if let Mode::Choosing(menu) = &mut self.mode {
+            menu.show(&self.root);
+        }
+    }
+}
+
+impl Live {
+    fn is_running(&self, app: &AppContext) -> bool {
+        let player = &app.state.bench;
+        let is_watched =
+            self.is_visible && self.press.is_none() && matches!(self.mode, Mode::Watching) && !app.state.shares;
+        player.playing && !player.behind && is_watched && !self.playback.is_idle(player)
+    }
+
+    fn tick(&mut self, context: &Context<Live>, now_ms: f64) {
+        let app = &context.props().app;
+        self.frame = None;
+
+        let elapsed_ms = self.previous_ms.replace(now_ms).map_or(0.0, |previous| (now_ms - previous).min(FRAME_MS_MAX));
+        match self.is_running(app).then(|| self.playback.advance(&app.state.bench, elapsed_ms)).flatten() {
+            // The render that follows draws this frame.
+            Some(action) => app.dispatcher.emit(action),
+            None => self.draw(context),
+        }
+    }
+
+    /// Draws the current frame, and requests the next while the clock runs.
+    fn draw(&mut self, context: &Context<Live>) {
+        let app = &context.props().app;
+        self.canvas.draw(self.playback.drawn_micros(app.state.still));
+        self.transport.draw(app, &self.playback);
+
+        if !self.is_running(app) {
+            self.frame = None;
+            self.previous_ms = None;
+        } else if self.frame.is_none() {
+            let link = context.link().clone();
+            self.frame = Some(request_animation_frame(move |now_ms| link.send_message(Message::Frame(now_ms))));
+        }
+    }
+
+    fn open(&mut self, menu: Option<Menu>) {
+        self.mode = menu.map_or(Mode::Watching, Mode::Choosing);
+    }
+
+    fn dismiss(&mut self) {
+        if let Mode::Choosing(menu) = std::mem::replace(&mut self.mode, Mode::Watching) {
+            menu.return_focus();
+        }
+    }
+}

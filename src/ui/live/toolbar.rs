@@ -1,0 +1,79 @@
+//! The system's operations, followed by the buttons that restart a node and partition the network. Each keeps its place
+//! when it is disabled or renamed, so that a click never misses.
+
+use super::{Message, Mode, Parts};
+use faultline::scenario::live::{Choice, Input, Tool};
+use faultline::state::live::words;
+use faultline::text::Text;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+pub(super) fn tool_id(index: usize) -> String {
+    format!("tool-{index}")
+}
+
+pub(super) fn view(parts: &Parts) -> Html {
+    let toolbar = parts.playback.toolbar();
+    let offer =
+        |choice: &Option<Choice>| choice.as_ref().map(|it| (it.name.clone(), it.input.clone().map(Message::Apply)));
+    let [recovery, partition] = match parts.mode {
+        Mode::Picking(side) => {
+            let split = Input::partition(&parts.app.state.bench.run, side).map(Message::Apply);
+            [(words::CANCEL, Some(Message::Dismiss)), (words::SPLIT, split)]
+        }
+        _ => [
+            offer(&toolbar.recovery).unwrap_or((words::RESTART, None)),
+            offer(&toolbar.heal).unwrap_or((words::PARTITION, Some(Message::PickSide))),
+        ],
+    };
+
+    let class = classes!("live-tools", matches!(parts.mode, Mode::Picking(_)).then_some("picking"));
+    html! {
+        <div {class} role="group" aria-label={parts.app.text(&words::OPERATIONS)}>
+            { for toolbar.tools.iter().enumerate().map(|(index, own)| tool(parts, index, own)) }
+            { button(parts, "recover".to_owned(), recovery, None) }
+            { button(parts, "partition".to_owned(), partition, None) }
+        </div>
+    }
+}
+
+fn tool(parts: &Parts, index: usize, tool: &Tool) -> Html {
+    let message = match tool {
+        Tool::Slider(..) => return slider(parts, index, tool),
+        Tool::Button(choice) => choice.input.clone().map(Message::Apply),
+        _ => tool.is_enabled().then_some(Message::OpenTool(index)),
+    };
+    button(parts, tool_id(index), (tool.name().clone(), message), Some(tool))
+}
+
+/// A disabled button would lose the focus, so one without a message is only marked as such.
+fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), tool: Option<&Tool>) -> Html {
+    let value = tool.and_then(Tool::value).map(|value| parts.app.text(value));
+    let has_menu = tool.is_some_and(|tool| !matches!(tool, Tool::Button(_)));
+    html! {
+        <button class={classes!("button", tool.map(|_| "own"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
+            aria-disabled={message.is_none().then_some("true")} onclick={parts.on_click(message.clone())}>
+            <span>{ parts.app.text(&name) }</span>
+            if let Some(value) = value { <b>{ value }</b> }
+        </button>
+    }
+}
+
+fn slider(parts: &Parts, index: usize, tool: &Tool) -> Html {
+    let choices = tool.choices().to_vec();
+    let current = choices.iter().position(|choice| choice.input.is_none()).unwrap_or(0);
+    let max = choices.len().saturating_sub(1).to_string();
+    let value = tool.value().map(|value| parts.app.text(value));
+    let oninput = parts.link.batch_callback(move |event: InputEvent| {
+        let chosen = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as usize;
+        choices.get(chosen)?.input.clone().map(Message::Apply)
+    });
+
+    html! {
+        <label>
+            <span>{ parts.app.text(tool.name()) }{ " " }<b>{ value.clone() }</b></span>
+            <input type="range" id={tool_id(index)} {max} value={current.to_string()} aria-valuetext={value}
+                disabled={!tool.is_enabled()} {oninput} />
+        </label>
+    }
+}

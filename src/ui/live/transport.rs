@@ -1,0 +1,90 @@
+//! Live's playback controls: play, the scrubber with the clock, speed, undo and start over.
+
+use super::{Message, Parts, is_editable};
+use crate::ui::context::AppContext;
+use crate::ui::embedding::full_page_link;
+use crate::ui::icon::{self, icon};
+use crate::ui::player::picture_switch::picture_switch;
+use crate::ui::player::speed::speeds;
+use faultline::picture::path::written;
+use faultline::scenario::words::instant;
+use faultline::state::live::words::{FAST_FORWARD, START_OVER};
+use faultline::state::live::{Command, Playback};
+use faultline::state::{Action, words};
+use faultline::text::Text;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The scrubber's granularity, and how often it and the clock are updated.
+const STEP_MS: f64 = 100.0;
+
+#[derive(Default)]
+pub(super) struct Transport {
+    scrubber: NodeRef,
+    clock: NodeRef,
+    /// The start, the end and the position that are shown, in steps.
+    shown: Option<[f64; 3]>,
+}
+
+impl Transport {
+    pub fn view(&self, parts: &Parts) -> Html {
+        let app = parts.app;
+        let player = &app.state.bench;
+        let button = |id: &'static str, name: Text, sign: &'static str, action: Option<Action>| {
+            let name = app.text(&name);
+            html! {
+                <button class="quiet" {id} aria-label={name.clone()} title={name} aria-disabled={action.is_none().then_some("true")}
+                    onclick={parts.on_click(action.clone().map(Message::Dispatch))}>{ icon(sign) }</button>
+            }
+        };
+        let (name, sign, action) = match (player.playing, player.is_played()) {
+            (true, _) => (words::PAUSE, icon::PAUSE, Action::Pause),
+            (false, true) => (words::AGAIN, icon::PLAY, Action::Play),
+            (false, false) => (words::PLAY, icon::PLAY, Action::Play),
+        };
+        let oninput = parts.link.callback(|event: InputEvent| {
+            Message::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() * STEP_MS)
+        });
+
+        html! {
+            <div class="live-transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
+                { button("play", name, sign, Some(action)) }
+                <div>
+                    <input ref={&self.scrubber} id="scrubber" type="range" aria-label={app.text(&words::POSITION)} {oninput} />
+                    <time ref={&self.clock} />
+                </div>
+                { speeds(app) }
+                if is_editable(app) {
+                    { button("live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Action::Undo)) }
+                    { button("start-over", START_OVER, icon::REPLAY, Some(Action::Live(Command::StartOver))) }
+                }
+                // A sandbox has the switch in its header.
+                if !player.is_sandbox() { { picture_switch(app) } }
+                if app.state.frame.embedded { { full_page_link(app) } }
+            </div>
+        }
+    }
+
+    pub fn draw(&mut self, app: &AppContext, playback: &Playback) {
+        let Some((scrubber, clock)) = self.scrubber.cast::<HtmlInputElement>().zip(self.clock.get()) else { return };
+        let player = &app.state.bench;
+        let range = playback.range_ms(player);
+        let steps = [range.start() - STEP_MS, *range.end(), playback.position_ms()].map(|ms| (ms / STEP_MS).ceil());
+        if self.shown.replace(steps) == Some(steps) && player.playing {
+            return;
+        }
+
+        let [start, end, position] = steps.map(written);
+        scrubber.set_min(&start);
+        scrubber.set_max(&end);
+        scrubber.set_value(&position);
+
+        let time = match player.run.scenario.schedule {
+            Some(_) => app.text(&words::ORDER_ONLY),
+            None if playback.is_hurried() && player.playing => app.text(&FAST_FORWARD),
+            None => instant(playback.now()),
+        };
+        clock.set_text_content(Some(&time));
+        drop(scrubber.set_attribute("aria-valuetext", &time));
+    }
+}

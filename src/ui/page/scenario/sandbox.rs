@@ -1,0 +1,38 @@
+//! A sandbox's screen: its title, what to try and the switch between the pictures, above the stage.
+
+use super::stage;
+use crate::ui::context::AppContext;
+use crate::ui::deferred::{Content, Deferred};
+use crate::ui::page::subjects::chapter;
+use crate::ui::player::picture_switch::picture_switch;
+use faultline::protocols::subjects::subject_of;
+use faultline::state::words;
+use yew::prelude::*;
+
+pub(super) fn screen(app: &AppContext) -> Html {
+    html! {
+        <div class="screen sandbox">
+            <Deferred content={Content::Static(app.clone(), header)} />
+            { stage(app) }
+        </div>
+    }
+}
+
+fn header(app: &AppContext) -> Html {
+    let player = &app.state.bench;
+    let Some(spec) = player.run.scenario.sandbox().map(|sandbox| &sandbox.spec) else { return Html::default() };
+    let subject = subject_of(spec.id).filter(|_| !app.state.frame.embedded);
+    let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
+
+    html! {
+        <div class="sandbox-header">
+            <h1 class="question">{ app.text(&spec.question) }</h1>
+            { picture_switch(app) }
+            <p>
+                if !app.state.frame.read_only { { app.text(&spec.answer) }{ " " } }
+                if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
+            </p>
+            if let Some(warning) = &player.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
+        </div>
+    }
+}
