@@ -36,7 +36,10 @@ pub fn modelled(has_database: bool) -> &'static [Text] {
 
 pub fn not_modelled(module: &Module) -> Vec<Text> {
     let component = |component| match component {
-        Component::Database => database::not_modelled(),
+        Component::Database => Text::new(
+            "Database: query plans, foreign keys, lock timeouts, InnoDB's purge, races between waiters that wake together, and replicas. A partitioned client keeps its locks for only 30 s.",
+            "Database：执行计划、外键、锁等待超时、InnoDB 的 purge、同时被唤醒的等待者之间的竞争，以及从库。被分区隔开的客户端只会持锁 30 秒。",
+        ),
         Component::Redis => Text::new(
             "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again.",
             "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址。",
@@ -49,17 +52,4 @@ pub fn not_modelled(module: &Module) -> Vec<Text> {
     let general =
         Text::new("Processing time, random latency and disk corruption.", "处理耗时、随机延迟和磁盘数据损坏。");
     module.components().map(component).chain([general]).collect()
-}
-
-/// The page loads it with the engines.
-mod database {
-    use faultline_text::Text;
-
-    #[inline(never)]
-    pub fn not_modelled() -> Text {
-        Text::new(
-            "Database: query plans, foreign keys, lock timeouts, InnoDB's purge, races between waiters that wake together, and replicas. A partitioned client keeps its locks for only 30 s.",
-            "Database：执行计划、外键、锁等待超时、InnoDB 的 purge、同时被唤醒的等待者之间的竞争，以及从库。被分区隔开的客户端只会持锁 30 秒。",
-        )
-    }
 }
