@@ -13,6 +13,7 @@ use faultline::scenario::run::Run;
 use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline::text::Language;
 use faultline_protocol::annotation::Annotation;
+use faultline_protocol::card::BandKind;
 use std::sync::OnceLock;
 
 fn sentences(outline: &Outline) -> Vec<String> {
@@ -245,6 +246,39 @@ fn annotations_hide_neither_a_fault_nor_a_violation() {
         assert!(rows.contains(phrase), "{rows}");
     }
     assert_eq!(run.outline().annotations().unknown, ["c9 starts"]);
+}
+
+/// A tag is a band, or a field that a restart resets.
+fn can_have_tag(run: &Run, prefix: &str) -> bool {
+    let starts = (0..run.len()).filter(|event| run.trace.event(*event).kind == StepKind::Start);
+    let mut fields = starts.flat_map(|event| run.scene(event).cards).flat_map(|card| card.fields);
+    run.story().bands.iter().any(|span| span.band.label.en.starts_with(prefix))
+        || fields.any(|it| it.label.en.starts_with(prefix) || prefix.starts_with(&format!("{}:", it.label.en)))
+}
+
+/// A protocol's scenarios often share one list, so a prefix is stale only if none of them has it.
+#[test]
+fn every_hidden_tag_is_one_that_its_protocol_shows() {
+    let mut stale = Vec::new();
+    for (listed, _) in runs().iter().filter(|(_, run)| run.story().is_detailed) {
+        let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
+        let siblings = || runs().iter().filter(|(other, _)| other.protocol.id() == listed.protocol.id());
+
+        for annotation in written.flat_map(|(_, annotations)| *annotations) {
+            let Annotation::HideTags(tags) = annotation else { continue };
+            let unused = tags.iter().filter(|tag| !siblings().any(|(_, run)| can_have_tag(run, tag)));
+            stale.extend(unused.map(|tag| (listed.entry.id, *tag)));
+        }
+    }
+    assert!(stale.is_empty(), "{stale:?}");
+}
+
+#[test]
+fn a_leaders_bar_ends_where_its_successor_is_named() {
+    let run = run("1/raft-mistake-old-answers-counted");
+    let row = run.outline().rows.iter().find(|row| row.sentence.en.contains("Leader, term 3")).unwrap();
+    let bars: Vec<_> = row.lifelines.iter().map(|lifeline| lifeline.band).collect();
+    assert_eq!(bars, [Some(BandKind::Leader), None, None, None, None]);
 }
 
 #[test]

@@ -63,6 +63,8 @@ def one_holder():
     return not (early.holds and late.holds)
 ";
 
+const CRASH: &str = "crash=shop@1s&restart=shop@2s&until=10s";
+
 /// Each phrase is in a later row or note than the one before it.
 #[track_caller]
 fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
@@ -82,10 +84,41 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
         "refund(key=1) → 10 [shop: paid = 10; seen = {1}]",
         "lost in the crash: seen = {1}",
         "paid = 20",
-        "shop finds that key is not in self.seen.",
+        "shop applies both. shop finds that key (1) is not in self.seen (empty).",
         "✗ Violates",
     ];
-    assert_tells(REFUNDS, "crash=shop@1s&restart=shop@2s&until=10s", &phrases);
+    assert_tells(REFUNDS, CRASH, &phrases);
+}
+
+#[test]
+fn the_cause_has_only_the_faults_that_the_failure_needs() {
+    let query = format!("jump=client@500ms+1h&{CRASH}");
+    assert_tells(REFUNDS, &query, &["Cause: shop crashes and forgets self.seen (step"]);
+}
+
+#[test]
+fn a_value_that_changes_before_its_comparison_is_left_out() {
+    let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
+    assert_tells(&source, CRASH, &["shop finds that key is not in self.seen."]);
+}
+
+#[test]
+fn a_counter_that_explains_nothing_has_no_tag_beside_a_field_that_does() {
+    let source = REFUNDS.replace("seen = set()", "calls = durable(0)\n    seen = set()");
+    let source = source.replace("self.paid += 10", "self.paid += 10\n        self.calls += 1");
+    assert_tells(&source, CRASH, &["[shop: paid = 10; seen = {1}]"]);
+}
+
+#[test]
+fn the_docstring_of_the_violating_handler_is_quoted() {
+    let source = REFUNDS.replace("if key in", "\"\"\"Pays once per key.\"\"\"\n        if key in");
+    assert_tells(&source, CRASH, &["refund() is documented as “Pays once per key”."]);
+}
+
+#[test]
+fn a_liveness_failure_names_the_field_that_is_stuck() {
+    let source = REFUNDS.replace("@always", "@eventually").replace("<= 10", "== 10");
+    assert_tells(&source, CRASH, &["shop.paid ends up 20 (without faults: 10)"]);
 }
 
 #[test]

@@ -82,7 +82,8 @@ impl Annotations {
                     texts.extend(item.map(|item| (item, text)));
                 }
                 Annotation::Columns(names) => {
-                    all.columns = names.iter().filter_map(|name| all.known(name, source.node_named(name))).collect();
+                    all.columns =
+                        names.iter().filter_map(|name| all.known(name, source.run.topology.named(name))).collect();
                 }
                 Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
                 Annotation::Culprit(name) => all.culprit = all.keep(source, name),
@@ -147,22 +148,17 @@ impl Source<'_> {
         let (stem, skipped) = numbered(name)?;
         match stem.split(' ').collect::<Vec<_>>()[..] {
             [from, "sends", kind, "to", to] => {
-                let wanted = (self.node_named(from)?, kind, self.node_named(to)?);
+                let wanted = (self.run.topology.named(from)?, kind, self.run.topology.named(to)?);
                 let messages = self.run.trace.messages.iter().enumerate();
                 let mut matches = messages.filter(|(_, it)| (it.name.from, it.name.kind, it.name.to) == wanted);
                 matches.nth(skipped).map(|(index, _)| Item::Send(index as MessageIndex))
             }
             ["expiry", "at", node] => {
-                let node = self.node_named(node)?;
+                let node = self.run.topology.named(node)?;
                 let mut matches = self.story.expiries.iter().enumerate().filter(|(_, expiry)| expiry.node == node);
                 matches.nth(skipped).map(|(index, _)| Item::Expiry(index))
             }
             _ => self.run.find_event(name, 0).map(|event| self.item_of(event)),
         }
-    }
-
-    pub fn node_named(self, name: &str) -> Option<NodeId> {
-        let topology = &self.run.topology;
-        (0..topology.nodes.len() as u8).map(NodeId).find(|node| topology.name(*node) == name)
     }
 }

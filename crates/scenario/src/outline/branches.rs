@@ -2,12 +2,13 @@
 //! A comparison sends nothing and changes no field, so nothing else would show it.
 
 use super::Source;
-use crate::Scenario;
+use super::code::{self, Method};
+use super::fields::Loss;
+use super::operands::Operands;
 use crate::run::{Run, Scene};
-use faultline_sim::driver::Limits;
-use faultline_sim::fault::Fault;
-use faultline_sim::show::Panel;
-use faultline_sim::trace::{EventIndex, StepKind};
+use faultline_protocol::card::literal;
+use faultline_sim::show::{Panel, ProgramMarks};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 /// How many events are read of each run. A scene evaluates every property.
@@ -15,6 +16,7 @@ const EVENTS_MAX: EventIndex = 200;
 const BRANCHES_MAX: usize = 2;
 /// A longer condition is hard to read without its source.
 const CONDITION_CHARS_MAX: usize = 70;
+const DOCSTRING_CHARS_MAX: usize = 120;
 /// Each operator, and what it says in words if it is true and if it is false. One that contains another comes first.
 const COMPARISONS: [[&str; 3]; 10] = [
     [" not in ", "is not in", "is in"],
@@ -29,117 +31,171 @@ const COMPARISONS: [[&str; 3]; 10] = [
     [" >= ", "has reached", "has not reached"],
 ];
 
-#[derive(Debug)]
+/// One comparison in a condition, with its outcome.
+#[derive(Clone, Debug)]
+struct Finding {
+    sides: [String; 2],
+    comparison: [&'static str; 3],
+    is_true: bool,
+}
+
+#[derive(Clone, Debug)]
 pub(super) struct Branch {
     pub event: EventIndex,
+    node: NodeId,
     line: u16,
-    /// What is true, given the way that it went.
-    finding: Text,
-    is_taken: bool,
+    finding: Finding,
+}
+
+impl Finding {
+    fn of(operand: &str, is_true: bool) -> Option<Finding> {
+        let comparison_in = |code: &str| COMPARISONS.into_iter().find(|[it, ..]| code::split(code, it).len() > 1);
+        let comparison = comparison_in(operand)?;
+        let [left, right] = code::split(operand, comparison[0])[..] else { return None };
+
+        let is_plain = |side: &str| !side.starts_with("not ") && comparison_in(side).is_none();
+        (is_plain(left) && is_plain(right)).then(|| Finding {
+            sides: [left, right].map(str::to_owned),
+            comparison,
+            is_true,
+        })
+    }
+
+    fn words(&self, describe: &dyn Fn(&str) -> Text) -> Text {
+        let [operator, if_true, if_false] = self.comparison;
+
+        // Of "x is None" or "x equals 0", the value is said already.
+        let is_evident = ["is", "equals"].contains(if self.is_true { &if_true } else { &if_false });
+        let [left, right] = self.sides.each_ref().map(|side| if is_evident { literal(side) } else { describe(side) });
+        match self.is_true {
+            true => say!("{left} {if_true} {right}", "{}{operator}{right:#}成立", left.zh),
+            false => say!("{left} {if_false} {right}", "{}{operator}{right:#}不成立", left.zh),
+        }
+    }
 }
 
 impl Branch {
     pub fn sentence(&self, source: Source) -> Text {
-        let node = source.names(&[source.run.trace.event(self.event).node]);
-        let finding = &self.finding;
+        let scene = source.run.scene(self.event);
+        let ran = marks(&scene).map_or(&[][..], |marks| &marks.ran);
+        let operands = Operands { source, lines: &lines(source.run), event: self.event, line: self.line, ran };
+
+        let node = source.names(&[self.node]);
+        let finding = self.finding.words(&|side| operands.described(side));
         say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。")
+    }
+
+    pub fn reads(&self, node: NodeId, field: &str) -> bool {
+        let mut names = self.finding.sides.iter().flat_map(|side| code::names(side));
+        self.node == node && names.any(|name| name.strip_prefix("self.") == Some(field))
+    }
+
+    /// Whether it reads a field after a crash has reset it.
+    pub fn misses(&self, loss: &Loss) -> bool {
+        loss.crash < self.event && self.reads(loss.node, &loss.field)
     }
 
     /// The effects of any other branch have their own tags.
     fn is_invisible(&self) -> bool {
-        !self.is_taken || self.finding.en.contains("now()") || self.finding.en.ends_with(" is None")
+        let words = self.finding.words(&|side| literal(side)).en;
+
+        // A tag already names the state that a node is in.
+        let names_state = self.finding.sides.iter().any(|side| side.starts_with(['"', '\'']));
+        (!self.finding.is_true && !names_state) || words.contains("now()") || words.ends_with(" is None")
     }
 
     fn repeats(&self, other: &Branch) -> bool {
-        (self.line, self.is_taken) == (other.line, other.is_taken)
+        (self.line, self.finding.is_true) == (other.line, other.finding.is_true)
     }
 }
 
-/// Up to the handler that causes the `violation`. If all go their usual way, it is that handler's check, which let it happen.
-pub(super) fn deciding(run: &Run, violation: EventIndex) -> Vec<Branch> {
-    let scenario = &run.scenario;
-    let Some(source) = scenario.own_source() else { return Vec::new() };
-    let lines: Vec<&str> = source.text().lines().map(str::trim).collect();
-    let read = |run: &Run, count: EventIndex| -> Vec<Branch> {
-        // An fsync has the lines of the handler before it.
-        let is_handler = |scene: &Scene| !matches!(run.trace.event(scene.event).kind, StepKind::Durable(_));
-        run.scenes()
-            .take(count.min(EVENTS_MAX) as usize)
-            .filter(is_handler)
-            .flat_map(|scene| of_scene(&lines, &scene))
-            .collect()
-    };
+/// Up to the handler that causes the violation: the first check of a lost field, and those that never go their way in the
+/// `calm` run. Without any, it is that handler's check, which let the violation happen.
+pub(super) fn deciding(source: Source, calm: &Run, losses: &[Loss]) -> Vec<Branch> {
+    let run = source.run;
+    let Some(handler) = source.violation().map(|event| source.trigger_at_node(event)) else { return Vec::new() };
+    let usual = of_run(calm, EVENTS_MAX);
+    let all = of_run(run, handler + 1);
 
-    let is_action =
-        |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if scenario.protocol.requests().contains(key));
-    let calm = Scenario {
-        faults: scenario.faults.iter().filter(is_action).cloned().collect(),
-        schedule: None,
-        ..scenario.clone()
-    };
-    let usual = read(&Run::within(calm, Limits { events_max: EVENTS_MAX, ..Limits::default() }), EVENTS_MAX);
-
-    let mut unusual: Vec<Branch> = Vec::new();
-    for branch in read(run, violation + 1).into_iter().rev() {
-        let is_new = !usual.iter().chain(&unusual).any(|other| other.repeats(&branch));
-        if is_new
-            && branch.is_invisible()
-            && unusual.len() < BRANCHES_MAX
-            && unusual.iter().all(|other| other.event != branch.event)
-        {
-            unusual.push(branch);
+    let misled = losses.iter().filter_map(|loss| all.iter().find(|branch| branch.misses(loss)));
+    let unusual = all.iter().rev().filter(|it| it.is_invisible() && !usual.iter().any(|other| other.repeats(it)));
+    let mut chosen: Vec<Branch> = Vec::new();
+    for branch in misled.take(1).chain(unusual) {
+        if chosen.len() < BRANCHES_MAX && chosen.iter().all(|it| it.event != branch.event && !it.repeats(branch)) {
+            chosen.push(branch.clone());
         }
     }
-    if unusual.is_empty() {
-        unusual.extend(of_scene(&lines, &run.scene(violation)).pop().filter(Branch::is_invisible));
+
+    if chosen.is_empty() {
+        chosen.extend(of_scene(run, &lines(run), &run.scene(handler)).pop().filter(Branch::is_invisible));
     }
-    unusual
+    chosen
+}
+
+/// Quotes the docstring of the method that an event runs. It states an intent, which the run may well contradict.
+pub(super) fn intent(run: &Run, event: EventIndex) -> Option<Text> {
+    let lines = lines(run);
+    let scene = run.scene(event);
+    let mut methods = marks(&scene)?.ran.iter().filter_map(|line| Method::around(&lines, *line));
+    let (name, docstring) = methods.find_map(|method| Some((method.name, method.docstring()?)))?;
+
+    let docstring = docstring.trim_end_matches(['.', '。']);
+    let fits = docstring.chars().count() <= DOCSTRING_CHARS_MAX;
+    fits.then(|| say!("{name}() is documented as “{docstring}”.", "{name}() 的说明是“{docstring}”。"))
+}
+
+fn lines(run: &Run) -> Vec<&str> {
+    run.scenario.own_source().map_or(Vec::new(), |source| source.text().lines().map(str::trim).collect())
+}
+
+fn marks(scene: &Scene) -> Option<&ProgramMarks> {
+    scene.panels.iter().find_map(|it| if let Panel::Program(marks) = it { Some(marks) } else { None })
+}
+
+fn of_run(run: &Run, events: EventIndex) -> Vec<Branch> {
+    let lines = lines(run);
+    let scenes = run.scenes().take(events.min(EVENTS_MAX) as usize);
+
+    // An fsync has the lines of the handler before it.
+    let handlers = scenes.filter(|scene| !matches!(run.trace.event(scene.event).kind, StepKind::Durable(_)));
+    handlers.flat_map(|scene| of_scene(run, &lines, &scene)).collect()
 }
 
 /// The branches that an event's handler takes or skips.
-fn of_scene(lines: &[&str], scene: &Scene) -> Vec<Branch> {
-    let marks = scene.panels.iter().find_map(|it| if let Panel::Program(marks) = it { Some(marks) } else { None });
-    let Some(marks) = marks else { return Vec::new() };
+fn of_scene(run: &Run, lines: &[&str], scene: &Scene) -> Vec<Branch> {
+    let Some(marks) = marks(scene) else { return Vec::new() };
+    let event = scene.event;
+    let node = run.trace.event(event).node;
 
     // A condition that waits for a response, or has raised an error, has no outcome.
     let is_open = |line: u16| marks.waiting.iter().any(|it| it.1 == line) || marks.failed.iter().any(|it| it.0 == line);
-    let branch = |line: u16| {
+    let branches = |line: u16| {
         let (code, below) = lines.get(usize::from(line).checked_sub(1)?..)?.split_first()?;
         let body = usize::from(line) + 1 + below.iter().position(|code| !code.is_empty() && !code.starts_with('#'))?;
         let is_taken = marks.ran.iter().any(|own| usize::from(*own) == body);
-        Some(Branch { event: scene.event, line, finding: finding(code, is_taken)?, is_taken })
+        Some(findings(code, is_taken).into_iter().map(move |finding| Branch { event, node, line, finding }))
     };
-    marks.ran.iter().copied().filter(|line| !is_open(*line)).filter_map(branch).collect()
+    marks.ran.iter().copied().filter(|line| !is_open(*line)).filter_map(branches).flatten().collect()
 }
 
-/// What an `if` has found out about a field or the time, if that is a single plain comparison.
-fn finding(code: &str, is_taken: bool) -> Option<Text> {
-    let test = code.strip_prefix("if ").or(code.strip_prefix("elif "))?.strip_suffix(':')?;
+/// What an `if` has found out about fields or the time, by plain comparisons.
+fn findings(code: &str, is_taken: bool) -> Vec<Finding> {
+    let Some(test) = code::condition(code) else { return Vec::new() };
 
     // Every operand of a true `and` is true, and of a false `or` false. Nothing is known about those of the other.
     let (known, unknown) = if is_taken { (" and ", " or ") } else { (" or ", " and ") };
-    if [unknown, " if ", " for ", "#", "not (", "\"", "'"].iter().any(|word| test.contains(word)) {
-        return None;
+    if code::split(test, unknown).len() > 1 || [" if ", " for ", "#", "\\"].iter().any(|word| test.contains(word)) {
+        return Vec::new();
     }
 
     let reads_state = |operand: &&str| operand.contains("self.") || operand.contains("now()");
-    let operand = test.rsplit(known).find(reads_state).filter(|it| it.chars().count() <= CONDITION_CHARS_MAX)?;
-    let [operator, if_true, if_false] = COMPARISONS.iter().find(|[operator, ..]| operand.contains(operator))?;
-    let (left, right) = operand.split_once(operator)?;
-
-    let is_plain = |side: &str| {
-        let is_balanced = side.matches(['(', '[', '{']).count() == side.matches([')', ']', '}']).count();
-        is_balanced && !side.starts_with("not ") && COMPARISONS.iter().all(|[other, ..]| !side.contains(other))
-    };
-    (is_plain(left) && is_plain(right)).then(|| match is_taken {
-        true => say!("{left} {if_true} {right}", "{operand} 成立"),
-        false => say!("{left} {if_false} {right}", "{operand} 不成立"),
-    })
+    let operands = code::split(test, known).into_iter().filter(reads_state);
+    operands.filter(|it| it.chars().count() <= CONDITION_CHARS_MAX).filter_map(|it| Finding::of(it, is_taken)).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::finding;
+    use super::{findings, literal};
 
     #[test]
     fn a_finding_follows_from_the_way_that_the_branch_went() {
@@ -153,7 +209,8 @@ mod tests {
             ("if not self.count > 3:", true, None),
             ("if check(self.count > 3):", true, None),
         ] {
-            assert_eq!(finding(code, is_taken).map(|it| it.en).as_deref(), expected, "{code}");
+            let words = findings(code, is_taken).pop().map(|it| it.words(&|side| literal(side)).en);
+            assert_eq!(words.as_deref(), expected, "{code}");
         }
     }
 }

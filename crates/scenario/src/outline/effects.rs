@@ -95,6 +95,13 @@ impl<'a> Effects<'a> {
         })
     }
 
+    /// The latest event at which a node that a tag names as the leader became it.
+    pub fn latest_election(&self) -> Option<EventIndex> {
+        let is_named = |span: &BandSpan| self.named.get(&key(span)).is_some_and(|named| std::ptr::eq(*named, span));
+        let span = self.source.story.bands.iter().rfind(|span| span.band.kind == BandKind::Leader && is_named(span));
+        span.map(|span| span.event)
+    }
+
     /// A part's events, and the fsyncs that its handlers wait for. An fsync that sends a shown message belongs to that one's row,
     /// unless the node's rows in between are all later writes, whose effects would then come first. In a program, an
     /// assignment belongs to the request that causes it.

@@ -127,6 +127,11 @@ impl<'a> Source<'a> {
         self.run.scenario.own_source().is_some()
     }
 
+    /// Whether a protocol declares a message routine. For a user's program that is only a guess.
+    pub fn is_background(self, message: MessageIndex) -> bool {
+        self.label(message).is_routine && !self.is_own_program()
+    }
+
     /// Whether an event, or its fsync, changes a field of its node.
     pub fn assigns(self, event: EventIndex) -> bool {
         let node = self.run.trace.event(event).node;

@@ -2,6 +2,7 @@
 
 use super::Source;
 use super::labels::{joined, titled};
+use crate::run::Run;
 use faultline_protocol::card::{Card, Field, FieldValue, Icon};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StretchKind};
@@ -25,8 +26,41 @@ pub(super) fn assigned(
 
     // A queue's contents repeat its arrows.
     fields.retain(|field| card.icon != Icon::Queue || is_quoted(source, field));
+    if source.story.note.is_some() {
+        let matters = |field: &&Field| is_quoted(source, field) || source.diagnosis.involves(node, &field.label.en);
+        let has_better = fields.iter().any(matters);
+        let is_noise =
+            |field: &Field| (has_better && is_counter_or_flag(field)) || repeats_arrow(source, &card, field, last);
+        fields.retain(|field| matters(field) || !is_noise(field));
+    }
+
     sort_by_key(&mut fields, |field| !is_quoted(source, field));
     Some((last, listed(fields.into_iter().filter_map(assignment))?))
+}
+
+fn is_counter_or_flag(field: &Field) -> bool {
+    value(field).is_some_and(|value| value.en.parse::<i64>().is_ok() || ["True", "False"].contains(&&*value.en))
+}
+
+/// A lone Redis's keys follow from its commands, and a flag that a caller sets as it calls says only that it has.
+fn repeats_arrow(source: Source, card: &Card, field: &Field, event: EventIndex) -> bool {
+    if let Some(message) = source.handled(event) {
+        let is_plain = ["set", "incr", "delete"].iter().any(|it| source.message(message).name.kind.starts_with(it));
+        let is_alone = || source.run.scene(0).cards.iter().filter(|it| it.icon == Icon::Cache).count() == 1;
+        return card.icon == Icon::Cache && is_plain && is_alone();
+    }
+
+    let is_flag = value(field).is_some_and(|value| value.en == "True");
+    is_flag && !source.sent_in(event..event + 1).is_empty() && !source.is_timeout(source.trigger_at_node(event))
+}
+
+/// For each node, a bit for each field that the violated property reads.
+pub(super) fn quoted(source: Source) -> Vec<u32> {
+    let bits = |card: &Card| {
+        let read = card.fields.iter().zip(0..u32::BITS).filter(|(field, _)| is_quoted(source, field));
+        read.fold(0, |bits, (_, bit)| bits | 1 << bit)
+    };
+    source.run.scene(source.decisive).cards.iter().map(bits).collect()
 }
 
 /// Whether an event changes more than a number in a field that the violated property reads. Without a violation, any field counts.
@@ -34,8 +68,7 @@ pub(super) fn changes_quoted(source: Source, event: EventIndex) -> bool {
     source.story.changes.iter().filter(|change| change.event == event && change.fields != 0 && !change.is_routine).any(
         |change| {
             source.story.note.is_none()
-                || among(&card_at(source, change.node, source.decisive), change.fields)
-                    .any(|field| is_quoted(source, field))
+                || source.diagnosis.quoted.get(change.node.index()).is_some_and(|bits| bits & change.fields != 0)
         },
     )
 }
@@ -75,17 +108,43 @@ fn across_outage(source: Source, node: NodeId, start: EventIndex) -> Option<[Vec
     Some([outage.from.checked_sub(1)?, start].map(|event| card_at(source, node, event).fields))
 }
 
-/// "seen = {1}" for the values that a program's node had before its crash, and that are back to their initial ones at its `start`.
+/// A field that a crash resets.
+#[derive(Debug)]
+pub(super) struct Loss {
+    pub node: NodeId,
+    pub crash: EventIndex,
+    pub field: String,
+}
+
+/// Of every restart up to the last row.
+pub(super) fn losses(source: Source) -> Vec<Loss> {
+    let mut all = Vec::new();
+    for outage in source.run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down) {
+        let node = outage.node;
+        let start = (outage.from..=source.last)
+            .filter(|it| source.node_of(*it) == Some(node))
+            .find_map(|it| source.restarted(it));
+        let fields = start.and_then(|start| lost_fields(source, node, start)).unwrap_or_default();
+        all.extend(fields.iter().map(|field| Loss { node, crash: outage.from, field: field.label.en.to_string() }));
+    }
+    all
+}
+
+/// "seen = {1}" for what a program's node has lost at its `start`.
 pub(super) fn lost(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
+    let lost: Vec<Text> = lost_fields(source, node, start)?.iter().filter_map(equation).take(FIELDS_MAX).collect();
+    (!lost.is_empty()).then(|| Text::list(lost))
+}
+
+/// The values that a node had before its crash, and that are back to their initial ones at its `start`.
+fn lost_fields(source: Source, node: NodeId, start: EventIndex) -> Option<Vec<Field>> {
     let [before, after] = across_outage(source, node, start)?;
     let initial = card_at(source, node, 0).fields;
     let is_reset = |index: &usize| {
         let [was, is, first] = [&before, &after, &initial].map(|fields| fields.get(*index).and_then(value));
         was != is && is == first && before[*index].value != FieldValue::Absent
     };
-    let lost: Vec<Text> =
-        (0..before.len()).filter(is_reset).filter_map(|index| equation(&before[index])).take(FIELDS_MAX).collect();
-    (!lost.is_empty()).then(|| Text::list(lost))
+    Some((0..before.len()).filter(is_reset).map(|index| before[index].clone()).collect())
 }
 
 /// "promised: 1.1 → none" for the fields that differ between a node's crash and its `start`.
@@ -98,6 +157,26 @@ pub(super) fn reset(source: Source, node: NodeId, start: EventIndex) -> Option<T
         Some(say!("{label}: {was} → {is}", "{}：{} → {}", label.zh, was.zh, is.zh))
     };
     listed(before.iter().zip(&after).filter_map(change))
+}
+
+/// A program's field just after an event.
+pub(super) fn value_at(run: &Run, node: NodeId, name: &str, event: EventIndex) -> Option<Text> {
+    run.scene(event).cards.get(node.index())?.fields.iter().find(|field| field.label.en == name).and_then(content)
+}
+
+/// Every "node.field" with its value at the end of a run.
+pub(super) fn finals(run: &Run) -> Vec<(String, Text)> {
+    let mut all = Vec::new();
+    for (card, node) in run.scene(run.len().saturating_sub(1)).cards.iter().zip(0..=u8::MAX) {
+        let name = run.topology.name(NodeId(node));
+        all.extend(card.fields.iter().filter_map(|it| Some((format!("{name}.{}", it.label.en), content(it)?))));
+    }
+    all
+}
+
+/// A card does not tell `None` from an empty collection.
+fn content(field: &Field) -> Option<Text> {
+    if field.value == FieldValue::Absent { Some(Text::new("empty", "空")) } else { value(field) }
 }
 
 fn card_at(source: Source, node: NodeId, event: EventIndex) -> Card {

@@ -156,7 +156,7 @@ impl Source<'_> {
         }
     }
 
-    fn full_label(self, message: MessageIndex) -> Text {
+    pub fn full_label(self, message: MessageIndex) -> Text {
         let usual = &self.label(message).long;
         let source = self.run.scenario.protocol.source();
         let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
@@ -219,7 +219,7 @@ impl Source<'_> {
         let named = kinds.iter().take(FOLD_KINDS_MAX).map(|kind| self.repeats(traffic, kind, gap.events.end));
         let messages = joined(named.chain(others), ", ");
 
-        let is_routine = |it: &MessageIndex| self.label(*it).is_routine && !self.is_lost(*it) && !self.is_own_program();
+        let is_routine = |it: &MessageIndex| self.is_background(*it) && !self.is_lost(*it);
         let is_idle = requests.len() < 2 || requests.iter().all(is_routine);
         match gap.lasts.map(Span::short) {
             Some(lasts) if is_idle => say!("{lasts} later", "{lasts} 后"),

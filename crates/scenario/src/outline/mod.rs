@@ -13,7 +13,10 @@
 mod annotations;
 mod arrangement;
 mod branches;
+mod causes;
+mod code;
 mod columns;
+mod diagnosis;
 mod effects;
 mod exchanges;
 mod faults;
@@ -23,6 +26,7 @@ mod labels;
 mod lifelines;
 mod notes;
 mod novelty;
+mod operands;
 mod order;
 mod program_notes;
 mod relevance;
@@ -37,7 +41,7 @@ pub use labels::titled;
 
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
-use branches::Branch;
+use diagnosis::Diagnosis;
 use faultline_protocol::annotation::{Annotation, Show};
 use faultline_protocol::card::BandKind;
 use faultline_sim::driver::Limits;
@@ -73,7 +77,7 @@ struct Basis {
     decisive: EventIndex,
     last: EventIndex,
     relevance: Relevance,
-    branches: Vec<Branch>,
+    diagnosis: Diagnosis,
     annotations: Annotations,
 }
 
@@ -238,7 +242,7 @@ struct Source<'a> {
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
     last: EventIndex,
     relevance: &'a Relevance,
-    branches: &'a [Branch],
+    diagnosis: &'a Diagnosis,
     annotations: &'a Annotations,
     narrated: &'a [EventIndex],
 }
@@ -264,19 +268,16 @@ impl Basis {
         let source = basis.source(run, &[]);
         match basis.annotations.last(source) {
             Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
-            None if source.is_own_program() => {
-                let handler = source.violation().map(|event| source.trigger_at_node(event));
-                basis.branches = handler.map_or(Vec::new(), |event| branches::deciding(run, event));
-            }
+            None if source.is_own_program() => basis.diagnosis = Diagnosis::of(source),
             None => basis.relevance = Relevance::of(run, last),
         }
         basis
     }
 
     fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
-        let Basis { beginning, decisive, last, relevance, branches, annotations } = self;
+        let Basis { beginning, decisive, last, relevance, diagnosis, annotations } = self;
         let story = beginning.as_ref().unwrap_or(run.story());
-        Source { run, story, decisive: *decisive, last: *last, relevance, branches, annotations, narrated }
+        Source { run, story, decisive: *decisive, last: *last, relevance, diagnosis, annotations, narrated }
     }
 }
 

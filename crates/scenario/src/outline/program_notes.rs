@@ -2,8 +2,9 @@
 //! lets the violation happen.
 
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
-use super::{Leg, Row, RowKind, Source};
+use super::{Leg, Row, RowKind, Source, branches};
 use crate::words::instant;
+use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
 use faultline_text::{Text, say};
 
@@ -15,22 +16,60 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let of_event = match (&row.kind, part.items[0]) {
         (RowKind::Fault(_), Item::Local(event)) => source.loss_note(event).or_else(|| resumed(source, event, earlier)),
         (RowKind::Local(_), Item::Local(event)) => timed_out(source, event),
-        (RowKind::Messages(arrow), Item::End(message, _)) if arrow.leg == Leg::Duplicate => step_of(earlier, message)
-            .map(|step| say!("The network repeats the message of step {step}.", "网络重复投递了第 {step} 步的消息。")),
+        (RowKind::Messages(arrow), Item::End(message, event)) if arrow.leg == Leg::Duplicate => {
+            duplicated(source, message, event, earlier)
+        }
         (RowKind::Messages(_), Item::End(message, _)) if !source.is_lost(message) => ignored(source, message, earlier),
-        (RowKind::Messages(_), Item::Send(message)) => held_back(source, message),
+        (RowKind::Messages(_), Item::Send(message)) => {
+            held_back(source, message).or_else(|| row.is_culprit.then(|| reapplied(source, message, earlier))?)
+        }
         _ => None,
     };
-    let branch = source.branches.iter().rfind(|branch| part.is_at(source, branch.event));
+    let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
     let pending = row.is_culprit.then(|| in_flight(source, rows)).flatten();
+    let handler = source.violation().filter(|event| part.is_at(source, *event));
+    let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
 
-    let sentences = [of_event, branch.map(|it| it.sentence(source)), pending].into_iter().flatten();
+    let sentences = [of_event, intent, branch.map(|it| it.sentence(source)), pending].into_iter().flatten();
     let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
     earlier.iter().all(|(row, _)| row.note.as_ref() != Some(&note)).then_some(note)
 }
 
 fn step_of(rows: &Rows, message: MessageIndex) -> Option<u32> {
     rows.iter().find(|(_, part)| part.items.contains(&Item::Send(message)))?.0.number
+}
+
+fn duplicated(source: Source, message: MessageIndex, event: EventIndex, earlier: &Rows) -> Option<Text> {
+    let step = step_of(earlier, message)?;
+    let repeats = say!("The network repeats the message of step {step}", "网络重复投递了第 {step} 步的消息");
+    let name = source.names(&[source.message(message).name.to]);
+    Some(match source.ends(message).filter(|end| *end <= event).all(|end| source.assigns(end)) {
+        true => say!("{repeats}, and {name} applies it again.", "{}，{name:#}又执行了一次。", repeats.zh),
+        false => say!("{repeats}.", "{}。", repeats.zh),
+    })
+}
+
+/// A request that changes its receiver's state, as an equal one has before.
+fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
+    let applied = |index: MessageIndex| {
+        let own = source.message(index);
+        let is_applied = own.payload.tone() == Tone::Request
+            && source.ends(index).any(|end| end <= source.last && source.assigns(end));
+        is_applied.then(|| (own.name.to, source.full_label(index)))
+    };
+
+    // Labels without arguments (COMMIT), or with abridged ones, can be equal for different requests.
+    let request =
+        applied(message).filter(|(_, it)| it.en.contains('(') && !it.en.ends_with("()") && !it.en.contains('…'))?;
+    let first =
+        earlier.iter().flat_map(|(_, part)| part.messages()).find(|it| applied(*it).as_ref() == Some(&request))?;
+
+    let step = step_of(earlier, first)?;
+    let name = source.names(&[request.0]);
+    Some(say!(
+        "The same request as in step {step}: {name} applies both.",
+        "与第 {step} 步的请求相同，{name:#}两次都执行了。"
+    ))
 }
 
 /// The end of a pause during which other nodes have acted.

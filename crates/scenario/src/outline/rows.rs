@@ -8,7 +8,7 @@ use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part, is_late};
 use super::verdict::Summary;
-use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, fields};
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, causes, fields};
 use faultline_check::PropertyKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
@@ -23,14 +23,25 @@ struct Writer<'a> {
     effects: Effects<'a>,
     /// The position of the part that causes the violation.
     culprit: Option<usize>,
+    /// The last line of a program's verdict.
+    cause: Option<Text>,
     rows: Vec<Row>,
 }
 
 pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
     let lifelines = Lifelines::new(source, parts, columns);
     let effects = Effects::new(source, parts, columns);
-    let mut writer =
-        Writer { source, traffic, columns, lifelines, effects, culprit: culprit(source, parts), rows: Vec::new() };
+    let cause = causes::sentence(&source.diagnosis.causes, parts);
+    let mut writer = Writer {
+        source,
+        traffic,
+        columns,
+        lifelines,
+        effects,
+        culprit: culprit(source, parts),
+        cause,
+        rows: Vec::new(),
+    };
 
     if let Some(label) = source.is_own_program().then(|| fields::initial(source)).flatten() {
         let state = (vec![Lifeline::IDLE; columns.len()], Vec::new());
@@ -163,9 +174,18 @@ impl Writer<'_> {
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
 
-        let state = (self.lifelines.after_part(position), self.effects.of_part(part, after));
+        let state = self.state_after(position, part, after);
         let row = self.row(kind, event, label, subject, state);
         self.rows.push(Row { is_culprit, is_operation, at, begins: source.start_of(part), fold, ..row });
+    }
+
+    fn state_after(&mut self, position: usize, part: &Part, after: &Gap) -> (Vec<Lifeline>, Vec<Effect>) {
+        let lifelines = self.lifelines.after_part(position);
+        let effects = self.effects.of_part(part, after);
+
+        // A tag may name the winner of an election whose votes have no row. The bars must then be as far on as the tag.
+        let election = self.effects.latest_election().filter(|event| !after.has_row && after.unshared.contains(event));
+        (election.map_or(lifelines, |event| self.lifelines.after_fold(position + 1, event)), effects)
     }
 
     /// When a part begins. One that began before the previous row has no time, so that the times read in order.
@@ -184,7 +204,9 @@ impl Writer<'_> {
     }
 
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
-        let Some(Summary { ending, label, details }) = Summary::of(self.source) else { return };
+        let Some(Summary { ending, label, mut details }) = Summary::of(self.source) else { return };
+        details.extend(self.cause.take());
+
         let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);
         let sentence = details.iter().fold(ending.signed(&label), append);
 

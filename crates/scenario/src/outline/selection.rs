@@ -148,8 +148,7 @@ impl Planner<'_> {
     fn hops(&self, wave: &Wave) -> impl Iterator<Item = usize> {
         let chain = move |start: Option<MessageIndex>, of_responses: bool| {
             let is_hop = move |it: &MessageIndex| {
-                self.traffic.is_response(*it) == of_responses
-                    && (self.source.is_own_program() || !self.source.label(*it).is_routine)
+                self.traffic.is_response(*it) == of_responses && !self.source.is_background(*it)
             };
             std::iter::successors(start, move |it| self.source.parent(*it).filter(is_hop)).skip(1).take(HOPS_MAX)
         };

@@ -85,14 +85,14 @@ impl Source<'_> {
 
         let values = |reason: &str, colon| reason.split_once(colon).map_or(Vec::new(), |(_, all)| self.by_field(all));
         let lines = values(&note.text.en, ": ").into_iter().zip(values(&note.text.zh, "："));
-        lines.map(|(en, zh)| Text { en: en.into(), zh: zh.into() }).collect()
+        lines.map(|(en, zh)| self.diagnosis.contrasted(Text { en: en.into(), zh: zh.into() })).collect()
     }
 
     /// Splits "a.x = [1, 2], b.y = 3" before each node's name.
     fn by_field(self, values: &str) -> Vec<String> {
         let mut fields: Vec<String> = Vec::new();
         for piece in values.split(", ") {
-            let begins_field = piece.split_once('.').is_some_and(|(node, _)| self.node_named(node).is_some());
+            let begins_field = piece.split_once('.').is_some_and(|(node, _)| self.run.topology.named(node).is_some());
             match fields.last_mut().filter(|_| !begins_field) {
                 Some(field) => *field += &format!(", {piece}"),
                 None => fields.push(piece.to_owned()),

@@ -72,7 +72,7 @@ impl<'a> Weights<'a> {
         for sentence in source.relevance.sentences.iter().filter(|sentence| sentence.weight >= CAUSE) {
             weights.events[sentence.event as usize] += CAUSE;
         }
-        for branch in source.branches {
+        for branch in &source.diagnosis.branches {
             weights.events[branch.event as usize] += CAUSE;
         }
         weights.add_chain(source.decisive);

@@ -1,0 +1,159 @@
+//! The faults that cause a program's failure. Each is confirmed by a run without it, in which the property holds.
+
+use super::labels::joined;
+use super::order::{Item, Part};
+use super::{Source, fields};
+use crate::Scenario;
+use crate::run::Run;
+use crate::words::{clock_jump, span};
+use faultline_check::Verdict;
+use faultline_sim::disk::STALL;
+use faultline_sim::driver::Limits;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_text::{Text, say};
+
+/// Each fault takes a run, and a clause of one sentence.
+const FAULTS_MAX: usize = 4;
+const EVENTS_MAX: EventIndex = 3000;
+
+#[derive(Debug)]
+pub(super) struct Cause {
+    item: Item,
+    clause: Text,
+}
+
+/// The same scenario with only these faults.
+pub(super) fn rerun(run: &Run, faults: Vec<Fault>) -> Run {
+    let scenario = Scenario { faults, schedule: None, ..run.scenario.clone() };
+    Run::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() })
+}
+
+/// Whether the property that fails in `run` holds to the end of `other`.
+pub(super) fn holds_in(run: &Run, other: &Run) -> bool {
+    let id = run.failed().map(|failed| failed.property.id);
+    let result = other.verdicts.iter().find(|result| Some(result.property.id) == id);
+    !other.ending.is_limit() && result.is_some_and(|result| matches!(result.verdict, Verdict::Holds))
+}
+
+/// Empty if a scheduling choice takes part, because the faults are then only half of the explanation.
+pub(super) fn of(source: Source) -> Vec<Cause> {
+    let run = source.run;
+    let faults = &run.scenario.faults;
+    let is_scheduled = run.scenario.schedule.is_some() || faults.iter().any(|it| matches!(it, Fault::First { .. }));
+    let suspects: Vec<usize> = (0..faults.len()).filter(|index| is_harmful(run, &faults[*index])).collect();
+    if is_scheduled || suspects.len() > FAULTS_MAX {
+        return Vec::new();
+    }
+
+    let is_needed = |index: &usize| {
+        let mut others = faults.clone();
+        others.remove(*index);
+        holds_in(run, &rerun(run, others))
+    };
+    let causes: Option<Vec<Cause>> = suspects.into_iter().filter(is_needed).map(|it| cause(source, it)).collect();
+    causes.unwrap_or_default()
+}
+
+/// Whether it is one of the program's own actions, which are its workload.
+pub(super) fn is_action(run: &Run, fault: &Fault) -> bool {
+    matches!(fault, Fault::Intervention { key, .. } if run.scenario.protocol.requests().contains(key))
+}
+
+fn is_harmful(run: &Run, fault: &Fault) -> bool {
+    !is_action(run, fault) && !fault.is_recovery()
+}
+
+/// "Cause: shop crashes and forgets self.seen (step 3)".
+pub(super) fn sentence(causes: &[Cause], parts: &[Part]) -> Option<Text> {
+    let mut clauses = Vec::new();
+    for (part, step) in parts.iter().filter(|part| !part.is_verdict()).zip(1..) {
+        let own = causes.iter().filter(|cause| part.items.contains(&cause.item));
+        clauses.extend(own.map(|Cause { clause, .. }| say!("{clause} (step {step})", "{}（第 {step} 步）", clause.zh)));
+    }
+
+    let is_complete = !causes.is_empty() && clauses.len() == causes.len();
+    let all = joined(clauses.into_iter(), "; ");
+    is_complete.then(|| say!("Cause: {all}", "原因：{}", all.zh))
+}
+
+fn cause(source: Source, index: usize) -> Option<Cause> {
+    let run = source.run;
+    let fault = run.scenario.faults.get(index)?;
+    if let Some(name) = fault.message() {
+        let message = run.trace.messages.iter().position(|message| message.name == name)?;
+        return of_message(source, fault, message as MessageIndex);
+    }
+
+    let event =
+        (0..run.len()).find(|it| matches!(source.kind(*it), StepKind::Strike(own) if usize::from(own) == index))?;
+    let clause = match fault {
+        Fault::Partition { groups, one_way: false, .. } if groups.len() == 2 => {
+            let [one, other] = [groups.first()?, groups.last()?].map(|side| source.names(side));
+            say!("a partition separates {one} from {other}", "{one:#}与{other:#}之间发生网络分区")
+        }
+        Fault::Partition { .. } => Text::new("the network is partitioned", "发生网络分区"),
+        Fault::SlowLink { from, to, .. } => {
+            let [from, to] = [from, to].map(|node| source.names(&[*node]));
+            say!("the link from {from} to {to} is slow", "{from:#}到{to:#}的链路变慢")
+        }
+        _ => at_node(source, fault, event)?,
+    };
+    Some(Cause { item: Item::Local(event), clause })
+}
+
+fn of_message(source: Source, fault: &Fault, message: MessageIndex) -> Option<Cause> {
+    let name = source.message(message).name;
+    let to = source.names(&[name.to]);
+    let call = name.kind.trim_end_matches("-reply").replace('-', "_");
+    let what = match name.kind.ends_with("-reply") {
+        true => say!("the {call} response", "{call} 响应"),
+        false => say!("the {call} request", "{call} 请求"),
+    };
+
+    let (item, clause) = match (fault, source.ends(message).nth(1)) {
+        (Fault::Drop { .. }, _) => (Item::Send(message), say!("{what} to {to} is dropped", "发给{to:#}的{what:#}丢失")),
+        (Fault::Delay { .. }, _) => {
+            (Item::Send(message), say!("{what} to {to} is delayed", "发给{to:#}的{what:#}被延迟"))
+        }
+        (_, again) => {
+            (Item::End(message, again?), say!("{what} to {to} is duplicated", "发给{to:#}的{what:#}被重复投递"))
+        }
+    };
+    Some(Cause { item, clause })
+}
+
+fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
+    let node = fault.node()?;
+    let name = source.names(&[node]);
+    Some(match fault {
+        Fault::Crash { .. } => with_loss(source, node, event, say!("{name} crashes", "{name:#}宕机")),
+        Fault::PowerLoss { .. } => with_loss(source, node, event, say!("{name} loses power", "{name:#}断电")),
+        Fault::Pause { lasting, .. } => {
+            let lasting = span(*lasting);
+            say!("{name} pauses for {lasting}", "{name:#}停顿 {lasting}")
+        }
+        Fault::ClockJump { by_micros, .. } => {
+            let jump = clock_jump(*by_micros);
+            say!("{name}'s clock jumps {jump}", "{name:#}的时钟{jump:#}")
+        }
+        Fault::ClockRate { .. } => say!("{name}'s clock drifts", "{name:#}的时钟漂移"),
+        Fault::Intervention { key, .. } if *key == STALL => say!("{name}'s disk stalls", "{name:#}的磁盘卡住"),
+        Fault::Intervention { key, .. } if *key == "failover" => {
+            say!("a failover promotes {name}", "{name:#}被提升为主库")
+        }
+        _ => return None,
+    })
+}
+
+/// Adds a field that the crash loses, if a deciding condition reads it afterwards. Any other loss may be harmless.
+fn with_loss(source: Source, node: NodeId, crash: EventIndex, clause: Text) -> Text {
+    let is_read = |loss: &&fields::Loss| source.diagnosis.branches.iter().any(|branch| branch.misses(loss));
+    let mut losses = source.diagnosis.losses.iter().filter(|loss| loss.node == node && loss.crash == crash);
+    match losses.find(is_read) {
+        Some(fields::Loss { field, .. }) => {
+            say!("{clause} and forgets self.{field}", "{}，丢失了 self.{field}", clause.zh)
+        }
+        None => clause,
+    }
+}
