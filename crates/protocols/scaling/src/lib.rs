@@ -5,8 +5,11 @@ extern crate faultline_protocol as faultline;
 
 mod cards;
 mod deprecated;
+mod numbering;
 pub mod peak_shaving;
 pub mod resharding;
+#[cfg(test)]
+mod sandbox_tests;
 pub mod search_index;
 pub mod service_chain;
 pub mod unique_ids;

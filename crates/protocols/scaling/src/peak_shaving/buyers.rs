@@ -1,7 +1,9 @@
 //! The load generator: all buyers in one node. Each sends a request, and retries or gives up after a timeout.
 
 use super::message::{Message, Reply, RequestId, Timer};
+use super::operations::{BURST, BURST_SIZE, BUY};
 use super::settings::{Chance, GATE, Settings, Strategy};
+use crate::numbering::skipped_numbers;
 use faultline_components::load::arrivals;
 use faultline_protocol::prelude::*;
 use std::collections::{BTreeMap, VecDeque};
@@ -15,6 +17,9 @@ pub struct Buyers {
     /// Earliest first. Only the earliest has a timer.
     deadlines: VecDeque<(LocalTime, u32)>,
     timer: Option<Timer>,
+    /// In a sandbox, the number of the latest buyer.
+    #[serde(skip)]
+    last_buyer: u32,
     /// For the state card only.
     #[serde(skip)]
     pub(super) outcomes: Outcomes,
@@ -100,10 +105,11 @@ impl Role for Buyers {
             waiting: BTreeMap::new(),
             deadlines: VecDeque::new(),
             timer: None,
+            last_buyer: skipped_numbers(turn.now(), settings.latency),
             outcomes: Outcomes::default(),
         };
         // The load doesn't start again after a crash.
-        if turn.now() == LocalTime::default() {
+        if turn.now() == LocalTime::default() && !settings.is_sandbox {
             buyers.schedule_arrival(1, turn);
         }
         buyers
@@ -134,6 +140,21 @@ impl Role for Buyers {
             _ => {}
         }
         self.arm_timer(turn);
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let count = match key {
+            BUY if self.settings.is_sandbox => 1,
+            BURST if self.settings.is_sandbox => BURST_SIZE,
+            _ => return false,
+        };
+
+        for _ in 0..count {
+            self.last_buyer += 1;
+            self.send_request(self.last_buyer, 0, turn);
+        }
+        self.arm_timer(turn);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

@@ -19,7 +19,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let period = Span::micros(ARRIVALS_IN_PERIOD * 1_000_000 / u64::from(settings.rate)).max(settings.service.times(2));
     let mut sale = Sale::new(settings.stock, settings.way != Strategy::Direct, period);
-    if reading.faults.is_empty() {
+    if reading.faults.is_empty() && !settings.is_sandbox {
         sale.formulas = closed_forms::figures(&settings);
     }
     Box::new(sale)
@@ -213,6 +213,12 @@ impl Charting for Sale {
             (StepKind::Deliver(_), &Message::Answer { ticket, reply }) => self.on_response(ticket, reply, at),
             (StepKind::Deliver(_), &(Message::Publish(ticket) | Message::Order { ticket, .. })) if from == GATE => {
                 self.enters_backlog(ticket, at);
+            }
+            // A sandbox's buyers arrive without a timer.
+            (StepKind::Send(_), &Message::Buy(RequestId { buyer, attempt: 0, click: 0 }))
+                if !self.buyers.contains_key(&buyer) =>
+            {
+                self.on_timer(Timer::Arrival(buyer), at);
             }
             (StepKind::Send(_), &Message::Rejected(ticket)) => self.leaves_backlog(ticket, at),
             (StepKind::Send(_), &Message::Decided { ticket, decision, sold }) => {

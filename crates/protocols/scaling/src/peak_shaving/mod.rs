@@ -31,6 +31,7 @@ pub mod database;
 pub mod gate;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod redis;
@@ -72,6 +73,8 @@ impl Definition for PeakShaving {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "not-overrun", "answered", "last-pieces-found"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -148,6 +151,10 @@ impl Definition for PeakShaving {
 
     /// Each request is one buyer; the stock is not scaled.
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
+        if values.is_sandbox() {
+            return None;
+        }
+
         let mut values = values.clone();
         values.set("buyers", Value::Number(requests));
         let lasting = Settings::of(&values).lasting();

@@ -28,6 +28,10 @@ fn first_sent<'a>(context: &'a EventContext) -> Option<&'a Message> {
 fn at_buyers(context: &EventContext) -> Option<Text> {
     let (before, _) = context.ran::<Buyers>()?;
     let (after, _) = context.runs::<Buyers>()?;
+    if let StepKind::Strike(_) = context.step().kind {
+        return buyers_arrive(context);
+    }
+
     let requests = context.sent::<Message>().count();
     match context.fired() {
         Some(Timer::Arrival(buyer)) if requests > 1 => {
@@ -65,6 +69,15 @@ fn at_buyers(context: &EventContext) -> Option<Text> {
             say!("Buyer {buyer} is notified that their queued order has failed", "买家 {buyer} 排队后看到“抢购失败”")
         }
         Reply::Busy => say!("Buyer {buyer} sees “busy” and leaves", "买家 {buyer} 看到“系统繁忙”后离开"),
+    })
+}
+
+fn buyers_arrive(context: &EventContext) -> Option<Text> {
+    let Subject(first) = first_sent(context)?.subject();
+    let Subject(last) = context.sent::<Message>().last()?.1.subject();
+    Some(match first == last {
+        true => say!("Buyer {first} sends a request", "买家 {first} 发起抢购"),
+        false => say!("Buyers {first} to {last} send their requests at once", "买家 {first} 到 {last} 同时发起抢购"),
     })
 }
 

@@ -50,7 +50,7 @@ impl EditedRow {
     fn of(view: &View, map: &Map) -> EditedRow {
         let layout = map.layout;
         let settings = &map.layout.settings;
-        let key = layout.shares().iter().filter_map(|share| share.leaving.first()).min().copied().unwrap_or(1);
+        let key = layout.first_moving();
         let mut writes: Vec<(u8, &Accepted)> = Vec::new();
         for (index, store) in (0..).zip(&map.stores) {
             writes.extend(store.log.iter().filter(|write| write.change.key == key).map(|write| (index, write)));
@@ -167,9 +167,12 @@ fn client_card(client: Option<&Client>, node: NodeId, view: &View, layout: &Layo
     let shard = client.and_then(|client| view.node::<Shard>(client.pending?.0)?.0);
     let is_blocked = shard.is_some_and(|shard| shard.held.iter().any(|(waiting, _)| *waiting == node));
     let blocked = band(BandKind::Waiting, ["request blocked", "blocked"], ["请求被阻塞", "阻塞"]);
-    let found = read.map(|read| read.row.map_or(Text::new("0 rows", "0 行"), |row| row_value(Some(row))));
+    // In a sandbox, the row read may not be the row written.
+    let named = |key, value| if layout.settings.is_sandbox { joined(&row_name(key), ": ", &value) } else { value };
+    let found =
+        read.map(|read| read.row.map_or(Text::new("0 rows", "0 行"), |row| named(read.key, row_value(Some(row)))));
     let card = Card::new(Icon::Client)
-        .optional(Text::new("wrote", "写入"), written.map(|written| row_value(written.row)))
+        .optional(Text::new("wrote", "写入"), written.map(|written| named(written.key, row_value(written.row))))
         .with(Text::new("read", "读到"), checked(found, is_stale))
         .band(blocked.filter(|_| is_blocked))
         .alert(is_stale.then_some(Text::new("Stale read", "读到旧值")));

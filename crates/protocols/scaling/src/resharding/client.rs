@@ -1,9 +1,11 @@
 //! An application instance, which routes sequential requests by its own routing table.
 
 use super::message::{Message, Reply, Request, Timer, Verb};
+use super::operations::{LOOK_UP, READ, UPDATE};
 use super::placement::{Epoch, Layout};
 use super::settings::{Strategy, Work};
 use super::store::{Key, RowChange};
+use crate::numbering::skipped_numbers;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 use std::sync::Arc;
@@ -23,7 +25,7 @@ pub struct Client {
     epoch: Epoch,
     /// Redis: slot owners learned from redirects.
     slots: SortedMap<u16, u8>,
-    /// The number of completed requests.
+    /// The number of completed requests, plus the numbers skipped after a restart in a sandbox.
     done: u32,
     /// The request in flight, and its shard.
     pub pending: Option<(NodeId, Request)>,
@@ -54,12 +56,18 @@ impl Client {
         }
     }
 
+    /// An update with a value that no other request has.
+    fn update(&self) -> Verb {
+        Verb::Update(2 * self.done + u32::from(self.place) + 1)
+    }
+
     /// The next request, and its delay after the previous one.
     fn next(&self, turn: &Turn<Client>) -> Option<(Span, Key, Verb)> {
         let settings = &self.layout.settings;
-        let update = Verb::Update(2 * self.done + u32::from(self.place) + 1);
+        let update = self.update();
         let moving = |nth| self.layout.keys().filter(|key| self.layout.moves(*key)).nth(nth).unwrap_or(nth as Key + 1);
         Some(match (settings.work, self.place, self.done) {
+            _ if settings.is_sandbox => return None,
             (Work::Steady, _, done) if done < settings.requests => {
                 let draw = |purpose, choices: u32| {
                     (turn.draw(purpose, &[self.place.into(), done.into()]) % u64::from(choices)) as u32
@@ -86,6 +94,13 @@ impl Client {
     fn owner(&self, key: Key) -> u8 {
         let cached = if self.slots.is_empty() { None } else { self.slots.get(&self.layout.slot(key)) };
         cached.copied().unwrap_or_else(|| self.layout.owner(self.epoch, key))
+    }
+
+    fn begin(&mut self, key: Key, verb: Verb, turn: &mut Turn<Client>) {
+        self.send(self.owner(key), Request { key, verb, number: self.done, epoch: self.epoch, is_asking: false }, turn);
+        if verb.is_first_write() {
+            turn.set(Timer::Limit, self.layout.settings.limit);
+        }
     }
 
     fn send(&mut self, index: u8, request: Request, turn: &mut Turn<Client>) {
@@ -141,13 +156,17 @@ impl Role for Client {
     type Setup = (Arc<Layout>, u8);
 
     fn start((layout, index): &Self::Setup, turn: &mut Turn<Client>) -> Client {
-        turn.set(Timer::Next, layout.settings.begins + STAGGER.times((*index).into()));
+        let settings = &layout.settings;
+        if !settings.is_sandbox {
+            turn.set(Timer::Next, settings.begins + STAGGER.times((*index).into()));
+        }
+
         Client {
             layout: layout.clone(),
             place: *index,
             epoch: 0,
             slots: SortedMap::new(),
-            done: 0,
+            done: if settings.is_sandbox { skipped_numbers(turn.now(), settings.latency) } else { 0 },
             pending: None,
             last_write: None,
             last_read: None,
@@ -169,10 +188,21 @@ impl Role for Client {
     /// The client keeps waiting past the limit, so that the full wait is measured.
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         let (Timer::Next, Some((_, key, verb))) = (timer, self.next(turn)) else { return };
-        self.send(self.owner(key), Request { key, verb, number: self.done, epoch: self.epoch, is_asking: false }, turn);
-        if verb.is_first_write() {
-            turn.set(Timer::Limit, self.layout.settings.limit);
+        self.begin(key, verb, turn);
+    }
+
+    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        if !self.layout.settings.is_sandbox || self.pending.is_some() {
+            return false;
         }
+
+        match (key, arguments) {
+            (UPDATE, _) => self.begin(self.layout.first_moving(), self.update(), turn),
+            (READ, _) => self.begin(self.layout.first_moving(), Verb::Read, turn),
+            (LOOK_UP, [row]) if self.layout.keys().contains(row) => self.begin(*row, Verb::Read, turn),
+            _ => return false,
+        }
+        true
     }
 
     /// The request fails and is not retried.

@@ -2,15 +2,17 @@
 
 use super::message::{Message, Reply, Report, Timer};
 use super::mover::{Checkpoint, Stage};
+use super::operations::{ADD_SHARD, REMOVE_SHARD};
 use super::queries::Found;
 use super::settings::{Placement, Settings, ShardKey};
 use super::store::Record;
 use faultline_check::measure::{Measure, Total, Unit};
 use faultline_protocol::prelude::*;
+use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use faultline_sim::trace::{Ending, Trace};
 
-pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
     let line = |id, en, zh, unit, total| Measure::of(id, Text::new(en, zh), unit, total, ending);
     let count = |id, en, zh, value| line(id, en, zh, Unit::Count, Total { value, goes_on: false });
     let share = |id, en, zh, part, whole| line(id, en, zh, Unit::Percent, percent(part, whole));
@@ -46,7 +48,7 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         count("rows-moved", "Rows moved", "迁移的行数", Some(moved)),
         line("writes-stopped", "Write downtime", "停写时长", Unit::Micros, writes_stopped(trace)),
         line("longest-wait", "Longest write wait", "写入最长等待时间", Unit::Micros, longest_wait(trace)),
-        line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(trace)),
+        line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(trace, faults)),
         count("redirections", "Redirects (MOVED, ASK)", "重定向次数（MOVED、ASK）", Some(redirections)),
         count("shards-asked", "Shards queried", "查询访问的分片数", (queries > 0).then_some(queries)),
         count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (queries > 0).then_some(rows_sent)),
@@ -122,11 +124,18 @@ fn longest_wait(trace: &Trace) -> Total {
     Total { value: longest.max(pending).map(Span::as_micros), goes_on: pending.is_some() }
 }
 
-fn move_time(trace: &Trace) -> Total {
+/// In a sandbox, the duration of the latest migration.
+fn move_time(trace: &Trace, faults: &[Fault]) -> Total {
+    let is_start = |fault: u16| {
+        matches!(faults.get(usize::from(fault)), Some(Fault::Intervention { key: ADD_SHARD | REMOVE_SHARD, .. }))
+    };
+    let start = trace.steps.iter().rfind(|step| matches!(step.kind, StepKind::Strike(fault) if is_start(fault)));
+    let began = start.map_or(Instant::START, |step| step.at);
+
     let last = trace.locals.iter().rev().find_map(|local| Some((local.due, local.payload.get::<Checkpoint>()?.stage)));
     match last {
-        Some((at, Stage::Done)) => Total::of(at.as_micros()),
-        Some(_) => Total { value: Some(trace.end().as_micros()), goes_on: true },
+        Some((at, Stage::Done)) => Total::of(at.since(began).as_micros()),
+        Some(_) => Total { value: Some(trace.end().since(began).as_micros()), goes_on: true },
         None => Total::default(),
     }
 }

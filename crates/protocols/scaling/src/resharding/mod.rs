@@ -28,6 +28,7 @@ mod measures;
 pub mod message;
 pub mod mover;
 mod narration;
+mod operations;
 mod panels;
 pub mod placement;
 pub mod properties;
@@ -75,6 +76,8 @@ impl Definition for Resharding {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["short-wait"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -140,8 +143,8 @@ impl Definition for Resharding {
         narration::narrate(context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, ending)
+    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+        measures::measures(trace, faults, ending)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

@@ -4,6 +4,7 @@
 //! next owners. It writes a checkpoint before every stage, and redoes that stage after a crash.
 
 use super::message::{Call, Message, Order, Report, Round, Tail, Timer};
+use super::operations::{ADD_SHARD, REMOVE_SHARD};
 use super::placement::{Epoch, Layout};
 use super::settings::{Back, Check, Mistake, Settings, Strategy};
 use super::store::{Key, Row, RowChange, WriteMode};
@@ -15,7 +16,7 @@ use std::sync::Arc;
 /// The delay from cutover to a rollback or a late repair.
 const POST_CUTOVER_DELAY: Span = Span::millis(300);
 const RETRY_AFTER: Span = Span::seconds(1);
-/// Retries per stage; after that it waits for an operator.
+/// Retries per stage; after that it waits for an operator. A sandbox's retries don't count.
 const RETRIES_MAX: u8 = 5;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -304,6 +305,14 @@ impl Mover {
     }
 }
 
+fn first_stage(strategy: Strategy) -> Stage {
+    match strategy {
+        Strategy::Stop => Stage::Stop,
+        Strategy::Slots => Stage::Import,
+        _ => Stage::Copy,
+    }
+}
+
 impl Role for Mover {
     type Message = Message;
     type Timer = Timer;
@@ -311,11 +320,7 @@ impl Role for Mover {
     type Setup = Arc<Layout>;
 
     fn start(layout: &Arc<Layout>, turn: &mut Turn<Mover>) -> Mover {
-        let stage = match layout.settings.way {
-            Strategy::Stop => Stage::Stop,
-            Strategy::Slots => Stage::Import,
-            _ => Stage::Copy,
-        };
+        let stage = if layout.settings.is_sandbox { Stage::Done } else { first_stage(layout.settings.way) };
         let positions = SortedMap::new();
         let first = Checkpoint { subject: Subject::NONE, number: 0, stage, epoch: 0, copied_up_to: 0, positions };
         let mut mover = Mover {
@@ -350,7 +355,7 @@ impl Role for Mover {
             Timer::Rest => self.end_stage(turn),
             // No command is sent before its checkpoint is durable.
             Timer::Retry if turn.disk().0.as_ref().is_some_and(|durable| durable.number == self.at.number) => {
-                self.retries += 1;
+                self.retries += u8::from(!self.layout.settings.is_sandbox);
                 self.send_orders(turn);
             }
             Timer::Timeout => {
@@ -361,6 +366,27 @@ impl Role for Mover {
         }
     }
 
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Mover>) -> bool {
+        let Settings { way, is_sandbox, .. } = self.layout.settings;
+        if !is_sandbox || self.at.stage != Stage::Done {
+            return false;
+        }
+
+        let stage = match (key, self.at.epoch) {
+            (ADD_SHARD, 0) => {
+                self.at.copied_up_to = 0;
+                first_stage(way)
+            }
+            (REMOVE_SHARD, 1) if way == Strategy::Log => Stage::Stop,
+            _ => return false,
+        };
+
+        // An aborted cutover may have read changes that it never loaded.
+        self.at.positions.clear();
+        self.enter(stage, turn);
+        true
+    }
+
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Mover>) {
         if self.pending_index(peer).is_some() && self.retries < RETRIES_MAX {
             turn.set(Timer::Retry, RETRY_AFTER);
@@ -369,6 +395,7 @@ impl Role for Mover {
 
     fn face(&self, _disk: &Progress) -> NodeStatus {
         match (self.at.stage, self.at.epoch) {
+            _ if self.at.number == 0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             (Stage::Import | Stage::Migrate, _) => NodeStatus::new("Preparing", "标记槽", StatusKind::Busy),
             (Stage::Copy, _) => NodeStatus::new("Copying", "复制存量", StatusKind::Busy),
             (Stage::Follow, _) => NodeStatus::new("Catching up", "追增量", StatusKind::Busy),

@@ -14,12 +14,29 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     if let Some((shard, _)) = context.runs::<Shard>() {
         at_shard(context, shard, here)
     } else if let Some((mover, _)) = context.runs::<Mover>() {
-        at_mover(context, mover)
+        operation(context, mover).or_else(|| at_mover(context, mover))
     } else if let Some((analyst, _)) = context.runs::<Analyst>() {
         at_analyst(context, analyst)
     } else {
         at_client(context, context.runs::<Client>()?.0, here)
     }
+}
+
+/// In a sandbox, the migrator waits for the user.
+fn operation(context: &EventContext, mover: &Mover) -> Option<Text> {
+    let (en, zh) = match (context.step().kind, context.writes("checkpoint"), mover.at.epoch) {
+        _ if !mover.layout.settings.is_sandbox => return None,
+        (StepKind::Start, false, _) => {
+            ("The migrator starts, with no migration in progress", "迁移程序启动，当前没有迁移任务")
+        }
+        (StepKind::Strike(_), true, 0) => ("A shard is added, and the migration begins", "添加分片，开始迁移数据"),
+        (StepKind::Strike(_), true, _) => (
+            "To remove the new shard, the migrator stops writes and replicates the changes back",
+            "为移除新分片，迁移程序先停写，再反向同步增量数据",
+        ),
+        _ => return None,
+    };
+    Some(Text::new(en, zh))
 }
 
 /// "1 row", "3 rows".

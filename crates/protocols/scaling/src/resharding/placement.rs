@@ -77,6 +77,11 @@ impl Layout {
         self.owner(0, key) != self.owner(1, key)
     }
 
+    /// The first row that changes shards, or row 1 if none does.
+    pub(super) fn first_moving(&self) -> Key {
+        self.shares.iter().filter_map(|share| share.leaving.first()).min().copied().unwrap_or(1)
+    }
+
     /// The shard count in that epoch.
     pub fn shards(&self, epoch: Epoch) -> u8 {
         if epoch.is_multiple_of(2) { self.settings.shards } else { self.settings.all_shards() }

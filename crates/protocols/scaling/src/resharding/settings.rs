@@ -275,6 +275,8 @@ impl Settings {
         let compares = self.check != Check::None || self.mistake == Mistake::RepairLate;
         let (en, zh) = if self.is_query() && self.added > 0 {
             ("queries and inserts need added=0", "查询和插入操作要求 added=0")
+        } else if self.is_sandbox && self.writers() == 0 {
+            ("a sandbox needs a workload that updates rows", "沙盒需要选择会修改数据的业务操作")
         } else if self.work == Work::TwoKeys && self.placed_by() != Placement::Slots {
             ("work=two-keys needs placement=slots", "work=two-keys 需要 placement=slots")
         } else if needs_log && self.way != Strategy::Log {

@@ -1,9 +1,11 @@
 //! The application, which edits and searches products. With dual writes, it also writes to the index.
 
 use super::message::{Call, Message, Reply, Request, Statement, Timer};
+use super::operations::{BURST, BURST_SIZE, SAVE, SEARCH};
 use super::plans::Action;
 use super::settings::{DATABASE, Settings, Strategy};
 use super::tables::{Change, Document, Edit, Key, Product, Products, Row};
+use crate::numbering::skipped_numbers;
 use faultline_components::store::{self, Query, Response, Write};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
@@ -24,6 +26,8 @@ enum Then {
     Scan,
     /// The rows are compared with these documents.
     Mend(Vec<Document>),
+    /// The hits are displayed, but need not include the last save.
+    ListEarlier,
 }
 
 /// Request numbering, from 1, and the continuation of each pending request.
@@ -55,13 +59,19 @@ pub struct Application {
     saved: Option<Product>,
     /// The result of a search that started after that save.
     list: Option<Vec<Document>>,
+    /// Only a sandbox also shows a search that started before that save.
+    #[serde(skip)]
+    is_list_earlier: bool,
+    /// In a sandbox: the price changes so far, plus the numbers skipped after a restart.
+    #[serde(skip)]
+    edits: u32,
 }
 
 impl Application {
     /// The saved product, if the search result omits it or shows an older version.
     pub fn misses(&self) -> Option<Product> {
         let saved = self.saved?;
-        let list = self.list.as_ref()?;
+        let list = self.list.as_ref().filter(|_| !self.is_list_earlier)?;
         let is_shown = |shown: &Document| shown.product.id == saved.id && shown.product.version >= saved.version;
         (!list.iter().any(is_shown)).then_some(saved)
     }
@@ -74,6 +84,11 @@ impl Application {
     pub(super) fn is_saving(&self) -> bool {
         let mut awaited = self.statements.then.values().chain(self.writes.then.values());
         awaited.any(|then| matches!(then, Then::Commit(..) | Then::Index(_) | Then::Saved(_)))
+    }
+
+    /// Whether its latest read is a search for the user, rather than for reconciliation.
+    pub(super) fn is_searching(&self) -> bool {
+        matches!(self.reads.then.get(&self.reads.sent), Some(Then::List))
     }
 
     pub fn list(&self) -> Option<&[Document]> {
@@ -104,6 +119,13 @@ impl Application {
             }
             Action::Load => self.query_database(Statement::Scan, Query::Scan, Then::Mend(Vec::new()), turn),
         }
+    }
+
+    fn change_price(&mut self, turn: &mut Turn<Application>) {
+        self.edits += 1;
+        let first = Product::initial(1);
+        let product = Product { version: first.version + self.edits, price: first.price + self.edits, ..first };
+        self.edit(Edit::Save(product), None, turn);
     }
 
     /// Saves an edit using the configured strategy.
@@ -160,6 +182,10 @@ impl Application {
         self.list = None;
         let Edit::Save(product) = edit else { return };
         self.saved = Some(product);
+        if self.settings.is_sandbox && !self.settings.lists_rows {
+            let searches = self.reads.then.iter_mut().filter(|(_, then)| matches!(then, Then::List));
+            searches.for_each(|(_, then)| *then = Then::ListEarlier);
+        }
         for awaited in [&mut self.reads, &mut self.statements] {
             awaited.then.retain(|_, then| !matches!(then, Then::List | Then::ListRows(_)));
         }
@@ -167,11 +193,19 @@ impl Application {
     }
 
     fn on_hits(&mut self, number: u32, hits: Vec<Document>, turn: &mut Turn<Application>) {
+        if self.settings.is_sandbox {
+            // Searches have no timeout, so a later result ends the wait for a lost one.
+            self.reads.then.retain(|other, then| *other >= number || matches!(then, Then::Scan));
+        }
+
         match self.reads.then.remove(&number) {
             Some(Then::List) if self.settings.lists_rows => {
                 self.query_database(Statement::List, Query::Scan, Then::ListRows(hits), turn);
             }
-            Some(Then::List) => self.list = Some(hits),
+            Some(then @ (Then::List | Then::ListEarlier)) => {
+                self.list = Some(hits);
+                self.is_list_earlier = matches!(then, Then::ListEarlier);
+            }
             // Rows are read after documents, so the rows are never staler.
             Some(Then::Scan) => self.query_database(Statement::Scan, Query::Scan, Then::Mend(hits), turn),
             _ => {}
@@ -216,15 +250,20 @@ impl Role for Application {
     /// Actions that were due while it was down are skipped.
     fn start(&settings: &Settings, turn: &mut Turn<Application>) -> Application {
         let is_past = |(at, _): &&(Span, Action)| at.as_micros() <= turn.now().as_micros();
+        let skipped = if settings.is_sandbox { skipped_numbers(turn.now(), settings.latency) } else { 0 };
+        let awaited = || Awaited { sent: skipped, ..Awaited::default() };
+
         let application = Application {
             settings,
             next: settings.plan.actions(&settings).iter().filter(is_past).count() as u32,
             products: Products::initial(&settings),
-            statements: Awaited::default(),
-            writes: Awaited::default(),
-            reads: Awaited::default(),
+            statements: awaited(),
+            writes: awaited(),
+            reads: awaited(),
             saved: None,
             list: None,
+            is_list_earlier: false,
+            edits: skipped,
         };
         application.schedule(turn);
         application
@@ -257,10 +296,22 @@ impl Role for Application {
     }
 
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Application>) -> bool {
-        if key == RECONCILE {
-            self.read(Request::Search, Then::Scan, turn);
+        match key {
+            RECONCILE => self.read(Request::Search, Then::Scan, turn),
+            _ if !self.settings.is_sandbox => return false,
+            SAVE => self.change_price(turn),
+            BURST => (0..BURST_SIZE).for_each(|_| self.change_price(turn)),
+            SEARCH => self.act(Action::Search, turn),
+            _ => return false,
         }
-        key == RECONCILE
+        true
+    }
+
+    /// A sandbox keeps running, so it must stop waiting for the statements that have failed.
+    fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn<Application>) {
+        if self.settings.is_sandbox {
+            self.statements.then.clear();
+        }
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

@@ -115,6 +115,11 @@ impl Task {
     fn attempt(&mut self, settings: &Settings, turn: &mut Turn<Follower>) {
         let Task { number, request, attempts } = *self;
         self.attempts += 1;
+        if settings.is_sandbox && self.attempts == ATTEMPTS_MAX {
+            // A sandbox retries forever. Going back by two keeps the rotation.
+            self.attempts -= 2;
+        }
+
         let target = settings.copy(attempts % (settings.replicas + 1));
         turn.send(target, Message::Request { number, client: turn.me(), request });
         turn.set(Timer::Timeout(number), settings.write_timeout().times(1 << attempts));
@@ -155,7 +160,7 @@ impl Role for Follower {
     fn disconnected(&mut self, _peer: NodeId, turn: &mut Turn<Follower>) {
         if self.reconnects < ATTEMPTS_MAX {
             turn.set(Timer::Reconnect, Span::seconds(1 << self.reconnects));
-            self.reconnects += 1;
+            self.reconnects += u8::from(!self.settings.is_sandbox);
         }
     }
 

@@ -28,6 +28,7 @@ pub mod master;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod plans;
 pub mod properties;
@@ -71,6 +72,8 @@ impl Definition for SearchIndex {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["bounded-lag"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["gc-deletes"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -81,7 +84,7 @@ impl Definition for SearchIndex {
         match property.id {
             id if id == property::STAYS_DELETED.id => settings.plan == Plan::Delete,
             id if id == property::FRESH.id => settings.plan != Plan::Rebuild,
-            id if id == property::FINDS.id => !settings.plan.after_saving().is_empty(),
+            id if id == property::FINDS.id => settings.is_sandbox || !settings.plan.after_saving().is_empty(),
             id if id == property::NO_DIRTY_READ.id => settings.replicas > 0,
             _ => true,
         }

@@ -62,6 +62,10 @@ pub enum Action {
 impl Plan {
     /// The actions in order, with their start times.
     pub fn actions(self, settings: &Settings) -> Vec<(Span, Action)> {
+        if settings.is_sandbox {
+            return Vec::new();
+        }
+
         let first = Product::initial(1);
         let cheaper = Product { version: 2, price: 80, ..first };
         let new = Edit::Save(Product::initial(settings.products + 1));

@@ -194,6 +194,10 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
+        if self.is_sandbox && self.plan != Plan::Change {
+            return Some(Text::new("a sandbox needs plan=change", "沙盒要求 plan=change"));
+        }
+
         (self.syncs_later && self.replicas > 0).then_some(Text::new(
             "translog=async is modelled only for replicas=0",
             "translog=async 仅支持在 replicas=0 时模拟",

@@ -15,9 +15,11 @@ const QUEUED: Text = Text::new("queued", "排队");
 
 pub(super) fn cards(view: &View, settings: &Settings) -> Vec<Card> {
     let users = view.node::<Users>(USERS).and_then(|(users, _)| users);
+    // A restart of the users' node loses the request count.
+    let requests = users.filter(|users| users.skipped == 0).map_or(0, |users| users.clicks);
     let card = |node| match (view.node::<Service>(node), view.node::<Store>(node)) {
         (Some((service, _)), _) => service_card(service, settings),
-        (_, Some((store, _))) => database_card(store, users.map_or(0, |users| users.clicks), settings),
+        (_, Some((store, _))) => database_card(store, requests, settings),
         _ => users_card(users, settings),
     };
     view.nodes().map(card).collect()

@@ -48,7 +48,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
 /// For a single path below capacity: the availability aⁿ of services that fail independently and never retry, or the
 /// mean M/M/1 response time S/(1 − ρ) plus network latency. Both ignore timeouts and full queues.
 pub(super) fn closed_form(settings: &Settings) -> Option<Measure> {
-    if settings.second_path != SecondPath::None || settings.rate >= settings.capacity {
+    if settings.is_sandbox || settings.second_path != SecondPath::None || settings.rate >= settings.capacity {
         return None;
     }
     let layers = u32::from(settings.depth);

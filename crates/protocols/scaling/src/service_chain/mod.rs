@@ -27,6 +27,7 @@ pub mod guards;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod service;
@@ -77,6 +78,8 @@ impl Definition for ServiceChain {
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "patience"];
     const NATURAL_LIMITS: &'static [&'static str] = &["budget", "errors"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -32,6 +32,9 @@ fn both(first: &Text, second: &Text) -> Text {
 }
 
 fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
+    if let StepKind::Strike(_) = context.step().kind {
+        return requests_sent(context);
+    }
     if let Some(&Timer::Click(request)) = context.fired() {
         return Some(match before.settings.takes_second_path(request) {
             true => say!(
@@ -61,6 +64,14 @@ fn at_users(context: &EventContext, before: &Users) -> Option<Text> {
         }
         Some(_) => say!("Request {request} fails after {took}", "请求 {request} 在 {took} 后失败"),
         None => say!("Request {request} times out after {took}", "请求 {request} 在 {took} 后超时"),
+    })
+}
+
+fn requests_sent(context: &EventContext) -> Option<Text> {
+    let Subject(request) = Named::subject(context.sent::<Message>().next()?.1);
+    Some(match context.sent::<Message>().count() {
+        1 => say!("A user sends request {request}", "用户发起请求 {request}"),
+        count => say!("Users send {count} requests at once", "用户同时发起 {count} 个请求"),
     })
 }
 
@@ -180,7 +191,7 @@ fn deadline_exceeded(here: &Text, request: u32) -> Text {
 
 fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
     if let StepKind::Strike(_) = context.step().kind {
-        return fault_begins(context, after, here);
+        return fault_begins(context, after, here).or_else(|| stall_toggled(context, after, here));
     }
     let number = after.received;
     let waiting = after.waiting();
@@ -223,10 +234,7 @@ fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Tex
                 ),
             }
         }
-        Timer::WellAgain if waiting == 0 => say!("{here} recovers", "{here:#}恢复正常"),
-        Timer::WellAgain => {
-            say!("{here} recovers with a backlog of {waiting}", "{here:#}恢复正常，还积压着 {waiting} 个调用")
-        }
+        Timer::WellAgain => recovers(here, waiting),
         _ => return None,
     };
     Some(match context.sent().filter(|(_, message)| matches!(message, Message::Late(_))).count() {
@@ -239,6 +247,24 @@ fn at_database(context: &EventContext, after: &Store, here: &Text) -> Option<Tex
             ),
         ),
     })
+}
+
+fn recovers(here: &Text, waiting: u32) -> Text {
+    match waiting {
+        0 => say!("{here} recovers", "{here:#}恢复正常"),
+        _ => say!("{here} recovers with a backlog of {waiting}", "{here:#}恢复正常，还积压着 {waiting} 个调用"),
+    }
+}
+
+fn stall_toggled(context: &EventContext, after: &Store, here: &Text) -> Option<Text> {
+    let (before, _) = context.ran::<Store>()?;
+    match (before.trouble, after.trouble) {
+        (None, Some(StoreFault::Stalled)) => {
+            Some(say!("{here} stalls, so calls queue up", "{here:#}开始卡顿，调用只排队、不执行"))
+        }
+        (Some(StoreFault::Stalled), None) => Some(recovers(here, before.waiting())),
+        _ => None,
+    }
 }
 
 /// Only a custom fault sets a timer, and that timer ends the fault.

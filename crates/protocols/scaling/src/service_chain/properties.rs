@@ -74,7 +74,7 @@ pub mod property {
 }
 
 pub static PROPERTIES: &[Property] = &[
-    property::FEW_CALLS.watched(|| watching(0, few_calls)),
+    property::FEW_CALLS.watched(|| watching(CallCount::default(), few_calls)),
     property::NO_WASTE.watched(|| watching(BTreeMap::new(), no_waste)),
     property::RECOVERS.watched(|| watching(Outstanding::default(), recovers)),
     property::GOODPUT.watched(|| watching((0, 0), goodput)),
@@ -109,14 +109,31 @@ fn fired(view: &View) -> Option<Timer> {
     view.trace.local(timer).payload.get().copied()
 }
 
-fn few_calls(calls: &mut u64, view: &View) -> MonitorOutput {
+#[derive(Clone, Default, Serialize)]
+#[serde(transparent)]
+struct CallCount {
+    calls: u64,
+    /// Only in a sandbox, where requests continue after a restart: their number, and the calls that they allow.
+    #[serde(skip)]
+    demand: Option<(u32, u64)>,
+}
+
+fn few_calls(CallCount { calls, demand }: &mut CallCount, view: &View) -> MonitorOutput {
+    if view.step.node == USERS
+        && view.sent().is_some()
+        && let Some(users) = users(view).filter(|users| users.settings.is_sandbox)
+    {
+        let requests = demand.map_or(1, |(requests, _)| requests + 1);
+        *demand = Some((requests, users.settings.calls_allowed(requests)));
+    }
+
     if view.sent().is_none_or(|message| view.node::<Store>(message.name.to).is_none()) {
         return MonitorOutput::Unchanged;
     }
     *calls += 1;
     // A crash of the users' node loses the request count.
-    let Some(users) = users(view).filter(|users| users.clicks > 0) else { return MonitorOutput::Unchanged };
-    let allowed = users.settings.calls_allowed(users.clicks);
+    let scripted = users(view).filter(|users| users.clicks > 0).map(|users| users.settings.calls_allowed(users.clicks));
+    let Some(allowed) = demand.map(|(_, allowed)| allowed).or(scripted) else { return MonitorOutput::Unchanged };
     if *calls <= allowed {
         return MonitorOutput::Unchanged;
     }

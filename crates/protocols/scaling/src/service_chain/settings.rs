@@ -304,7 +304,7 @@ impl Settings {
     }
 
     pub fn is_load(&self) -> bool {
-        self.clicks >= LOAD_REQUESTS_MIN
+        self.clicks >= LOAD_REQUESTS_MIN && !self.is_sandbox
     }
 
     pub fn conflict(&self) -> Option<Text> {

@@ -1,6 +1,7 @@
 //! The database, which is the bottleneck: one worker behind a FIFO queue. Without deadlines it can't see timeouts.
 
 use super::message::{Message, Origin, Response, Timer};
+use super::operations::{BEGIN_STALL, END_STALL};
 use super::settings::Settings;
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
@@ -85,7 +86,7 @@ impl Role for Store {
         let (fault, millis) = match (key, arguments) {
             (STALL, &[millis]) => (StoreFault::Stalled, millis),
             (FAIL, &[millis]) => (StoreFault::Failing, millis),
-            _ => return false,
+            _ => return self.settings.is_sandbox && self.operate(key, turn),
         };
         self.trouble = Some(fault);
         turn.set(Timer::WellAgain, Span::millis(millis.into()));
@@ -104,6 +105,17 @@ impl Role for Store {
 }
 
 impl Store {
+    /// A sandbox's stall has no timer, because playback would skip to its end.
+    fn operate(&mut self, key: &str, turn: &mut Turn) -> bool {
+        self.trouble = match (key, self.trouble) {
+            (BEGIN_STALL, None) => Some(StoreFault::Stalled),
+            (END_STALL, Some(StoreFault::Stalled)) => None,
+            _ => return false,
+        };
+        self.begin_next(turn);
+        true
+    }
+
     /// Starts the oldest call whose deadline leaves the mean service time, and rejects older ones.
     fn begin_next(&mut self, turn: &mut Turn) {
         if self.trouble == Some(StoreFault::Stalled) {

@@ -1,8 +1,10 @@
 //! The open-loop load generator: all users in one node. Each sends one request and never retries.
 
 use super::message::{Call, CallId, Deadline, Message, Response, Timer};
-use super::settings::{FIRST_SERVICE, Settings};
+use super::operations::{BURST, BURST_SIZE, REQUEST};
+use super::settings::{FIRST_SERVICE, LATENCY, Settings};
 use super::timer_queue::TimerQueue;
+use crate::numbering::skipped_numbers;
 use faultline_protocol::prelude::*;
 use faultline_sim::role::Turn as RoleTurn;
 
@@ -33,6 +35,9 @@ pub struct Users {
     pub(super) failed_count: u32,
     #[serde(skip)]
     pub(super) had_outage: bool,
+    /// After a restart in a sandbox, request numbers begin above this.
+    #[serde(skip)]
+    pub(super) skipped: u32,
 }
 
 impl Role for Users {
@@ -43,7 +48,7 @@ impl Role for Users {
 
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         // The load doesn't start again after a crash.
-        if turn.now() == LocalTime::default() {
+        if turn.now() == LocalTime::default() && !settings.is_sandbox {
             turn.set(Timer::Click(1), FIRST_REQUEST);
         }
         Users {
@@ -55,6 +60,7 @@ impl Role for Users {
             failures: 0,
             failed_count: 0,
             had_outage: false,
+            skipped: if settings.is_sandbox { skipped_numbers(turn.now(), LATENCY) } else { 0 },
         }
     }
 
@@ -74,6 +80,20 @@ impl Role for Users {
         self.awaited.arm(turn);
     }
 
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn) -> bool {
+        let count = match key {
+            REQUEST if self.settings.is_sandbox => 1,
+            BURST if self.settings.is_sandbox => BURST_SIZE,
+            _ => return false,
+        };
+
+        for _ in 0..count {
+            self.send_request(self.skipped + self.clicks + 1, turn);
+        }
+        self.awaited.arm(turn);
+        true
+    }
+
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         match (self.awaited.is_empty(), self.failures & 1 == 1) {
             (false, _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),
@@ -87,12 +107,12 @@ impl Role for Users {
 impl Users {
     fn send_request(&mut self, click: u32, turn: &mut Turn) {
         let settings = self.settings;
-        self.clicks = click;
+        self.clicks = click - self.skipped;
         let ticket = CallId { click, serial: 0 };
         let deadline = Deadline::of(settings.patience, &settings, turn);
         turn.send(FIRST_SERVICE, Message::Call(Call { ticket, attempt: 1, deadline, parent: None }));
         self.awaited.add(Timer::TimeOut, ticket, turn.now().after(settings.patience), turn.now());
-        if click < settings.clicks {
+        if click < settings.clicks && !settings.is_sandbox {
             let gap = settings.around(settings.think_time()).sample(turn.draw("click", &[click.into()]));
             turn.set(Timer::Click(click + 1), gap);
         }

@@ -1,9 +1,12 @@
 //! An open-loop client that requests one ID per order, without retries.
 
+use super::LATENCY;
 use super::id::Id;
 use super::message::{Message, Timer};
+use super::operations::{BURST, BURST_PER_GENERATOR, GET_ID};
 use super::settings::{FIRST_REQUEST, Format, Settings};
 use super::shards::Spread;
+use crate::numbering::skipped_numbers;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::one_of;
 use std::collections::BTreeMap;
@@ -13,6 +16,9 @@ pub struct Client {
     #[serde(skip)]
     pub settings: Settings,
     asked: u32,
+    /// After a restart in a sandbox, request numbers begin above this.
+    #[serde(skip)]
+    skipped: u32,
     /// Pending requests with their deadlines. Only the oldest has a timer.
     open: BTreeMap<u32, LocalTime>,
     /// The number of IDs received before their timeout.
@@ -41,14 +47,19 @@ impl Client {
     }
 
     fn request_id(&mut self, turn: &mut Turn<Client>) {
-        self.asked += 1;
-        let request = self.asked;
+        let request = self.asked + 1;
         let generators = u64::from(self.settings.generator_count());
         let index = match self.settings.is_poisson {
             true => one_of(turn.draw("generator", &[request.into()]), generators),
             false => u64::from(request - 1) % generators,
         };
-        turn.send(self.settings.generator(index as u8), Message::Next { request });
+        self.request_from(index as u8, turn);
+    }
+
+    fn request_from(&mut self, index: u8, turn: &mut Turn<Client>) {
+        self.asked += 1;
+        let request = self.skipped + self.asked;
+        turn.send(self.settings.generator(index), Message::Next { request });
         self.open.insert(request, turn.now().after(self.settings.timeout));
         if self.open.len() == 1 {
             self.set_timeout(turn);
@@ -93,9 +104,13 @@ impl Role for Client {
     type Setup = Settings;
 
     fn start(&settings: &Settings, turn: &mut Turn<Client>) -> Client {
-        turn.set(Timer::Order, FIRST_REQUEST);
+        if !settings.is_sandbox {
+            turn.set(Timer::Order, FIRST_REQUEST);
+        }
+
+        let skipped = if settings.is_sandbox { skipped_numbers(turn.now(), LATENCY) } else { 0 };
         let spread = settings.fills_shards().then(|| Spread::new(settings.shards));
-        Client { settings, asked: 0, open: BTreeMap::new(), received: 0, first: None, latest: None, spread }
+        Client { settings, asked: 0, skipped, open: BTreeMap::new(), received: 0, first: None, latest: None, spread }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn<Client>) {
@@ -119,6 +134,23 @@ impl Role for Client {
         } else {
             self.take_orders(turn);
         }
+    }
+
+    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        let generators = self.settings.generator_count();
+        match (key, arguments) {
+            _ if !self.settings.is_sandbox => return false,
+            (GET_ID, &[number]) if (1..=generators.into()).contains(&number) => {
+                self.request_from(number as u8 - 1, turn)
+            }
+            (BURST, _) => {
+                for index in (0..generators).flat_map(|index| [index; BURST_PER_GENERATOR]) {
+                    self.request_from(index, turn);
+                }
+            }
+            _ => return false,
+        }
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

@@ -22,6 +22,7 @@ pub mod generator;
 pub mod id;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod random;
@@ -71,6 +72,8 @@ impl Definition for UniqueIds {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["in-time", "even"];
     const NATURAL_LIMITS: &'static [&'static str] = &["per-millisecond"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
@@ -79,7 +82,7 @@ impl Definition for UniqueIds {
             id if id == property::ROUGHLY_ORDERED.id => settings.way.reads_clock(),
             id if id == property::EVEN.id => settings.fills_shards(),
             id if id == property::EXACT.id => settings.format != Format::Integer,
-            id if id == property::DISCREET.id => settings.has_competitor,
+            id if id == property::DISCREET.id => settings.has_competitor && !settings.is_sandbox,
             _ => true,
         }
     }
@@ -159,6 +162,6 @@ impl Definition for UniqueIds {
         let is_load = settings.is_poisson && (Span::micros(1)..=Span::millis(100)).contains(&settings.every);
         // A generous margin for the variance of random arrivals.
         let time_limit = settings.planned().times(2) + settings.every.times(100) + settings.timeout;
-        is_load.then_some((values, time_limit))
+        (is_load && !settings.is_sandbox).then_some((values, time_limit))
     }
 }

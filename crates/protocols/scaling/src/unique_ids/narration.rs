@@ -12,7 +12,9 @@ use super::snowflake::IdFields;
 use faultline_protocol::prelude::*;
 
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
-    if matches!(context.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) {
+    let is_operation =
+        context.runs::<Client>().is_some_and(|(client, _)| client.settings.is_sandbox) && context.sends("next");
+    if matches!(context.step().kind, StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_)) && !is_operation {
         return None;
     }
     let here = &context.display_name(context.step().node);

@@ -176,7 +176,7 @@ impl Settings {
 
     /// Whether there are enough IDs to check their distribution.
     pub fn fills_shards(&self) -> bool {
-        self.requests >= CHECKED_FROM_MEAN * self.shards
+        self.requests >= CHECKED_FROM_MEAN * self.shards && !self.is_sandbox
     }
 
     /// Whether the parameter can affect a run, given the others.
@@ -184,6 +184,7 @@ impl Settings {
         match key {
             "generators" => self.way != Strategy::Sequence,
             "last-time" | "per-millisecond" => self.way.reads_clock(),
+            "mistake" if self.is_sandbox => self.way.reads_clock(),
             "start-check" => self.way == Strategy::Leaf,
             "segment" => self.way == Strategy::Segments,
             "increment" => self.way == Strategy::Steps,

@@ -15,7 +15,7 @@ use faultline_protocol::prelude::*;
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let here = &context.display_name(context.step().node);
     if let StepKind::Lose(..) | StepKind::Strike(_) | StepKind::Heal(_) = context.step().kind {
-        None
+        operation(context)
     } else if let Some((application, _)) = context.runs::<Application>() {
         at_application(context, application)
     } else if let Some((follower, _)) = context.runs::<Follower>() {
@@ -26,6 +26,20 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         at_master(context)
     } else {
         at_database(context)
+    }
+}
+
+/// Narrates a sandbox's operation.
+fn operation(context: &EventContext) -> Option<Text> {
+    let (application, _) = context.runs::<Application>().filter(|(it, _)| it.settings.is_sandbox)?;
+    let (_, first) = context.sent().next()?;
+    match (first, context.sent::<Message>().count()) {
+        (_, count @ 2..) => {
+            Some(say!("The application changes the price {count} times in a row", "应用连续修改 {count} 次价格"))
+        }
+        (Message::Request { request: Request::Write { .. }, .. }, _) => Some(INDEX_FIRST),
+        (Message::Request { .. }, _) if !application.is_searching() => None,
+        _ => action_started(first),
     }
 }
 
@@ -58,12 +72,7 @@ fn at_application(context: &EventContext, application: &Application) -> Option<T
                 "写索引超时，应用不重试，继续执行",
             ));
         }
-        Some(_) if writes > 0 => {
-            return Some(Text::new(
-                "The application writes to the index before it commits",
-                "事务还没提交，应用先写索引",
-            ));
-        }
+        Some(_) if writes > 0 => return Some(INDEX_FIRST),
         Some(_) if application.settings.plan == Plan::Script && context.sends("commit") => {
             return Some(Text::new(
                 "An SQL script changes the price, bypassing the application code",
@@ -133,6 +142,8 @@ fn at_application(context: &EventContext, application: &Application) -> Option<T
     }
 }
 
+const INDEX_FIRST: Text =
+    Text::new("The application writes to the index before it commits", "事务还没提交，应用先写索引");
 const LOOKUP: Text = Text::new(
     "The save succeeds, and the application immediately looks up the product",
     "保存成功，应用立即查询该商品",
