@@ -31,7 +31,7 @@ fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
     let outage = span(node.get("outage")?)?;
     let tiers = list(node.get("tiers")?.items()?, Node::literal)?;
     let controls = list(node.get("control")?.items()?, |node| control(node, compiler))?;
-    Ok(format!("Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], &[{controls}])"))
+    Ok(format!("Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], const {{ &[{controls}] }})"))
 }
 
 fn span(node: Node) -> Result<String> {
@@ -43,10 +43,10 @@ fn control(node: Node, compiler: &mut Compiler) -> Result<String> {
     let name = || node.get("name")?.text();
     let variant = if let Some(alternatives) = node.optional("either") {
         node.with_keys(&["either"])?;
-        format!("Button(&[{}])", list(alternatives.items()?, command)?)
+        format!("Button(const {{ &[{}] }})", list(alternatives.items()?, command)?)
     } else if let Some(items) = node.optional("menu") {
         node.with_keys(&["name", "menu"])?;
-        format!("Menu({}, &[{}])", name()?, list(items.items()?, command)?)
+        format!("Menu({}, const {{ &[{}] }})", name()?, list(items.items()?, command)?)
     } else if let Some(key) = node.optional("set") {
         node.with_keys(&["name", "set", "values"])?;
         let values = list(node.get("values")?.items()?, |value| {
@@ -55,7 +55,7 @@ fn control(node: Node, compiler: &mut Compiler) -> Result<String> {
         })?;
         format!("Setting({}, {}, &[{values}])", name()?, key.literal()?)
     } else {
-        format!("Button(&[{}])", command(node)?)
+        format!("Button(const {{ &[{}] }})", command(node)?)
     };
     Ok(format!("{MODULE}::Control::{variant}"))
 }
