@@ -5,7 +5,7 @@ use super::renderer::Renderer;
 use faultline::picture::flow::hit::{Here, REACH_PX};
 use faultline::picture::flow::{Area, FlowLayout, Point, Target as Marked};
 use faultline::sim::time::Instant;
-use faultline::sim::trace::{EventIndex, NodeId};
+use faultline::sim::trace::NodeId;
 use faultline::state::selection::{Selection, Sweep, Target};
 use faultline::state::{Action, Pointing, sentence};
 
