@@ -9,6 +9,8 @@ mod deprecated;
 pub mod memcached_lock;
 pub mod redis_lock;
 pub mod redlock;
+#[cfg(test)]
+mod sandbox_tests;
 pub mod zookeeper_lock;
 
 faultline_protocol::family![

@@ -20,7 +20,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         (_, Some((from, Memcached::Ask { command, .. })), _) => on_request(event, from, command),
         (_, Some((_, Memcached::Answer { reply, .. })), _) => on_response(event, reply),
         (_, _, Some(Timer::Own(_))) => on_timeout(event),
-        (StepKind::Strike(_), ..) => on_fault(event),
+        (StepKind::Strike(_), ..) => event.operation().or_else(|| on_fault(event)),
         _ => event.common(),
     }
 }

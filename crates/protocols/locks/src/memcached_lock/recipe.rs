@@ -165,6 +165,10 @@ impl Recipe for AddState {
         }
     }
 
+    fn is_sandbox(&self) -> bool {
+        self.settings.is_sandbox
+    }
+
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.first_asked = turn.now();
         self.in_doubt = false;

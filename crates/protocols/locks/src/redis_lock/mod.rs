@@ -113,11 +113,13 @@ impl Definition for RedisLock {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = locking::operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-client-is-served", "freed-after-a-crash"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -126,6 +128,11 @@ impl Definition for RedisLock {
 
     fn applies(settings: &Settings, key: &str) -> bool {
         settings.applies(key)
+    }
+
+    /// In a sandbox, the user decides whether a holder ever releases the lock.
+    fn is_judged(settings: &Settings, property: &Property) -> bool {
+        !settings.is_sandbox || property.id != locking::property::SERVED.id
     }
 
     fn topology(settings: &Settings) -> Topology {

@@ -333,6 +333,14 @@ impl Recipe for SingleInstance {
         }
     }
 
+    fn is_sandbox(&self) -> bool {
+        self.settings.is_sandbox
+    }
+
+    fn is_renewed(&self) -> bool {
+        self.settings.watchdog
+    }
+
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.in_doubt = false;
         self.try_acquire(hold, turn);

@@ -30,7 +30,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             None => on_server_timer(event, *context.trace.local(timer).payload.get()?),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => on_fault(event),
+        StepKind::Strike(_) => event.operation().or_else(|| on_fault(event)),
         _ => None,
     }
 }

@@ -200,6 +200,14 @@ impl Recipe for Majority {
         }
     }
 
+    fn is_sandbox(&self) -> bool {
+        self.settings.is_sandbox
+    }
+
+    fn is_renewed(&self) -> bool {
+        self.settings.extends
+    }
+
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.granted = SortedSet::default();
         self.extensions = 0;

@@ -86,17 +86,24 @@ impl Definition for ZooKeeperLock {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = locking::operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["every-client-is-served", "freed-after-a-crash", "first-come-first-served", "one-woken-per-release"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     /// The session timeout plays the role of the other locks' lease.
     fn known_as(key: &'static str) -> &'static str {
         if key == "session" { "lease" } else { key }
+    }
+
+    /// In a sandbox, the user decides whether a holder ever releases the lock.
+    fn is_judged(settings: &Settings, property: &Property) -> bool {
+        !settings.is_sandbox || property.id != locking::property::SERVED.id
     }
 
     fn topology(settings: &Settings) -> Topology {

@@ -290,6 +290,14 @@ impl Recipe for Queueing {
         }
     }
 
+    fn is_sandbox(&self) -> bool {
+        self.settings.is_sandbox
+    }
+
+    fn is_renewed(&self) -> bool {
+        true
+    }
+
     fn acquire(&mut self, hold: Hold, turn: &mut Turn<Self>) {
         self.send_request(Request::Create, hold, turn);
     }

@@ -5,6 +5,7 @@
 //! after acquiring the lock, and then rechecks ownership.
 
 use super::message::{Message, Timer as TimerOf};
+use super::operations::{ACQUIRE, RELEASE};
 use super::recipe::{Load, Progress, Recipe};
 use super::stage::{Holding, Stage, Timer, Until};
 use super::{Hold, counter, resource};
@@ -33,6 +34,9 @@ pub struct Client<R: Recipe> {
     has_waited: bool,
     #[serde(skip)]
     is_hung: bool,
+    /// For display only: whether the storage has rejected a write of its last hold.
+    #[serde(skip)]
+    is_rejected: bool,
 }
 
 impl<R: Recipe> Client<R> {
@@ -64,7 +68,12 @@ impl<R: Recipe> Client<R> {
     }
 
     pub fn is_done(&self) -> bool {
-        self.stage == Stage::Done
+        self.stage == Stage::Done || self.awaits_user()
+    }
+
+    /// Whether it is idle in a sandbox.
+    pub(crate) fn awaits_user(&self) -> bool {
+        self.recipe.is_sandbox() && self.stage == Stage::Thinking
     }
 
     /// The hold that it believes it has at this local time.
@@ -102,6 +111,7 @@ impl<R: Recipe> Client<R> {
 
     fn acquire(&mut self, turn: &mut Turn<R>) {
         self.hold.number += 1;
+        self.is_rejected = false;
         self.stage = Stage::Asking;
         self.recipe.acquire(self.hold, turn);
     }
@@ -189,7 +199,8 @@ impl<R: Recipe> Client<R> {
     }
 
     fn start_work(&mut self, turn: &mut Turn<R>) {
-        Self::set(Timer::Work(self.hold.number), self.load.work, turn);
+        let work = if self.recipe.is_sandbox() { Span::ZERO } else { self.load.work };
+        Self::set(Timer::Work(self.hold.number), work, turn);
         self.recipe.works(self.hold, turn);
     }
 
@@ -213,14 +224,27 @@ impl<R: Recipe> Client<R> {
             return self.give_up(turn);
         }
         if !self.recipe.doubts(turn.now()) {
-            if holding.writes >= ATTEMPTS_MAX {
+            let keeps_lock = self.recipe.is_sandbox() && self.recipe.is_renewed();
+            if holding.writes >= ATTEMPTS_MAX && !keeps_lock {
                 return self.release(turn);
             }
             self.stage = Stage::Holding(Holding { writes: holding.writes + 1, ..holding });
             let message = resource::Message::Write { hold: self.hold, token: holding.fencing_token };
             turn.send(self.load.resource, Message::Resource(message));
         }
-        Self::set(Timer::Resend(self.hold.number), self.load.patience, turn);
+
+        if self.recipe.is_sandbox() {
+            // The next write doubles as the retry.
+            Self::set(Timer::Work(self.hold.number), self.load.work.max(self.load.patience), turn);
+        } else {
+            Self::set(Timer::Resend(self.hold.number), self.load.patience, turn);
+        }
+    }
+
+    /// Whether the worker thread has a write ahead of it.
+    fn is_working(&self) -> bool {
+        let Stage::Holding(holding) = self.stage else { return false };
+        if self.recipe.is_sandbox() { !self.is_hung } else { holding.writes == 0 }
     }
 
     /// The lease expired before the work finished. Another client may hold the lock, so this one starts again.
@@ -238,7 +262,7 @@ impl<R: Recipe> Client<R> {
 
     fn finish_round(&mut self, turn: &mut Turn<R>) {
         self.turns += 1;
-        if self.turns < self.load.turns {
+        if self.turns < self.load.turns || self.recipe.is_sandbox() {
             self.think(Span::ZERO, turn);
         } else {
             self.stage = Stage::Done;
@@ -248,6 +272,10 @@ impl<R: Recipe> Client<R> {
 
     fn think(&mut self, at_least: Span, turn: &mut Turn<R>) {
         self.stage = Stage::Thinking;
+        if self.recipe.is_sandbox() {
+            return;
+        }
+
         let think_time = Distribution::Uniform { from: Span::ZERO, to: self.load.think };
         let name = [u64::from(turn.me().0), u64::from(self.turns)];
         let delay = at_least + think_time.sample(turn.draw("think", &name));
@@ -275,6 +303,7 @@ impl<R: Recipe> Role for Client<R> {
             turns: 0,
             has_waited: false,
             is_hung: false,
+            is_rejected: false,
         };
         client.think(client.load.begins_after, turn);
         client
@@ -289,8 +318,10 @@ impl<R: Recipe> Role for Client<R> {
             Message::Counter(counter::Message::Token { hold, token }) if *hold == self.hold => {
                 self.on_token(*token, turn)
             }
+            Message::Resource(resource::Message::Accepted { .. }) if self.recipe.is_sandbox() => {}
             Message::Resource(resource::Message::Accepted { hold } | resource::Message::Refused { hold }) => {
                 if *hold == self.hold && matches!(self.stage, Stage::Holding(_)) {
+                    self.is_rejected = matches!(message, Message::Resource(resource::Message::Refused { .. }));
                     self.release(turn);
                 }
             }
@@ -319,15 +350,22 @@ impl<R: Recipe> Role for Client<R> {
 
     /// `hang`: the worker thread never finishes, but the process stays alive.
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<R>) -> bool {
-        let works = matches!(self.stage, Stage::Holding(Holding { writes: 0, .. }));
-        if key == "hang" && works {
-            self.is_hung = true;
-            Self::cancel(Timer::Work(self.hold.number), turn);
+        match key {
+            ACQUIRE if self.awaits_user() => self.acquire(turn),
+            RELEASE if self.recipe.is_sandbox() && self.is_working() => self.release(turn),
+            "hang" if self.is_working() => {
+                self.is_hung = true;
+                Self::cancel(Timer::Work(self.hold.number), turn);
+            }
+            _ => return false,
         }
-        key == "hang" && works
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
+        if self.is_rejected && self.awaits_user() {
+            return NodeStatus::new("Write rejected", "写入被拒绝", StatusKind::Idle);
+        }
         self.recipe.face(self.displayed_stage())
     }
 

@@ -2,6 +2,7 @@
 
 use super::cards::token;
 use super::message::Message;
+use super::narration::Event;
 use super::recipe::Recipe;
 use super::{Hold, counter, resource};
 use faultline_protocol::prelude::*;
@@ -29,6 +30,12 @@ pub fn label<R: Recipe>(
         }
         Message::Counter(counter::Message::Draw { .. }) => MessageLabel::of(Text::new("get token", "取 token")),
         Message::Counter(counter::Message::Token { token: number, .. }) => MessageLabel::of(token(*number)),
+        // In a sandbox, the confirmation's caption would at once replace that of the write.
+        Message::Resource(message @ resource::Message::Accepted { hold }) => {
+            let writer = Event::<R>::of(context).client_after(hold.client);
+            let is_routine = writer.is_some_and(|client| client.recipe().is_sandbox());
+            MessageLabel { is_routine, ..storage(message, context) }
+        }
         Message::Resource(message) => storage(message, context),
     })
 }

@@ -20,6 +20,7 @@ pub mod measures;
 pub mod message;
 mod monitors;
 pub mod narration;
+pub(crate) mod operations;
 pub mod parameters;
 pub mod queue;
 pub mod recipe;

@@ -1,5 +1,6 @@
 //! The monitors of a distributed lock's properties.
 
+use super::recipe::Recipe;
 use super::resource::{Resource, Written};
 use super::{Hold, Probe, Woken, clients};
 use faultline_protocol::prelude::*;
@@ -8,6 +9,11 @@ use faultline_sim::sorted::{SortedMap, SortedSet};
 /// The number in a client's display name.
 fn number(client: NodeId) -> usize {
     client.index() + 1
+}
+
+/// Whether this is a running client of a sandbox.
+fn is_sandbox<P: Probe>(view: &View, client: NodeId) -> bool {
+    P::client(view, client).is_some_and(|client| client.recipe().is_sandbox())
 }
 
 pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
@@ -40,18 +46,18 @@ struct Grants {
 }
 
 impl Grants {
-    /// The number of grants kept per client; older ones have no write in flight.
+    /// The number of grants kept per client; older ones have no write in flight, except in a sandbox.
     const KEPT_MAX: usize = 8;
 
     /// Records the current grants. A hold that is lost and regained gets a new sequence number.
-    fn granted(&mut self, granted: Vec<Hold>) {
+    fn granted(&mut self, granted: Vec<Hold>, keeps_all: &dyn Fn(NodeId) -> bool) {
         let before = std::mem::replace(&mut self.granted, granted);
         for hold in self.granted.iter().filter(|hold| !before.contains(hold)) {
             self.count += 1;
             self.places.insert(*hold, self.count);
             let own = self.places.iter().filter(|(known, _)| known.client == hold.client);
             let (kept, oldest) = own.fold((0, self.count), |(kept, oldest), (_, index)| (kept + 1, oldest.min(*index)));
-            if kept > Self::KEPT_MAX {
+            if kept > Self::KEPT_MAX && !keeps_all(hold.client) {
                 self.places.retain(|_, index| *index != oldest);
             }
         }
@@ -72,7 +78,7 @@ impl Grants {
 
 pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
     watching(Grants::default(), |grants, view| {
-        grants.granted(P::granted(view));
+        grants.granted(P::granted(view), &|client| is_sandbox::<P>(view, client));
         // A power loss can take a write that was never acknowledged, and what is gone cannot be overwritten.
         if view.step.kind == StepKind::Start
             && let Some((resource, disk)) = view.node::<Resource<P::Recipe>>(view.step.node)
@@ -169,10 +175,15 @@ struct Waiting {
 /// Detects a grant to a later arrival: a violation if the lock guarantees FIFO order, else an observation.
 pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
     watching(Waiting::default(), |waiting, view| {
-        let wanting: SortedSet<NodeId> =
-            clients::<P>(view).into_iter().filter(|client| P::wants(view, *client).is_some()).collect();
+        // In a sandbox, a waiter whose session has expired is out of the queue, even if it does not know yet.
+        let has_left = |client| is_sandbox::<P>(view, client) && !P::is_down(view) && !P::has_come(view, client);
+        let is_waiting = |client: &NodeId| P::wants(view, *client).is_some() && !has_left(*client);
+        let wanting: SortedSet<NodeId> = clients::<P>(view).into_iter().filter(is_waiting).collect();
+
+        // An entry from before a client's restart is not its current request.
+        let is_leftover = |hold: Hold| is_sandbox::<P>(view, hold.client) && P::wants(view, hold.client) != Some(hold);
         let holder = P::held(view).map(|held| held.hold);
-        let new = holder.filter(|hold| waiting.holder != Some(*hold)).map(|hold| hold.client);
+        let new = holder.filter(|hold| waiting.holder != Some(*hold) && !is_leftover(*hold)).map(|hold| hold.client);
         waiting.holder = holder;
         let index = |client: NodeId| waiting.order.iter().position(|waits| *waits == client);
         // Only a live waiter can be overtaken.

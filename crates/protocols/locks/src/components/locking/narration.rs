@@ -107,6 +107,24 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     // -- At a client -------------------------------------------------------------------------------------------------
 
+    fn is_sandbox(&self) -> bool {
+        self.before().is_some_and(|client| client.recipe().is_sandbox())
+    }
+
+    /// Narrates an injected event, if it is one of the user's operations.
+    pub(crate) fn operation(&self) -> Option<Text> {
+        match (self.before()?.stage(), self.after()?.stage()) {
+            (Stage::Thinking, Stage::Asking) => self.common_timer(Timer::Want(0)),
+            (Stage::Holding(_), Stage::Releasing) => Some(self.finished()),
+            _ => None,
+        }
+    }
+
+    fn finished(&self) -> Text {
+        let node = self.name();
+        say!("{node} finishes its work and releases the lock", "{node:#}执行完业务，释放锁")
+    }
+
     /// Narrates a change of the client's state caused by a response.
     pub fn progressed(&self) -> Option<Text> {
         let node = self.name();
@@ -168,6 +186,10 @@ impl<'a, R: Recipe> Event<'a, R> {
                 say!("{node} times out waiting for a token and requests another", "{node:#}取 token 超时，重新申请")
             }
             Timer::Work(_) | Timer::Resend(_) => match (self.after()?.stage(), timer) {
+                (Stage::Holding(_), _) if self.is_sandbox() => {
+                    say!("{node} believes it holds the lock and writes to Storage", "{node:#}认为自己持有锁，写入存储")
+                }
+                (Stage::Releasing, _) if self.is_sandbox() => self.finished(),
                 (Stage::Holding(_), Timer::Work(_)) => {
                     say!(
                         "{node} finishes its work and writes the result to Storage",
@@ -244,6 +266,9 @@ impl<'a, R: Recipe> Event<'a, R> {
                         "{node:#}接受{writer:#}的写入：没有 fencing token，无法识别过期的持有者"
                     ),
                 }
+            }
+            resource::Message::Accepted { .. } if self.is_sandbox() => {
+                say!("{node}'s write is confirmed", "{node:#}的写入已确认")
             }
             resource::Message::Accepted { .. } if holds() => {
                 say!("{node}'s write is confirmed, so it releases the lock", "写入已确认，{node:#}释放锁")

@@ -51,6 +51,15 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
     /// Called when the work finishes or is abandoned.
     fn rests(&mut self, _hold: Hold, _turn: &mut Turn<Self>) {}
 
+    /// Whether the user's operations replace the rounds.
+    fn is_sandbox(&self) -> bool {
+        false
+    }
+    /// Whether a watchdog or a session keeps the lock alive indefinitely.
+    fn is_renewed(&self) -> bool {
+        false
+    }
+
     /// The fencing token that the lock service issued.
     fn fencing_token(&self) -> Option<u64> {
         None

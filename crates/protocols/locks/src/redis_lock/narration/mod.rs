@@ -38,7 +38,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             None => context.trace.local(timer).payload.get::<ServerTimer>().map(|timer| event.server_timer(*timer)),
         },
         StepKind::Durable(_) => event.common().or_else(|| event.logged()),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Strike(_) => event.operation().or_else(|| event.fault()),
         StepKind::Start if context.sends("psync") => {
             let node = event.name();
             Some(say!("{node} starts and requests a full sync", "{node:#}启动，请求全量同步"))

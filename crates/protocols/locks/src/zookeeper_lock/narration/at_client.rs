@@ -36,6 +36,7 @@ impl Event<'_> {
                 "{here} finally learns that its session has expired and it has lost the lock",
                 "{here:#}此时才得知会话已过期，锁已丢失"
             ),
+            ToClient::Expired if before.awaits_user() => say!("{here}'s session has expired", "{here:#}的会话已过期"),
             ToClient::Expired => say!(
                 "{here}'s session has expired, and it has lost its place in the queue",
                 "{here:#}的会话已过期，它在队列中的节点随之被删除"

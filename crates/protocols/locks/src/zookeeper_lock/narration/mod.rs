@@ -6,12 +6,14 @@ mod peers;
 
 use super::queue_in;
 use super::recipe::{Message, Queueing};
+use super::settings::LOCK;
 use crate::components::locking::message::Timer;
 use crate::components::locking::narration;
 use crate::components::locking::queue::Entry;
+use crate::components::locking::recipe::Recipe;
 use crate::components::zookeeper::message::{Message as ZooKeeper, Timer as ServerTimer};
-use crate::components::zookeeper::sequence;
 use crate::components::zookeeper::server::Server;
+use crate::components::zookeeper::{SessionId, sequence};
 use faultline_protocol::prelude::*;
 use faultline_sim::node::Node;
 use std::ops::Deref;
@@ -44,7 +46,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
         },
         StepKind::Durable(_) => event.common().or_else(|| event.changed()).or_else(|| event.logged()),
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.on_fault(),
+        StepKind::Strike(_) => event.operation().or_else(|| event.on_fault()),
         StepKind::Start if context.sends("vote") => {
             let here = event.name();
             Some(say!("{here} starts and votes for itself", "{here:#}启动，先投票给自己"))
@@ -81,6 +83,18 @@ impl Event<'_> {
         self.moment.display_name(entry.owner.client)
     }
 
+    fn session(&self, nodes: &[Arc<dyn Node>], entry: &Entry) -> Option<SessionId> {
+        server(nodes, self.node)?.tree().stat(&format!("{LOCK}{}", entry.name))?.owner
+    }
+
+    /// Whether this event ends the znode's session. A sandbox shows one caption for the timeout and the deletion.
+    fn expires_in_sandbox(&self, entry: &Entry) -> bool {
+        let mut clients = (0..self.node.0).map(NodeId).filter_map(|node| self.client_after(node));
+        let session = self.session(self.moment.before, entry).zip(server(self.moment.after, self.node));
+        clients.any(|client| client.recipe().is_sandbox())
+            && session.is_some_and(|(session, server)| server.tree().session(session).is_none())
+    }
+
     /// Narrates a change to this server's queue.
     fn changed(&self) -> Option<Text> {
         let before = queue(self.moment.before, self.node);
@@ -91,8 +105,10 @@ impl Event<'_> {
             let number = number(added);
             let owner = self.owner(added);
             let index = after.iter().position(|entry| entry.name == added.name).unwrap_or_default();
+            // A znode from before the client's restart belongs to another session, which will expire.
+            let session = |entry| self.session(self.moment.after, entry);
             return Some(match index.checked_sub(1).map(|ahead| self.owner(&after[ahead])) {
-                Some(ahead) if ahead == owner => say!(
+                Some(ahead) if ahead == owner && session(&after[index - 1]) == session(added) => say!(
                     "{owner} gets znode {number}, behind its own orphaned znode: a self-deadlock",
                     "{owner:#}创建了 {number} 号节点，排在自己的孤儿节点之后，形成死锁"
                 ),
@@ -112,6 +128,10 @@ impl Event<'_> {
         let owner = self.owner(first_gone);
         let was_first = before.first().is_some_and(|first| first.name == first_gone.name);
         Some(match (was_first, after.first().map(|entry| self.owner(entry))) {
+            (true, Some(next)) if self.expires_in_sandbox(first_gone) => say!(
+                "{owner}'s session expires, so its znode {number} is deleted and the lock passes to {next}",
+                "{owner:#}的会话过期，{number} 号节点随之删除，锁的持有者变为{next:#}"
+            ),
             (true, Some(next)) => say!(
                 "{owner}'s znode {number} is deleted: on {here}, the lock passes to {next}",
                 "{owner:#}的 {number} 号节点已删除，{here:#}上的锁持有者变为{next:#}"
