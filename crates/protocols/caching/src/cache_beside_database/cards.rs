@@ -129,7 +129,11 @@ fn cache_card(view: &View, world: &World, node: NodeId, cache: Option<&Cache>, s
         (_, Some(ends)) => FieldValue::Lease(Lease { ends, length: Span::seconds(settings.ttl_seconds()) }),
     };
     let label = if key == Key::List { Text::new("list price", "列表价格") } else { PRICE };
-    let mut card = Card::new(Icon::Cache).with(label, compared(view, held)).with(Text::same("TTL"), ttl);
+    let mut card = Card::new(Icon::Cache).with(label, compared(view, held));
+    // An idle sandbox fast-forwards to the end of a lease, which would empty the cache between two clicks.
+    if !settings.is_sandbox {
+        card = card.with(Text::same("TTL"), ttl);
+    }
     if key == Key::List {
         card = card.with(PRICE, compared(view, row(Key::Product).map(|row| row.price)));
     }

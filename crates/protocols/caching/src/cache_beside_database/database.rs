@@ -61,6 +61,11 @@ impl Database {
     }
 
     fn append(&mut self, commit: Commit, turn: &mut Turn<Database>) {
+        // A sandbox has any number of outages, so the limit applies to each commit.
+        if self.settings.is_sandbox {
+            self.resends = 0;
+        }
+
         self.written = commit.position;
         self.written_price = commit.row.price;
         turn.write(commit);

@@ -36,6 +36,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
             stale_for = Total { value: stale_for.value.zip(value).map(|(sum, more)| sum + more), goes_on };
         }
         if let Some((Some(writer), _)) = first_writer.and_then(|node| view.node::<Writer>(node)) {
+            // A failed write does not count toward the next one.
+            began = began.filter(|_| saved.is_some() || writer.is_saved || !writer.steps.is_empty());
             began = began.or((!writer.steps.is_empty()).then_some(step.at));
             saved = saved.or(writer.is_saved.then_some(step.at));
         }

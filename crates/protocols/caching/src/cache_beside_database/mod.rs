@@ -26,6 +26,7 @@ mod measures;
 pub mod message;
 mod narration;
 mod observer;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod reader;
@@ -70,10 +71,12 @@ impl Definition for CacheBesideDatabase {
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
     const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[properties::property::AGREES.id];
     const KEY_TIMEOUTS: &'static [&'static str] = &["second-delete"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
@@ -83,6 +86,7 @@ impl Definition for CacheBesideDatabase {
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
             "second-delete" => settings.way == strategy::Strategy::DeleteTwice,
+            "reads" | "read-at" | "every" | "write-at" => !settings.is_sandbox,
             "lag" => settings.replica().is_some(),
             _ => true,
         }
@@ -123,7 +127,7 @@ impl Definition for CacheBesideDatabase {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context).or_else(|| narration::narrate(context))
     }
 
     fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

@@ -32,7 +32,7 @@ fn first_sent<'a>(context: &'a EventContext) -> Option<(NodeId, &'a Message)> {
     context.sent().next()
 }
 
-fn at_reader(context: &EventContext, here: &Text) -> Option<Text> {
+pub(super) fn at_reader(context: &EventContext, here: &Text) -> Option<Text> {
     let (reader, _) = context.runs::<Reader>()?;
     let before = context.ran::<Reader>().map(|(reader, _)| reader);
     let responses = reader.answered.get(before.map_or(0, |before| before.answered.len())..)?;
@@ -217,7 +217,7 @@ fn at_database(context: &EventContext, here: &Text) -> Option<Text> {
     })
 }
 
-fn at_writer(context: &EventContext, here: &Text) -> Option<Text> {
+pub(super) fn at_writer(context: &EventContext, here: &Text) -> Option<Text> {
     let (writer, _) = context.runs::<Writer>()?;
     let before = context.ran::<Writer>().map(|(writer, _)| writer);
     let price = writer.row.price;

@@ -125,7 +125,16 @@ fn own_write(_: &mut (), view: &View) -> MonitorOutput {
 
 fn monotonic(_: &mut (), view: &View) -> MonitorOutput {
     let responses = responses(view);
-    let mut pairs = responses.iter().flat_map(|(request, price)| {
+
+    // The newest position among the first n responses. A sandbox has too many responses to compare every pair.
+    let mut newest = vec![None];
+    let suspects = responses.iter().filter(|(request, price)| {
+        let position = position(view, *price);
+        newest.push(position.max(newest[newest.len() - 1]));
+        position < newest[request.answers_before as usize]
+    });
+
+    let mut pairs = suspects.flat_map(|(request, price)| {
         responses.iter().take(request.answers_before as usize).map(move |(_, before)| (*before, *price))
     });
     pairs.find(|(before, price)| is_older(view, *price, *before)).map_or(MonitorOutput::Unchanged, |(before, price)| {

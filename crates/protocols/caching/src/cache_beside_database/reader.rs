@@ -1,6 +1,7 @@
 //! The cache-aside read path, common to all strategies. A reader's requests run concurrently.
 
 use super::message::{Call, Message, Row, Timer};
+use super::operations::READ;
 use super::settings::{Local, Settings, Sharing};
 use faultline_protocol::prelude::*;
 
@@ -179,7 +180,7 @@ impl Role for Reader {
         };
         let stagger = settings.every.as_micros() * u64::from(turn.me().0) / u64::from(settings.readers);
         match Span::micros(settings.read_at.as_micros() + stagger) {
-            _ if settings.reads == 0 => {}
+            _ if settings.reads == 0 || settings.is_sandbox => {}
             Span::ZERO => reader.read_on_schedule(turn),
             later => turn.set(Timer::Read, later),
         }
@@ -210,8 +211,18 @@ impl Role for Reader {
         }
     }
 
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Reader>) -> bool {
+        let reads = key == READ && self.settings.is_sandbox;
+        if reads {
+            self.begin(None, turn);
+        }
+        reads
+    }
+
     fn face(&self, _disk: &Diskless) -> NodeStatus {
-        match (self.pending.last().map(|read| read.stage), self.answered.last()) {
+        // A read whose message was dropped never ends, so a sandbox shows only the latest read.
+        let shown = self.pending.last().filter(|read| !self.settings.is_sandbox || read.request.call == self.last_call);
+        match (shown.map(|read| read.stage), self.answered.last()) {
             (Some(Stage::Asking { .. }), _) => NodeStatus::new("Reading", "读缓存", StatusKind::Busy),
             (Some(Stage::Loading { .. }), _) => NodeStatus::new("Loading", "回源中", StatusKind::Busy),
             (Some(Stage::Waiting | Stage::Joined(_)), _) => NodeStatus::new("Waiting", "等待中", StatusKind::Waiting),

@@ -3,10 +3,10 @@
 use super::comparison::COMPARISON;
 use super::measures::STALE_FOR;
 use super::properties::property::{AGREES, BOUNDED, COMMITTED, MONOTONIC, OWN_WRITE};
-use crate::tests::scenario;
+use crate::tests::{FAMILY, scenario};
 use faultline_check::measure::Extent;
 use faultline_scenario::run::Run;
-use faultline_testkit::{holds, measure};
+use faultline_testkit::{Player, holds, measure};
 
 fn run(rest: &str) -> Run {
     Run::of(scenario(&format!("1/cache-beside-database{rest}")))
@@ -99,4 +99,40 @@ fn the_comparison_supports_its_advice() {
     assert_eq!(failing(1, 1), ["delete-after", "delete-before", "delete-twice", "set", "version-delete", "log-delete"]);
     assert_eq!(failing(2, 0), ["set"]);
     assert!(failing(3, 0).len() == 7 && failing(3, 0).iter().all(|strategy| !strategy.starts_with("log")));
+}
+
+fn sandbox(query: &str) -> Player {
+    Player::open(FAMILY, &format!("1/cache-beside-database-sandbox{query}"))
+}
+
+#[test]
+fn a_late_fill_leaves_the_sandbox_stale_unless_it_needs_a_lease() {
+    let mut player = sandbox("");
+    player.press("Read").watch(3.5).tap_message("row", "Delay by 5").watch(2.0).press("Write").watch(60.0);
+    assert_eq!(player.field("c", "price"), "100 ≠ 101");
+    assert_eq!(player.unmet(), [AGREES.id]);
+
+    player.press("Strategy › lease").press("Read").watch(8.0);
+    assert_eq!(player.field("c", "price"), "101");
+    assert!(player.unmet().is_empty(), "{player}");
+    assert_eq!(player.press("Evict").field("c", "price"), "");
+}
+
+#[test]
+fn a_restarted_sandbox_writer_does_not_reuse_a_price() {
+    let mut player = sandbox("");
+    player.press("Write").watch(6.0).press("Write").watch(6.0);
+    assert_eq!(player.field("db", "price"), "102");
+
+    player.tap("w1", "Crash").tap("w1", "Restart").watch(2.0).press("Write").watch(6.0);
+    assert!(player.field("db", "price").parse::<u32>().unwrap() > 102, "{player}");
+}
+
+#[test]
+fn leases_survive_random_sandbox_play() {
+    for (seed, query) in (1..).zip(["?way=lease"; 3]) {
+        let mut player = sandbox(query);
+        player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
+        assert!(player.violations().is_empty(), "{player}");
+    }
 }

@@ -1,7 +1,8 @@
 //! The write path: one request that updates the price by the chosen [strategy](super::way). It has no durable state.
 
 use super::is_first_start;
-use super::message::{Call, Message, Row, Timer};
+use super::message::{Call, FIRST_PRICE, Message, Row, Timer};
+use super::operations::WRITE;
 use super::settings::{Mistake, Settings};
 use super::strategy::{Step, recipe};
 use faultline_protocol::prelude::*;
@@ -13,7 +14,7 @@ const ATTEMPTS_MAX: u8 = 3;
 #[derive(Clone, Serialize)]
 pub struct Writer {
     #[serde(skip)]
-    settings: Settings,
+    pub(super) settings: Settings,
     cache: NodeId,
     /// Its version is known after the commit.
     pub(super) row: Row,
@@ -21,12 +22,28 @@ pub struct Writer {
     pub(super) steps: Vec<Step>,
     attempt: u8,
     pub(super) is_saved: bool,
+    /// In a sandbox: the highest write number that may be in use.
+    #[serde(skip)]
+    last_write: u64,
+}
+
+/// Write numbers never get ahead of the clock, so a restarted writer can skip all that it may have used.
+fn write_max(settings: &Settings, now: LocalTime) -> u64 {
+    1 + 2 * now.as_micros() / settings.latency.as_micros()
 }
 
 impl Writer {
     /// Each step has its own request ID, which retries reuse.
     fn call(&self) -> Call {
-        self.steps.len() as Call
+        (self.last_write << 8) + self.steps.len() as Call
+    }
+
+    /// The properties identify a write by its price, so no two writes may share one.
+    fn next_price(&self, turn: &Turn<Writer>) -> Option<u32> {
+        let writers = self.settings.writers;
+        let offset = self.last_write * u64::from(writers) + u64::from(turn.me().0 % writers);
+        let price = u32::try_from(u64::from(FIRST_PRICE) + 1 + offset).ok();
+        price.filter(|_| self.last_write < write_max(&self.settings, turn.now()))
     }
 
     fn execute_step(&mut self, turn: &mut Turn<Writer>) {
@@ -85,10 +102,21 @@ impl Role for Writer {
 
     fn start(&(settings, price): &(Settings, u32), turn: &mut Turn<Writer>) -> Writer {
         let row = Row { price, version: 0 };
-        let mut writer =
-            Writer { settings, cache: settings.cache(), row, steps: Vec::new(), attempt: 0, is_saved: false };
+        let last_write =
+            if settings.is_sandbox && !is_first_start(turn) { write_max(&settings, turn.now()) } else { 0 };
+        let mut writer = Writer {
+            settings,
+            cache: settings.cache(),
+            row,
+            steps: Vec::new(),
+            attempt: 0,
+            is_saved: false,
+            last_write,
+        };
         match settings.write_at {
-            _ if !is_first_start(turn) => {}
+            // Waits until the next write number is free.
+            _ if last_write > 0 => turn.set(Timer::AskAgain, settings.latency),
+            _ if !is_first_start(turn) || settings.is_sandbox => {}
             Span::ZERO => writer.fire(&Timer::Save, turn),
             later => turn.set(Timer::Save, later),
         }
@@ -117,6 +145,7 @@ impl Role for Writer {
                 self.steps = recipe(&self.settings);
                 self.execute_step(turn);
             }
+            Timer::AskAgain => {}
             Timer::Timeout => self.timed_out(turn),
             _ => self.advance(turn),
         }
@@ -127,6 +156,17 @@ impl Role for Writer {
         if self.steps.first() == Some(&Step::Commit) {
             self.steps.clear();
         }
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Writer>) -> bool {
+        let writes = key == WRITE && self.settings.is_sandbox && self.steps.is_empty();
+        let Some(price) = self.next_price(turn).filter(|_| writes) else { return false };
+
+        self.last_write += 1;
+        self.row = Row { price, version: 0 };
+        self.is_saved = false;
+        self.fire(&Timer::Save, turn);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

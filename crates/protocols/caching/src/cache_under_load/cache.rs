@@ -1,7 +1,8 @@
 //! A cache server with TTLs, LRU eviction and per-key locks. It restarts empty.
 
-use super::message::{Item, Key, Message, Read, Timer};
+use super::message::{HOT_KEY, Item, Key, Message, Read, Timer};
 use super::meter::Meter;
+use super::operations::EXPIRE;
 use super::settings::{BACKLOG_MAX, Settings, Strategy};
 use faultline_components::load::Pool;
 use faultline_protocol::prelude::*;
@@ -207,6 +208,17 @@ impl Role for Cache {
         if let Some((worker, _)) = self.lookups.start_next() {
             turn.set(Timer::Work(worker), capacity.time);
         }
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Cache>) -> bool {
+        let now = turn.now();
+        let fresh = self.entries.get(&HOT_KEY).filter(|cached| now < cached.expires);
+        let Some(&Cached { item, .. }) = fresh.filter(|_| key == EXPIRE && self.settings.is_sandbox) else {
+            return false;
+        };
+
+        self.fill(HOT_KEY, item, Span::ZERO, now);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

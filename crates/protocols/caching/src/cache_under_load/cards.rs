@@ -149,9 +149,11 @@ fn key_card(
         let length = if is_null { settings.empty_ttl } else { length };
         Lease { ends: clock.instant_of(cached.expires), length: length.max(cached.expires.since(now)) }
     });
-    let mut card = Card::new(Icon::Cache)
-        .optional(say!("key {key}", "键 {key}"), cache.map(|_| value.short.clone()))
-        .lease(Text::same("TTL"), ttl);
+    let mut card = Card::new(Icon::Cache).optional(say!("key {key}", "键 {key}"), cache.map(|_| value.short.clone()));
+    // An idle sandbox fast-forwards to the end of a lease, which would expire the key between two clicks.
+    if !settings.is_sandbox {
+        card = card.lease(Text::same("TTL"), ttl);
+    }
     if settings.way.locks() {
         card = card.optional(Text::new("lock", "锁"), holder.clone());
     }

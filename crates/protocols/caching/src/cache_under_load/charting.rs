@@ -110,6 +110,7 @@ impl Charting for Charts {
 
     fn figures(&self) -> Vec<Figure> {
         let mut figures = self.tally.figures();
+        figures.retain(|figure| !self.settings.is_sandbox || figure.id != "loads-per-expiry");
         figures.extend(self.formula.clone().map(|formula| by_formula(formula).into()));
         figures
     }

@@ -1,6 +1,7 @@
 //! An open-loop load generator: all clients in one node. Arrivals do not depend on earlier responses.
 
 use super::message::{HOT_KEY, Key, Message, Read, Reply, Timer};
+use super::operations::{BURST, READ};
 use super::settings::{Popularity, Settings};
 use faultline_components::load::arrivals;
 use faultline_protocol::prelude::*;
@@ -10,6 +11,10 @@ use std::sync::Arc;
 
 /// How long an instance is avoided after a connection failure.
 const AVOIDED_FOR: Span = Span::seconds(1);
+/// The same in a sandbox, where a second lasts for hundreds of clicks.
+const AVOIDED_IN_SANDBOX_FOR: Span = Span::millis(5);
+/// A sandbox numbers its reads from the clock, to avoid those from before a crash. This keeps percentages within `u32`.
+const FIRST_NUMBER_MAX: u64 = 40_000_000;
 
 /// The size of the range of random IDs.
 const RANDOM_IDS: u64 = 1_000_000_000;
@@ -34,6 +39,11 @@ pub struct Client {
     pub denied: Option<Read>,
     #[serde(skip)]
     pub(super) tally: Tally,
+    /// In a sandbox: the number of the latest read, and how many of its burst are still to come.
+    #[serde(skip)]
+    last_number: u32,
+    #[serde(skip)]
+    pub(super) unsent: u32,
 }
 
 /// The number of reads, and how their attempts ended. Kept only for the card.
@@ -75,7 +85,8 @@ impl Client {
     }
 
     fn schedule_arrival(&self, number: u32, turn: &mut Turn<Client>) {
-        if number > self.settings.requests {
+        let is_done = if self.settings.is_sandbox { self.unsent == 0 } else { number > self.settings.requests };
+        if is_done {
             return;
         }
         let gap = match self.settings.is_random {
@@ -151,6 +162,8 @@ impl Role for Client {
             last_failed: None,
             denied: None,
             tally: Tally::default(),
+            last_number: (turn.now().as_micros() % FIRST_NUMBER_MAX) as u32,
+            unsent: 0,
         };
         // Starting again after a crash would reuse read numbers.
         if turn.now() == LocalTime::default() {
@@ -170,6 +183,8 @@ impl Role for Client {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         match *timer {
             Timer::Arrival(number) => {
+                self.last_number = number;
+                self.unsent = self.unsent.saturating_sub(1);
                 self.tally.reads += 1;
                 self.send_read(self.key(number, turn), number, self.settings.retries, turn);
                 self.schedule_arrival(number + 1, turn);
@@ -181,7 +196,19 @@ impl Role for Client {
 
     /// Requests in flight to that instance are left to time out.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn<Client>) {
-        self.avoided.insert(peer, turn.now().after(AVOIDED_FOR));
+        let lasting = if self.settings.is_sandbox { AVOIDED_IN_SANDBOX_FOR } else { AVOIDED_FOR };
+        self.avoided.insert(peer, turn.now().after(lasting));
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        self.unsent = match key {
+            _ if !self.settings.is_sandbox || self.unsent > 0 => return false,
+            READ => 1,
+            BURST => self.settings.requests,
+            _ => return false,
+        };
+        self.fire(&Timer::Arrival(self.last_number + 1), turn);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

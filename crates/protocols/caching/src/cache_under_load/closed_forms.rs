@@ -39,6 +39,10 @@ pub struct Formula {
 
 /// The formula whose assumptions these settings meet, if any.
 pub fn expected(settings: &Settings) -> Option<Formula> {
+    // The formulas assume a steady load.
+    if settings.is_sandbox {
+        return None;
+    }
     if settings.mistake != Mistake::None || settings.limits_loads || settings.hot_key != HotKey::OneServer {
         return None;
     }

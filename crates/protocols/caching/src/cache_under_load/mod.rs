@@ -35,6 +35,7 @@ mod measures;
 pub mod message;
 mod meter;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod settings;
@@ -78,11 +79,13 @@ impl Definition for CacheUnderLoad {
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
     const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["database-copes", "one-load", "one-per-process", "no-miss", "servers-cope", "recovers"];
     const NATURAL_LIMITS: &'static [&'static str] = &["absent", "jitter"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -98,6 +101,8 @@ impl Definition for CacheUnderLoad {
                 matches!(way, Strategy::EarlyRefresh | Strategy::ServeStale) && settings.has_one_key()
             }
             id if id == property::SERVERS_COPE.id => cache_limit > 0,
+            // Without a steady load, no reads need follow a failure.
+            id if id == property::RECOVERS.id => !settings.is_sandbox,
             _ => true,
         }
     }
@@ -130,7 +135,7 @@ impl Definition for CacheUnderLoad {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context).or_else(|| narration::narrate(context))
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
@@ -145,8 +150,13 @@ impl Definition for CacheUnderLoad {
         Some(labels::label(message.payload.get()?, settings))
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], _ending: Ending) -> Vec<Measure> {
-        measures::measures(trace)
+    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], _ending: Ending) -> Vec<Measure> {
+        let mut measures = measures::measures(trace);
+        // It tells expiries apart by the TTL, which the user has cut short.
+        if faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::EXPIRE, .. })) {
+            measures.retain(|measure| measure.id != "loads-per-expiry");
+        }
+        measures
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {
@@ -162,6 +172,10 @@ impl Definition for CacheUnderLoad {
     }
 
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
+        if values.is_sandbox() {
+            return None;
+        }
+
         let mut values = values.clone();
         values.set("requests", Value::Number(requests));
         let settings = Settings::of(&values);

@@ -41,14 +41,16 @@ fn key_name(key: Key, settings: &Settings) -> Text {
     if key > settings.next_key() { Text::new("a random ID", "随机 ID") } else { say!("key {key}", "键 {key}") }
 }
 
+pub(super) fn arrival(context: &EventContext, client: &Client) -> Option<Text> {
+    let (to, Message::Read(read)) = first_sent(context)? else { return None };
+    let key = key_name(read.key, &client.settings);
+    Some(say!("A client requests {key} from {to}", "客户端向{to:#}发起请求，读取{key:#}"))
+}
+
 fn at_client(context: &EventContext, client: &Client) -> Option<Text> {
     let retries = context.sends("read");
     match (context.fired(), context.delivered()) {
-        (Some(Timer::Arrival(_)), _) => {
-            let (to, Message::Read(read)) = first_sent(context)? else { return None };
-            let key = key_name(read.key, &client.settings);
-            Some(say!("A client requests {key} from {to}", "客户端向{to:#}发起请求，读取{key:#}"))
-        }
+        (Some(Timer::Arrival(_)), _) => arrival(context, client),
         (Some(Timer::Timeout(_)), _) => Some(match retries {
             true => Text::new("A read times out, and the client retries", "请求超时，客户端重试"),
             false => Text::new("A read times out, and the client gives up", "请求超时，客户端放弃"),

@@ -3,9 +3,9 @@
 use super::bloom::Bloom;
 use super::closed_forms::{ONE, lru_hits};
 use super::properties::property::{DATABASE_COPES, NEVER_DENIED, ONE_LOAD, ONE_PER_PROCESS, RECOVERS};
-use crate::tests::{run, scenario};
+use crate::tests::{FAMILY, run, scenario};
 use faultline_scenario::run::Run;
-use faultline_testkit::{holds, measured, table};
+use faultline_testkit::{Player, holds, measured, table};
 
 fn share(parts: u128) -> f64 {
     parts as f64 / ONE as f64
@@ -92,5 +92,30 @@ fn protections_hold_when_an_instance_crashes() {
         for spec in [spec, DATABASE_COPES, NEVER_DENIED, RECOVERS] {
             assert!(holds(&run, spec), "{seed}: {spec}");
         }
+    }
+}
+
+fn sandbox(query: &str) -> Player {
+    Player::open(FAMILY, &format!("1/cache-under-load-sandbox{query}"))
+}
+
+#[test]
+fn a_sandbox_burst_loads_once_per_read_per_process_or_per_expiry() {
+    for (strategy, queries) in [("none", "6"), ("singleflight", "2"), ("lock", "1"), ("serve-stale", "1")] {
+        let mut player = sandbox(&format!("?way={strategy}"));
+        assert_eq!(player.watch(60.0).press("Read").watch(5.0).field("db", "queries"), "0");
+
+        player.press("Expire").watch(1.0).press("Send a burst").watch(30.0);
+        assert_eq!([player.field("db", "queries"), player.field("c", "answered")], [queries, "7 / 7"]);
+        assert_eq!(player.violations().contains(&DATABASE_COPES.id), strategy == "none", "{player}");
+    }
+}
+
+#[test]
+fn protections_survive_random_sandbox_play() {
+    for (seed, query) in (1..).zip(["?way=singleflight", "?way=lock", "?way=serve-stale"]) {
+        let mut player = sandbox(query);
+        player.play_randomly(seed, 20, &[]);
+        assert!(player.violations().is_empty(), "{player}");
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
         } else if let Some((redis, _)) = view.node::<Redis>(node) {
             redis_card(world, node, redis, settings)
         } else {
-            charges_card(view, node, Icon::Server)
+            charges_card(view, node, Icon::Server, settings)
         }
     };
     view.nodes().map(card).collect()
@@ -75,9 +75,14 @@ fn instance_card(instance: Option<&Instance>, settings: &Settings) -> Card {
     let mut card = Card::new(Icon::Server);
     if settings.way == Strategy::Memory {
         let remembered = instance.into_iter().flat_map(Instance::memory).filter_map(payment);
-        card = card.optional(Text::new("in memory", "内存中"), joined(remembered.collect()));
+        card = card.optional(Text::new("in memory", "内存中"), listed(remembered.collect(), settings));
     }
     card.optional(Text::new("handling", "正在处理"), handled).band(working)
+}
+
+/// A sandbox has any number of keys, so it shows the last.
+fn listed(mut keys: Vec<Text>, settings: &Settings) -> Option<Text> {
+    if settings.is_sandbox { keys.pop() } else { joined(keys) }
 }
 
 /// "1: paid"
@@ -99,14 +104,18 @@ fn payment(payment: &Payment) -> Option<Text> {
 }
 
 /// The card of the node that records the charges.
-fn charges_card(view: &View, node: NodeId, icon: Icon) -> Card {
-    let charges: Vec<Receipt> = charges_at(view, node).collect();
+fn charges_card(view: &View, node: NodeId, icon: Icon, settings: &Settings) -> Card {
+    // A sandbox shows only the order that was charged last.
+    let order = charges_at(view, node).last().filter(|_| settings.is_sandbox).map(|charge| charge.customer);
+    let charges: Vec<Receipt> =
+        charges_at(view, node).filter(|charge| order.is_none_or(|it| it == charge.customer)).collect();
     let is_double = charges.iter().any(|charge| times_charged(view, charge.customer) > 1);
     let amounts: Vec<String> = charges.iter().map(|charge| charge.amount.to_string()).collect();
     let amounts = amounts.join(" + ");
     let kind = if is_double { BandKind::Wrong } else { BandKind::Value };
     let band = Band::new(kind, say!("charged {amounts}", "已扣款 {amounts}"), literal(&amounts));
-    let value = match literal(&amounts) {
+    let shown = order.map_or(literal(&amounts), |order| say!("order {order}: {amounts}", "订单 {order}：{amounts}"));
+    let value = match shown {
         _ if charges.is_empty() => FieldValue::Text(literal(0)),
         amounts if is_double => FieldValue::Wrong(amounts),
         amounts => FieldValue::Text(amounts),
@@ -120,7 +129,8 @@ fn charges_card(view: &View, node: NodeId, icon: Icon) -> Card {
 fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings) -> Card {
     let node = settings.store();
     let records_charges = !settings.way.calls_provider();
-    let card = if records_charges { charges_card(view, node, Icon::Database) } else { Card::new(Icon::Database) };
+    let card =
+        if records_charges { charges_card(view, node, Icon::Database, settings) } else { Card::new(Icon::Database) };
     if records_charges && (settings.way == Strategy::Memory || settings.uses_redis()) {
         return card;
     }
@@ -141,7 +151,7 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
         let band = band(BandKind::Value, say!("token {token}", "Token {}", token.zh), token.clone());
         return card.field(Text::new("token", "Token"), token).band(Some(band));
     }
-    let keys = joined(payments().filter_map(payment).collect());
+    let keys = listed(payments().filter_map(payment).collect(), settings);
     let last = payments().last();
     let claimed = last.and_then(|row| if let State::Claimed { until } = row.state { Some(until) } else { None });
     let ends = claimed.and_then(|until| instant_of(world, node, until));
@@ -171,24 +181,32 @@ pub(super) fn redis_state(value: &str) -> Text {
 }
 
 fn redis_card(world: &World, node: NodeId, redis: Option<&Redis>, settings: &Settings) -> Card {
+    let mut entries: Vec<_> = redis.into_iter().flat_map(|redis| redis.keys().all()).collect();
+    if settings.is_sandbox {
+        // Key 10 comes after key 9.
+        entries.sort_by_key(|(key, _)| key.len());
+    }
+
     let mut keys = Vec::new();
     let mut last = None;
-    for (key, entry) in redis.into_iter().flat_map(|redis| redis.keys().all()) {
+    for (key, entry) in entries {
         let ends = entry.expires.map(|expires| instant_of(world, node, expires));
         let (Value::Text(value), None | Some(Some(_))) = (&entry.value, ends) else { continue };
         keys.push(keyed(&key.rsplit(':').next().unwrap_or_default(), redis_state(value)));
         last = Some((redis_state(value), ends.flatten()));
     }
-    let keys = joined(keys);
+    let keys = listed(keys, settings);
     let is_claim = last.as_ref().is_some_and(|(state, _)| *state == IN_PROGRESS);
     let (kind, length) =
         if is_claim { (BandKind::Held, settings.lease) } else { (BandKind::Value, settings.retention()) };
-    let ends = last.as_ref().and_then(|(_, ends)| *ends);
+    // An idle sandbox fast-forwards to the end of a lease, which would expire every stored response.
+    let ends = last.as_ref().and_then(|(_, ends)| *ends).filter(|_| is_claim || !settings.is_sandbox);
     let band =
         keys.as_ref().zip(last).map(|(keys, (state, _))| Band::new(kind, say!("key {keys}", "键 {}", keys.zh), state));
+    let ttl = if settings.is_sandbox { Text::new("claim TTL", "占位 TTL") } else { Text::same("TTL") };
     Card::new(Icon::Cache)
         .optional(KEYS, keys)
-        .lease(Text::same("TTL"), ends.map(|ends| Lease { ends, length }))
+        .lease(ttl, ends.map(|ends| Lease { ends, length }))
         .band(band)
         .expiry(ends.map(|at| Expiry { at, label: Some(Text::new("TTL expires", "键过期")), then: None }))
 }

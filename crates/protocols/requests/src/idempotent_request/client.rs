@@ -1,6 +1,7 @@
 //! The client, which pays for one order and retries until it learns the outcome.
 
 use super::message::{Message, Reply, Request, Timer, Verb};
+use super::operations::{CLOSE, PAY, QUERY, RESEND};
 use super::settings::{Mistake, OnTimeout, Plan, Settings};
 use faultline_protocol::prelude::*;
 
@@ -13,7 +14,7 @@ const MAX_BACKOFFS: u8 = 10;
 #[derive(Clone, Serialize)]
 pub struct Client {
     #[serde(skip)]
-    settings: Settings,
+    pub(super) settings: Settings,
     /// The latest request.
     pub(super) request: Request,
     /// The numbers of the outstanding requests.
@@ -27,6 +28,9 @@ pub struct Client {
     /// The last response that it acted on, for its card.
     #[serde(skip)]
     pub(super) response: Option<Reply>,
+    /// In a sandbox: the earlier customers, with the status that each was last shown.
+    #[serde(skip)]
+    pub(super) earlier: Vec<(u8, Belief)>,
 }
 
 /// The status shown to the customer.
@@ -62,6 +66,42 @@ impl Client {
         turn.set(Timer::Timeout, self.settings.timeout);
     }
 
+    fn has_order(&self) -> bool {
+        self.customer() > 0
+    }
+
+    /// Half of a customer's request numbers are kept for automatic retries.
+    fn can_follow_up(&self) -> bool {
+        self.has_order() && self.request.number % REQUESTS_PER_CUSTOMER < REQUESTS_PER_CUSTOMER / 2
+    }
+
+    /// Each order has a new customer, because charges are counted per customer.
+    fn pay_next_order(&mut self, turn: &mut Turn<Client>) {
+        self.earlier.push((self.customer(), self.belief));
+        self.awaited.clear();
+
+        let number = u32::from(self.customer()) * REQUESTS_PER_CUSTOMER;
+        let customer = self.customer() + 1;
+        self.request = Request { number, customer, key: Some(customer.into()), ..self.request };
+        self.send(Verb::Pay, turn);
+    }
+
+    /// Stops waiting for earlier requests, and sends this one to the next instance.
+    fn follow_up(&mut self, verb: Verb, turn: &mut Turn<Client>) {
+        self.awaited.clear();
+        self.switch_instance();
+        self.send(verb, turn);
+    }
+
+    /// Whether the latest request is a query or a close that no timeout led to, and so is the user's.
+    fn is_following_up(&self) -> bool {
+        self.settings.on_timeout == OnTimeout::Retry && self.request.verb != Verb::Pay
+    }
+
+    fn retry(&mut self, turn: &mut Turn<Client>) {
+        if self.is_following_up() { self.send(self.request.verb, turn) } else { self.retry_payment(turn) }
+    }
+
     fn retry_payment(&mut self, turn: &mut Turn<Client>) {
         if self.settings.mistake == Mistake::KeyPerAttempt {
             self.generate_key();
@@ -90,6 +130,7 @@ impl Client {
             Reply::InProgress if self.back_offs < MAX_BACKOFFS => self.back_off(turn),
             Reply::InProgress | Reply::Duplicate => self.belief = Belief::TurnedAway,
             Reply::Failed => self.on_error(turn),
+            Reply::NotFound if self.is_following_up() => self.belief = Belief::Unknown,
             Reply::NotFound => match self.settings.on_timeout {
                 OnTimeout::QueryAndGiveUp => self.belief = Belief::Unpaid,
                 OnTimeout::QueryAndClose => self.send(Verb::Close, turn),
@@ -114,7 +155,7 @@ impl Client {
         }
         self.switch_instance();
         match self.settings.on_timeout {
-            OnTimeout::Retry => self.retry_payment(turn),
+            OnTimeout::Retry => self.retry(turn),
             _ => self.send(Verb::Query, turn),
         }
     }
@@ -158,7 +199,16 @@ impl Role for Client {
             back_offs: 0,
             belief: Belief::Waiting,
             response: None,
+            earlier: Vec::new(),
         };
+        if settings.is_sandbox {
+            return Client {
+                request: Request { customer: 0, key: None, ..request },
+                belief: Belief::Unknown,
+                ..client
+            };
+        }
+
         client.send(Verb::Pay, turn);
         if settings.plan == Plan::DoubleClick {
             client.switch_instance();
@@ -184,12 +234,35 @@ impl Role for Client {
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Client>) {
         match timer {
             Timer::Timeout => self.on_timeout(turn),
-            Timer::BackOff => self.retry_payment(turn),
+            Timer::BackOff => self.retry(turn),
         }
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        match key {
+            _ if !self.settings.is_sandbox => return false,
+            PAY if self.customer() < u8::MAX => self.pay_next_order(turn),
+            _ if !self.can_follow_up() => return false,
+            RESEND => {
+                self.switch_instance();
+                self.retry_payment(turn);
+            }
+            QUERY if self.settings.has_records() => self.follow_up(Verb::Query, turn),
+            CLOSE if self.settings.has_records() => self.follow_up(Verb::Close, turn),
+            _ => return false,
+        }
+
+        turn.cancel(Timer::BackOff);
+        self.failures = 0;
+        self.back_offs = 0;
+        self.belief = Belief::Waiting;
+        self.response = None;
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         match self.belief {
+            _ if !self.has_order() => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             Belief::Waiting => NodeStatus::new("Waiting", "等待结果", StatusKind::Waiting),
             Belief::Paid => NodeStatus::new("Paid", "支付成功", StatusKind::Decided(Outcome::Commit)),
             Belief::Unpaid => NodeStatus::new("Not paid", "未支付", StatusKind::Decided(Outcome::Abort)),

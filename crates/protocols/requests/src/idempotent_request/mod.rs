@@ -27,6 +27,7 @@ mod labels;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod provider;
@@ -71,10 +72,12 @@ impl Definition for IdempotentRequest {
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
     const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["not-locked-out"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease", "timeout"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -85,7 +88,7 @@ impl Definition for IdempotentRequest {
         match property.id {
             id if id == property::RIGHT_AMOUNT.id => settings.plan == Plan::OtherAmount,
             id if id == property::OWN_RECEIPT.id => settings.plan == Plan::TwoCustomers,
-            id if id == property::UNPAID_IS_TRUE.id => settings.on_timeout != OnTimeout::Retry,
+            id if id == property::UNPAID_IS_TRUE.id => settings.is_sandbox || settings.on_timeout != OnTimeout::Retry,
             _ => true,
         }
     }
@@ -157,7 +160,7 @@ impl Definition for IdempotentRequest {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context).or_else(|| narration::narrate(context))
     }
 
     fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
@@ -168,8 +171,13 @@ impl Definition for IdempotentRequest {
         labels::label(message.payload.get()?, context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, ending)
+    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+        let mut measures = measures::measures(trace, ending);
+        // It counts from the start of the run, so it would include the time between the user's clicks.
+        if faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::PAY, .. })) {
+            measures.retain(|measure| measure.id != "answer-time");
+        }
+        measures
     }
 
     fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -80,7 +80,9 @@ pub fn times_charged(view: &View, customer: u8) -> usize {
 /// The customers whose client shows this status.
 fn shown(view: &View, belief: Belief) -> impl Iterator<Item = u8> {
     let clients = view.all::<Client>().filter_map(|(_, client)| client);
-    clients.filter(move |client| client.belief() == belief).map(Client::customer)
+    let statuses =
+        clients.flat_map(|client| client.earlier.iter().copied().chain([(client.customer(), client.belief())]));
+    statuses.filter(move |(_, shown)| *shown == belief).map(|(customer, _)| customer)
 }
 
 /// Customers are numbered only if there are several.

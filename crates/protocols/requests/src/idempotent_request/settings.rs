@@ -194,15 +194,25 @@ impl Settings {
         Span::seconds(3_600).times(self.retention_hours.into())
     }
 
+    /// Whether the database has idempotency records to query.
+    pub(super) fn has_records(&self) -> bool {
+        !(self.uses_redis() || self.way == Strategy::Memory || self.way.has_tokens())
+    }
+
     pub fn conflict(&self) -> Option<Text> {
+        if self.is_sandbox && (self.plan != Plan::OneClick || self.way.has_tokens()) {
+            return Some(Text::new(
+                "the sandbox needs customer=one-click and a strategy without tokens",
+                "沙盒只支持 customer=one-click 和不使用 Token 的方案",
+            ));
+        }
         if self.in_redis && self.way != Strategy::RowFirst && !self.way.claims_in_redis() {
             return Some(Text::new(
                 "keys-in=redis works only with way=redis-claim (the usual design), way=redis-provider or way=row-first",
                 "keys-in=redis 只适用于 way=redis-claim（常见做法）、way=redis-provider 或 way=row-first",
             ));
         }
-        let has_no_rows = self.uses_redis() || self.way == Strategy::Memory || self.way.has_tokens();
-        (has_no_rows && self.on_timeout != OnTimeout::Retry).then_some(Text::new(
+        (!self.has_records() && self.on_timeout != OnTimeout::Retry).then_some(Text::new(
             "a status query needs a strategy that stores idempotency records in the database",
             "查单只适用于把幂等记录保存在数据库中的方案",
         ))

@@ -10,7 +10,7 @@ use faultline_components::store::Commit;
 use faultline_protocol::prelude::*;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_testkit::{holds, table};
+use faultline_testkit::{Player, holds, table};
 
 /// The outcome of one request.
 #[derive(Debug)]
@@ -161,5 +161,47 @@ fn the_redis_conflict_error_lists_exactly_the_supported_strategies() {
                 strategy.key
             );
         }
+    }
+}
+
+fn sandbox(query: &str) -> Player {
+    Player::open(FAMILY, &format!("1/idempotent-request-sandbox{query}"))
+}
+
+#[test]
+fn a_sandbox_resend_charges_twice_without_a_unique_index() {
+    let mut player = sandbox("");
+    player.press("Pay").watch(10.0).press("Pay").watch(1.0).press("Send it again").watch(10.0);
+    assert_eq!(player.field("db", "charged"), "order 2: 100");
+    assert!(player.violations().is_empty(), "{player}");
+
+    player.press("Strategy › check, then charge").watch(10.0);
+    assert_eq!(player.field("db", "charged"), "order 2: 100 + 100");
+    assert!(player.violations().contains(&ONCE.id), "{player}");
+}
+
+#[test]
+fn a_sandbox_close_rejects_a_late_payment() {
+    let mut player = sandbox("");
+    player.press("Pay").tap_message("pay", "Delay by 4").press("Query").watch(5.0);
+    assert_eq!([player.status("c"), player.field("c", "response")], ["Unknown", "not found"]);
+
+    player.press("Close").watch(20.0);
+    assert_eq!([player.status("c"), player.field("db", "charged")], ["Not paid", "0"]);
+}
+
+#[test]
+fn an_idle_sandbox_keeps_its_responses_in_redis() {
+    let mut player = sandbox("?way=redis-claim");
+    player.press("Pay").watch(60.0).press("Send it again").watch(10.0);
+    assert_eq!(player.field("db", "charged"), "order 1: 100");
+}
+
+#[test]
+fn atomic_strategies_survive_random_sandbox_play() {
+    for (seed, query) in (1..).zip(["", "?way=fenced", "?way=provider-key"]) {
+        let mut player = sandbox(query);
+        player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
+        assert!(player.violations().is_empty(), "{player}");
     }
 }

@@ -63,6 +63,8 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
             instance_card(view, world, node, instance.map_or(&[], Instance::jobs), settings)
         } else if let Some((redis, _)) = view.node::<redis::Server<Message>>(node) {
             redis_card(context, world, node, redis, settings)
+        } else if settings.is_sandbox {
+            last_order_card(&applied, settings)
         } else {
             database_card(&applied, settings)
         }
@@ -115,6 +117,14 @@ fn instance_card(view: &View, world: &World, node: NodeId, jobs: &[Job], setting
         .optional(Text::new("waiting", "等待中"), steps(|job| !job.is_running()))
         .band(band)
         .alert(jobs.iter().any(Job::is_stuck).then_some(Text::new("Stuck", "卡住")))
+}
+
+/// A sandbox has any number of orders, so the database shows the last one written as if it were the only one.
+fn last_order_card(applied: &[Step], settings: &Settings) -> Card {
+    let order = applied.last().map(|step| step.order);
+    let steps = applied.iter().filter(|step| Some(step.order) == order).map(|step| Step { order: 1, ..*step });
+    database_card(&Vec::from_iter(steps), &Settings { orders: 1, ..*settings })
+        .optional(Text::new("order ID", "订单号"), order.map(literal))
 }
 
 fn database_card(applied: &[Step], settings: &Settings) -> Card {
@@ -184,7 +194,7 @@ fn redis_card(
         Some((NodeId(token.split_once(':')?.0.parse().ok()?), instant_of(world, node, entry.expires?)?))
     });
     let card = Card::new(Icon::Cache);
-    if settings.orders > 1 {
+    if !settings.has_one_order() {
         return card.field(Text::new("locks held", "持锁数"), literal(holders.count()));
     }
     let (holder, ends) = holders.map(|(holder, ends)| (context.display_name(holder), ends)).next().unzip();

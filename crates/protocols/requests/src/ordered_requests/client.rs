@@ -1,6 +1,7 @@
 //! The client, which issues each order's three steps and resends each until it is acknowledged.
 
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step};
+use super::operations::{BURST, STEP};
 use super::settings::{FRONT, Mistake, Settings, Strategy};
 use faultline_components::broker::partitioned::Partition;
 use faultline_components::broker::partitioned::partitioner::Partitioner;
@@ -20,6 +21,15 @@ pub struct Client {
     pub(super) decided: u32,
     sequences: SortedMap<Partition, u32>,
     partitions: u32,
+    /// In a sandbox: the highest order number that may be in use.
+    #[serde(skip)]
+    last_order: u32,
+    /// In a sandbox: the latest step of the order that the user sends step by step.
+    #[serde(skip)]
+    pub(super) single_step: Option<Step>,
+    /// In a sandbox, a restarted producer needs a higher epoch, because its sequence numbers start again.
+    #[serde(skip)]
+    epoch: u16,
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -39,9 +49,28 @@ enum State {
     OutOfSequence,
 }
 
+/// Order numbers never get ahead of the clock, so a restarted client can skip all that it may have used.
+fn order_max(settings: &Settings, now: LocalTime) -> u32 {
+    u32::try_from(1 + 2 * now.as_micros() / settings.latency.as_micros()).unwrap_or(u32::MAX)
+}
+
 impl Client {
     pub(super) fn unacknowledged(&self) -> impl Iterator<Item = Step> {
         self.open.iter().map(|request| request.step)
+    }
+
+    /// The first step of a new order.
+    fn new_order(&self, now: LocalTime) -> Option<Step> {
+        let order = self.last_order.checked_add(1).filter(|order| *order <= order_max(&self.settings, now))?;
+        Some(Step { order, action: Action::Insert, key: self.settings.key(order) })
+    }
+
+    fn next_single_step(&self, now: LocalTime) -> Option<Step> {
+        let Some(last) = self.single_step else { return self.new_order(now) };
+        if self.settings.client_waits && self.unacknowledged().any(|step| step == last) {
+            return None;
+        }
+        last.action.next().map(|action| Step { action, ..last }).or_else(|| self.new_order(now))
     }
 
     fn issue(&mut self, step: Step, turn: &mut Turn<Client>) {
@@ -56,7 +85,7 @@ impl Client {
     }
 
     fn schedule_next(&self, step: Step, turn: &mut Turn<Client>) {
-        if let Some(action) = step.action.next() {
+        if let Some(action) = step.action.next().filter(|_| self.single_step != Some(step)) {
             turn.set(ClientTimer::Next(Step { action, ..step }), self.settings.gap);
         }
     }
@@ -83,7 +112,7 @@ impl Client {
             if state == State::Sent || (is_idempotent && sequence >= oldest + in_flight_max) {
                 continue;
             }
-            let batch = is_idempotent.then_some(Batch { epoch: 0, first: sequence, last: sequence });
+            let batch = is_idempotent.then_some(Batch { epoch: self.epoch, first: sequence, last: sequence });
             match self.settings.ownership() {
                 Some(_) => turn.send(FRONT, Message::Broker(BrokerMessage::Produce { body: step, partition, batch })),
                 None => turn.send(FRONT, Message::Do(step)),
@@ -115,15 +144,25 @@ impl Role for Client {
     type Setup = Settings;
 
     fn start(settings: &Settings, turn: &mut Turn<Client>) -> Client {
+        let is_first_start = turn.now() == LocalTime::default();
+        let last_order = if settings.is_sandbox && !is_first_start { order_max(settings, turn.now()) } else { 0 };
         let mut client = Client {
             settings: *settings,
             open: Vec::new(),
             decided: 0,
             sequences: SortedMap::new(),
             partitions: settings.partitions,
+            last_order,
+            single_step: None,
+            epoch: u16::try_from(last_order).unwrap_or(u16::MAX),
         };
+        if last_order > 0 {
+            // Waits until the next order number is free. No request has the number 0.
+            turn.set(ClientTimer::Resend { request: 0 }, settings.latency);
+        }
+
         // A restarted client has lost its orders.
-        if turn.now() == LocalTime::default() {
+        if is_first_start && !settings.is_sandbox {
             for order in 1..=settings.orders {
                 client.issue(Step { order, action: Action::Insert, key: settings.key(order) }, turn);
             }
@@ -154,6 +193,24 @@ impl Role for Client {
             }
         }
         self.send_pending(turn);
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        let step = match key {
+            BURST => self.new_order(turn.now()),
+            STEP => self.next_single_step(turn.now()),
+            _ => None,
+        };
+        let is_out_of_epochs = self.settings.way == Strategy::Partitions && self.epoch == u16::MAX;
+        let Some(step) = step.filter(|_| self.settings.is_sandbox && !is_out_of_epochs) else { return false };
+
+        if key == STEP {
+            self.single_step = Some(step);
+        }
+        self.last_order = self.last_order.max(step.order);
+        self.issue(step, turn);
+        self.send_pending(turn);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

@@ -11,14 +11,14 @@ use faultline_protocol::prelude::*;
 pub(super) fn brief(step: Step, settings: &Settings) -> Text {
     let action = step.action.name();
     let order = step.order;
-    if settings.orders == 1 { action } else { say!("{action} #{order}", "{} #{order}", action.zh) }
+    if settings.has_one_order() { action } else { say!("{action} #{order}", "{} #{order}", action.zh) }
 }
 
 pub(super) fn label(message: &Message, settings: &Settings) -> Option<MessageLabel> {
     let named = |step: &Step| {
         let action = step.action.name();
         let order = step.order;
-        let long = if settings.orders == 1 {
+        let long = if settings.has_one_order() {
             action.clone()
         } else {
             say!("{action} order {order}", "{}订单 {order}", action.zh)

@@ -25,6 +25,7 @@ mod labels;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod router;
@@ -65,10 +66,12 @@ impl Definition for OrderedRequests {
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const TERMS: &'static [Term] = words::TERMS;
     const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["others-go-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -139,7 +142,7 @@ impl Definition for OrderedRequests {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context).or_else(|| narration::narrate(context))
     }
 
     fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {
@@ -150,8 +153,13 @@ impl Definition for OrderedRequests {
         labels::label(message.payload.get()?, settings)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, ending)
+    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+        let mut measures = measures::measures(trace, ending);
+        // It would measure how fast the user clicks.
+        if faults.iter().any(|it| matches!(it, Fault::Intervention { key: operations::BURST | operations::STEP, .. })) {
+            measures.retain(|measure| measure.id != "throughput");
+        }
+        measures
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {

@@ -241,6 +241,10 @@ impl Settings {
         }
     }
 
+    pub(super) fn has_one_order(&self) -> bool {
+        self.orders == 1 && !self.is_sandbox
+    }
+
     pub fn key(&self, order: u32) -> u32 {
         if self.by_seller && order % 2 == 1 { 1 } else { order }
     }
@@ -267,6 +271,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" => !self.is_sandbox,
             "partitions" | "prefetch" | "fan-out" => self.ownership().is_some(),
             "idempotence" | "session" | "heartbeat" => self.way == Strategy::Partitions,
             _ => true,

@@ -5,7 +5,7 @@ use super::properties::property::{ALL_APPLIED, IN_ORDER};
 use super::scenarios::ENTRIES;
 use super::settings::{Guard, Strategy, instance};
 use super::tables::{Row, writes};
-use crate::tests::scenario;
+use crate::tests::{FAMILY, scenario};
 use faultline_check::Verdict;
 use faultline_components::broker::partitioned::group::{Group, Phase, Refusal};
 use faultline_components::broker::partitioned::partitioner::Partitioner::{Crc32, Murmur2};
@@ -16,7 +16,7 @@ use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::window::long_enough;
-use faultline_testkit::{holds, table};
+use faultline_testkit::{Player, holds, table};
 
 #[test]
 fn partitioners_match_the_java_client_and_librdkafka() {
@@ -170,5 +170,44 @@ fn a_sequence_check_blocks_a_partition_if_the_missing_step_is_beyond_the_prefetc
     }
     for (key, value) in [("prefetch", "10"), ("idempotence", "on")] {
         assert!(holds(&suggested("sequence-stuck", key, value), ALL_APPLIED), "{key}");
+    }
+}
+
+fn sandbox(query: &str) -> Player {
+    Player::open(FAMILY, &format!("1/ordered-requests-sandbox{query}"))
+}
+
+#[test]
+fn a_sandbox_burst_is_reordered_without_a_queue_or_a_write_condition() {
+    for fix in ["Strategy › consistent hashing +", "Strategy › partitions", "Write condition › accept only"] {
+        let mut player = sandbox("");
+        player.press("Send a burst").watch(12.0);
+        assert_eq!(player.field("db", "order"), "inserted ≠ deleted");
+        assert!(player.violations().contains(&IN_ORDER.id), "{player}");
+
+        player.press(fix).watch(30.0);
+        assert_eq!(player.field("db", "order"), "deleted");
+        assert!(player.violations().is_empty(), "{player}");
+    }
+}
+
+#[test]
+fn a_restarted_sandbox_client_starts_a_new_order() {
+    let mut player = sandbox("?way=partitions&partitions=1");
+    for state in ["inserted", "updated", "deleted", "inserted"] {
+        assert_eq!(player.press("Send next step").watch(15.0).field("db", "order"), state);
+    }
+
+    player.tap("c", "Crash").tap("c", "Restart").watch(1.0).press("Send a burst").watch(30.0);
+    assert_eq!(player.field("db", "order"), "deleted");
+    assert!(player.violations().is_empty() && player.unmet().is_empty(), "{player}");
+}
+
+#[test]
+fn write_conditions_survive_random_sandbox_play() {
+    for (seed, query) in (1..).zip(["?guard=version", "?guard=sequence&way=hash-queue"]) {
+        let mut player = sandbox(query);
+        player.play_randomly(seed, 20, &["Crash", "Pause", "Isolate"]);
+        assert!(player.violations().is_empty(), "{player}");
     }
 }
