@@ -1,8 +1,9 @@
 //! The balancer role: picks a provider for each request from its own view, and retries on failure.
 
-use super::layout::{CLIENT, address};
+use super::layout::CLIENT;
 use super::message::{Message, Timer};
 use super::picks::Picks;
+use super::ring_sandbox::{Move, moves};
 use super::seen::Seen;
 use super::settings::{FAILURES_OF_AN_OUTLIER, Mistake, PassiveChecks, Settings, WINDOW};
 use faultline_components::balancing::{Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, warm_up};
@@ -75,6 +76,9 @@ pub struct Balancer {
     earlier: Option<Vec<bool>>,
     #[serde(skip)]
     picks: Picks,
+    /// The keys that the last change moved. Only a ring sandbox computes them.
+    #[serde(skip)]
+    moves: Option<Arc<[Move]>>,
 }
 
 impl Balancer {
@@ -119,6 +123,10 @@ impl Balancer {
         &self.picks
     }
 
+    pub(super) fn moves(&self) -> Option<&[Move]> {
+        self.moves.as_deref()
+    }
+
     /// The in-flight counts that the algorithm sees.
     pub(super) fn counts(&self) -> Vec<u32> {
         match self.settings.mistake {
@@ -141,7 +149,7 @@ impl Balancer {
         self.warm_up(turn.now());
         let Attempts { number, key, attempt, tried } = effort;
         let me = u64::from(turn.me().0);
-        let address = address(key, self.settings.one_network);
+        let address = self.settings.key_address(key);
         let draw = |ordinal| turn.draw("pick", &[me, u64::from(number), u64::from(attempt), ordinal]);
         let request = Request { key: address.as_bytes(), draw: &draw };
         if tried != 0 {
@@ -173,6 +181,8 @@ impl Balancer {
             self.fleet.answered(provider, turn.now().since(awaited.sent));
             self.health[usize::from(provider)].failures = 0;
             turn.send_connected(CLIENT, Message::Response { number });
+        } else if self.settings.is_ring_sandbox() && self.has_marked_down(provider) {
+            self.set_member(provider, true);
         }
     }
 
@@ -227,7 +237,10 @@ impl Balancer {
             }
         };
         health.suspended = true;
-        turn.set(Timer::TryAgain(u32::from(provider) + 1), duration);
+        // Playback would skip an idle fail timeout, so a ring sandbox waits for a late reply or a new registration.
+        if !self.settings.is_ring_sandbox() {
+            turn.set(Timer::TryAgain(u32::from(provider) + 1), duration);
+        }
         self.refresh_availability();
     }
 
@@ -239,6 +252,9 @@ impl Balancer {
         for (index, open) in (0..).zip(self.candidates(tried, is_healthy)) {
             self.fleet.set_available(index, open);
         }
+        if self.settings.scales_ring() {
+            self.picker = self.settings.picker_for(&self.fleet);
+        }
     }
 
     /// Updates the fleet's availability from the health state.
@@ -247,6 +263,9 @@ impl Balancer {
         self.select_candidates(0);
         if before != self.availability() {
             self.earlier = Some(before);
+            if self.settings.is_ring_sandbox() {
+                self.moves = self.earlier_fleet().map(|earlier| moves(&self.settings, &earlier, &self.fleet).into());
+            }
         }
     }
 
@@ -267,6 +286,17 @@ impl Balancer {
     fn snapshot_counts(&mut self) {
         if self.settings.mistake == Mistake::StaleCounts {
             self.counted = self.fleet.providers().iter().map(|provider| provider.in_flight).collect();
+        }
+    }
+
+    /// A sandbox has no periodic checks. One round after a restart finds the providers that have joined or left.
+    fn start_checks(&self, turn: &mut Turn) {
+        if !self.settings.is_sandbox {
+            turn.set(Timer::NextCheck, self.settings.check_every);
+        } else if turn.now() > LocalTime::default() {
+            for index in self.settings.provider_indices() {
+                turn.send_connected(self.settings.provider(index), Message::Check);
+            }
         }
     }
 
@@ -328,7 +358,8 @@ impl Role for Balancer {
 
     fn start(settings: &Settings, turn: &mut Turn) -> Self {
         let indices = settings.provider_indices();
-        let fleet = indices.clone().map(|index| Provider::new(settings.name(index), settings.weight(index)));
+        let fleet =
+            indices.clone().map(|index| Provider::new(settings.provider_address(index), settings.weight(index)));
         let health = indices.map(|index| Health { member: settings.is_member_at_first(index), ..HEALTHY });
         let mut balancer = Balancer {
             settings: *settings,
@@ -339,12 +370,14 @@ impl Role for Balancer {
             counted: Vec::new(),
             earlier: None,
             picks: Picks::default(),
+            moves: None,
         };
         balancer.refresh_availability();
         balancer.snapshot_counts();
         // A provider that never joined does not count as removed.
         balancer.earlier = None;
-        turn.set(Timer::NextCheck, settings.check_every);
+        balancer.moves = None;
+        balancer.start_checks(turn);
         if settings.algorithm == Algorithm::ShortestResponse {
             turn.set(Timer::NewWindow, WINDOW);
         }
@@ -354,6 +387,9 @@ impl Role for Balancer {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         let provider = self.settings.provider_index(from);
         match (message, provider) {
+            // Clients that restart very quickly can reuse a number.
+            (Message::Request { number, .. }, None)
+                if self.settings.is_sandbox && self.awaited.contains_key(number) => {}
             (Message::Request { number, key }, None) => {
                 self.dispatch(Attempts { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
             }

@@ -19,7 +19,7 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
             provider_card(provider, index, first_balancer, settings)
         }
         (_, Some((balancer, _))) => balancer_card(balancer, context, settings),
-        _ => clients_card(view.node::<Client>(node).and_then(|(client, _)| client)),
+        _ => clients_card(view.node::<Client>(node).and_then(|(client, _)| client), settings),
     };
     view.nodes().map(card).collect()
 }
@@ -36,13 +36,13 @@ fn checked(value: Option<Text>, is_wrong: bool) -> FieldValue {
     value.map_or(FieldValue::Absent, if is_wrong { FieldValue::Wrong } else { FieldValue::Text })
 }
 
-fn clients_card(client: Option<&Client>) -> Card {
+fn clients_card(client: Option<&Client>, settings: &Settings) -> Card {
     let outcomes = client.map(Client::outcomes);
     let failed = outcomes.map(|(_, failed)| failed);
     Card::new(Icon::Client)
         .optional(Text::new("succeeded", "成功"), number(outcomes.map(|(succeeded, _)| succeeded)))
         .with(Text::new("failed", "失败"), checked(number(failed), failed > Some(0)))
-        .alert((failed > Some(0)).then_some(Text::new("Got 502", "收到 502")))
+        .alert((failed > Some(0) && !settings.is_sandbox).then_some(Text::new("Got 502", "收到 502")))
 }
 
 fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: &Settings) -> Card {
@@ -56,6 +56,14 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
         AlgorithmInput::AtLoad => {
             let counts = balancer.map(|balancer| listed(&mut balancer.counts().into_iter(), " · "));
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
+        }
+        AlgorithmInput::AtKey if settings.is_sandbox => {
+            let keys = settings.keys;
+            let moved = balancer.and_then(Balancer::moves).map(<[_]>::len);
+            card.optional(
+                Text::new("keys moved", "迁移的键"),
+                moved.map(|moved| say!("{moved} of {keys}", "{moved} / {keys}")),
+            )
         }
         AlgorithmInput::AtKey if Picks::follows_keys(settings) => {
             // The ring counts every remapped key; this counts only clients that have sent a request since.
@@ -123,22 +131,29 @@ fn provider_card(provider: Option<&Provider>, index: Index, balancer: Option<&Ba
         (waiting, peak) if waiting < peak => say!("{waiting} (peak {peak})", "{waiting}（峰值 {peak}）"),
         (waiting, _) => literal(waiting),
     });
-    card.optional(Text::new("queued", "排队"), queued)
-        .optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
+    card = card.optional(Text::new("queued", "排队"), queued);
+    if settings.is_sandbox {
+        // Live shows only two fields, and the queue must be one of them.
+        card.fields[1..].rotate_right(1);
+    }
+    card.optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
 }
 
 pub(super) fn label(message: &Message, context: &EventContext, settings: &Settings) -> MessageLabel {
     let (en, zh) = match *message {
+        Message::Call { attempt: 2.., key, .. } if settings.is_ring_sandbox() => {
+            return MessageLabel::of(say!("retry key {key}", "重试键 {key}"));
+        }
         Message::Call { attempt: 2.., .. } => ("retry", "重试"),
         Message::Request { key, .. } | Message::Call { key, .. }
             if settings.algorithm.input() == AlgorithmInput::AtKey =>
         {
-            let client = say!("client {key}", "客户端 {key}");
+            let client = settings.key_name(key);
             let route = context.ran::<Balancer>().and_then(|(balancer, _)| balancer.picks().route(key));
             let has_moved = |route: &Index| matches!(message, Message::Call { seen, .. } if seen.picked != *route);
             let Some(route) = route.filter(has_moved) else { return MessageLabel::of(client) };
             let Text { en, zh } = context.display_name(settings.provider(route));
-            return MessageLabel::new(say!("client {key}, moved from {en}", "客户端 {key}，原属{zh}"), client);
+            return MessageLabel::new(say!("{client}, moved from {en}", "{client:#}，原属{zh}"), client);
         }
         Message::Request { .. } | Message::Call { .. } => ("request", "请求"),
         Message::Reply { .. } | Message::Response { .. } => ("200 OK", "200 OK"),

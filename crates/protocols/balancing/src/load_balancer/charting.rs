@@ -37,6 +37,7 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
         moves: Line::new(),
         forced: Line::new(),
         moved: SortedMap::new(),
+        last_number: 0,
         requests: 0,
         succeeded: 0,
         failed: 0,
@@ -97,6 +98,7 @@ struct Load {
     /// All remappings, and those forced by a membership change.
     moves: Line,
     forced: Line,
+    last_number: u32,
     requests: u32,
     succeeded: u32,
     failed: u32,
@@ -152,8 +154,9 @@ impl Load {
     fn sent(&mut self, from: NodeId, to: NodeId, message: &Message, at: Instant) {
         match message {
             // A request resent to another balancer counts once.
-            Message::Request { number, .. } if *number > self.requests => {
-                self.requests = *number;
+            Message::Request { number, .. } if *number > self.last_number => {
+                self.last_number = *number;
+                self.requests += 1;
                 self.sent_at.insert(*number, at);
             }
             Message::Call { number, attempt, key, seen } => {

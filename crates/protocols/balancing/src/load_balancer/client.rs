@@ -38,12 +38,19 @@ pub struct Client {
     failed: SortedSet<u32>,
     /// Whether it has restarted and lost its request state.
     lost_its_memory: bool,
+    /// The first request's number since the last start.
+    #[serde(skip)]
+    first: u32,
+    /// A multiple of the configured arrival rate. It is 1 outside sandboxes.
+    #[serde(skip)]
+    pub(super) rate: u32,
 }
 
 impl Client {
     /// The first request without a response: failed, in flight or not yet sent. Unknown after a crash.
     pub fn unanswered(&self) -> Option<u32> {
         let unsent = (self.next <= self.setup.settings.requests || self.lost_its_memory).then_some(self.next);
+        let unsent = unsent.filter(|_| !self.setup.settings.is_sandbox);
         let awaited = self.awaited.keys().next().copied();
         [self.failed.first().copied(), awaited, unsent].into_iter().flatten().min()
     }
@@ -56,7 +63,16 @@ impl Client {
     /// How many requests have succeeded, and how many have failed.
     pub(super) fn outcomes(&self) -> (u32, u32) {
         let failed = self.failed.len() as u32;
-        ((self.next - 1).saturating_sub(self.awaited.len() as u32 + failed), failed)
+        ((self.next - self.first).saturating_sub(self.awaited.len() as u32 + failed), failed)
+    }
+
+    pub(super) fn settings(&self) -> &Settings {
+        &self.setup.settings
+    }
+
+    /// Whether a lost connection fails its requests. In a sandbox, retries to the only balancer would pile up.
+    pub(super) fn fails_fast(&self) -> bool {
+        self.setup.settings.is_sandbox && self.setup.settings.balancers == 1
     }
 
     fn key(&self, number: u32, turn: &Turn) -> u32 {
@@ -77,9 +93,11 @@ impl Client {
     }
 
     fn schedule_next(&self, turn: &mut Turn) {
-        if self.next <= self.setup.settings.requests {
-            let gap = self.setup.settings.arrivals().sample(turn.draw("arrival", &[u64::from(self.next)]));
-            turn.set(Arrival(self.next), gap);
+        let settings = &self.setup.settings;
+        let continues = if settings.is_sandbox { self.rate > 0 } else { self.next <= settings.requests };
+        if continues {
+            let gap = settings.arrivals().sample(turn.draw("arrival", &[u64::from(self.next)]));
+            turn.set(Arrival(self.next), Span::micros(gap.as_micros() / u64::from(self.rate)));
         }
     }
 }
@@ -91,10 +109,15 @@ impl Role for Client {
     type Setup = Setup;
 
     fn start(setup: &Setup, turn: &mut Turn) -> Self {
-        let lost_its_memory = turn.now() > LocalTime::default();
+        let is_sandbox = setup.settings.is_sandbox;
+        let lost_its_memory = turn.now() > LocalTime::default() && !is_sandbox;
+        // A sandbox's clients continue after a restart, and take new request numbers from the clock.
+        let first = if is_sandbox { 1 + (turn.now().as_micros() / 1_000) as u32 } else { 1 };
+        let rate = u32::from(!setup.settings.is_ring_sandbox());
+
         let awaited = SortedMap::new();
         let failed = SortedSet::new();
-        let client = Client { setup: setup.clone(), next: 1, awaited, failed, lost_its_memory };
+        let client = Client { setup: setup.clone(), next: first, awaited, failed, lost_its_memory, first, rate };
         if !lost_its_memory {
             client.schedule_next(turn);
         }
@@ -122,6 +145,23 @@ impl Role for Client {
         self.schedule_next(turn);
     }
 
+    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn) -> bool {
+        let arrival = Arrival(self.next);
+        match (key, arguments) {
+            ("send", _) if self.setup.settings.is_sandbox => {
+                turn.cancel(arrival);
+                self.fire(&arrival, turn);
+            }
+            ("rate", &[rate]) if self.setup.settings.has_endless_traffic() && rate != self.rate => {
+                self.rate = rate;
+                turn.cancel(arrival);
+                self.schedule_next(turn);
+            }
+            _ => return false,
+        }
+        true
+    }
+
     /// Resends a lost balancer's requests to the next one.
     fn disconnected(&mut self, peer: NodeId, turn: &mut Turn) {
         let to_resend: Vec<(u32, u32)> = self
@@ -132,7 +172,12 @@ impl Role for Client {
             .collect();
         let next = self.setup.settings.balancer_after(peer);
         for (number, key) in to_resend {
-            self.send_request(number, key, next, turn);
+            if self.fails_fast() {
+                self.awaited.remove(&number);
+                self.failed.insert(number);
+            } else {
+                self.send_request(number, key, next, turn);
+            }
         }
     }
 

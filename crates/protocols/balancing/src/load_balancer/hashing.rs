@@ -1,6 +1,5 @@
 //! Key placement for the hash-based algorithms.
 
-use super::layout::address;
 use super::settings::Settings;
 use faultline_components::balancing::{
     Algorithm, Balancer as _, Fleet, Index, Picker, Provider, Request, Ring, algorithms::AlgorithmInput,
@@ -25,9 +24,15 @@ pub(super) static HASHING: Hashing = Hashing {
 const DUBBO_POINTS: &[u32] = &[4, 8, 12, 16, 20, 28, 40, 60, 80, 120, 160, 240, 320, 480, 640, 800, 1_000];
 /// Total sizes of Envoy's ring; every provider gets at least one virtual node.
 const ENVOY_POINTS: &[u32] = &[1, 20, 40, 64, 128, 256, 512, 768, 1_024, 1_600, 2_048, 3_072, 4_096, 8_192, 10_000];
+/// Virtual nodes per provider in a sandbox.
+const SANDBOX_POINTS: &[u32] = &[1, 2, 4, 8, 16, 40, 160];
 
 fn points(values: &Values) -> Option<Points> {
-    match Settings::of(values).algorithm {
+    let settings = Settings::of(values);
+    match settings.algorithm {
+        _ if settings.scales_ring() => {
+            Some(Points { parameter: "virtual-nodes", worth_trying: SANDBOX_POINTS, of_all: false })
+        }
         Algorithm::DubboRing => Some(Points { parameter: "virtual-nodes", worth_trying: DUBBO_POINTS, of_all: false }),
         Algorithm::EnvoyRing | Algorithm::BoundedLoad => {
             Some(Points { parameter: "ring-size", worth_trying: ENVOY_POINTS, of_all: true })
@@ -42,7 +47,7 @@ const ADDRESSES_PER_NETWORK: u32 = 256;
 fn keys(values: &Values) -> Keys {
     let settings = Settings::of(values);
     let most = if settings.one_network { ADDRESSES_PER_NETWORK } else { u32::MAX };
-    let names: Vec<String> = (0..settings.keys.min(most)).map(|key| address(key, settings.one_network)).collect();
+    let names: Vec<String> = (0..settings.keys.min(most)).map(|key| settings.key_address(key)).collect();
     let picker = settings.picker();
     let positions = names.iter().map_while(|name| picker.position(name.as_bytes())).collect();
     Keys { names, positions }
@@ -78,12 +83,12 @@ struct Placed {
 }
 
 fn owners_of(settings: &Settings, ring: &HashRing, is_available: fn(&Owner) -> bool, keys: &Keys) -> Placed {
-    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.name(index), owner.weight);
+    let provider = |(index, owner): (Index, &Owner)| Provider::new(settings.provider_address(index), owner.weight);
     let mut fleet = Fleet::of((0..).zip(&ring.owners).map(provider).collect());
     for (index, owner) in (0..).zip(&ring.owners) {
         fleet.set_available(index, is_available(owner));
     }
-    let mut picker = settings.picker();
+    let mut picker = settings.picker_for(&fleet);
     let is_full = |index: &Index| ring.owners.get(usize::from(*index)).is_some_and(|owner| owner.full);
     let table = picker.table(&fleet).map(<[Index]>::to_vec);
     let (arcs, shares, owners) = match picker.ring(&fleet) {

@@ -25,10 +25,14 @@ mod layout;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 mod picks;
 pub mod properties;
 pub mod provider;
+mod ring_sandbox;
+#[cfg(test)]
+mod sandbox_tests;
 pub mod seen;
 pub mod settings;
 mod words;
@@ -36,7 +40,7 @@ mod words;
 use balancer::Balancer;
 use client::Client;
 use faultline_check::Measure;
-use faultline_components::balancing::Guarantee;
+use faultline_components::balancing::{Algorithm, Guarantee};
 use faultline_protocol::placement::Hashing;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
@@ -96,6 +100,7 @@ impl Definition for LoadBalancer {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &[
@@ -110,10 +115,19 @@ impl Definition for LoadBalancer {
     const KEY_TIMEOUTS: &'static [&'static str] = &["timeout", "check-every"];
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        key != "slow-factor" || settings.slow().is_some()
+        match key {
+            "slow-factor" => settings.slow().is_some(),
+            _ if !settings.is_sandbox => true,
+            "virtual-nodes" => matches!(settings.algorithm, Algorithm::DubboRing | Algorithm::EnvoyRing),
+            "ring-size" => settings.algorithm == Algorithm::BoundedLoad,
+            "arrivals" | "every" | "fail-timeout" => settings.has_endless_traffic(),
+            "requests" | "check-every" | "fall" | "rise" => false,
+            _ => true,
+        }
     }
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -164,6 +178,8 @@ impl Definition for LoadBalancer {
             id if id == properties::property::KEYS_STAY.id => Guarantee::KeysStay,
             id if id == properties::property::BOUNDED.id => Guarantee::BoundedLoad,
             id if id == properties::property::LEAST_BUSY.id => Guarantee::LeastBusy,
+            // Under endless traffic, some request is always in flight.
+            id if id == properties::property::ANSWERED.id => return !settings.has_endless_traffic(),
             // The other properties apply to every algorithm.
             _ => return true,
         };

@@ -4,6 +4,7 @@ use super::balancer::Balancer;
 use super::client::Client;
 use super::message::{Arrival, Finished, Message, Timer};
 use super::provider::Provider;
+use super::ring_sandbox::Move;
 use super::seen::Seen;
 use super::settings::{Mistake, Settings};
 use faultline_components::balancing::algorithms::AlgorithmInput;
@@ -15,6 +16,10 @@ use std::sync::Arc;
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let step = context.step();
     let event = Event { context, node: step.node, here: context.display_name(step.node) };
+    if let Some(remapped) = event.remapped() {
+        return Some(remapped);
+    }
+
     match step.kind {
         StepKind::Deliver(message) => {
             let message = context.trace.message(message);
@@ -28,7 +33,7 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
             arrived.or_else(finished).or_else(|| event.fired(*timer.get()?))
         }
         StepKind::Disconnected(peer) => event.disconnected(peer),
-        StepKind::Strike(_) => event.fault(),
+        StepKind::Strike(_) => event.operation().or_else(|| event.fault()),
         _ => None,
     }
 }
@@ -77,6 +82,9 @@ impl Event<'_> {
                 "{here} loads its providers and weights, and assumes that all are healthy",
                 "{here:#} 读取各提供者及其权重，先假定它们都正常"
             );
+        }
+        if self.context.runs::<Client>().is_some_and(|(client, _)| client.rate == 0) {
+            return say!("The clients are ready to look up keys", "客户端已就绪，可以查找键");
         }
         say!("The clients start sending requests", "客户端开始发送请求")
     }
@@ -251,6 +259,7 @@ impl Event<'_> {
                         "The fail timeout of {name} expires: {here} routes to it again",
                         "{name:#} 摘除到期：{here:#} 重新向它发送请求"
                     ),
+                    _ if before.settings().is_sandbox => return None,
                     _ => say!(
                         "The fail timeout of {name} expires, but it still fails its health checks",
                         "{name:#} 摘除到期，但健康检查仍未通过"
@@ -274,6 +283,12 @@ impl Event<'_> {
     fn disconnected(&self, peer: NodeId) -> Option<Text> {
         let here = &self.here;
         let name = self.context.display_name(peer);
+        if self.context.runs::<Client>().is_some_and(|(client, _)| client.fails_fast()) {
+            return Some(say!(
+                "The clients lose their connections to {name}, so any requests in flight fail",
+                "客户端与{name:#}的连接断开，在途请求全部失败"
+            ));
+        }
         if self.context.runs::<Client>().is_some() {
             return Some(say!(
                 "The clients lose their connections to {name} and retry any requests in flight there",
@@ -298,6 +313,75 @@ impl Event<'_> {
                 "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求改发给其他提供者"
             ),
         })
+    }
+
+    /// What the user makes the clients do in a sandbox.
+    fn operation(&self) -> Option<Text> {
+        let (before, _) = self.context.ran::<Client>()?;
+        let (after, _) = self.context.runs::<Client>()?;
+        Some(match (self.sent(|_| true), after.rate) {
+            (Some(Message::Request { key, .. }), _) if after.settings().is_ring_sandbox() => {
+                say!("A client looks up key {key}", "客户端查找键 {key}")
+            }
+            (Some(Message::Request { number, .. }), _) => {
+                say!("A client sends request {number}", "客户端发出请求 {number}")
+            }
+            (_, rate) if rate == before.rate => return None,
+            (_, 0) => say!("The background traffic stops", "背景流量停止"),
+            (_, rate) => {
+                let gap = Span::micros(after.settings().every.as_micros() / u64::from(rate)).short();
+                say!("The clients now send a request every {gap}", "客户端改为每 {gap} 发送一个请求")
+            }
+        })
+    }
+
+    /// A change of the pool in a ring sandbox, and the keys that it moves.
+    fn remapped(&self) -> Option<Text> {
+        let after = balancer(self.context.after, self.node)?;
+        let moves = after.moves()?;
+        let before = balancer(self.context.before, self.node)?;
+        let settings = after.settings();
+        let is_changed = |index: &Index| before.fleet().is_available(*index) != after.fleet().is_available(*index);
+        let index = settings.provider_indices().find(is_changed)?;
+        // In an empty pool, keys have no owner.
+        before.fleet().available().next().and(after.fleet().available().next())?;
+
+        let name = self.provider_name(settings, index);
+        let moved = self.moved(settings, moves);
+        Some(match (after.believes_well(index), before.has_marked_down(index) || after.has_marked_down(index)) {
+            (true, false) => say!("{name} joins: {moved}", "{name:#} 加入：{moved:#}"),
+            (true, true) => say!("{name} is back: {moved}", "{name:#} 恢复：{moved:#}"),
+            (false, false) => say!("{name} leaves: {moved}", "{name:#} 下线：{moved:#}"),
+            (false, true) => {
+                say!("{name} fails a request and is marked down: {moved}", "{name:#} 因请求失败被摘除：{moved:#}")
+            }
+        })
+    }
+
+    fn moved(&self, settings: &Settings, moves: &[Move]) -> Text {
+        let keys = settings.keys;
+        let count = moves.len();
+        if count == 0 {
+            return say!("none of the {keys} keys moves", "{keys} 个键都没有迁移");
+        }
+
+        let verb = if count == 1 { "moves" } else { "move" };
+        let share = say!("{count} of {keys} keys {verb}", "{keys} 个键中有 {count} 个迁移");
+        let needless = moves.iter().filter(|moved| moved.is_needless).count();
+        if needless > 0 {
+            return say!(
+                "{share}, {needless} of them between the other providers",
+                "{share:#}，其中 {needless} 个发生在其他提供者之间"
+            );
+        }
+
+        let names = |end: fn(&Move) -> Index| {
+            let indices = settings.provider_indices().filter(|index| moves.iter().any(|moved| end(moved) == *index));
+            self.context.names(&Vec::from_iter(indices.map(|index| settings.provider(index))))
+        };
+        let from = names(|moved| moved.from);
+        let to = names(|moved| moved.to);
+        say!("{share}, from {from} to {to}", "{share:#}，从{from:#}迁往{to:#}")
     }
 
     /// A provider's crash, registration or deregistration.
@@ -336,6 +420,8 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
             "选择依据是上次健康检查时的在途请求数，该数据已过时"
         );
     }
+
+    let key = settings.key_name(key);
     match algorithm {
         Algorithm::Random => say!("it is picked at random", "随机抽中"),
         Algorithm::WeightedRandom => {
@@ -381,32 +467,29 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
             )
         }
         Algorithm::DubboRing | Algorithm::NginxRing | Algorithm::Ketama | Algorithm::EnvoyRing => {
-            say!(
-                "it owns the next virtual node after client {key}",
-                "在哈希环上，客户端 {key} 之后的第一个虚拟节点属于该提供者"
-            )
+            say!("it owns the next virtual node after {key}", "在哈希环上，{key:#} 之后的第一个虚拟节点属于该提供者")
         }
         Algorithm::BoundedLoad => {
             say!(
-                "it is the first provider with spare capacity clockwise from client {key} on the ring",
-                "从客户端 {key} 的位置沿哈希环查找，该提供者是第一个未达负载上限的"
+                "it is the first provider with spare capacity clockwise from {key} on the ring",
+                "从{key:#} 的位置沿哈希环查找，该提供者是第一个未达负载上限的"
             )
         }
         Algorithm::Maglev => {
-            say!("client {key} maps to its slot in the lookup table", "客户端 {key} 在查找表中命中了该提供者的槽位")
+            say!("{key} maps to its slot in the lookup table", "{key:#} 在查找表中命中了该提供者的槽位")
         }
-        Algorithm::Jump => say!("client {key} hashes to its bucket", "客户端 {key} 被哈希到它对应的桶"),
+        Algorithm::Jump => say!("{key} hashes to its bucket", "{key:#} 被哈希到它对应的桶"),
         Algorithm::Rendezvous => {
-            say!("it has the highest hash for client {key}", "对客户端 {key} 计算哈希时，该提供者的哈希值最大")
+            say!("it has the highest hash for {key}", "对{key:#} 计算哈希时，该提供者的哈希值最大")
         }
         Algorithm::Modulo => {
             say!(
-                "it is selected by hashing client {key} modulo the number of providers",
-                "客户端 {key} 的哈希值对提供者数量取模，命中该节点"
+                "it is selected by hashing {key} modulo the number of providers",
+                "{key:#} 的哈希值对提供者数量取模，命中该节点"
             )
         }
         Algorithm::IpHash => {
-            say!("the subnet of client {key} hashes to this provider", "按客户端 {key} 所在网段的哈希值选中")
+            say!("the subnet of {key} hashes to this provider", "按{key:#} 所在网段的哈希值选中")
         }
     }
 }

@@ -112,6 +112,11 @@ fn pick<'a>(view: &View<'a>) -> Option<Pick<'a>> {
     }
 }
 
+/// The balancer at which this step happens, in a sandbox.
+fn sandbox_balancer<'a>(view: &View<'a>) -> Option<&'a Balancer> {
+    view.node::<Balancer>(view.step.node)?.0.filter(|balancer| balancer.settings().is_sandbox)
+}
+
 /// The number in a provider's display name.
 fn number(index: Index) -> Index {
     index + 1
@@ -127,6 +132,11 @@ struct Cycle {
 
 pub(super) fn exact_cycles() -> Box<dyn Monitor> {
     watching::<SortedMap<NodeId, Cycle>>(SortedMap::new(), |cycles, view| {
+        // A restarted balancer begins a new rotation.
+        if sandbox_balancer(view).is_some_and(|balancer| balancer.picks().latest.is_empty()) {
+            cycles.remove(&view.step.node);
+        }
+
         let Some(Pick { balancer, seen, .. }) = pick(view) else { return MonitorOutput::Unchanged };
         let weight = |provider: &super::seen::SeenProvider| if provider.available { provider.weight } else { 0 };
         let weights: Vec<u32> = seen.providers.iter().map(weight).collect();
@@ -163,8 +173,24 @@ struct Route {
     available: Vec<bool>,
 }
 
+/// A sandbox shows every key's owner, so a move counts even if no request has observed it.
+fn needless_move(view: &View) -> Option<Text> {
+    let moved = sandbox_balancer(view)?.moves()?.iter().find(|moved| moved.is_needless)?;
+    let key = moved.key;
+    let from = number(moved.from);
+    let to = number(moved.to);
+    Some(say!(
+        "Key {key} moves from Provider {from} to Provider {to}, although neither provider joined or left",
+        "键 {key} 从提供者 {from} 迁移到了提供者 {to}，但两者都没有上线或下线"
+    ))
+}
+
 pub(super) fn keys_stay() -> Box<dyn Monitor> {
     watching::<SortedMap<(NodeId, u32), Route>>(SortedMap::new(), |routes, view| {
+        if let Some(why) = needless_move(view) {
+            return MonitorOutput::Broken(why);
+        }
+
         // A retry always changes provider, so it is not a remapping.
         let Some(Pick { balancer, attempt: 1, key, seen }) = pick(view) else { return MonitorOutput::Unchanged };
         let available: Vec<bool> = seen.providers.iter().map(|provider| provider.available).collect();

@@ -82,11 +82,18 @@ impl Role for Provider {
         let serving = Vec::new();
         let waiting = Vec::new();
         let started = (turn.now() > LocalTime::default()).then_some(turn.now());
-        Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 }
+        let mut provider = Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 };
+
+        // A sandbox has no periodic health checks that would notice the restart.
+        if settings.is_sandbox && started.is_some() {
+            provider.member = true;
+            provider.notify_balancers(&Message::Join, turn);
+        }
+        provider
     }
 
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
-        let settings = self.setup.0;
+        let (settings, index) = self.setup;
         match message {
             Message::Call { number, attempt, .. } => {
                 let number = *number;
@@ -101,6 +108,10 @@ impl Role for Provider {
                 } else {
                     turn.send_connected(from, Message::Refusal { number, attempt });
                 }
+            }
+            // The balancer has restarted, and knows only the initial pool.
+            Message::Check if settings.is_sandbox && self.member != settings.is_member_at_first(index) => {
+                turn.send_connected(from, if self.member { Message::Join } else { Message::Leave });
             }
             Message::Check => {
                 let up_for = self.started.map_or(LONG_UP, |started| turn.now().since(started));

@@ -183,11 +183,11 @@ settings! {
                 "Dubbo: warmup, 10 min; nginx: slow_start, commercial edition only",
                 "Dubbo：warmup 默认 10 分钟；nginx 的 slow_start 只有商业版才有",
             ),
-        virtual_nodes: u32 = number("virtual-nodes", 4..=10_000, 160)
+        virtual_nodes: u32 = number("virtual-nodes", 1..=10_000, 160)
             .named("Virtual nodes", "虚拟节点")
             .help(
-                "Virtual nodes per provider on Dubbo's ring.",
-                "每个提供者在 Dubbo 哈希环上的虚拟节点数。",
+                "Virtual nodes per provider on Dubbo's ring (at least 4 are used), and on a sandbox's ring.",
+                "每个提供者在 Dubbo 哈希环（不足 4 个按 4 个算）或沙盒哈希环上的虚拟节点数。",
             )
             .source("Dubbo: hash.nodes, 160", "Dubbo：hash.nodes 默认 160"),
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
