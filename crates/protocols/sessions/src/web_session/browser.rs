@@ -4,6 +4,7 @@ use super::message::{Action, Click, HttpRequest, HttpResponse, Message, Page, Se
 use super::session::{COOKIE_BYTES_MAX, Contents, Cookie, Holds, Session, SessionId, Token};
 use super::settings::{FOREIGN_FROM, LogOut, NUMBERS_OF_A_USER, Settings, Storage, is_foreign};
 use faultline_protocol::prelude::*;
+use faultline_sim::random::one_of;
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
@@ -14,6 +15,12 @@ type Turn<'a> = RoleTurn<'a, Browser>;
 
 /// The delay between consecutive users' logins.
 const START_GAP: Span = Span::millis(100);
+/// The most clicks in one of a sandbox's sessions. Their items must fit in the session's bit set.
+const CLICKS_MAX: u32 = 25;
+/// A sandbox can use up a user's request numbers. They continue in the next block, which maps to the same users.
+const BLOCK: u32 = 256 * NUMBERS_OF_A_USER;
+/// The blocks in which a restarted browser may begin. The numbers of their Redis commands still fit in 32 bits.
+const BLOCKS: u64 = 16_000;
 
 /// The login state, as the user sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -70,6 +77,9 @@ pub struct Browser {
     login_state: LoginState,
     /// The next request's sequence number.
     next: u32,
+    /// The first sequence number since the last start. It is 1 outside sandboxes.
+    #[serde(skip)]
+    first: u32,
     requests: u32,
     awaited: SortedMap<u32, InFlight>,
     /// Requests that got an error or lost their connection.
@@ -123,13 +133,48 @@ impl Browser {
 
     /// Whether the user has finished all actions.
     pub fn is_done(&self) -> bool {
+        if self.settings.is_sandbox {
+            return true;
+        }
+
         let logs_out = self.settings.log_out != LogOut::Never;
         let is_out = matches!(self.login_state, LoginState::LoggedOut);
         !self.lost_its_memory && self.requests >= self.settings.clicks && (is_out || !logs_out)
     }
 
+    /// Whether a sandbox's browser sent this request before it restarted.
+    pub(super) fn has_forgotten(&self, number: u32) -> bool {
+        !(self.first / FOREIGN_FROM..=self.next / FOREIGN_FROM).contains(&(number / BLOCK))
+    }
+
+    /// The user's lowest request number in the current block.
+    fn base_number(&self) -> u32 {
+        self.next / FOREIGN_FROM * BLOCK + u32::from(self.user) * NUMBERS_OF_A_USER
+    }
+
+    /// A sandbox goes on after an error, so only its latest request counts.
+    fn shows_error(&self) -> bool {
+        if self.settings.is_sandbox { matches!(self.incident, Some(Incident::Error)) } else { !self.failed.is_empty() }
+    }
+
+    /// Performs a sandbox's operation, if it is possible now.
+    fn operate(&mut self, key: &str, turn: &mut Turn) -> bool {
+        let is_logged_in = self.confirmed().is_some();
+        match key {
+            "log-in" if !is_logged_in && self.awaited.is_empty() => {
+                self.requests = 0;
+                self.log_in(turn);
+            }
+            "add" if is_logged_in && self.requests < CLICKS_MAX => self.click(self.requests + 1, turn),
+            "log-out" if is_logged_in => self.log_out(turn),
+            _ => return false,
+        }
+        self.incident = None;
+        true
+    }
+
     fn request(&mut self, action: Action, turn: &mut Turn) {
-        let number = u32::from(self.user) * NUMBERS_OF_A_USER + self.next;
+        let number = self.base_number() + self.next % FOREIGN_FROM;
         self.next += 1;
         // A login does not send the previous session's cookie.
         let cookie = self.cookie.clone().filter(|_| !matches!(action, Action::LogIn { .. }));
@@ -161,7 +206,7 @@ impl Browser {
             let item = (click.saturating_sub(1) as u8).wrapping_mul(2) + tab;
             self.request(Action::Add { attribute, item }, turn);
         }
-        if click >= self.settings.clicks && self.settings.log_out == LogOut::WhileLoading {
+        if click >= self.settings.clicks && self.settings.log_out == LogOut::WhileLoading && !self.settings.is_sandbox {
             self.log_out(turn);
         }
     }
@@ -214,7 +259,10 @@ impl Browser {
             }
             (Page::PleaseLogIn, LoginState::LoggedIn { id, .. }) if awaited.id == Some(id) => {
                 self.cookie = None;
-                self.log_in(turn);
+                self.login_state = LoginState::LoggingIn;
+                if !self.settings.is_sandbox {
+                    self.log_in(turn);
+                }
             }
             // The login form also completes a logout: the session was already gone.
             (Page::Goodbye { .. } | Page::PleaseLogIn, LoginState::LoggingOut) if awaited.action == Action::LogOut => {
@@ -225,7 +273,9 @@ impl Browser {
             }
             _ => {}
         }
-        self.schedule_next_click(turn);
+        if !self.settings.is_sandbox {
+            self.schedule_next_click(turn);
+        }
     }
 
     /// Schedules the next action once all tabs have loaded.
@@ -241,7 +291,7 @@ impl Browser {
         if self.foreign >= NUMBERS_OF_A_USER - FOREIGN_FROM {
             return false;
         }
-        let number = u32::from(self.user) * NUMBERS_OF_A_USER + FOREIGN_FROM + self.foreign;
+        let number = self.base_number() + FOREIGN_FROM + self.foreign;
         self.foreign += 1;
         self.send(number, Some(cookie), Action::View, turn);
         true
@@ -267,10 +317,17 @@ impl Role for Browser {
     type Setup = (Settings, u8);
 
     fn start((settings, user): &(Settings, u8), turn: &mut Turn) -> Self {
-        let lost_its_memory = turn.now() > LocalTime::default();
-        if !lost_its_memory {
+        let is_restart = turn.now() > LocalTime::default();
+        if !is_restart && !settings.is_sandbox {
             turn.set(Click(0), START_GAP.times(user.saturating_sub(1).into()));
         }
+
+        // Session IDs are request numbers, so a browser that goes on after a restart must not repeat them.
+        let block = match is_restart && settings.is_sandbox {
+            true => 1 + one_of(turn.draw("block", &[turn.now().as_micros()]), BLOCKS) as u32,
+            false => 0,
+        };
+        let first = block * FOREIGN_FROM + 1;
         Browser {
             settings: *settings,
             user: *user,
@@ -278,18 +335,21 @@ impl Role for Browser {
             cookie: None,
             copied: None,
             login_state: LoginState::LoggingIn,
-            next: 1,
+            next: first,
+            first,
             requests: 0,
             awaited: SortedMap::new(),
             failed: SortedSet::new(),
             foreign: 0,
-            lost_its_memory,
+            lost_its_memory: is_restart && !settings.is_sandbox,
             incident: None,
         }
     }
 
     fn receive(&mut self, _from: NodeId, message: &Message, turn: &mut Turn) {
-        if let Message::Answer(response) = message {
+        if let Message::Answer(response) = message
+            && !self.has_forgotten(response.number)
+        {
             self.on_response(response, turn);
         }
     }
@@ -306,6 +366,9 @@ impl Role for Browser {
     fn disconnected(&mut self, _peer: NodeId, _turn: &mut Turn) {
         let lost: Vec<u32> = self.awaited.keys().copied().collect();
         self.awaited.clear();
+        if self.settings.is_sandbox && !lost.is_empty() {
+            self.incident = Some(Incident::Error);
+        }
         for number in lost {
             self.failed.insert(number);
         }
@@ -326,7 +389,7 @@ impl Role for Browser {
                 let cookie = self.forged(turn);
                 self.send_as_attacker(cookie, turn)
             }
-            _ => false,
+            _ => self.settings.is_sandbox && self.operate(key, turn),
         }
     }
 
@@ -338,7 +401,7 @@ impl Role for Browser {
             _ if !self.awaited.is_empty() => {
                 NodeStatus { word: Text::new("Loading", "加载中"), mood: StatusKind::Waiting }
             }
-            _ if !self.failed.is_empty() => NodeStatus {
+            _ if self.shows_error() => NodeStatus {
                 word: Text::new("Got an error", "看到错误页"),
                 mood: StatusKind::Decided(Outcome::Abort),
             },

@@ -28,8 +28,11 @@ mod labels;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
+#[cfg(test)]
+mod sandbox_tests;
 pub mod server;
 pub mod session;
 pub mod settings;
@@ -157,11 +160,13 @@ impl Definition for WebSession {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["stays-logged-in", "every-request-answered"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["time-out", "store-wait"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -116,6 +116,9 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         }
         let Some((browser, reply)) = response(view) else { return MonitorOutput::Unchanged };
         let number = reply.number;
+        if browser.has_forgotten(number) {
+            return MonitorOutput::Unchanged;
+        }
         let is_logging_out = matches!(browser.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
         if reply.page != Page::PleaseLogIn || is_foreign(number) || is_logging_out || activity.rested.contains(&number)
         {
@@ -285,7 +288,10 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
             view.step.kind,
             StepKind::Deliver(_) | StepKind::Fire(_) | StepKind::Strike(_) | StepKind::Disconnected(_)
         );
-        if last.has_begun() && !can_change {
+        // A sandbox's browser has nothing left to do after a restart.
+        let is_back = view.step.kind == StepKind::Start
+            && browser(view, view.step.node).is_some_and(|browser| browser.settings().is_sandbox);
+        if last.has_begun() && !can_change && !is_back {
             return MonitorOutput::Unchanged;
         }
         let outstanding = browsers(view).find_map(|(user, browser)| match browser {

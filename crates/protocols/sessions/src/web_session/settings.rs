@@ -364,6 +364,7 @@ impl Settings {
         match key {
             "replication" => self.replicates(),
             "revocation" | "item-bytes" => self.keeping == Storage::Token,
+            "clicks" | "think" | "log-out" => !self.is_sandbox,
             "tabs-write" => self.tabs > 1,
             "store-wait" | "append-only" => self.has_store(),
             "fsync" => self.has_store() || self.keeping == Storage::Token,
@@ -372,7 +373,7 @@ impl Settings {
     }
 }
 
-/// The user that a request number belongs to.
+/// The user that a request number belongs to. The cast drops the block of numbers, of which a sandbox uses several.
 pub fn user_of(number: u32) -> u8 {
     (number / NUMBERS_OF_A_USER) as u8
 }

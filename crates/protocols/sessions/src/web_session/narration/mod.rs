@@ -17,8 +17,9 @@ use std::sync::Arc;
 
 pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let step = context.step();
-    let settings =
-        *role::<Browser>(context.after, NodeId(0)).or(role::<Browser>(context.before, NodeId(0)))?.settings();
+    let first = role::<Browser>(context.after, NodeId(0)).or(role::<Browser>(context.before, NodeId(0)));
+    let second = role::<Browser>(context.after, NodeId(1)).filter(|browser| browser.settings().is_sandbox);
+    let settings = *first.or(second)?.settings();
     let event = Event { context, node: step.node, here: &context.display_name(step.node), settings };
     match step.kind {
         StepKind::Start => event.started(),
@@ -202,7 +203,17 @@ impl Event<'_> {
         }
         let before = role::<Browser>(self.context.before, self.node)?;
         let is_logging_out = matches!(before.login_state(), LoginState::LoggingOut | LoginState::LoggedOut);
+        let after = role::<Browser>(self.context.after, self.node)?;
+        let ends_logout = is_logging_out && before.login_state() != after.login_state();
         Some(match &response.page {
+            _ if before.has_forgotten(response.number) => say!(
+                "{here}'s browser has restarted, so it ignores the response to an earlier request",
+                "{here:#}的浏览器已重启，忽略此前请求的响应"
+            ),
+            Page::PleaseLogIn if ends_logout && self.settings.is_sandbox => say!(
+                "{here} is logged out: the server did not find the session anyway",
+                "{here:#}已登出：服务器本来就没有找到该会话"
+            ),
             Page::Shows { session, .. } => {
                 let count = session.contents.count();
                 let shown = items(session.contents.count());
@@ -325,8 +336,8 @@ impl Event<'_> {
 
     fn fault(&self) -> Option<Text> {
         let here = self.here;
-        if let Some(attack) = self.attack() {
-            return Some(attack);
+        if let Some(request) = self.attack().or_else(|| self.user_action()) {
+            return Some(request);
         }
         if let Some(before) = role::<Store>(self.context.before, self.node) {
             let keys = counted(before.keys().all().count(), "key", "键");
@@ -364,6 +375,10 @@ impl Event<'_> {
         let here = self.here;
         let request =
             self.sent(|_, message| if let Message::Ask(request) = message { Some(request.clone()) } else { None })?;
+        if !is_foreign(request.number) {
+            return None;
+        }
+
         Some(match request.cookie.is_some_and(|cookie| cookie.id() == SessionId(0)) {
             true => say!("{here} sends a request with a forged cookie", "{here:#}用伪造的 Cookie 发出请求"),
             false => say!("An attacker replays {here}'s last cookie", "攻击者重放{here:#}最近的 Cookie"),
