@@ -9,6 +9,8 @@ pub mod components;
 mod deprecated;
 pub mod local_message_table;
 pub mod saga;
+#[cfg(test)]
+mod sandbox_tests;
 pub mod tcc;
 #[cfg(test)]
 mod tests;

@@ -36,6 +36,7 @@ use crate::components::eventual::{self, ServiceRows};
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
+use crate::components::operations;
 use crate::components::ranges::Ranges;
 use faultline_components::broker;
 use faultline_components::broker::server::Server;
@@ -78,11 +79,13 @@ impl Definition for BestEffortNotification {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -117,7 +120,7 @@ impl Definition for BestEffortNotification {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client<Message>| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

@@ -122,7 +122,7 @@ pub enum Mistake {
 impl Settings {
     /// The business model.
     pub fn business(&self) -> Business {
-        messaging::business(self.rows, self.orders, self.refuse)
+        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox)
     }
 
     /// Whether the notifier accepts the receiver's status 200 response as success.
@@ -157,6 +157,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
             "answers" => !self.schedule.looks_at_the_status_only(),
             _ => true,

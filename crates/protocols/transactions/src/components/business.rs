@@ -22,6 +22,12 @@ pub const UNITS_MAX: u16 = 3;
 const STOCK_MIN: i64 = 10;
 /// An upper bound that no run reaches.
 const UNLIMITED: i64 = 1_000_000_000;
+/// The number of orders in a sandbox, where the user places them.
+const ON_DEMAND: u32 = u32::MAX;
+/// The initial stock of each product in a sandbox.
+pub(super) const SANDBOX_STOCK: u16 = 10_000;
+/// In a sandbox, Payments accepts the price of this many units in total. Single units never add up to that.
+pub(super) const SANDBOX_UNITS_PAYABLE: u16 = 499;
 
 /// An order for one product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -158,6 +164,15 @@ impl Business {
         &KINDS[usize::from(number.clamp(1, DATABASES_MAX)) - 1]
     }
 
+    /// In a sandbox, the user's orders replace the scripted ones.
+    pub(crate) fn sandboxed_if(self, is_sandbox: bool) -> Business {
+        if is_sandbox { Business { orders: ON_DEMAND, ..self } } else { self }
+    }
+
+    pub(crate) fn is_sandbox(&self) -> bool {
+        self.orders == ON_DEMAND
+    }
+
     /// The name of database `number`, counted from 1.
     pub fn name(number: u8) -> &'static Text {
         &Self::kind(number).name
@@ -204,9 +219,13 @@ impl Business {
     /// The database's initial values and constraints.
     pub fn schema(&self, number: u8) -> Schema {
         let refuses = self.refuses == Some(number);
-        let stock = STOCK_MIN.max(i64::from(self.orders) * i64::from(UNITS_MAX));
+        let stock = match self.is_sandbox() {
+            true => i64::from(SANDBOX_STOCK),
+            false => STOCK_MIN.max(i64::from(self.orders) * i64::from(UNITS_MAX)),
+        };
         let (initially, at_most) = match (Self::kind(number).effect, refuses) {
             (Effect::TakesUnits | Effect::TakesOne, false) => (stock, UNLIMITED),
+            (Effect::ReceivesPrice, false) if self.is_sandbox() => (0, i64::from(SANDBOX_UNITS_PAYABLE) * PRICE_YUAN),
             (Effect::ReceivesPrice | Effect::AddsPoints | Effect::AddsOne, false) => (0, UNLIMITED),
             (_, true) => (0, 0),
         };

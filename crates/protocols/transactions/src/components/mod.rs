@@ -5,6 +5,7 @@ pub mod business;
 pub mod database;
 pub mod eventual;
 pub mod messaging;
+pub(crate) mod operations;
 pub mod order_cards;
 pub mod orders;
 pub mod ranges;

@@ -94,6 +94,11 @@ impl Business {
         i64::from(schema.rows) * schema.initially
     }
 
+    /// The order whose logged outcome a coordinator shows after a crash. In a sandbox, it would pass for the latest.
+    pub(crate) fn fallback_order(&self) -> Option<Transaction> {
+        (!self.is_sandbox()).then_some(Transaction(1))
+    }
+
     /// "stock 20 → 19", or "stock = 20" if nothing changed.
     pub fn transition(number: u8, before: i64, after: i64) -> Text {
         let column = Business::column(number);
@@ -120,7 +125,7 @@ impl Business {
             Some(order) => say!("{order} · {label}", "{} · {}", order.zh, label.zh),
             None => label,
         };
-        (self.orders <= BANDED_ORDERS_MAX).then(|| Band::new(kind, label, short))
+        (self.orders <= BANDED_ORDERS_MAX || self.is_sandbox()).then(|| Band::new(kind, label, short))
     }
 
     /// A message about one order. It names the order if there are several, and otherwise has room for its content.

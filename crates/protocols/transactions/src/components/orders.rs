@@ -4,8 +4,21 @@
 
 use super::business::{Business, Order};
 use super::database::Transaction;
+use super::operations;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
+
+/// How many orders can be pending in a sandbox.
+const PENDING_MAX: usize = 8;
+
+/// The highest order number that a sandbox's client may use by `now`. The client has no disk, so only its clock can
+/// keep the numbers unique across restarts.
+fn number_limit(now: LocalTime) -> u32 {
+    const AT_START: u32 = 100;
+
+    let millis = now.as_micros() / 1_000;
+    AT_START + millis.min(u64::from(u32::MAX / 2)) as u32
+}
 
 /// A client's orders, with a `T` for each pending one.
 #[derive(Clone, Debug, Serialize)]
@@ -19,6 +32,9 @@ pub struct Orders<T> {
     pub waiting: SortedMap<Transaction, T>,
     /// The client has restarted and lost track of its orders.
     lost_its_memory: bool,
+    /// The pending orders that the user has asked for.
+    #[serde(skip_serializing_if = "SortedMap::is_empty")]
+    requested: SortedMap<Transaction, Order>,
     /// For its card only.
     #[serde(skip)]
     tally: Tally,
@@ -34,10 +50,58 @@ pub struct Tally {
 
 impl<T> Orders<T> {
     /// The state of a client that starts at `now`. A start after time zero is a restart: the client has lost its
-    /// orders, and places no more because their numbers may be in use.
+    /// orders, and places no more because their numbers may be in use. In a sandbox, it skips those numbers.
     pub fn known_at(now: LocalTime, business: Business, at_once: u32) -> Orders<T> {
         let lost_its_memory = now > LocalTime::default();
-        Orders { business, at_once, next: 1, waiting: SortedMap::new(), lost_its_memory, tally: Tally::default() }
+        let next = if lost_its_memory && business.is_sandbox() { number_limit(now) + 1 } else { 1 };
+        Orders {
+            business,
+            at_once,
+            next,
+            waiting: SortedMap::new(),
+            lost_its_memory,
+            requested: SortedMap::new(),
+            tally: Tally::default(),
+        }
+    }
+
+    /// Makes a sandbox's operation the next order to place. Returns whether that is possible now.
+    pub(crate) fn request<R: Role>(&mut self, key: &str, turn: &Turn<R>) -> bool {
+        let has_room = self.waiting.len() < PENDING_MAX && self.next <= number_limit(turn.now());
+        let Some(units) = operations::units(key).filter(|_| self.business.is_sandbox() && has_room) else {
+            return false;
+        };
+
+        let transaction = Transaction(self.next);
+        self.requested.insert(transaction, Order { units, ..self.content(transaction, turn) });
+        true
+    }
+
+    /// The first order that the user has asked for since an earlier state.
+    pub(crate) fn requested_since(&self, earlier: &Orders<T>) -> Option<(Transaction, Order)> {
+        let transaction = Transaction(earlier.next);
+        Some((transaction, *self.requested.get(&transaction)?))
+    }
+
+    /// A pending order's product and quantity, which are the same for every retry.
+    pub(crate) fn content<R: Role>(&self, transaction: Transaction, turn: &Turn<R>) -> Order {
+        let drawn = || Order::drawn(transaction.0, self.business.rows, |purpose, name| turn.draw(purpose, name));
+        self.requested.get(&transaction).copied().unwrap_or_else(drawn)
+    }
+
+    /// The next order, if there is one to place.
+    fn unplaced(&self) -> Option<Transaction> {
+        let next = Transaction(self.next);
+        let is_due = match self.business.is_sandbox() {
+            true => self.requested.contains_key(&next),
+            false => self.next <= self.business.orders,
+        };
+        is_due.then_some(next)
+    }
+
+    /// A restart ends the scripted workload, but not a sandbox.
+    fn is_active(&self) -> bool {
+        !self.lost_its_memory || self.business.is_sandbox()
     }
 
     /// Places the next order, if the concurrency limit allows. `remembered` gives the value to keep while it is
@@ -48,11 +112,9 @@ impl<T> Orders<T> {
         remembered: impl FnOnce(Order) -> T,
     ) -> Option<(Transaction, Order)> {
         let may_place = !self.lost_its_memory && self.waiting.len() < self.at_once as usize;
-        if !may_place || self.next > self.business.orders {
-            return None;
-        }
-        let transaction = Transaction(self.next);
-        let order = Order::drawn(transaction.0, self.business.rows, |purpose, name| turn.draw(purpose, name));
+        let transaction = self.unplaced().filter(|_| may_place || self.business.is_sandbox())?;
+
+        let order = self.content(transaction, turn);
         self.next += 1;
         self.waiting.insert(transaction, remembered(order));
         Some((transaction, order))
@@ -60,6 +122,7 @@ impl<T> Orders<T> {
 
     /// Records an order's result, and returns whether the order was still pending.
     pub fn record_outcome(&mut self, transaction: Transaction, outcome: Outcome) -> bool {
+        self.requested.remove(&transaction);
         let was_waiting = self.waiting.remove(&transaction).is_some();
         match outcome {
             Outcome::Commit => self.tally.committed += u32::from(was_waiting),
@@ -68,27 +131,61 @@ impl<T> Orders<T> {
         was_waiting
     }
 
-    /// `None` after a restart.
+    /// `None` after a restart, except in a sandbox, where it starts again from zero.
     pub fn tally(&self) -> Option<Tally> {
-        (!self.lost_its_memory).then(|| Tally { pending: self.waiting.len() as u32, ..self.tally })
+        self.is_active().then(|| Tally { pending: self.waiting.len() as u32, ..self.tally })
     }
 
     /// The client has the result of every order below this one.
     pub fn answered_below(&self) -> Transaction {
+        if self.lost_its_memory {
+            return Transaction(1);
+        }
+
         self.waiting.first().map_or(Transaction(self.next), |(first, _)| *first)
     }
 
-    /// The first order without a result, placed or not. The outer `None` is for a restarted client.
+    /// The first order without a result, placed or not. The outer `None` is for a scripted client after a restart.
     pub fn unanswered(&self) -> Option<Option<Transaction>> {
-        let to_place = (self.next <= self.business.orders).then_some(Transaction(self.next));
-        (!self.lost_its_memory).then(|| self.waiting.first().map(|(first, _)| *first).or(to_place))
+        self.is_active().then(|| self.waiting.first().map(|(first, _)| *first).or(self.unplaced()))
     }
 
     pub fn status(&self) -> NodeStatus {
         match self.unanswered() {
             None => NodeStatus { word: Text::new("restarted", "已重启"), mood: StatusKind::Idle },
+            Some(None) if self.business.is_sandbox() => {
+                NodeStatus { word: Text::new("idle", "空闲"), mood: StatusKind::Idle }
+            }
             Some(None) => NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Idle },
             Some(Some(_)) => NodeStatus { word: Text::new("waiting", "等待中"), mood: StatusKind::Waiting },
         }
+    }
+}
+
+/// A monitor's record of the client's first order without a result. An order that is lost in a crash never gets one,
+/// although a sandbox's client continues.
+#[derive(Clone, Default, Serialize)]
+#[serde(transparent)]
+pub(crate) struct Unanswered {
+    outstanding: Outstanding<Transaction>,
+    #[serde(skip)]
+    first: Option<Transaction>,
+    #[serde(skip)]
+    is_lost: bool,
+}
+
+impl Unanswered {
+    /// `waiting` is the client's state after one of its events.
+    pub(crate) fn evaluate(
+        &mut self,
+        view: &View,
+        waiting: Option<Transaction>,
+        why: fn(Transaction) -> Text,
+    ) -> MonitorOutput {
+        self.is_lost |= view.step.kind == StepKind::Start && self.first.is_some();
+        if !self.is_lost {
+            self.first = waiting;
+        }
+        self.outstanding.evaluate(self.first, why)
     }
 }

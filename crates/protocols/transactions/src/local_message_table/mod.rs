@@ -38,6 +38,7 @@ use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
+use crate::components::operations;
 use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
@@ -68,10 +69,12 @@ impl Definition for LocalMessageTable {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["the-table-empties", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -117,7 +120,7 @@ impl Definition for LocalMessageTable {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client<Message>| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

@@ -1,9 +1,9 @@
 //! Outbox properties: per-product ordering, and eventual draining.
 
-use super::LocalMessageTable;
 use super::outbox::Status;
 use super::sender::Sender;
 use super::settings::SENDER_NODE;
+use super::{LocalMessageTable, Payments};
 use crate::components::database::{RowNumber, Transaction};
 use crate::components::eventual::{self, Posting, Reader};
 use crate::components::messaging;
@@ -48,10 +48,13 @@ struct InOrder {
 
 impl InOrder {
     /// Drops the orders that the receiver skipped: applying them later is a reordering.
-    fn record_applied(&mut self, row: RowNumber, transaction: Transaction) -> Option<Transaction> {
+    fn record_applied(&mut self, view: &View, row: RowNumber, transaction: Transaction) -> Option<Transaction> {
         let waiting = self.committed.get_mut(&row)?;
         let index = waiting.iter().position(|pending| *pending == transaction)?;
-        let skipped = waiting.first().copied().filter(|first| *first != transaction);
+
+        // A rejected order has had its turn.
+        let (_, payments) = view.node::<Payments>(view.step.node)?;
+        let skipped = waiting[..index].iter().copied().find(|earlier| !payments.table.has_rejected(*earlier));
         waiting.drain(..=index);
         skipped
     }
@@ -61,7 +64,7 @@ impl InOrder {
             let Some(row) = written.map(|written| written.change.row) else { continue };
             if view.step.node == SENDER_NODE {
                 self.committed.entry(row).or_default().push(transaction);
-            } else if let Some(first) = self.record_applied(row, transaction) {
+            } else if let Some(first) = self.record_applied(view, row, transaction) {
                 let first = first.0;
                 return MonitorOutput::Broken(say!(
                     "Payments applied order {transaction:#} before order {first}, which Stock committed first",

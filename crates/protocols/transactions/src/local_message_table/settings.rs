@@ -178,7 +178,7 @@ pub enum Relaying {
 impl Settings {
     /// The business model.
     pub fn business(&self) -> Business {
-        messaging::business(self.rows, self.orders, self.refuse)
+        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox)
     }
 
     /// Whether the receiver sends callbacks, which direct calls require.
@@ -267,6 +267,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
             "row-locks" => self.relays > 1,
             "callback" | "redeliver" => self.transport == Transport::Broker,

@@ -102,8 +102,8 @@ fn orchestrator_card(
 ) -> Card {
     let log = orchestrator.map_or(disk, Orchestrator::log);
     let oldest = log.all_open().next().map(|(transaction, entry)| (transaction, entry.course));
-    let last =
-        || orchestrator.and_then(Orchestrator::last_outcome).or(log.outcome(Transaction(1))).map(SagaState::Over);
+    let fallback = settings.business().fallback_order().and_then(|order| log.outcome(order));
+    let last = || orchestrator.and_then(Orchestrator::last_outcome).or(fallback).map(SagaState::Over);
     let transaction = oldest.map(|(transaction, _)| transaction);
     let state = oldest.map(|(_, saga_state)| saga_state).or_else(last).map(|saga_state| match saga_state {
         SagaState::Forward(_) => (BandKind::Waiting, Text::new("running", "执行中")),

@@ -73,6 +73,14 @@ impl Role for Client {
         self.send_request(Transaction::of(timer), turn);
     }
 
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let is_accepted = self.orders.request(key, turn);
+        if is_accepted {
+            self.place_orders(turn);
+        }
+        is_accepted
+    }
+
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         let status = self.orders.status();
         match (self.orders.unanswered(), self.last) {

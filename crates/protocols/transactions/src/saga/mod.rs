@@ -39,6 +39,7 @@ mod words;
 use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
 use crate::components::business::{Business, ROWS_MAX};
 use crate::components::eventual::{self, Account, InTransit, Site};
+use crate::components::operations;
 use client::Client;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
@@ -96,10 +97,12 @@ impl Definition for Saga {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -137,7 +140,7 @@ impl Definition for Saga {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

@@ -166,6 +166,7 @@ impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
         Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
+            .sandboxed_if(self.is_sandbox)
     }
 
     /// How many steps a saga has, one for each service.
@@ -263,6 +264,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
             "saga-timeout" | "back-off" => self.is_orchestrated(),
             _ => true,

@@ -22,7 +22,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
     let (coordinator, log) = world.node::<Coordinator>(settings.coordinator())?;
     let mut cards = vec![
         business.client_card(initiator.and_then(Initiator::tally)),
-        business.coordinator_card(progress(coordinator, log)),
+        business.coordinator_card(progress(&business, coordinator, log)),
     ];
     let branches: Vec<_> = participants(settings.branches()).filter_map(|node| world.node::<Branch>(node)).collect();
     let is_confirmed = |transaction| {
@@ -53,7 +53,7 @@ pub(super) fn cards(world: &World, settings: &Settings) -> Option<Vec<Card>> {
         });
     }
     if let Some((stand_by, log)) = settings.stand_by().and_then(|node| world.node::<Coordinator>(node)) {
-        cards.push(business.coordinator_card(progress(stand_by, log)));
+        cards.push(business.coordinator_card(progress(&business, stand_by, log)));
     }
     Some(cards)
 }
@@ -62,10 +62,11 @@ fn second_phase(outcome: Outcome) -> Text {
     Text::same(if outcome == Outcome::Commit { "Confirm" } else { "Cancel" })
 }
 
-fn progress(coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
+fn progress(business: &Business, coordinator: Option<&Coordinator>, disk: &Log) -> Progress {
     let log = coordinator.map_or(disk, Coordinator::log);
     let Some((transaction, entry)) = log.all_open().next() else {
-        let outcome = coordinator.and_then(Coordinator::last_decision).or(log.outcome(Transaction(1)));
+        let fallback = business.fallback_order().and_then(|order| log.outcome(order));
+        let outcome = coordinator.and_then(Coordinator::last_decision).or(fallback);
         return Progress { decision: outcome.map(second_phase), ..Progress::default() };
     };
     let announcing = coordinator.and_then(|coordinator| coordinator.second_phase(transaction));

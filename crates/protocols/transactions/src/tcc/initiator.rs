@@ -26,7 +26,7 @@ pub enum Stage {
 
 /// An order in flight.
 #[derive(Clone, Debug, Serialize)]
-struct InFlight {
+pub(super) struct InFlight {
     order: Order,
     stage: Stage,
 }
@@ -36,7 +36,7 @@ struct InFlight {
 pub struct Initiator {
     #[serde(skip)]
     settings: Settings,
-    orders: Orders<InFlight>,
+    pub(super) orders: Orders<InFlight>,
     /// The coordinator that it talks to.
     coordinator: NodeId,
     /// The outcome of its last order.
@@ -189,6 +189,14 @@ impl Role for Initiator {
         if let Timer::Call(transaction) = *timer {
             self.call_timed_out(transaction, turn);
         }
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let is_accepted = self.orders.request(key, turn);
+        if is_accepted {
+            self.place_orders(turn);
+        }
+        is_accepted
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {

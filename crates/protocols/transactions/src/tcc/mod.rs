@@ -40,6 +40,7 @@ use crate::components::atomic_commitment::{NAMES, name, participant, participant
 use crate::components::business::Business;
 use crate::components::database::Transaction;
 use crate::components::eventual::{self, Account, Probe, ServiceRows, Site};
+use crate::components::operations;
 use branch::Branch;
 use coordinator::{Coordinator, Rank};
 use faultline_check::{Extent, Measure, measures};
@@ -100,10 +101,12 @@ impl Definition for TryConfirmCancel {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["nothing-stays-reserved", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -143,7 +146,7 @@ impl Definition for TryConfirmCancel {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Initiator| &client.orders).or_else(|| narration::narrate(context))
     }
 
     /// Reservations block nobody, so their duration is reported separately from lock time.

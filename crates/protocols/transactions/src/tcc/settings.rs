@@ -122,6 +122,7 @@ impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
         Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
+            .sandboxed_if(self.is_sandbox)
     }
 
     /// How many branches an order has.
@@ -160,6 +161,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
             "take-over" => self.has_stand_by,
             _ => true,

@@ -9,7 +9,6 @@ use super::settings::Settings;
 use crate::components::atomic_commitment::cards::{self as shared, Vote, database_card};
 use crate::components::atomic_commitment::{COORDINATOR, participant_number};
 use crate::components::business::{Business, Site};
-use crate::components::database::Transaction;
 use crate::components::messaging::show::NodeAccess;
 use crate::components::order_cards::{Progress, acks, applied, decision, flagged, votes};
 use faultline_protocol::prelude::*;
@@ -49,7 +48,8 @@ fn vote(world: &World, site: &Site) -> Option<Vote> {
 
 fn progress(business: &Business, coordinator: Option<&Coordinator>, log: &CoordinatorDisk) -> Progress {
     let Some((transaction, run)) = coordinator.and_then(|coordinator| coordinator.runs.first()) else {
-        let logged = log.runs.values().find_map(|run| run.outcome).or(log.ended.outcome(Transaction(1)));
+        let fallback = business.fallback_order().and_then(|order| log.ended.outcome(order));
+        let logged = log.runs.values().find_map(|run| run.outcome).or(fallback);
         let outcome = coordinator.and_then(|coordinator| coordinator.last).or(logged);
         return Progress { decision: outcome.map(decision), ..Progress::default() };
     };

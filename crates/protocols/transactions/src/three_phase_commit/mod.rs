@@ -51,6 +51,8 @@ mod words;
 mod tests;
 
 use crate::components::atomic_commitment::nodes;
+use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
+use crate::components::operations;
 use client::Client;
 use coordinator::Coordinator;
 use faultline_protocol::prelude::*;
@@ -72,11 +74,13 @@ impl Definition for ThreePhaseCommit {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = words::CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -96,12 +100,17 @@ impl Definition for ThreePhaseCommit {
         Assumptions::with_clients::<Client>(topology).excluding(&["lose"])
     }
 
+    /// Non-triviality says nothing after a fault, and its monitor cannot tell a sandbox's operations from faults.
+    fn is_judged(settings: &Settings, property: &Property) -> bool {
+        !settings.is_sandbox || property.id != ABORT_HAS_A_REASON.id
+    }
+
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

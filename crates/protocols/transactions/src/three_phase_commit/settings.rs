@@ -162,6 +162,7 @@ impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
         Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
+            .sandboxed_if(self.is_sandbox)
     }
 
     /// Whether a termination protocol is enabled.
@@ -233,6 +234,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "orders" | "at-once" if self.is_sandbox => false,
             "at-once" => self.orders > 1,
             "refuse-in" => self.refuse.0.is_some(),
             "participant-timeout" => self.mistake != Mistake::ImpatientParticipants,

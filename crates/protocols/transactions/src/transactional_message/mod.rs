@@ -37,6 +37,7 @@ use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
+use crate::components::operations;
 use crate::components::ranges::Ranges;
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
@@ -66,10 +67,12 @@ impl Definition for TransactionalMessage {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &properties::PROPERTIES;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-message-is-settled", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -112,7 +115,7 @@ impl Definition for TransactionalMessage {
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client<Message>| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

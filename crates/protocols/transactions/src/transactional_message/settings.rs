@@ -175,7 +175,7 @@ pub enum Mistake {
 impl Settings {
     /// The business model.
     pub fn business(&self) -> Business {
-        messaging::business(self.rows, self.orders, self.refuse)
+        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox)
     }
 
     /// The check-back configuration.
@@ -251,6 +251,10 @@ impl Settings {
 
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
-        key != "at-once" || self.orders > 1
+        match key {
+            "orders" | "at-once" if self.is_sandbox => false,
+            "at-once" => self.orders > 1,
+            _ => true,
+        }
     }
 }

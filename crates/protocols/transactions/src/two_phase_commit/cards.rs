@@ -84,7 +84,8 @@ fn is_blocked(
 
 fn coordinator_card(business: &Business, coordinator: Option<&Coordinator>, log: &Log) -> Card {
     let Some((transaction, stage)) = coordinator.and_then(Coordinator::oldest) else {
-        let logged = log.unacknowledged().next().map(|(_, outcome)| outcome).or(log.outcome(Transaction(1)));
+        let fallback = business.fallback_order().and_then(|order| log.outcome(order));
+        let logged = log.unacknowledged().next().map(|(_, outcome)| outcome).or(fallback);
         let outcome = coordinator.and_then(Coordinator::last_decision).or(logged);
         return business.coordinator_card(Progress { decision: outcome.map(decision), ..Progress::default() });
     };

@@ -66,6 +66,14 @@ impl Role for Client {
         }
     }
 
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let is_accepted = self.orders.request(key, turn);
+        if is_accepted {
+            self.place_orders(turn);
+        }
+        is_accepted
+    }
+
     fn face(&self, _disk: &Diskless) -> NodeStatus {
         self.orders.status()
     }

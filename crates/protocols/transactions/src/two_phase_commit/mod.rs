@@ -38,8 +38,10 @@ mod tests;
 mod words;
 
 use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
+use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
 use crate::components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
 use crate::components::database::{Database, Stored, Transaction};
+use crate::components::operations;
 use client::Client;
 use coordinator::Coordinator;
 use faultline_protocol::prelude::*;
@@ -92,11 +94,13 @@ impl Definition for TwoPhaseCommit {
     const MODELLED: &'static [Text] = words::MODELLED;
     const NOT_MODELLED: &'static [Text] = words::NOT_MODELLED;
     const INTERVENTIONS: &'static [CustomFault] = CUSTOM_FAULTS;
+    const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const PROPERTIES: &'static [Property] = &PROPERTY_LIST;
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] =
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -116,12 +120,17 @@ impl Definition for TwoPhaseCommit {
         Assumptions::with_clients::<Client>(topology).excluding(&["force-abort", "force-commit", "lose"])
     }
 
+    /// Non-triviality says nothing after a fault, and its monitor cannot tell a sandbox's operations from faults.
+    fn is_judged(settings: &Settings, property: &Property) -> bool {
+        !settings.is_sandbox || property.id != ABORT_HAS_A_REASON.id
+    }
+
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {
-        narration::narrate(context)
+        operations::narrate(context, |client: &Client| &client.orders).or_else(|| narration::narrate(context))
     }
 
     fn cards(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Card> {

@@ -127,6 +127,7 @@ impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
         Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
+            .sandboxed_if(self.is_sandbox)
     }
 
     /// An error if the settings are incompatible.
@@ -137,7 +138,8 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "at-once" | "lock-wait" => self.orders > 1,
+            "orders" | "at-once" if self.is_sandbox => false,
+            "at-once" | "lock-wait" => self.business().orders > 1,
             "inquiry-retry" => {
                 self.inquiry || matches!(self.mistake, Mistake::PreparedTimeoutAbort | Mistake::PreparedTimeoutCommit)
             }

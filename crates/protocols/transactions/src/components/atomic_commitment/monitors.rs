@@ -4,6 +4,7 @@ use super::observer::{Observation, Observed, Observer};
 use super::{COORDINATOR, Probe, title};
 use crate::components::business::Business;
 use crate::components::database::{Database, Transaction, TransactionState};
+use crate::components::orders::Unanswered;
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -316,13 +317,13 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
 
 /// The client's first order without a result.
 #[derive(Clone, Default, Serialize)]
-pub struct Answered(Outstanding<Transaction>);
+pub struct Answered(Unanswered);
 
 impl<P: Probe> Watch<P> for Answered {
     fn judge(&mut self, view: &View, _observations: &[Observation]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return MonitorOutput::Unchanged };
-        self.0.evaluate(waiting, |transaction| {
+        self.0.evaluate(view, waiting, |transaction| {
             say!("the client has no result for order {transaction:#}", "客户端不知道订单 {transaction:#} 的结果")
         })
     }

@@ -4,6 +4,7 @@ use super::ledger::imbalance_yuan;
 use super::service_rows::{Levels, Operation, Posting, Written};
 use super::{Probe, service_amount, service_name};
 use crate::components::database::{RowNumber, Transaction};
+use crate::components::orders::Unanswered;
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -374,13 +375,13 @@ impl<P: Probe> Watch<P> for Conserved {
 
 /// The first order without a result.
 #[derive(Clone, Default, Serialize)]
-pub struct Answered(Outstanding<Transaction>);
+pub struct Answered(Unanswered);
 
 impl<P: Probe> Watch<P> for Answered {
     fn check(&mut self, view: &View, _postings: &[Posting]) -> MonitorOutput {
         let asked = view.step.kind.is_event().then(|| P::unanswered(view, view.step.node)).flatten();
         let Some(waiting) = asked else { return MonitorOutput::Unchanged };
-        self.0.evaluate(waiting, |transaction| {
+        self.0.evaluate(view, waiting, |transaction| {
             say!("the initiator has no result for order {transaction:#}", "发起方还不知道订单 {transaction:#} 的结果")
         })
     }

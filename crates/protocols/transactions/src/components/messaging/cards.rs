@@ -23,7 +23,7 @@ pub fn sender_card(business: Business, books: &ServiceRows, unsent: Option<Trans
     let band = if unsent.is_some() {
         let label = Text::new("committed, message pending", "已提交，消息待处理");
         business.band(BandKind::Held, unsent, label, Text::new("pending", "待处理"))
-    } else if has_refused {
+    } else if has_refused && (!business.is_sandbox() || books.last().is_none()) {
         let label = Text::new("aborted: out of stock", "已回滚：库存不足");
         Some(Band::new(BandKind::Value, label, applied(Outcome::Abort)))
     } else {

@@ -42,7 +42,7 @@ pub struct Client<M> {
     #[serde(skip)]
     setup: Setup,
     /// Attempt counts of outstanding orders.
-    orders: Orders<u32>,
+    pub(crate) orders: Orders<u32>,
     #[serde(skip)]
     messages: PhantomData<fn() -> M>,
 }
@@ -70,7 +70,7 @@ impl<M: Carries<Message>> Client<M> {
         let (primary, fallback) = self.setup.services;
         let service = if *attempts % 2 == 0 { primary } else { fallback };
         *attempts += 1;
-        let order = Order::drawn(transaction.0, self.setup.business.rows, |purpose, name| turn.draw(purpose, name));
+        let order = self.orders.content(transaction, turn);
         turn.send_connected(service, M::carrying(Message::Order { transaction, order }));
         turn.set(AnswerTimeout(transaction), self.setup.answer_timeout);
     }
@@ -101,6 +101,14 @@ impl<M: Carries<Message>> Role for Client<M> {
 
     fn fire(&mut self, timer: &AnswerTimeout, turn: &mut Turn<Self>) {
         self.place(timer.0, turn);
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let is_accepted = self.orders.request(key, turn);
+        if is_accepted {
+            self.place_orders(turn);
+        }
+        is_accepted
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
