@@ -11,6 +11,8 @@ const BANDED_REQUESTS_MAX: u32 = 12;
 /// Client state that only its card uses.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Recent {
+    /// How many requests it has begun since it started.
+    pub requests: u32,
     /// When its latest request began.
     pub called: LocalTime,
     /// The last response, and when it arrived.
@@ -40,7 +42,8 @@ impl Clients {
         let value = client.and_then(|client| client.recent.value);
         let mut counter = value.map_or(FieldValue::Absent, |value| FieldValue::Text(literal(value)));
         let mut card = Card::new(Icon::Client);
-        let waits = client.is_some_and(|client| client.is_waiting && client.setup.wanted <= BANDED_REQUESTS_MAX);
+        let has_bands = |setup: Setup| setup.is_on_demand() || setup.wanted <= BANDED_REQUESTS_MAX;
+        let waits = client.is_some_and(|client| client.is_waiting && has_bands(client.setup));
         if waits {
             card.band = Some(waiting_band());
         } else if let Some((value, client)) = value.zip(client.filter(|client| !client.is_waiting))
@@ -51,7 +54,7 @@ impl Clients {
             card = card.band(Some(Band::new(BandKind::Wrong, label, values.clone()))).alert(Some(alert));
             counter = FieldValue::Wrong(values);
         }
-        let requests = client.map(|client| literal(client.number));
+        let requests = client.map(|client| literal(client.recent.requests));
         card.with(COUNTER, counter).optional(Text::new("requests", "请求数"), requests)
     }
 

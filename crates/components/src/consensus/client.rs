@@ -39,7 +39,7 @@ pub struct Setup {
     pub name: &'static str,
     /// Whether it reads the counter; otherwise it increments it.
     pub reads: bool,
-    /// The number of requests.
+    /// The number of requests, or [`Setup::ON_DEMAND`].
     pub wanted: u32,
     pub servers: u8,
     /// The server to try first, clamped to the valid range.
@@ -54,6 +54,27 @@ pub struct Setup {
     /// The retry delay while there is no leader.
     pub again: Span,
 }
+
+impl Setup {
+    /// In a sandbox, a client sends one request for each [`REQUEST`] operation.
+    pub const ON_DEMAND: u32 = u32::MAX;
+
+    pub(super) fn is_on_demand(&self) -> bool {
+        self.wanted == Setup::ON_DEMAND
+    }
+}
+
+/// A client's operation in a sandbox.
+pub const REQUEST: CustomFault = CustomFault {
+    key: "request",
+    name: Text::new("Send a request", "发送请求"),
+    help: Text::new(
+        "The client sends its next request, and retries it until it gets a response.",
+        "客户端发送下一个请求，并不断重试，直到收到响应。",
+    ),
+    applies: |node, topology| !super::is_server(node, topology),
+    arguments: &[],
+};
 
 /// A closed-loop client: it has one request outstanding, and retries it until it gets a response.
 #[derive(Clone, Serialize)]
@@ -90,7 +111,14 @@ impl<M: ClientMessages> Client<M> {
 
     /// Whether all of its requests have completed.
     fn is_done(&self) -> bool {
-        self.number >= self.setup.wanted && !self.is_waiting()
+        (self.setup.is_on_demand() || self.number >= self.setup.wanted) && !self.is_waiting()
+    }
+
+    fn begin_request(&mut self, now: LocalTime) {
+        self.number += 1;
+        self.told = None;
+        self.recent.called = now;
+        self.recent.requests += 1;
     }
 
     fn send_request(&self, turn: &mut Turn<Self>) {
@@ -115,7 +143,9 @@ impl<M: ClientMessages> Role for Client<M> {
         let first = NodeId(setup.first.clamp(1, setup.servers));
         // Offset the reads so that they fall between the writes.
         let offset = if setup.reads { setup.interval.as_micros() / 2 } else { 0 };
-        turn.set(M::NEXT, setup.begins + Span::micros(offset));
+        if !setup.is_on_demand() {
+            turn.set(M::NEXT, setup.begins + Span::micros(offset));
+        }
         let recent = Recent { has_restarted: turn.now() > LocalTime::default(), ..Recent::default() };
         Client { setup: *setup, number: 0, told: None, server: first, next: first, recent, messages: PhantomData }
     }
@@ -128,7 +158,7 @@ impl<M: ClientMessages> Role for Client<M> {
                 self.recent.answered = turn.now();
                 self.server = from;
                 turn.cancel(M::PATIENCE);
-                if self.number < self.setup.wanted {
+                if !self.is_done() {
                     turn.set(M::NEXT, self.setup.interval);
                 }
             }
@@ -148,14 +178,24 @@ impl<M: ClientMessages> Role for Client<M> {
 
     fn fire(&mut self, timer: &M::Timer, turn: &mut Turn<Self>) {
         match timer.kind() == M::NEXT.kind() {
-            true => {
-                self.number += 1;
-                self.told = None;
-                self.recent.called = turn.now();
-            }
+            true => self.begin_request(turn.now()),
             false => self.try_next_server(),
         }
         self.send_request(turn);
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        if key != REQUEST.key || !self.setup.is_on_demand() || self.is_waiting() {
+            return false;
+        }
+
+        // Servers would take a reused serial number for a retry, so a restarted client continues from its clock.
+        if self.recent.has_restarted && self.number == 0 {
+            self.number = (turn.now().as_micros() / 1_000).min(u64::from(u32::MAX / 2)) as u32;
+        }
+        self.begin_request(turn.now());
+        self.send_request(turn);
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
@@ -176,10 +216,11 @@ pub fn narrate<M: ClientMessages>(context: &EventContext, _name: fn(NodeId) -> &
         StepKind::Fire(_) if context.fired::<M::Timer>()?.kind() != M::NEXT.kind() => {
             Some(say!("{me} has not received a result and retries on {server}", "{me:#}未收到结果，向{server:#}重试"))
         }
-        StepKind::Fire(_) if client.setup.reads => {
+        StepKind::Strike(_) if context.sent::<M>().next().is_none() => None,
+        StepKind::Fire(_) | StepKind::Strike(_) if client.setup.reads => {
             Some(say!("{me} sends a read request to {server}", "{me:#}向{server:#}发送读请求"))
         }
-        StepKind::Fire(_) => {
+        StepKind::Fire(_) | StepKind::Strike(_) => {
             Some(say!("{me} asks {server} to increment the counter", "{me:#}请求{server:#}给计数器加一"))
         }
         StepKind::Deliver(_) => match context.delivered::<M>()?.answer()? {

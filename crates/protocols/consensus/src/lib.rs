@@ -10,6 +10,8 @@ pub mod leaders;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod raft;
+#[cfg(test)]
+mod sandbox_tests;
 
 faultline_protocol::family![paxos::Paxos, multi_paxos::MultiPaxos, raft::Raft,];
 

@@ -31,7 +31,7 @@ mod words;
 
 use faultline_check::measure::Measure;
 use faultline_components::consensus::cards::client_title;
-use faultline_components::consensus::client::Client;
+use faultline_components::consensus::client::{Client, REQUEST};
 use faultline_components::consensus::history::history;
 use faultline_components::consensus::measures::{measures, timeline};
 use faultline_components::consensus::parameters::disk;
@@ -89,6 +89,8 @@ impl Definition for MultiPaxos {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["answered", "caught-up"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[REQUEST];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -61,6 +61,13 @@ fn server(context: &EventContext) -> Option<Text> {
             )),
             _ => None,
         },
+        StepKind::Strike(_) if after.settings.is_sandbox && after.number() > before.number() => {
+            let number = after.number()?;
+            Some(say!(
+                "{me} times out early and starts phase 1 with proposal number {number}",
+                "{me:#}提前超时，以编号 {number} 发起 Prepare"
+            ))
+        }
         StepKind::Durable(_) => durable(context, after),
         StepKind::Deliver(message) => {
             let message = context.trace.message(message);

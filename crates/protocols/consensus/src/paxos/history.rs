@@ -1,6 +1,7 @@
 //! The client history, checked against a write-once register.
 
 use super::message::{Message, Timer};
+use super::proposer::Record;
 use super::rules::Value;
 use super::settings::Settings;
 use faultline_check::linearizable;
@@ -18,8 +19,13 @@ const NIL: &str = "nil";
 
 /// The value requested in this step. Every round repeats the request.
 pub fn requested_in(step: Step, trace: &Trace) -> Option<Value> {
-    let StepKind::Fire(timer) = step.kind else { return None };
-    (trace.local(timer).payload.get() == Some(&Timer::NewRound)).then(|| Value::wanted_of(step.node.0 + 1))
+    let starts_round = match step.kind {
+        StepKind::Fire(timer) => trace.local(timer).payload.get() == Some(&Timer::NewRound),
+        // An operation starts a round without a timer.
+        StepKind::Write(record) => trace.local(record).payload.get::<Record>().is_some(),
+        _ => false,
+    };
+    starts_round.then(|| Value::wanted_of(step.node.0 + 1))
 }
 
 /// The value announced in this step, which is also the response to the client.

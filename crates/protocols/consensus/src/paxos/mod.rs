@@ -24,6 +24,7 @@ mod history;
 mod measures;
 pub mod message;
 mod narration;
+mod operations;
 mod panels;
 pub mod properties;
 pub mod proposer;
@@ -73,6 +74,8 @@ impl Definition for Paxos {
     const TERMS: &'static [Term] = words::TERMS;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["a-value-is-chosen"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[operations::PROPOSE, operations::TIME_OUT];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {
@@ -97,6 +100,11 @@ impl Definition for Paxos {
 
     fn assumptions(_settings: &Settings, _topology: &Topology) -> Assumptions {
         Assumptions::default().excluding(&["garble"])
+    }
+
+    /// In a sandbox, nothing has to be chosen, because the user may never propose.
+    fn is_judged(settings: &Settings, property: &Property) -> bool {
+        !settings.is_sandbox || property.id != properties::property::CHOSEN.id
     }
 
     fn number(subject: Subject) -> String {

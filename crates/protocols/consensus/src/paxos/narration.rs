@@ -27,6 +27,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             Message::Chosen { value, .. } => Some(event.missed_notification(*value)),
             _ => None,
         },
+        StepKind::Strike(_) if context.writes("round") => event.fire(Timer::NewRound),
         StepKind::Fire(timer) => event.fire(*context.trace.local(timer).payload.get()?),
         _ => None,
     }
@@ -45,6 +46,10 @@ impl Event<'_> {
             let own = proposer.own();
             let round = last.0;
             return Some(match (round, proposer.settings().mistake) {
+                _ if proposer.settings().is_sandbox => say!(
+                    "{here} starts and waits for a request to propose {own}",
+                    "{here:#}启动，等待提议 {own} 的请求"
+                ),
                 (0, _) if proposer.settings().proposers == 1 => {
                     say!("{here} receives a client request to propose {own}", "{here:#}收到客户端请求，准备提议 {own}")
                 }

@@ -2,6 +2,7 @@
 //! may use any quorum. When preempted, the proposer retries with a higher number.
 
 use super::message::{Message, Timer};
+use super::operations::{PROPOSE, TIME_OUT};
 use super::rules::{Number, Proposal, Value, value_to_propose};
 use super::settings::{Mistake, Retry, Settings};
 use faultline_protocol::prelude::*;
@@ -203,14 +204,16 @@ impl Role for Proposer {
     type Durable = LastRound;
     type Setup = (Settings, u8);
 
-    /// The request arrives at its configured time, or immediately after a restart.
+    /// The request arrives at its configured time, or immediately after a restart. In a sandbox, the user sends it.
     fn start((settings, id): &(Settings, u8), turn: &mut Turn<Self>) -> Self {
         let round = match settings.mistake {
             Mistake::ReuseNumber => 0,
             _ => turn.disk().0,
         };
         let running = turn.now().since(LocalTime::default());
-        turn.set(Timer::NewRound, settings.starts(*id).max(running) - running);
+        if !settings.is_sandbox {
+            turn.set(Timer::NewRound, settings.starts(*id).max(running) - running);
+        }
         Proposer { settings: *settings, id: *id, round, stage: Stage::Waits }
     }
 
@@ -228,6 +231,15 @@ impl Role for Proposer {
             Timer::NewRound => self.start_round(turn),
             Timer::AskAgain => self.send_requests(turn),
         }
+    }
+
+    fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let possible = if self.number().is_some() { TIME_OUT.key } else { PROPOSE.key };
+        let starts = self.settings.is_sandbox && key == possible;
+        if starts {
+            self.start_round(turn);
+        }
+        starts
     }
 
     fn face(&self, _disk: &LastRound) -> NodeStatus {

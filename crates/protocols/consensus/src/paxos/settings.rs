@@ -193,6 +193,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "p2-starts" | "p3-starts" if self.is_sandbox => false,
             "back-off" => self.retry != Retry::AtOnce,
             "p2-starts" => self.proposers >= 2,
             "p3-starts" => self.proposers >= 3,

@@ -38,7 +38,7 @@ mod words;
 
 use faultline_check::measure::Measure;
 use faultline_components::consensus::cards::client_title;
-use faultline_components::consensus::client::Client;
+use faultline_components::consensus::client::{Client, REQUEST};
 use faultline_components::consensus::measures::{measures, timeline};
 use faultline_components::consensus::parameters::disk;
 use faultline_components::consensus::{is_server, members, server};
@@ -122,6 +122,8 @@ impl Definition for Raft {
         &["healthy-leader-stays", "answered", "elections-go-on", "replication-goes-on"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["election", "heartbeat"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[REQUEST];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
@@ -154,7 +156,11 @@ impl Definition for Raft {
     }
 
     fn is_judged(settings: &Settings, property: &Property) -> bool {
-        property.id != properties::LEASE_REVOCATION.id || settings.reads == settings::Reads::Lease
+        match property.id {
+            id if id == properties::LEASE_REVOCATION.id => settings.reads == settings::Reads::Lease,
+            // In a sandbox, the user deposes healthy leaders on purpose.
+            id => id != properties::LEADER_STABILITY.id || !settings.is_sandbox,
+        }
     }
 
     fn holds_without_timing(settings: &Settings, property: &Property) -> bool {

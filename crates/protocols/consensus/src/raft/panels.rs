@@ -52,7 +52,7 @@ pub fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec
         quorums: quorums(&replicas, leader, context),
         broken: first_violation(&replicas),
     });
-    let has_clients = settings.commands + settings.queries > 0;
+    let has_clients = settings.is_sandbox || settings.commands + settings.queries > 0;
     let history = has_clients.then(|| Panel::History(history::<Message>(context)));
     [Some(logs), history].into_iter().flatten().collect()
 }

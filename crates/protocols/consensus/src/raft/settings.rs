@@ -331,10 +331,11 @@ pub enum Mistake {
 impl Settings {
     /// The setup of the writing or the reading client.
     pub fn client(&self, name: &'static str, reads: bool) -> client::Setup {
+        let scripted = if reads { self.queries } else { self.commands };
         client::Setup {
             name,
             reads,
-            wanted: if reads { self.queries } else { self.commands },
+            wanted: if self.is_sandbox { client::Setup::ON_DEMAND } else { scripted },
             servers: self.servers,
             first: if reads && self.reads_at > 0 { self.reads_at } else { self.first },
             begins: client::after_election(self.election, self.latency, self.fsync),
@@ -363,6 +364,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "commands" | "interval" if self.is_sandbox => false,
             "interval" => self.commands > 1 || self.queries > 0,
             "reads-at" => self.queries > 0,
             "lease" => self.reads == Reads::Lease,

@@ -94,7 +94,10 @@ fn server(context: &EventContext) -> Option<Text> {
         });
     }
     match step.kind {
-        StepKind::Fire(_) => timer(context, after),
+        StepKind::Fire(_) => timer(context, context.fired()?, after),
+        StepKind::Strike(_) if after.is_in_sandbox() && (term > before.term() || context.sends("pre-vote")) => {
+            timer(context, &Timer::Election, after)
+        }
         StepKind::Durable(_) => durable(context, after),
         StepKind::Deliver(message) => {
             let message = context.trace.message(message);
@@ -202,10 +205,10 @@ fn unchecked_commit(context: &EventContext, before: &Server, after: &Server) -> 
     })
 }
 
-fn timer(context: &EventContext, after: &Server) -> Option<Text> {
+fn timer(context: &EventContext, fired: &Timer, after: &Server) -> Option<Text> {
     let me = context.display_name(context.step().node);
     let term = after.term();
-    match (context.fired::<Timer>()?, &after.standing) {
+    match (fired, &after.standing) {
         (Timer::Election, RaftState::PreCandidate { .. }) => {
             Some(say!("{me} times out waiting for a leader and sends PreVote", "{me:#}选举超时，发起 PreVote"))
         }

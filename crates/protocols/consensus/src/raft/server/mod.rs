@@ -83,6 +83,10 @@ impl Server {
         self.settings.mistake == mistake
     }
 
+    pub(super) fn is_in_sandbox(&self) -> bool {
+        self.settings.is_sandbox
+    }
+
     pub fn term(&self) -> u32 {
         self.written.term
     }
