@@ -10,6 +10,8 @@ pub mod leader_follower;
 pub mod merging_replicas;
 pub mod partitioned_register;
 pub mod quorum_store;
+#[cfg(test)]
+mod sandbox_tests;
 
 faultline_protocol::family![
     leader_follower::LeaderFollower,

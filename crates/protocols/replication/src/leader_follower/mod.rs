@@ -43,6 +43,7 @@ mod tests;
 mod words;
 
 use crate::components::register;
+use crate::components::register::operations::{BURST, SERVER, read, write};
 use faultline_check::Measure;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
@@ -80,6 +81,8 @@ impl Definition for LeaderFollower {
     const KEY_TIMEOUTS: &'static [&'static str] = &["wait-limit", "timeout"];
     const NATURAL_LIMITS: &'static [&'static str] = &["writes"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER), BURST];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -59,6 +59,10 @@ impl Clients {
 
 /// The workload of the client with this zero-based index.
 pub fn plan(settings: &Settings, place: u8) -> Plan {
+    if settings.is_sandbox {
+        return Plan::on_demand(place, settings.clients.count(), settings.server(settings.followers));
+    }
+
     let [s1, s2, s3] = [0, 1, 2].map(|place| settings.server(place));
     let at = |millis, verb, server| Planned::at(Span::millis(millis), verb, server);
     let after = |millis, verb, server| Planned::after(Span::millis(millis), verb, server);

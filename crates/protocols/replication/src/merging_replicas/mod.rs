@@ -58,6 +58,7 @@ impl Definition for MergingReplicas {
     const INTERVENTIONS: &'static [CustomFault] = words::INTERVENTIONS;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

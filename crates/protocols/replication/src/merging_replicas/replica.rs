@@ -76,7 +76,9 @@ impl Role for Replica {
             replica.snapshot = snapshot;
             replica.await_peers(settings.peers(turn.me()), turn);
         }
-        replica.schedule_update(turn);
+        if !settings.is_sandbox {
+            replica.schedule_update(turn);
+        }
         replica
     }
 

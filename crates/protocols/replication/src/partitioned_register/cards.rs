@@ -47,12 +47,13 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
 }
 
 /// Whether every replica has dropped an acknowledged write for one that was not concurrent and had not seen it. This is
-/// exact for scripts, which have at most two writes.
+/// exact for scripts, which have at most two writes. With more, it reports a loss only until the next write.
 fn is_lost(value: u32, replicas: &[StoredReplica], clients: &Clients) -> bool {
     let versions = || replicas.iter().filter_map(|replica| replica.disk.content.version);
     let accounts = |held: Version| {
         let is_ordered = clients.precedes(value, held.value) || clients.precedes(held.value, value);
-        held.value == value || held.replaces == Some(value) || !is_ordered
+        let may_have_seen = held.replaces.is_some_and(|replaced| !clients.precedes(replaced, value));
+        held.value == value || may_have_seen || !is_ordered
     };
     versions().next().is_some() && !versions().any(accounts)
 }

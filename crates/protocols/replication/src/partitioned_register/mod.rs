@@ -45,6 +45,7 @@ pub mod settings;
 mod tests;
 mod words;
 
+use crate::components::register::operations::{read, write};
 use crate::components::register::{self, Client, properties::LINEARIZABLE};
 use faultline_check::Measure;
 use faultline_protocol::prelude::*;
@@ -76,6 +77,8 @@ impl Definition for PartitionedRegister {
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[read(&[]), write(&[])];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -7,6 +7,10 @@ use faultline_protocol::prelude::*;
 
 /// The plans of c1 and c2.
 pub(super) fn plans(settings: &Settings) -> [Plan; 2] {
+    if settings.is_sandbox {
+        return [Plan::on_demand(0, 2, S1), Plan::on_demand(1, 2, S2)];
+    }
+
     let at = |millis, verb, server| Planned::at(Span::millis(millis), verb, server);
     let then = |verb, server| Planned::after(Span::millis(5), verb, server);
     let scripts = |first: &[Planned], second: &[Planned]| [Plan::Script(first.into()), Plan::Script(second.into())];

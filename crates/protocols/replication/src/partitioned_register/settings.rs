@@ -198,6 +198,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
+            "clients" | "requests" if self.is_sandbox => false,
             "lease" => self.way == Strategy::Lease,
             "requests" => self.clients == Clients::Load,
             _ => true,

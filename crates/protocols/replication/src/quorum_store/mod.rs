@@ -34,6 +34,7 @@ mod tests;
 pub mod versions;
 mod words;
 
+use crate::components::register::operations::{SERVER, read, write};
 use crate::components::register::properties::LINEARIZABLE;
 use crate::components::register::{self, Client};
 use delays::Delays;
@@ -71,6 +72,8 @@ impl Definition for QuorumStore {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["available", "no-hints-left"];
     const KEY_TIMEOUTS: &'static [&'static str] = &["hint-window", "gc-grace"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
+    const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER)];
+    const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -26,6 +26,10 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     let event = match context.step().kind {
         StepKind::Deliver(index) => scene.delivered(context.trace.message(index).name.from, context.delivered()?),
         StepKind::Fire(_) => scene.fired(context.fired()?),
+        StepKind::Strike(_) if after.settings().is_sandbox && context.sends("fetch") => Some(say!(
+            "{me} starts an anti-entropy repair and asks every replica for its version",
+            "{me:#}发起反熵修复，向所有副本查询各自的版本"
+        )),
         StepKind::Durable(_) => Some(scene.persisted(context.durable()?)),
         _ => None,
     };

@@ -50,6 +50,12 @@ impl Clients {
 
 /// A plan for each client. A single writer uses a non-replica coordinator, if there is one.
 pub(super) fn plans(settings: &Settings) -> Vec<Plan> {
+    if settings.is_sandbox {
+        let clients = settings.clients.count();
+        let last = settings.server(settings.servers() - 1);
+        return (0..clients).map(|place| Plan::on_demand(place, clients, last)).collect();
+    }
+
     use Verb::{Delete, Read, Write};
     let at = Planned::at;
     let after = Planned::after;

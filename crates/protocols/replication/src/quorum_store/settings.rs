@@ -177,6 +177,14 @@ pub enum Mistake {
 
 impl Settings {
     pub(super) fn conflict(&self) -> Option<Text> {
+        // The other workloads change what the properties mean.
+        if self.is_sandbox && !matches!(self.clients, Clients::WriteRead | Clients::TwoWriters) {
+            return Some(Text::new(
+                "a sandbox requires clients=write-read or clients=two-writers",
+                "沙盒需要 clients=write-read 或 clients=two-writers",
+            ));
+        }
+
         let Settings { n, r, w, .. } = self;
         (r.max(w) > n)
             .then(|| say!("R = {r} and W = {w} must not exceed N = {n}", "R = {r} 和 W = {w} 都不能大于 N = {n}"))
@@ -226,7 +234,7 @@ impl Settings {
     /// Whether the parameter can affect a run, given the others.
     pub(super) fn applies(&self, key: &str) -> bool {
         match key {
-            "wait" => self.clients != Clients::Load,
+            "wait" => !self.is_sandbox && self.clients != Clients::Load,
             "requests" => matches!(self.clients, Clients::Staleness | Clients::Load),
             "latency" | "fsync" => self.delays == Delays::Plain,
             "latency-model" => self.delays == Delays::Plain || self.distance > Span::ZERO,

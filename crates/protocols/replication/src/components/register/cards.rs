@@ -20,17 +20,21 @@ struct Completed {
     ended: LocalTime,
 }
 
-/// A client's last two reads and last two writes or deletes, the oldest first.
+/// A client's last two reads and last two writes or deletes, the oldest first. In a sandbox, all of its requests.
 #[derive(Clone, Default)]
 pub(super) struct Recent(Vec<Completed>);
 
 impl Recent {
-    pub fn record(&mut self, verb: Verb, reply: Reply, called: LocalTime, ended: LocalTime) {
+    /// Makes room for another request of this kind.
+    pub fn evict(&mut self, verb: Verb) {
         let is_same_kind = |other: &Completed| (other.verb == Verb::Read) == (verb == Verb::Read);
         let mut same_kind = self.0.iter().enumerate().filter(|(_, other)| is_same_kind(other));
         if let (Some((oldest, _)), Some(_)) = (same_kind.next(), same_kind.next()) {
             self.0.remove(oldest);
         }
+    }
+
+    pub fn record(&mut self, verb: Verb, reply: Reply, called: LocalTime, ended: LocalTime) {
         self.0.push(Completed { verb, reply, called, ended });
     }
 }
@@ -91,7 +95,7 @@ impl<'a> Clients<'a> {
             Plan::Script(script) if script.len() <= SCRIPT_LENGTH_MAX => {
                 self.may_delete |= script.iter().any(|planned| planned.verb == Verb::Delete);
             }
-            _ => self.is_load = true,
+            plan => self.is_load |= plan.as_on_demand().is_none(),
         }
         self.open.extend(state.open.map(|verb| (client, verb)));
         let clock = world.clock(client);

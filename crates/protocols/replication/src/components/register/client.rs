@@ -2,7 +2,8 @@
 
 use super::calls::{Reply, listed};
 use super::cards::{ClientState, Recent};
-use super::{CarriesRegister, Message, Plan, Session, Timer, Verb};
+use super::operations::BURST_LENGTH;
+use super::{CarriesRegister, Load, Message, Plan, Session, Timer, Verb};
 use faultline_protocol::prelude::*;
 use std::sync::Arc;
 
@@ -32,6 +33,12 @@ pub struct Client<M: CarriesRegister> {
     called: LocalTime,
     #[serde(skip)]
     recent: Arc<Recent>,
+    /// In a sandbox: the sequence number of the next written value.
+    #[serde(skip)]
+    sequence: u32,
+    /// In a sandbox: the servers of a burst's remaining writes.
+    #[serde(skip)]
+    burst: Vec<NodeId>,
 }
 
 impl<M: CarriesRegister> Client<M> {
@@ -55,7 +62,32 @@ impl<M: CarriesRegister> Client<M> {
 
     fn send_request(&mut self, turn: &mut Turn<Self>) {
         let request = self.setup.plan.request(self.number, &|purpose, name| turn.draw(purpose, name));
-        let Some((verb, server)) = request else { return };
+        if let Some((verb, server)) = request {
+            self.send(verb, server, turn);
+        }
+    }
+
+    fn read_now(&mut self, server: NodeId, turn: &mut Turn<Self>) {
+        self.number += 1;
+        self.send(Verb::Read, server, turn);
+    }
+
+    fn write_now(&mut self, load: Load, server: NodeId, turn: &mut Turn<Self>) {
+        self.number += 1;
+        self.send(Verb::Write(load.value(self.sequence)), server, turn);
+        self.sequence += 1;
+    }
+
+    fn continue_burst(&mut self, turn: &mut Turn<Self>) {
+        if self.last != Some(Reply::Done) {
+            self.burst.clear();
+        }
+        if let Some((load, server)) = self.setup.plan.as_on_demand().zip(self.burst.pop()) {
+            self.write_now(load, server, turn);
+        }
+    }
+
+    fn send(&mut self, verb: Verb, server: NodeId, turn: &mut Turn<Self>) {
         self.open = Some(verb);
         self.called = turn.now();
         turn.set(Timer::Timeout, self.setup.timeout);
@@ -64,11 +96,16 @@ impl<M: CarriesRegister> Client<M> {
 
     fn complete(&mut self, reply: Reply, turn: &mut Turn<Self>) {
         if let Some(verb) = self.open {
-            Arc::make_mut(&mut self.recent).record(verb, reply.clone(), self.called, turn.now());
+            let recent = Arc::make_mut(&mut self.recent);
+            if self.setup.plan.as_on_demand().is_none() {
+                recent.evict(verb);
+            }
+            recent.record(verb, reply.clone(), self.called, turn.now());
         }
         self.open = None;
         self.last = Some(reply);
         self.schedule_next(Some(self.number), turn);
+        self.continue_burst(turn);
     }
 }
 
@@ -88,7 +125,14 @@ impl<M: CarriesRegister> Role for Client<M> {
             must_write_again: false,
             called: turn.now(),
             recent: Arc::default(),
+            sequence: 0,
+            burst: Vec::new(),
         };
+        if setup.plan.as_on_demand().is_some() {
+            // Request numbers and values must not repeat after a restart, so they continue from the clock.
+            client.number = (turn.now().as_micros() / 1_000).min(u64::from(u32::MAX / 16)) as u32;
+            client.sequence = client.number;
+        }
         client.schedule_next(None, turn);
         client
     }
@@ -112,6 +156,22 @@ impl<M: CarriesRegister> Role for Client<M> {
                 self.complete(Reply::TimedOut, turn);
             }
         }
+    }
+
+    fn intervene(&mut self, key: &str, arguments: &[u32], turn: &mut Turn<Self>) -> bool {
+        let Some(load) = self.setup.plan.as_on_demand().filter(|_| self.open.is_none()) else { return false };
+        let Some(server) = load.chosen_server(arguments) else { return false };
+
+        match key {
+            "read" => self.read_now(server, turn),
+            "write" => self.write_now(load, server, turn),
+            "burst" => {
+                self.burst = vec![server; usize::from(BURST_LENGTH - 1)];
+                self.write_now(load, server, turn);
+            }
+            _ => return false,
+        }
+        true
     }
 
     fn face(&self, _disk: &Diskless) -> NodeStatus {
@@ -144,12 +204,16 @@ pub fn narrate<M: CarriesRegister>(context: &EventContext) -> Option<Text> {
     let me = &context.display_name(context.step().node);
     let was_pending = context.ran::<Client<M>>().and_then(|(before, _)| before.open);
     match (context.step().kind, was_pending, after.open) {
-        (StepKind::Fire(_), None, Some(verb)) => {
+        (StepKind::Fire(_) | StepKind::Strike(_), None, Some(verb)) => {
             Some(narrate_request(me, verb, &context.display_name(context.sent::<M>().next()?.0)))
         }
         (StepKind::Fire(_) | StepKind::Deliver(_), Some(verb), None) => {
             Some(narrate_reply(me, verb, after.last.as_ref()?))
         }
+        (StepKind::Deliver(_), Some(Verb::Write(done)), Some(Verb::Write(next))) if done != next => Some(say!(
+            "{me}'s write of x = {done} is acknowledged, and it goes on to write x = {next}",
+            "{me:#}收到 x = {done} 的写入确认，接着写入 x = {next}"
+        )),
         (StepKind::Deliver(_), ..) => Some(say!("{me} ignores a late response", "{me:#}忽略迟到的响应")),
         _ => None,
     }

@@ -9,6 +9,7 @@ mod client;
 mod history;
 mod measures;
 mod message;
+pub(crate) mod operations;
 mod order;
 mod plan;
 pub mod properties;

@@ -49,6 +49,17 @@ pub struct Load {
 type Random<'a> = &'a dyn Fn(&str, &[u64]) -> u64;
 
 impl Load {
+    /// The value of a write, given a sequence number from 0.
+    pub(super) fn value(&self, sequence: u32) -> u32 {
+        sequence * u32::from(self.clients) + u32::from(self.place) + 1
+    }
+
+    /// The server that an operation's arguments choose, if it exists.
+    pub(super) fn chosen_server(&self, arguments: &[u32]) -> Option<NodeId> {
+        let Some(number) = arguments.first() else { return Some(self.server) };
+        (self.clients..=self.server.0).nth(number.checked_sub(1)? as usize).map(NodeId)
+    }
+
     /// The key of a request's random values. It omits the node ID, so that every protocol gets the same load.
     fn random_key(&self, number: u32) -> [u64; 2] {
         [self.place.into(), number.into()]
@@ -66,6 +77,16 @@ impl Planned {
 }
 
 impl Plan {
+    /// A sandbox's plan: an empty load, to which operations add requests. `server` is the client's own server, or the
+    /// last one if operations choose.
+    pub(crate) fn on_demand(place: u8, clients: u8, server: NodeId) -> Plan {
+        Plan::Load(Load { intervals: 0, interval: Span::seconds(1), writes: 0, server, place, clients })
+    }
+
+    pub(super) fn as_on_demand(&self) -> Option<Load> {
+        if let Plan::Load(load @ Load { intervals: 0, .. }) = self { Some(*load) } else { None }
+    }
+
     /// The one-based number of the request after `last`, and the delay until it is due. Without `last`, the first
     /// upcoming request.
     pub(super) fn next(&self, last: Option<u32>, now: Span, random: Random) -> Option<(u32, Span)> {
@@ -108,7 +129,7 @@ impl Plan {
             Plan::Script(script) => script.get(before as usize).map(|planned| (planned.verb, planned.server)),
             Plan::Load(load) => {
                 let writes = one_of(random("request-verb", &load.random_key(number)), 100) < load.writes.into();
-                let value = before * u32::from(load.clients) + u32::from(load.place) + 1;
+                let value = load.value(before);
                 Some((if writes { Verb::Write(value) } else { Verb::Read }, load.server))
             }
         }
