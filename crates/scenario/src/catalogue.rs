@@ -8,6 +8,7 @@ use faultline_check::Verdict;
 use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
+use faultline_sim::time::Instant;
 use std::iter;
 
 /// The IDs of the default scenario, which is a failure, and of its fix.
@@ -110,6 +111,11 @@ impl Scenario {
     pub fn sandbox(&self) -> Option<&'static Sandbox> {
         let origin = self.origin.filter(|_| self.values.is_sandbox())?;
         self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.entry.id)
+    }
+
+    /// When playback begins: at the start, or after a sandbox's warm-up.
+    pub fn warmed_up(&self) -> Instant {
+        self.sandbox().map_or(Instant::START, |sandbox| Instant::START + sandbox.warm_up)
     }
 
     /// The catalogue scenario that this one is, however the user arrived at it and however long it runs.

@@ -275,7 +275,7 @@ impl PlayerState {
 
     /// The first event that plays.
     pub fn plays_from(&self) -> EventIndex {
-        let warmed_up = self.run.scenario.sandbox().map(|sandbox| Instant::START + sandbox.warm_up);
+        let warmed_up = self.is_sandbox().then(|| self.run.scenario.warmed_up());
         self.range.from.or(warmed_up).map_or(0, |from| self.run.trace.event_at(from))
     }
 

@@ -8,7 +8,7 @@ use faultline_scenario::live::horizon::run_beyond;
 use faultline_scenario::live::{Choice, Input, Observer, Pace, Tool};
 use faultline_scenario::run::Scene;
 use faultline_sim::random::draw;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId};
 use std::fmt;
 
@@ -23,7 +23,7 @@ impl Player {
     /// Opens a link such as `1/raft-sandbox`.
     pub fn open(catalogue: Catalogue, link: &str) -> Player {
         let scenario = scenario(catalogue, link);
-        let now = Instant::START + scenario.sandbox().map_or(Span::ZERO, |sandbox| sandbox.warm_up);
+        let now = scenario.warmed_up();
         Player { run: run_beyond(scenario, now), now }
     }
 

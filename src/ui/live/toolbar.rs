@@ -71,7 +71,7 @@ fn slider(parts: &Parts, index: usize, tool: &Tool) -> Html {
 
     html! {
         <label>
-            <span>{ parts.app.text(tool.name()) }{ " " }<b>{ value.clone() }</b></span>
+            <b aria-hidden="true">{ value.clone() }</b><span>{ parts.app.text(tool.name()) }</span>
             <input type="range" id={tool_id(index)} {max} value={current.to_string()} aria-valuetext={value}
                 disabled={!tool.is_enabled()} {oninput} />
         </label>

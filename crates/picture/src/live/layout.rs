@@ -172,7 +172,7 @@ impl Plan<'_> {
         let (along, across) = self.turned(self.card().size());
         let lanes = self.lanes(tier);
         let per_lane = tier.nodes.len().div_ceil(lanes);
-        let pitch = ((self.room().1 - across) / (per_lane as f64 - 1.0).max(1.0)).min(across + SPACING_PX_MAX);
+        let pitch = (self.room().1 / per_lane as f64).clamp(across + MARGIN_PX, across + SPACING_PX_MAX);
 
         let lane = index / per_lane;
         let in_this_lane = per_lane.min(tier.nodes.len() - lane * per_lane);

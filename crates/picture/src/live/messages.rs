@@ -1,6 +1,7 @@
 //! Messages in flight: labels that travel along their routes. One that would cover another shrinks to a dot.
 
 use super::geometry::ORIGIN;
+use super::layout::Shape;
 use super::route::Route;
 use super::{Key, Source, Sprite, wall};
 use crate::flow::{Area, Point};
@@ -12,7 +13,7 @@ use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::recorder::Status;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{Loss, MessageIndex};
+use faultline_sim::trace::{Loss, Message, MessageIndex};
 use faultline_text::{Text, say};
 use std::rc::Rc;
 
@@ -23,6 +24,7 @@ const LABEL_PX: (f64, f64) = (112.0, 190.0);
 /// How far along its route a delayed message waits, and one to a crashed node is marked as lost.
 const WAITS_AT: f64 = 0.5;
 const UNDELIVERABLE_AT: f64 = 0.7;
+const RECENT_MESSAGES: usize = 200;
 
 /// A message, or several equal ones that travel together.
 pub(super) struct Packet {
@@ -68,7 +70,8 @@ pub(super) fn packets(source: &Source) -> Vec<Packet> {
     groups.into_iter().map(|(flight, count)| Packet::of(source, flight, count)).collect()
 }
 
-pub(super) fn routes(packets: &[Packet]) -> Sprite {
+/// The routes of the messages in flight, and dotted links between the other cards that have talked lately.
+pub(super) fn routes(source: &Source, packets: &[Packet]) -> Sprite {
     let mut path = Path::default();
     for (index, packet) in packets.iter().enumerate() {
         if packets[..index].iter().all(|other| other.route != packet.route) {
@@ -77,8 +80,26 @@ pub(super) fn routes(packets: &[Packet]) -> Sprite {
     }
 
     let mut text = String::new();
+    svg::path(&mut text, "stem dead", idle_links(source));
     svg::path(&mut text, "stem", path);
     Sprite::new(Key::Routes, ORIGIN, &text)
+}
+
+fn idle_links(source: &Source) -> Path {
+    let trace = &source.run.trace;
+    let link = |message: &Message| [message.name.from.min(message.name.to), message.name.from.max(message.name.to)];
+    let sent = trace.messages.partition_point(|message| trace.event_of(message.sent) <= source.scene.event);
+    let mut seen: Vec<_> = source.moment.flights.iter().map(|flight| link(trace.message(flight.message))).collect();
+
+    let mut path = Path::default();
+    for ends in trace.messages[..sent].iter().rev().take(RECENT_MESSAGES).map(link) {
+        let joins_cards = ends.iter().all(|node| matches!(source.slots[node.index()].shape, Shape::Card { .. }));
+        if joins_cards && !seen.contains(&ends) {
+            seen.push(ends);
+            Route::between(source, ends[0], ends[1]).draw(&mut path);
+        }
+    }
+    path
 }
 
 pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f64) {
@@ -189,7 +210,7 @@ impl Look {
     fn of(words: &str, class: &str, direction: Option<Point>) -> Look {
         let style = Style { class: &format!("label packet {class}"), ..Style::NAME_ABOVE };
         let words_px = style.width(words).min(LABEL_PX.1);
-        let width = words_px + DOT_PX + 8.0;
+        let width = words_px + DOT_PX + 10.0;
         let side = if direction.is_some_and(|direction| direction.x < -0.1) { -1.0 } else { 1.0 };
 
         let plate = |size: (f64, f64), sign_x: f64| {
@@ -208,8 +229,10 @@ fn sign(centre: Point, direction: Option<Point>) -> Path {
     let mut path = Path::default();
     match direction {
         Some(ahead) => {
-            let [left, right] = [3.5, -3.5].map(|aside| centre - ahead * 1.5 + ahead.normal() * aside);
-            path.stroke(left.pair(), (centre + ahead * 2.5).pair()).line(right.x, right.y);
+            let tip = centre + ahead * 4.0;
+            let [left, right] = [3.2, -3.2].map(|aside| centre + ahead * 0.6 + ahead.normal() * aside);
+            path.stroke((centre - ahead * 4.5).pair(), tip.pair());
+            path.stroke(left.pair(), tip.pair()).line(right.x, right.y);
         }
         None => wall::cross(&mut path, centre, 3.5),
     }

@@ -137,7 +137,7 @@ impl Stage {
         let packets = messages::packets(&source);
 
         let mut still = self.subject.draw(&source);
-        still.push(messages::routes(&packets));
+        still.push(messages::routes(&source, &packets));
         still.push(wall::draw(&source));
         still.extend(nodes().map(|node| node::draw(&source, node, self.subject.share_of(node))));
         Shot { still, dials: nodes().filter_map(|node| Dial::of(&source, node)).collect(), packets }

@@ -134,11 +134,11 @@ impl NodePainter<'_> {
             _ => ("body fault".to_owned(), "key", self.badge.word.clone()),
         };
 
-        let room = 2.0 * OWNER_RADIUS_PX - 7.0;
+        let room = 2.0 * OWNER_RADIUS_PX - 11.0;
         self.disc(&class, ORIGIN, OWNER_RADIUS_PX);
-        self.short_name(&format!("name middle {ink}"), -3.0, room);
+        self.short_name(&format!("name middle {ink}"), -4.0, room);
         let style = Style { class: &format!("small middle {ink}"), ..SMALL };
-        style.write(&mut self.svg, (0.0, 12.0), words.in_language(self.source.language), room);
+        style.write(&mut self.svg, (0.0, 11.0), words.in_language(self.source.language), room);
     }
 
     fn disc(&mut self, class: &str, centre: Point, radius: f64) {

@@ -27,6 +27,8 @@ enum Weight {
     Status,
     Band,
     Fault,
+    /// What a restarted node recovers says more than the restart.
+    Recovery,
 }
 
 #[derive(Default)]
@@ -47,13 +49,14 @@ impl Captions {
         let rival = self.latest.last().filter(|last| last.at == at).map(|last| last.weight);
         let Some(weight) = weight.filter(|weight| Some(*weight) > rival) else { return };
 
-        // Retries must not push out the event that causes them.
+        // Retries must not push out the event that causes them. Their sentence may end in their period.
         let text = narrate(run, context);
-        if weight == Weight::Request && self.latest.iter().any(|caption| caption.text == text) {
+        let is_repeated = |caption: &Caption| text.en.starts_with(&*caption.text.en);
+        if weight == Weight::Request && self.latest.iter().any(is_repeated) {
             return;
         }
 
-        self.latest.retain(|caption| caption.at != at && caption.text != text);
+        self.latest.retain(|caption| caption.at != at && !is_repeated(caption));
         self.latest.push(Caption { event: context.event, at, text, weight });
         if self.latest.len() > CAPTIONS_MAX {
             self.latest.remove(0);
@@ -71,7 +74,7 @@ impl Captions {
         let is_changed =
             |differs: fn(&Card, &Card) -> bool| self.cards.iter().zip(cards).any(|(was, is)| differs(was, is));
         match step.kind {
-            StepKind::Start if step.at == Instant::START => None,
+            StepKind::Start => (step.at > Instant::START).then_some(Weight::Recovery),
             StepKind::Strike(_) | StepKind::Heal(_) | StepKind::Lose(_, Loss::Dropped) => Some(Weight::Fault),
             _ if is_changed(|was, is| was.band != is.band || was.alert != is.alert) => Some(Weight::Band),
             _ if context.before[node].face() != context.after[node].face() => Some(Weight::Status),

@@ -49,6 +49,7 @@ impl Input {
 
     /// Applies it at `now`. In a sandbox, it replaces whatever the user had done later.
     pub fn apply(&self, run: &Run, now: Instant) -> Applied {
+        let now = now.max(run.scenario.warmed_up() + Span::micros(1));
         let event = run.trace.event_at(now);
         // A fault precedes the events of its instant, but the user has already seen these.
         let at = now.max(run.trace.event(event).at + Span::micros(1));

@@ -6,7 +6,7 @@ use crate::story::hash;
 use faultline_protocol::card::FieldValue;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{Ending, EventIndex, StepKind, Trace};
+use faultline_sim::trace::{Ending, EventIndex, StepKind, Stretch, StretchKind, Trace};
 
 /// The playback time of a message's flight.
 const FLIGHT_MS: f64 = 1_000.0;
@@ -16,6 +16,10 @@ const DOUBLING_MS: f64 = 400.0;
 const REPEATS_MS_MAX: f64 = 7_000.0;
 /// How many events of one kind count as new after each fault or operation.
 const NEW_COUNT: u32 = 2;
+
+/// How long the clock runs on when nothing is pending, in typical latencies. That keeps the user's requests apart when
+/// they are repeated under a slower setting.
+const IDLE_LATENCIES: u64 = 20;
 
 /// An instant at which something happens.
 #[derive(Clone, Copy, Debug)]
@@ -67,7 +71,8 @@ impl Pace {
         }
 
         if run.ending == Ending::Quiescent {
-            pace.extend(last_expiry(run).max(trace.end() + latency), &mut flights, latency);
+            let idle_from = trace.end().max(run.scenario.warmed_up());
+            pace.extend(last_expiry(run).max(idle_from + latency.times(IDLE_LATENCIES)), &mut flights, latency);
         }
         pace
     }
@@ -158,10 +163,21 @@ fn ratio(part: Span, whole: Span) -> f64 {
     part.as_micros() as f64 / whole.as_micros().max(1) as f64
 }
 
-/// For each event, whether it is a fault, changes a condition, or is among the first of its kind since the last fault.
+/// For each event, whether it is a fault, or among the first of its kind since the last fault. An event that begins or
+/// ends a condition is of another kind than one that does not: a poll that gets the lock differs from those that fail.
 fn novelties(trace: &Trace) -> Vec<bool> {
+    let mut changes = vec![0; trace.events.len()];
+    for Stretch { what, from, to, .. } in &trace.stretches {
+        let StretchKind::Condition(condition) = what else { continue };
+        for (event, bit) in [(Some(*from), 1), (*to, 2)] {
+            if let Some(bits) = event.and_then(|event| changes.get_mut(event as usize)) {
+                *bits |= bit << (2 * condition.kind as u32);
+            }
+        }
+    }
+
     let mut counts: SortedMap<u32, u32> = SortedMap::new();
-    let is_new = |start: &u32| {
+    let is_new = |(start, changes): (&u32, u32)| {
         let step = trace.steps[*start as usize];
         let (kind, peer) = match step.kind {
             StepKind::Deliver(it) | StepKind::Lose(it, _) => (trace.message(it).name.kind, trace.message(it).name.from),
@@ -172,18 +188,11 @@ fn novelties(trace: &Trace) -> Vec<bool> {
                 return true;
             }
         };
-        let count = counts.entry(hash(0, &mut kind.bytes().chain([step.node.0, peer.0]))).or_insert(0);
+        let count = counts.entry(hash(changes, &mut kind.bytes().chain([step.node.0, peer.0]))).or_insert(0);
         *count += 1;
         *count <= NEW_COUNT
     };
-    let mut all: Vec<bool> = trace.events.iter().map(is_new).collect();
-
-    for event in trace.stretches.iter().flat_map(|stretch| [Some(stretch.from), stretch.to]).flatten() {
-        if let Some(is_new) = all.get_mut(event as usize) {
-            *is_new = true;
-        }
-    }
-    all
+    trace.events.iter().zip(changes).map(is_new).collect()
 }
 
 /// When the last lease runs out. That needs no event, so it can be after the end of the run.

@@ -34,7 +34,7 @@ impl Playback {
     pub fn new(player: &PlayerState) -> Playback {
         let run = player.run.clone();
         let pace = Pace::of(&run);
-        let position_ms = pace.position_of(player.at());
+        let position_ms = pace.position_of(start_of_event(player));
         let last_fault = run.trace.struck.iter().filter_map(|steps| steps.first()).max();
         let furthest_ms = last_fault.map_or(0.0, |step| pace.position_of(run.trace.steps[*step as usize].at));
 
@@ -57,7 +57,7 @@ impl Playback {
             self.event = player.cursor;
             (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event);
             if !keeps_time {
-                self.position_ms = self.pace.position_of(player.at());
+                self.position_ms = self.pace.position_of(start_of_event(player));
             }
         }
     }
@@ -102,7 +102,8 @@ impl Playback {
 
     /// The positions on the scrubber. A sandbox's ends at the present, like that of a live stream.
     pub fn range_ms(&self, player: &PlayerState) -> RangeInclusive<f64> {
-        let start = self.pace.position_of(self.run.trace.event(player.plays_from()).at).min(self.position_ms);
+        let start =
+            self.pace.position_of(player.range.from.unwrap_or(self.run.scenario.warmed_up())).min(self.position_ms);
         start..=if player.is_endless() { self.furthest_ms.max(self.position_ms) } else { self.end_ms(player) }
     }
 
@@ -129,6 +130,12 @@ impl Playback {
     fn end_ms(&self, player: &PlayerState) -> f64 {
         player.range.to.map_or(self.pace.length_ms(), |to| self.pace.position_of(to))
     }
+}
+
+/// The time of the player's event. A sandbox opens at the end of its warm-up, which may be long after its last event.
+fn start_of_event(player: &PlayerState) -> Instant {
+    let warmed_up = player.run.scenario.warmed_up();
+    if player.run.trace.event_at(warmed_up) == player.cursor { warmed_up } else { player.at() }
 }
 
 fn observe(observer: &mut Observer, run: &Run, event: EventIndex) -> (Moment, Toolbar) {
