@@ -1,10 +1,11 @@
-// The front page as a stranger meets it: what this is, one finished run, and the way to what one came for, by a finger alone.
+// The front page as a stranger meets it: what this is, a running sandbox, and the way to what one came for, by a finger alone.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { open, started } from "./lib/browser.mjs";
-import { address, laboratory, narration, question } from "./lib/laboratory.mjs";
+import { address, laboratory, question } from "./lib/laboratory.mjs";
+import { choose, node, pointAt, tool } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true, locale: "zh-CN", deviceScaleFactor: 1 };
@@ -43,35 +44,38 @@ for (const [sought, name, shown] of [
   });
 }
 
-test("the first screen says what this is, shows a finished run, and has one call to action", async () => {
+test("the first screen says what this is, shows a running sandbox, and has one call to action", async () => {
   const tall = { ...phone, viewport: { width: 390, height: 844 } };
   for (const options of [tall, { ...tall, locale: "en" }, desk, { ...desk, locale: "zh-CN" }]) {
     const visit = await open(browser, site.url, { reducedMotion: "no-preference", ...options });
     const { page } = visit;
     await started(page);
     await page.locator("#flow svg.paper[data-written]").waitFor();
-    for (const part of ["h1", ".live h2", ".narration", "#flow", "#play", "#try"]) assert.ok(await isInSight(page.locator(part)), part);
+    for (const part of ["h1", ".live h2", ".live-captions", "#flow", "#tool-0", "#try"]) assert.ok(await isInSight(page.locator(part)), part);
     assert.match(await page.locator("h1").innerText(), /^(See how distributed systems break|看懂分布式系统)/);
-    assert.match(await page.locator("#play").innerText(), /^(Replay|重放)$/);
+    assert.match(await page.locator("#play").getAttribute("aria-label"), /^(Pause|暂停)$/);
     assert.match(await page.locator("#go-on").innerText(), /Start with 2PC|从 2PC 开始/);
     const filled = await page.locator("button, a").evaluateAll((all) => all.filter((element) => element.matches(".first") && element.checkVisibility()).length);
     assert.equal(filled, 1);
     await page.locator("#try").click();
-    await page.locator("#scrubber").waitFor();
-    await address(page, /^#1\/redis-lock-calm[?]/);
+    await page.locator(".sandbox #scrubber").waitFor();
+    await address(page, /^#1\/raft-sandbox/);
     visit.assertQuiet();
     await visit.close();
   }
 });
 
-test("the lock to break is intact until the first suggested fault breaks it", async () => {
+test("a topic's card and its chapter lead to a healthy sandbox", async () => {
   const visit = await laboratory(browser, site, "");
   const { page } = visit;
-  await page.locator("#try").click();
-  await page.locator(".opening .glyph.holds").first().waitFor();
-  assert.equal(await page.locator(".opening .glyph.violated").count(), 0);
-  await page.locator(".suggestions button").first().click();
-  await page.locator(".opening .glyph.violated").first().waitFor();
+  const healthy = page.locator(".sandbox .live-status", { hasText: "No violation so far" });
+  await page.getByRole("link", { name: "Play: 2PC", exact: true }).click();
+  await healthy.waitFor();
+  await address(page, /^#1\/2pc-sandbox/);
+  await page.goto(`${site.url}learn/redis-lock/`);
+  await page.getByRole("link", { name: "Open the sandbox" }).click();
+  await healthy.waitFor();
+  await address(page, /^#1\/redis-lock-sandbox/);
   visit.assertQuiet();
   await visit.close();
 });
@@ -123,16 +127,19 @@ test("the first keystroke of a search does not wait for the index", async () => 
   await visit.close();
 });
 
-test("the switch shows the same pause with fencing, at rest and on the front page", async () => {
-  const visit = await laboratory(browser, site, "", { reducedMotion: "no-preference" });
+test("fencing, a pause, Undo and Start over all stay on the front page", async () => {
+  const visit = await laboratory(browser, site, "");
   const { page } = visit;
-  const plain = await narration(page);
-  await page.getByRole("button", { name: "With fencing" }).click();
-  await page.locator(".live h2", { hasText: "fencing token" }).waitFor();
-  await page.locator(".narration", { hasNotText: plain }).waitFor();
-  assert.equal(await page.locator("#play").innerText(), "Replay");
-  await page.getByRole("button", { name: "Plain lock", pressed: false }).click();
-  await page.locator(".narration", { hasText: plain }).waitFor();
+  const paused = page.locator(`.front ${node("c1", "Paused")}`);
+  await tool(page, "Fencing token").click();
+  await choose(page, /^on/i);
+  await tool(page, "Fencing token").locator("b", { hasText: /^on/i }).waitFor();
+  for (const back of ["#live-undo", "#start-over"]) {
+    await tool(page, "Pause the holder").click();
+    await paused.waitFor();
+    await page.locator(back).click();
+    await page.locator(`.front ${node("c1", "Holder")}`).waitFor();
+  }
   visit.assertQuiet();
   await visit.close();
 });
@@ -190,9 +197,9 @@ test("a file in the drop zone goes to the history checker, even if its fields ar
 });
 
 for (const [name, act, result] of [
-  ["a press on the switch", (page) => page.getByRole("button", { name: "With fencing" }).click(), "#redis-lock-pause-fenced[aria-pressed=true]"],
-  ["a press on Replay", (page) => page.getByRole("button", { name: "Replay" }).click(), "#play:has-text('Pause')"],
-  ["a press on a node", (page) => page.locator(".flow:visible").click({ position: { x: 100, y: 80 } }), ".popover"],
+  ["a press on a setting", (page) => page.getByRole("button", { name: "Fencing token" }).click(), ".live-menu"],
+  ["a press on the first button", (page) => page.getByRole("button", { name: "Pause the holder" }).click(), node("c1", "Paused")],
+  ["a press on a node", (page) => pointAt(page.locator(".sight:visible").getByText("Storage", { exact: true })), ".live-menu"],
   ["unfolding a topic", (page) => page.getByRole("button", { name: "Scenarios: Saga" }).click(), ".family ul a[href*=saga]"],
   ["a search", (page) => page.getByRole("searchbox").fill("heuristic"), "a.entry"],
 ]) {
@@ -307,8 +314,10 @@ test("by keys alone: from the field through the subjects to a run", async () => 
   const visit = await laboratory(browser, site, "");
   const { page } = visit;
   await page.locator("#search").focus();
-  for (let stop = 0; stop < 3; stop++) await page.keyboard.press("Tab");
+  for (let stop = 0; stop < 4; stop++) await page.keyboard.press("Tab");
   assert.equal(await page.evaluate(() => document.activeElement.querySelector(".name").textContent), "3PC");
+  await page.keyboard.press("Tab");
+  assert.equal(await page.evaluate(() => document.activeElement.ariaLabel), "Play: 3PC");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await below(page).first().waitFor();

@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { launch, open, playing, started } from "./lib/browser.mjs";
 import { chunkFiles } from "./lib/chunks.mjs";
+import { playEvents } from "./lib/live.mjs";
 import { serve } from "./lib/server.mjs";
 import { fastForward, idle } from "./lib/wait.mjs";
 
@@ -80,6 +81,10 @@ test("what the front page loads before any input grows no heavier, and arrives c
     parts.push(...(await page.evaluate(() => [...document.getElementById("later-styles").content.children].map((link) => link.getAttribute("href").slice(2)))));
     release();
     await page.locator("#flow svg.paper[data-written]").waitFor();
+    // The sandbox plays by itself, which must need no other chunk either.
+    await playing(page, true);
+    await fastForward(page);
+    await playEvents(page, 12);
     await idle(page);
     const isAskedFor = (file) => visit.requests.some((address) => address.endsWith(file));
     assert.deepEqual(parts.filter(isAskedFor), []);

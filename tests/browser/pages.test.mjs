@@ -132,8 +132,9 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
       const { x, y } = element.getBoundingClientRect();
       return { x, y };
     });
-    const both = { question: "h1.question", sentence: ".narration", flow: ".flow" };
-    if (!path) Object.assign(both, { asks: ".live h2", way: ".pitch .first", tiles: ".tiles", search: ".find", subject: ".subject .name", last: "li:last-child .subject" });
+    const caption = path ? ".narration" : ".live-status span";
+    const both = { question: "h1.question", sentence: caption, flow: path ? ".flow" : ".live-picture" };
+    if (!path) Object.assign(both, { asks: ".live h2", captions: ".live-captions", tools: ".live-tools button", way: ".pitch .first", tiles: ".tiles", search: ".find", subject: ".subject .name", last: "li:last-child .subject" });
     else Object.assign(both, { answer: ".answer", verdict: ".verdict-line" });
     const places = async () => {
       const found = {};
@@ -143,12 +144,12 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     const before = await places();
     const [picture, box] = await Promise.all([".sight:visible svg.paper", ".sight:visible"].map((part) => page.locator(part).boundingBox()));
     assert.ok(picture.width <= box.width + 1 && picture.height <= box.height + 1, "the picture is not scaled to its box");
-    const said = await page.locator(".narration:visible").innerText();
+    const said = await page.locator(`${caption}:visible`).innerText();
     assert.equal(await page.locator("#flow").count(), 0);
-    await page.evaluate(() => new MutationObserver((_, observer) => {
-      const sentence = document.querySelector(".app:not(.first-frame) .narration");
+    await page.evaluate((caption) => new MutationObserver((_, observer) => {
+      const sentence = document.querySelector(`.app:not(.first-frame) ${caption}`);
       if (sentence) observer.disconnect(window.saidFirst = sentence.textContent);
-    }).observe(document.body, { childList: true, subtree: true }));
+    }).observe(document.body, { childList: true, subtree: true }), caption);
     come();
     await page.locator("#flow").waitFor();
     await idle(page);

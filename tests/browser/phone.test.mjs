@@ -242,7 +242,7 @@ test("a time is taken as the page writes it, and what is none is explained besid
 test("on a phone on its side, play is in sight", async () => {
   const visit = await laboratory(browser, site, "1/2pc-all-yes", { ...phone, viewport: { width: 844, height: 390 } });
   const { page } = visit;
-  for (const link of ["1/2pc-all-yes", "1/redis-lock-pause", "1/"]) {
+  for (const link of ["1/2pc-all-yes", "1/redis-lock-pause"]) {
     await follow(page, link);
     await page.locator("#flow svg.paper[data-written]").waitFor();
     assert.ok(await isInSight(page.locator("#play")), link);

@@ -4,17 +4,20 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { launch, open, playing, started } from "./lib/browser.mjs";
 import { serve } from "./lib/server.mjs";
-import { frames } from "./lib/wait.mjs";
+import { fastForward, frames } from "./lib/wait.mjs";
 
 const [watched, list, file] = process.argv.slice(2);
 /** So many pages at once. */
 const AT_ONCE = 4;
-/** Runs behind links are watched so many times as fast, the front page's as it is. */
+/** Runs behind links are watched so many times as fast. */
 const FAST = 8;
 const EACH = 4;
 /** Goes ways that few others go. */
 const ALSO = ["2pc-abort-overtakes-prepare"];
 const RUN_MS_MAX = 60_000;
+/** A sandbox has no end, and is watched for a minute of playback. */
+const SANDBOX_FRAMES = 600;
+const SANDBOXES = ["raft-sandbox", "2pc-sandbox", "load-balancer-ring-sandbox"];
 
 const phone = { width: 360, height: 740 };
 const tablet = { width: 820, height: 1180 };
@@ -51,7 +54,12 @@ async function visit(browser, url, { times, ...look }) {
     await page.addInitScript(hurry, times);
     await page.goto(url);
     await started(page);
-    if (look.reducedMotion !== "reduce") {
+    if (look.reducedMotion !== "reduce" && (await page.locator(".live-view").count()) > 0) {
+      await playing(page, true, RUN_MS_MAX);
+      await fastForward(page);
+      await frames(page, SANDBOX_FRAMES);
+      await page.locator("#play").dispatchEvent("click");
+    } else if (look.reducedMotion !== "reduce") {
       // Unlike a real click, this is no input that loads the other chunks.
       await page.locator("#play").dispatchEvent("click");
       await playing(page, true, RUN_MS_MAX);
@@ -84,6 +92,7 @@ try {
     ["front", "", { ...looks[0], ...still, times: 1 }],
     ["front", "", { ...looks[1], ...still, times: 1 }],
     ...links.map((link, place) => ["linked", link, { ...looks[place % looks.length], times: FAST }]),
+    ...SANDBOXES.map((id, place) => ["linked", `#1/${id}`, { ...looks[place], times: 1 }]),
     // Frames stand at their beginning until they are told otherwise, which they hear when all parts are there.
     ...links.filter((_, place) => place % 4 === 1).flatMap((link, place) => framed.slice(place % 2).map((said, turn) => ["linked", `${link}?${said}`, { ...looks[(place + turn) % looks.length], ...still, times: FAST }])),
     // Some once more, at rest.

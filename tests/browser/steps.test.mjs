@@ -119,11 +119,11 @@ test("the nodes' state is beside the steps, and follows the playhead", () =>
     await crashed.waitFor({ state: "detached" });
   }));
 
-test("a phone's one button leads through all three pictures", () =>
+test("a phone's one button leads through all four pictures", () =>
   visiting(
     "1/raft-stale-read",
     async (page) => {
-      for (const picture of ["subject", "timeline", "steps"]) {
+      for (const picture of ["live", "subject", "timeline", "steps"]) {
         await page.locator(`#show-${picture}`).waitFor();
         await page.locator(".picture-switch button:visible").tap();
         await address(page, new RegExp(`picture=${picture}`));

@@ -3,6 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { actions, address, apply, copiedLink, follow, laboratory, narration, offered, press, question, section, step } from "./lib/laboratory.mjs";
+import { clock, playEvents } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { fastForward, idle } from "./lib/wait.mjs";
 
@@ -66,16 +67,16 @@ test("a fault's chip removes it, and Undo brings it back", async () => {
   await visit.close();
 });
 
-test("the front page's run replays and comes to rest where it was", async () => {
+test("the front page's sandbox plays by itself, and stands still when it is paused", async () => {
   const visit = await laboratory(browser, site, "", { reducedMotion: "no-preference" });
   const { page } = visit;
-  const resting = await narration(page);
-  await page.locator("#play", { hasText: "Replay" }).click();
-  await page.locator("#play", { hasText: "Pause" }).waitFor();
-  await page.locator(".narration", { hasNotText: resting }).waitFor();
   await fastForward(page);
-  await page.locator("#play", { hasText: "Replay" }).waitFor();
-  await page.locator(".narration", { hasText: resting }).waitFor();
+  await playEvents(page, 2);
+  await page.locator("#play[aria-label=Pause]").click();
+  await page.locator("#play[aria-label=Play]").waitFor();
+  const paused = await clock(page);
+  await idle(page);
+  assert.equal(await clock(page), paused);
   visit.assertQuiet();
   await visit.close();
 });

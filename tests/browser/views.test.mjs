@@ -12,7 +12,7 @@ async function visiting(link, options, story) {
   const visit = await open(browser, site.url + link, { viewport: { width: 1440, height: 900 }, locale: "en", warm: site.url, ...options });
   try {
     await started(visit.page);
-    await visit.page.waitForSelector(":is(.section, #drawer) > *");
+    await visit.page.waitForSelector(":is(.section, #drawer, .live-view) > *");
     await story(visit.page);
     visit.assertQuiet();
   } finally {

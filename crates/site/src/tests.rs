@@ -27,6 +27,8 @@ const INDEX: &str = r#"<!DOCTYPE html>
 </html>
 "#;
 
+const SHEETS: &str = "faultline;picture;run;views;charts;comparison;catalogue;live;front;topics;";
+
 struct Built(PathBuf);
 
 impl Built {
@@ -34,7 +36,7 @@ impl Built {
         let folder = env::temp_dir().join(format!("faultline-site-{}-{test}", process::id()));
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join("index.html"), INDEX).unwrap();
-        for sheet in ["faultline", "picture", "run", "views", "charts", "comparison", "catalogue", "front", "topics"] {
+        for sheet in SHEETS.split_terminator(';') {
             fs::write(folder.join(format!("{sheet}-0.css")), format!("{sheet};")).unwrap();
         }
         Built(folder)
@@ -62,7 +64,7 @@ fn the_index_is_idempotent() {
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
     assert!(index.contains("content=\"linked redis-lock+0\""), "{index}");
-    assert_eq!(built.read("first.css"), "faultline;picture;run;views;charts;comparison;catalogue;front;topics;");
+    assert_eq!(built.read("first.css"), SHEETS);
     write_page(ALL, &built.0, "index").unwrap();
     assert_eq!(built.read("index.html"), index);
     assert_eq!(built.count("s") + built.count("learn"), 0);

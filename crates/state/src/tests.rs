@@ -105,7 +105,7 @@ fn removing_its_fault_hides_the_question() {
 #[test]
 fn switching_protocol_extends_the_time_limit() {
     let three_phase = address::CATALOGUE.protocol("3pc").expect("it is in the catalogue");
-    let changed = after(&page("1/"), Action::Change(Change::Protocol(three_phase)));
+    let changed = after(&page("1/redis-lock-pause"), Action::Change(Change::Protocol(three_phase)));
     assert!(changed.place == Route::Scenario);
     assert_eq!(changed.bench.run.asked().map(|result| result.verdict.word()), Some("holds"));
 }

@@ -65,7 +65,7 @@ export const step = (page) =>
   page.locator("#scrubber").evaluate((scrubber) => Number(/step ([\d,]+)/.exec(scrubber.ariaValueText)[1].replaceAll(",", "")));
 
 /** The buttons that open sections: Settings, and the folded lines under the run. */
-const lines = { faults: "settings", parameters: "settings", events: "all-events", topology: "all-events", charts: "all-events", modelled: "checked" };
+const lines = { faults: "settings", parameters: "settings", events: "all-events", charts: "all-events", modelled: "checked" };
 
 /** Opens a section, if it is closed. */
 export async function section(page, key) {

@@ -7,6 +7,9 @@ import assert from "node:assert/strict";
 /** Only a failing test waits this long. */
 export const TIMEOUT_MS = 120_000;
 
+/** The length of a fast-forwarded frame. */
+export const FAST_FRAME_MS = 100;
+
 /**
  * Waits for this many animation frames.
  * @param {Target} target
@@ -63,7 +66,7 @@ export function trackWork() {
 
 /**
  * Waits until the page has done all that it does without further input: for several frames in a row, no work is pending
- * and the document is unchanged. Call it before asserting that something did not happen.
+ * and the document is unchanged, except in Live while it plays. Call it before asserting that something did not happen.
  * @param {Target} target
  */
 export async function idle(target) {
@@ -71,7 +74,11 @@ export async function idle(target) {
     const QUIET_FRAMES = 6;
     const [work, deadline] = [Reflect.get(window, "pendingWork"), performance.now() + timeout];
     let quiet = 0;
-    const changes = new MutationObserver(() => (quiet = 0));
+    const changes = new MutationObserver((records) => {
+      const playing = document.querySelector(".live-view:has(#play:is([aria-label=Pause], [aria-label=暂停]))");
+      // The removal of a node has a record of its own.
+      if (records.some(({ target }) => target.isConnected && !playing?.contains(target))) quiet = 0;
+    });
     changes.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
     while (quiet < QUIET_FRAMES && performance.now() < deadline) {
       await new Promise(requestAnimationFrame);
@@ -84,17 +91,21 @@ export async function idle(target) {
 }
 
 /**
- * From now on, animation frames are stamped this far apart, however long they take.
+ * From now on, animation frames are stamped this far apart, however long they take. A later call changes the pace.
  * @param {Target} target
  * @param {number} frameMs
  */
 export const paceFrames = (target, frameMs) =>
   target.evaluate((frameMs) => {
+    const isPaced = "pacedFrameMs" in window;
+    window.pacedFrameMs = frameMs;
+    if (isPaced) return;
+
     const request = requestAnimationFrame;
     let [real, virtual] = [0, performance.now()];
     window.requestAnimationFrame = (callback) =>
       request((timestamp) => {
-        if (timestamp !== real) [real, virtual] = [timestamp, virtual + frameMs];
+        if (timestamp !== real) [real, virtual] = [timestamp, virtual + window.pacedFrameMs];
         callback(virtual);
       });
   }, frameMs);
@@ -103,4 +114,4 @@ export const paceFrames = (target, frameMs) =>
  * Plays at the longest step that the player takes in a frame (src/ui/player/mod.rs), six times the usual speed.
  * @param {Target} target
  */
-export const fastForward = (target) => paceFrames(target, 100);
+export const fastForward = (target) => paceFrames(target, FAST_FRAME_MS);

@@ -208,8 +208,8 @@ test("the first run is running soon on a slow phone", async (context) => {
   await slowDown(session, 4);
   const asked = performance.now();
   await page.goto(packed.url, { waitUntil: "commit" });
-  await page.waitForFunction(() => Number(document.querySelector("#flow svg.paper")?.dataset.written) > 0);
-  context.diagnostic(`the pen moves ${((performance.now() - asked) / 1_000).toFixed(1)} s after the visit began (4× slowdown, 1.6 Mbit/s, 150 ms)`);
+  await page.waitForFunction(() => document.querySelector("#flow [data-node]"));
+  context.diagnostic(`the sandbox runs ${((performance.now() - asked) / 1_000).toFixed(1)} s after the visit began (4× slowdown, 1.6 Mbit/s, 150 ms)`);
   await visitor.close();
   await packed.close();
 });

@@ -27,7 +27,7 @@ for (const [path, [what, width, height]] of places.flatMap((path) => devices.map
   test(`on ${what} the first frame of ${path || "the front page"} is there before the module, and when is printed`, async (context) => {
     const painted = () =>
       performance.getEntriesByName("first-contentful-paint").length > 0 &&
-      [...document.querySelectorAll(".flow svg.paper")].some((svg) => svg.getBoundingClientRect().width > 200);
+      [...document.querySelectorAll(":is(.flow, .live-picture) svg.paper")].some((svg) => svg.getBoundingClientRect().width > 200);
 
     // The module is held back, so that the assertion does not depend on the speed of the machine.
     const held = await open(browser, "about:blank", { origins: [site.origin, "null"], viewport: { width, height } });

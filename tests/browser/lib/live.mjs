@@ -1,0 +1,66 @@
+// Playing in Live. The clock runs only while a test watches, so a slow machine cannot make a click miss its moment.
+
+import { laboratory } from "./laboratory.mjs";
+import { FAST_FRAME_MS, paceFrames } from "./wait.mjs";
+
+export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+/** Runs `use` on a link as a new visitor, with the clock held. The page must log no error. */
+export async function inLive(browser, site, link, use, options = {}) {
+  const visit = await laboratory(browser, site, link, { reducedMotion: "no-preference", picture: null, ...options });
+  try {
+    await paceFrames(visit.page, 0);
+    await visit.page.locator(".live-view [data-node]").first().waitFor();
+    const result = await use(visit.page);
+    visit.assertQuiet();
+    return result;
+  } finally {
+    await visit.close();
+  }
+}
+
+/** The selector of every node with this status, or with a field that reads so. */
+export const nodesWith = (status) => `#flow [data-node][aria-label*=", ${status}"]`;
+
+/** The selector of one node, optionally only while it has a status. */
+export const node = (id, status = "") => `${nodesWith(status)}[data-node="${id}"]`;
+
+export const tool = (target, name) => target.locator(".live-tools").getByRole("button", { name });
+
+export const menuItem = (target, name) => target.locator(".live-menu").getByRole("button", { name }).first();
+
+export const choose = (target, name) => menuItem(target, name).click();
+
+/** The virtual time beside the scrubber. */
+export const clock = (target) => target.locator(".live-transport time").textContent();
+
+/** The number of the event at the playhead. */
+export const currentEvent = async (target) => Number(await target.locator("#flow").getAttribute("data-event"));
+
+/** Waits until playback has passed so many more events. */
+export async function playEvents(target, count) {
+  const last = (await currentEvent(target)) + count;
+  await target.waitForFunction((last) => Number(document.querySelector("#flow").dataset.event) >= last, last);
+}
+
+/** Fast-forwards until a CSS selector matches, and holds the clock in that frame. */
+export async function watchUntil(target, selector) {
+  await paceFrames(target, 0);
+  await target.waitForFunction(([selector, frameMs]) => {
+    const isThere = document.querySelector(selector) !== null;
+    window.pacedFrameMs = isThere ? 0 : frameMs;
+    return isThere;
+  }, [selector, FAST_FRAME_MS]);
+}
+
+export async function centreOf(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** Clicks or taps by position, as Live finds its target. `locator.click` would refuse a node with a message over it. */
+export async function pointAt(locator, { hasTouch = false } = {}) {
+  const { x, y } = await centreOf(locator);
+  const page = locator.page();
+  await (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+}
