@@ -1,0 +1,82 @@
+// What a new reader does in a sandbox, each within three clicks. live-controls.test.mjs has the details.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { address } from "./lib/laboratory.mjs";
+import { inLive, menuItem, node, nodesWith, phone, pointAt, tool, watchUntil } from "./lib/live.mjs";
+import { browser, site } from "./lib/stage.mjs";
+
+const visiting = (...given) => inLive(browser, site, ...given);
+
+test("one click elects a new Raft leader, and the address replays the election", async () => {
+  async function successor(page) {
+    await watchUntil(page, node("s1", "Crashed"));
+    await watchUntil(page, nodesWith("Leader"));
+    return page.locator(nodesWith("Leader")).getAttribute("data-node");
+  }
+
+  const { leader, link } = await visiting("1/raft-sandbox", async (page) => {
+    await page.locator(node("s1", "Leader")).waitFor();
+    await tool(page, "Crash the leader").click();
+    return { leader: await successor(page), link: await address(page, /^#1\/raft-sandbox\?.*crash=s1@/) };
+  });
+  assert.notEqual(leader, "s1");
+  assert.equal(await visiting(link.slice(1), successor), leader);
+});
+
+test("three taps queue two clients for a ZooKeeper lock and crash its holder", () =>
+  visiting("1/zookeeper-lock-sandbox", async (page) => {
+    for (const client of ["c2", "c3"]) {
+      await tool(page, "Queue a client").tap();
+      await watchUntil(page, node(client, "Waiting"));
+    }
+    await tool(page, "Crash the holder").tap();
+    await page.locator(node("c1", "Crashed")).waitFor();
+
+    await watchUntil(page, node("c2", "Holder"));
+    assert.equal(await page.locator(node("c3", "Waiting")).count(), 1);
+    assert.equal(await page.locator(".live-status.is-violated").count(), 0);
+  }, phone));
+
+test("one click adds a server to the ring, which takes a quarter of the keys", () =>
+  visiting("1/load-balancer-ring-sandbox", async (page) => {
+    await tool(page, "Add a server").click();
+    await watchUntil(page, '#flow [role=img][aria-label*="3 of 12 keys"]');
+    assert.match(await page.locator(".live-captions").innerText(), /Provider 4 joins/);
+  }));
+
+test("three taps block two-phase commit", () =>
+  visiting("1/2pc-sandbox", async (page) => {
+    await tool(page, "Place an order").tap();
+    await watchUntil(page, node("p1", "locked by order 1"));
+    await pointAt(page.locator(node("c")), phone);
+    await menuItem(page, "Crash").tap();
+
+    for (const database of ["p1", "p2"]) await watchUntil(page, node(database, "Blocked"));
+    await watchUntil(page, ".live-status.is-unmet #explain");
+  }, phone));
+
+test("the front page's first button leads to a violation, which Explain shows in Steps", () =>
+  visiting("", async (page) => {
+    assert.match(await page.locator(".live-status").innerText(), /No violation so far/);
+    await page.locator("#tool-0").click();
+    await page.locator(node("c1", "Paused")).waitFor();
+    await watchUntil(page, ".front .live-status.is-violated");
+
+    await page.locator("#explain").click();
+    await page.locator("#show-steps[aria-pressed=true]").waitFor();
+    await page.locator(".sequence-diagram svg").first().waitFor();
+    await address(page, /^#1\/redis-lock-sandbox\?.*pause=c1@.*picture=steps/);
+  }));
+
+test("Undo takes a crash back", () =>
+  visiting("1/raft-sandbox", async (page) => {
+    await tool(page, "Crash the leader").click();
+    await page.locator(node("s1", "Crashed")).waitFor();
+    await address(page, /crash=s1@/);
+
+    await page.locator("#live-undo").click();
+    await page.locator(node("s1", "Leader")).waitFor();
+    await page.locator("#live-undo[aria-disabled]").waitFor();
+    await address(page, /^#1\/raft-sandbox(?!.*crash=)/);
+  }));
