@@ -160,7 +160,7 @@ impl Page<'_> {
             footer {
                 (course::exercises_of(self.chapter.id, &self.document))
                 (interview::way_back(self.chapter.id, &self.document))
-                (self.shop_link())
+                (self.playable_link().unwrap_or_default())
                 (self.subjects_before_next_chapter())
                 p.following {
                     @if let Some(next) = next {
