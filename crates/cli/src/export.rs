@@ -25,7 +25,8 @@ pub(super) fn command() -> Command {
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
-             event, unless the link's `play=` selects a time range. Its `lang=` selects the language. `sql` gives \
+             event, unless the link's `play=` selects a time range. A sandbox, or a link with `picture=live`, \
+             shows Live. The link's `lang=` selects the language. `sql` gives \
              the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.",
             &[
                 ("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid"),
@@ -59,10 +60,22 @@ fn png(export: &Export) -> Result<Vec<u8>, Failure> {
 
 fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
     let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
-    let (width, height, pixels) = render(export.language, gif.sprite_sheet(), 1.0)?;
+    let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0)?;
+    demultiply(&mut pixels);
+
     let mut cut = gif.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
     while !cut.advance().map_err(failure)? {}
     cut.finish().map_err(failure)
+}
+
+/// The rasteriser premultiplies colours by their alpha, whereas the encoder takes them as a browser's canvas gives them.
+fn demultiply(pixels: &mut [u8]) {
+    for pixel in pixels.chunks_exact_mut(4).filter(|pixel| pixel[3] > 0) {
+        let alpha = u32::from(pixel[3]);
+        for channel in &mut pixel[..3] {
+            *channel = (u32::from(*channel) * 255 / alpha) as u8;
+        }
+    }
 }
 
 /// The width, the height and the RGBA pixels of a picture.

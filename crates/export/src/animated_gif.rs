@@ -1,13 +1,17 @@
-//! GIF export, with the same timeline as the animated SVG ([`super::animated`]). One sprite sheet is rendered, with the
-//! whole run above all its sentences and states, and every frame is composed from it.
+//! GIF export, with the same timeline as the animated SVG. One sprite sheet is rendered, and every frame is composed
+//! from it. The sheet has the whole run above all its sentences and states, or else the sprites of Live.
+
+mod live;
 
 use super::animated::{SENTENCE_PX, Timeline, write_sentence};
 use super::carrier::is_picture;
+use super::live::Live;
 use super::palette::{Colour, Palette};
 use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::Area;
 use faultline_picture::flow::camera::NIB_PX;
+use faultline_picture::live::figure::{FRAME_MS, Sheet};
 use faultline_picture::svg::{self, ColourScheme, Extras, TOKENS, View};
 use faultline_text::Text;
 use faultline_text::say;
@@ -34,6 +38,16 @@ pub struct GifLayout {
     sprite_sheet: String,
     width: u32,
     height: u32,
+    background: Colour,
+    content: Content,
+}
+
+enum Content {
+    Timeline(TimelineFrames),
+    Live(Sheet),
+}
+
+struct TimelineFrames {
     /// In pixels: where the ruler begins, where the lanes end, and the height of each sentence.
     ruler: usize,
     lanes: usize,
@@ -41,7 +55,6 @@ pub struct GifLayout {
     /// The cards and the panel: before the first sentence, and with each.
     states: Vec<Vec<Patch>>,
     frames: Vec<GifFrame>,
-    background: Colour,
     foreground: Colour,
 }
 
@@ -88,6 +101,28 @@ impl GifLayout {
     /// Fails if the range is too long for a GIF.
     pub fn of(export: &Export) -> Result<GifLayout, Text> {
         let colour_scheme = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
+        let export = Export { inks: colour_scheme, ..export.clone() };
+        if export.is_live() { GifLayout::of_live(&export) } else { GifLayout::of_timeline(&export) }
+    }
+
+    fn of_live(export: &Export) -> Result<GifLayout, Text> {
+        let mut sheet = Live::of(export).sheet()?;
+        let (width, height) = sheet.size;
+        if width as f64 * height as f64 > PIXELS_MAX {
+            return Err(too_long("a GIF", " GIF ", PIXELS_MAX as usize, "pixels of sprites", "像素的图形"));
+        }
+
+        Ok(GifLayout {
+            sprite_sheet: std::mem::take(&mut sheet.svg),
+            width: width as u32,
+            height: height as u32,
+            background: colour("surface", export.inks),
+            content: Content::Live(sheet),
+        })
+    }
+
+    fn of_timeline(export: &Export) -> Result<GifLayout, Text> {
+        let colour_scheme = export.inks;
         let framing = Framing::for_export(export)?;
         let sheet = framing.flow(export.run, export.language);
         let timeline = Timeline::of(export, &framing)?;
@@ -130,13 +165,15 @@ impl GifLayout {
             sprite_sheet: svg::write_in(&layout, &sheet, &view),
             width: width as u32,
             height: height as u32,
-            ruler: (title_px + layout.column().y) as usize,
-            lanes: (title_px + flow_px) as usize,
-            states,
-            sentence: timeline.sentence_px() as usize,
-            frames: gif_frames,
             background: colour("surface", colour_scheme),
-            foreground: colour("ink", colour_scheme),
+            content: Content::Timeline(TimelineFrames {
+                ruler: (title_px + layout.column().y) as usize,
+                lanes: (title_px + flow_px) as usize,
+                states,
+                sentence: timeline.sentence_px() as usize,
+                frames: gif_frames,
+                foreground: colour("ink", colour_scheme),
+            }),
         })
     }
 
@@ -147,20 +184,45 @@ impl GifLayout {
 
     /// The number of frames.
     pub fn frames(&self) -> u32 {
-        self.frames.len() as u32
+        match &self.content {
+            Content::Timeline(timeline) => timeline.frames.len() as u32,
+            Content::Live(sheet) => sheet.frames.len() as u32,
+        }
     }
 
-    /// Starts encoding from the sprite sheet's RGBA pixels. Fails if they don't match its size.
+    fn frame_size(&self) -> (usize, usize) {
+        match &self.content {
+            Content::Timeline(timeline) => (self.width as usize, timeline.lanes + timeline.sentence),
+            Content::Live(sheet) => sheet.frame_size,
+        }
+    }
+
+    /// When a frame begins. `None` after the last.
+    fn start_ms(&self, frame: usize) -> Option<f64> {
+        match &self.content {
+            Content::Timeline(timeline) => timeline.frames.get(frame).map(|frame| frame.at_ms),
+            Content::Live(sheet) => (frame < sheet.frames.len()).then_some(frame as f64 * FRAME_MS),
+        }
+    }
+
+    /// Starts encoding from the sprite sheet's RGBA pixels, with straight alpha. Fails if they don't match its size.
     pub fn cut(self, width: u32, height: u32, pixels: &[u8], address: &str, repeats: bool) -> Result<GifEncoder, Text> {
         let fits = (width, height) == (self.width, self.height) && is_picture(width, height, pixels);
         if !fits {
             return Err(render_error());
         }
-        let palette = Palette::of(pixels, &[self.background, self.foreground]);
-        let picture = palette.indices(pixels);
-        let size = (self.width as u16, (self.lanes + self.sentence) as u16);
+        let palette = match &self.content {
+            Content::Timeline(timeline) => Palette::of(pixels, &[self.background, timeline.foreground]),
+            Content::Live(_) => live::palette(pixels, self.background),
+        };
+        let picture = match &self.content {
+            Content::Timeline(_) => palette.indices(pixels),
+            Content::Live(_) => pixels.to_vec(),
+        };
+
+        let size = self.frame_size();
         let begin = || {
-            let mut encoder = Encoder::new(Vec::new(), size.0, size.1, &palette.bytes())?;
+            let mut encoder = Encoder::new(Vec::new(), size.0 as u16, size.1 as u16, &palette.bytes())?;
             if repeats {
                 encoder.set_repeat(Repeat::Infinite)?;
             }
@@ -168,14 +230,15 @@ impl GifLayout {
             Ok::<_, gif::EncodingError>(encoder)
         };
         let encoder = begin().map_err(|_| render_error())?;
-        Ok(GifEncoder { gif_layout: self, picture, encoder, previous: Vec::new(), done: 0 })
+        Ok(GifEncoder { gif_layout: self, picture, palette, encoder, previous: Vec::new(), done: 0 })
     }
+}
 
+impl TimelineFrames {
     /// A frame as palette indices: 0 is the background, 1 the foreground.
-    fn compose(&self, picture: &[u8], frame: GifFrame) -> Vec<u8> {
+    fn compose(&self, picture: &[u8], width: usize, frame: GifFrame) -> Vec<u8> {
         const BACKGROUND: u8 = 0;
         const FOREGROUND: u8 = 1;
-        let width = self.width as usize;
         let mut current = picture[..width * self.lanes].to_vec();
         if let Some(hidden_from) = frame.hidden_from.filter(|hidden_from| *hidden_from < width) {
             for Patch { from, to, size } in &self.states[frame.caption.map_or(0, |caption| caption + 1)] {
@@ -201,7 +264,9 @@ impl GifLayout {
 /// An incremental GIF encoder.
 pub struct GifEncoder {
     gif_layout: GifLayout,
+    /// The sprite sheet: palette indices for the timeline, and RGBA for Live.
     picture: Vec<u8>,
+    palette: Palette,
     encoder: Encoder<Vec<u8>>,
     /// The previous frame.
     previous: Vec<u8>,
@@ -211,18 +276,29 @@ pub struct GifEncoder {
 impl GifEncoder {
     /// Encodes the next frame, and returns whether it was the last.
     pub fn advance(&mut self) -> Result<bool, Text> {
-        let frames = &self.gif_layout.frames;
-        let Some(gif_frame) = frames.get(self.done) else { return Ok(true) };
-        let current = self.gif_layout.compose(&self.picture, *gif_frame);
-        let until_ms = frames.get(self.done + 1).map_or(gif_frame.at_ms + END_MS, |next| next.at_ms);
+        let layout = &self.gif_layout;
+        let Some(at_ms) = layout.start_ms(self.done) else { return Ok(true) };
+        let until_ms = layout.start_ms(self.done + 1).unwrap_or(at_ms + END_MS);
         let hundredths = |ms: f64| (ms / 10.0).round();
-        let delay = (hundredths(until_ms) - hundredths(gif_frame.at_ms)) as u16;
-        let frame = changed(&self.previous, &current, self.gif_layout.width as usize);
+        let delay = (hundredths(until_ms) - hundredths(at_ms)) as u16;
+
+        let width = layout.frame_size().0;
+        let current = match &layout.content {
+            Content::Timeline(timeline) => timeline.compose(&self.picture, width, timeline.frames[self.done]),
+            Content::Live(sheet) => {
+                self.palette.indices(&live::compose(sheet, &self.picture, self.done, layout.background))
+            }
+        };
+        let mut frame = changed(&self.previous, &current, width);
+        if let Content::Live(_) = layout.content {
+            live::clear_unchanged(&mut frame, &self.previous, width);
+        }
+
         let frame = Frame { delay, dispose: DisposalMethod::Keep, ..frame };
         self.encoder.write_frame(&frame).map_err(|_| render_error())?;
         self.previous = current;
         self.done += 1;
-        Ok(self.done == frames.len())
+        Ok(self.done() == self.frames())
     }
 
     /// The number of frames encoded so far.

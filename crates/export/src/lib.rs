@@ -9,6 +9,7 @@ mod deprecated;
 pub mod encoding;
 pub mod history;
 pub mod json;
+mod live;
 mod mermaid;
 mod palette;
 mod picture;
@@ -26,6 +27,7 @@ use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::say;
 use faultline_text::{Language, Text};
+use live::Live;
 
 #[doc(hidden)]
 pub use crate::deprecated::root::*;
@@ -137,9 +139,12 @@ impl<'a> Export<'a> {
     pub fn write(&self, form: Form) -> Result<String, Text> {
         let has_steps = matches!(self.link.picture, Some(Diagram::Steps | Diagram::Subject));
         match form {
+            Form::Picture if self.is_live() => Ok(Live::of(self).still(steps::WIDTH_PX)),
+            Form::Small if self.is_live() => Ok(Live::of(self).still(steps::SMALL_PX)),
+            Form::Animation if self.is_live() => Live::of(self).animated(),
             Form::Picture if has_steps => Ok(steps::figure(self, steps::WIDTH_PX)),
             Form::Small if has_steps => Ok(steps::figure(self, steps::SMALL_PX)),
-            Form::Mermaid if has_steps => Ok(mermaid::write_steps(self)),
+            Form::Mermaid if has_steps || self.is_live() => Ok(mermaid::write_steps(self)),
             Form::Picture => picture::write(self),
             Form::Small => picture::write_small(self),
             Form::Animation => animated::write(self),
@@ -151,9 +156,14 @@ impl<'a> Export<'a> {
         }
     }
 
-    /// The scenario's question, or else the protocol's name.
+    fn is_live(&self) -> bool {
+        self.link.picture.map_or(self.run.scenario.values.is_sandbox(), |picture| picture == Diagram::Live)
+    }
+
+    /// The sandbox's title, the scenario's question, or else the protocol's name.
     fn title(&self) -> String {
-        let title = self.link.entry.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone());
+        let spec = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec).or(self.link.entry);
+        let title = spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone());
         title.in_language(self.language).to_owned()
     }
 }

@@ -14,10 +14,10 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
     let scenario = &export.run.scenario;
     let question = export.title();
 
-    // An answer applies only to the run that it was written for.
+    // An answer applies only to the run that it was written for. A sandbox has a hint in its place.
     let original =
         |entry| Scenario { version: scenario.version, ..Listed { protocol: scenario.protocol, entry }.scenario() };
-    let written = export.link.entry.filter(|entry| original(*entry) == *scenario);
+    let written = export.link.entry.filter(|entry| !scenario.values.is_sandbox() && original(*entry) == *scenario);
 
     let mut figure = Figure::of(export.run, export.language, width);
     figure.has_steps = export.link.picture != Some(Diagram::Subject);

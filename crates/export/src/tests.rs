@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 
 const CATALOGUE_OF_ALL: Catalogue = Catalogue(CATALOGUE);
 
-fn made(text: &str) -> (Run, Link) {
+pub(crate) fn made(text: &str) -> (Run, Link) {
     let link = Link::read(text, CATALOGUE_OF_ALL).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     (Run::of(link.scenario.clone()), link)
 }
 
-fn written(text: &str, form: Form) -> String {
+pub(crate) fn written(text: &str, form: Form) -> String {
     let (run, link) = made(text);
     Export::of(&run, &link).and_then(|export| export.write(form)).unwrap_or_else(|sentence| panic!("{}", sentence.en))
 }

@@ -11,6 +11,11 @@ fn gif_of(text: &str) -> Result<GifLayout, Text> {
     Export::of(&run, &link).and_then(|export| GifLayout::of(&export))
 }
 
+fn timeline(gif: &GifLayout) -> &TimelineFrames {
+    let Content::Timeline(timeline) = &gif.content else { panic!("the GIF shows Live") };
+    timeline
+}
+
 /// A stand-in for the rendered sprite sheet, with a colour that varies by row and column.
 fn painted(gif: &GifLayout) -> Vec<u8> {
     let pixel = |x: u32, y: u32| [(x % 15 * 17) as u8, (y % 15 * 17) as u8, 9, 255];
@@ -32,7 +37,7 @@ fn cut(gif: GifLayout, repeats: bool) -> Vec<u8> {
 #[test]
 fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
     let gif = gif_of("1/2pc-coordinator-dies").unwrap();
-    let frames = &gif.frames;
+    let frames = &timeline(&gif).frames;
     assert!(frames.windows(2).all(|pair| pair[0].at_ms < pair[1].at_ms));
     assert!(frames[..frames.len() - 1].windows(2).all(|pair| pair[0].hidden_from <= pair[1].hidden_from));
     let caption: Vec<Option<usize>> = frames.iter().map(|frame| frame.caption).collect();
@@ -48,7 +53,7 @@ fn the_playhead_advances_pauses_at_key_steps_and_ends_on_the_whole_run() {
 #[test]
 fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
     for link in ["1/kafka-replication-isr-shrinks", "1/redis-lock-pause", "1/2pc-coordinator-dies"] {
-        let seconds = gif_of(link).unwrap().frames.last().unwrap().at_ms / 1_000.0;
+        let seconds = timeline(&gif_of(link).unwrap()).frames.last().unwrap().at_ms / 1_000.0;
         assert!((5.0..25.0).contains(&seconds), "{link}: {seconds} s");
     }
 }
@@ -57,10 +62,10 @@ fn a_gif_of_ten_key_steps_plays_in_under_twenty_five_seconds() {
 fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
     let gif = gif_of("1/2pc-all-yes").unwrap();
     let width = gif.width as usize;
-    let lanes = gif.lanes;
-    let sentence = gif.sentence;
+    let lanes = timeline(&gif).lanes;
+    let sentence = timeline(&gif).sentence;
     let frames = gif.frames();
-    let last_caption = gif.frames.last().unwrap().caption.unwrap();
+    let last_caption = timeline(&gif).frames.last().unwrap().caption.unwrap();
     let pixels = painted(&gif);
     let file = cut(gif, false);
     assert!(file.windows(30).any(|bytes| bytes == b"https://example.org/#1/2pc-all"), "it carries its link");
@@ -94,8 +99,11 @@ fn a_gif_has_every_frame_and_ends_on_the_rendered_picture() {
 fn every_key_step_has_its_own_cards_and_panel() {
     for link in ["1/zookeeper-lock-middle-dies", "1/2pc-all-yes"] {
         let gif = gif_of(link).unwrap();
-        assert!(gif.states.len() > 5 && gif.states.iter().all(|patches| patches.len() == 2), "{link}");
-        assert_eq!(gif.sprite_sheet().matches("data-panel").count(), gif.states.len() + 1, "{link}");
+        assert!(
+            timeline(&gif).states.len() > 5 && timeline(&gif).states.iter().all(|patches| patches.len() == 2),
+            "{link}"
+        );
+        assert_eq!(gif.sprite_sheet().matches("data-panel").count(), timeline(&gif).states.len() + 1, "{link}");
     }
 }
 

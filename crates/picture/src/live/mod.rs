@@ -4,6 +4,7 @@
 //! interpolated. A frame is a list of keyed [`Sprite`]s, so that the page redraws only what changes.
 
 mod countdown;
+pub mod figure;
 mod geometry;
 mod layout;
 mod messages;

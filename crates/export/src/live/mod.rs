@@ -1,0 +1,134 @@
+//! Exports of Live: which moment a still shows, and which part of the run an animation plays.
+
+#[cfg(test)]
+mod tests;
+
+use super::steps::WIDTH_PX;
+use super::{Export, too_long};
+use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet, violations};
+use faultline_scenario::live::{Pace, horizon};
+use faultline_scenario::run::Run;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{Ending, EventIndex};
+use faultline_text::Text;
+
+/// The playback time before the first input, and after the last new event.
+const LEAD_MS: f64 = 1_500.0;
+/// A system in which nothing new happens still plays this long.
+const LENGTH_MS_MIN: f64 = 6_000.0;
+/// A longer animation is sped up, by at most this factor.
+const LENGTH_MS_MAX: f64 = 40_000.0;
+const SPEED_MAX: f64 = 4.0;
+const HOLD_MS: f64 = 3_000.0;
+const MEGABYTES_MAX: usize = 2;
+
+/// Positions are those of its pace.
+pub(super) struct Live<'a> {
+    export: &'a Export<'a>,
+    /// As on the page, a sandbox keeps running beyond its link's horizon.
+    continued: Option<Run>,
+    pace: Pace,
+    title: String,
+}
+
+impl<'a> Live<'a> {
+    pub fn of(export: &'a Export<'a>) -> Live<'a> {
+        let run = export.run;
+        let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon;
+        let latest = export.link.at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
+        let continued = can_continue.then(|| horizon::run_beyond(run.scenario.clone(), latest));
+        let continued = continued.filter(|continued| continued.len() > run.len());
+
+        Live { export, pace: Pace::of(continued.as_ref().unwrap_or(run)), continued, title: export.title() }
+    }
+
+    pub fn still(&self, width: f64) -> String {
+        self.figure(width).still(self.still_ms())
+    }
+
+    pub fn animated(&self) -> Result<String, Text> {
+        let positions_ms = self.positions_ms()?;
+        let still_ms = self.still_ms();
+        let still_frame = positions_ms.partition_point(|it| *it < still_ms).min(positions_ms.len() - 1);
+
+        let svg = Animation::of(&self.figure(WIDTH_PX), &positions_ms).write(still_frame, HOLD_MS);
+        if svg.len() > MEGABYTES_MAX * 1_000_000 {
+            return Err(too_long("an animation", "动画", MEGABYTES_MAX, "MB", "MB"));
+        }
+        Ok(svg)
+    }
+
+    pub fn sheet(&self) -> Result<Sheet, Text> {
+        Ok(Animation::of(&self.figure(WIDTH_PX), &self.positions_ms()?).into_sheet())
+    }
+
+    fn run(&self) -> &Run {
+        self.continued.as_ref().unwrap_or(self.export.run)
+    }
+
+    fn figure(&self, width: f64) -> Figure<'_> {
+        let mut figure = Figure::of(self.run(), &self.pace, self.export.language, width);
+        figure.colour_scheme = self.export.inks;
+        figure.title = &self.title;
+        figure.address = &self.export.address;
+        figure
+    }
+
+    fn position_of(&self, event: EventIndex) -> f64 {
+        self.pace.position_of(self.run().trace.event(event).at)
+    }
+
+    fn decisive(&self) -> EventIndex {
+        match self.run().scenario.values.is_sandbox() {
+            true => violations(self.run()).map(|(at, _)| at).min().unwrap_or(self.pace.last_novelty()),
+            false => self.run().story().decisive,
+        }
+    }
+
+    fn still_ms(&self) -> f64 {
+        let Some(at) = self.export.link.at else {
+            return self.pace.midpoint(self.position_of(self.decisive()).max(self.start_ms()).min(self.end_ms()));
+        };
+
+        // At the instant of an event, its messages still cover their sender.
+        let trace = &self.run().trace;
+        let position_ms = self.pace.position_of(at);
+        if trace.event(trace.event_at(at)).at == at { self.pace.midpoint(position_ms) } else { position_ms }
+    }
+
+    fn start_ms(&self) -> f64 {
+        if let Some(from) = self.export.link.play.and_then(|range| range.from) {
+            return self.pace.position_of(from);
+        }
+        let Some(sandbox) = self.run().scenario.sandbox() else { return 0.0 };
+
+        let trace = &self.run().trace;
+        let warmed_up = Instant::START + sandbox.warm_up;
+        let inputs = trace.struck.iter().flatten().map(|step| trace.steps[*step as usize].at);
+        let first = inputs.filter(|at| *at >= warmed_up).min().filter(|_| self.export.link.play.is_none());
+        first.map_or(0.0, |at| self.pace.position_of(at) - LEAD_MS).max(self.pace.position_of(warmed_up))
+    }
+
+    fn end_ms(&self) -> f64 {
+        if let Some(to) = self.export.link.play.and_then(|range| range.to) {
+            return self.pace.position_of(to);
+        }
+
+        let settled_ms = self.position_of(self.pace.last_novelty().max(self.decisive())) + LEAD_MS;
+        self.pace.midpoint(settled_ms.max(self.start_ms() + LENGTH_MS_MIN))
+    }
+
+    /// The position of each frame. There is at least one.
+    fn positions_ms(&self) -> Result<Vec<f64>, Text> {
+        let end_ms = self.end_ms();
+        let start_ms = self.start_ms().min(end_ms);
+        let speed = ((end_ms - start_ms) / LENGTH_MS_MAX).max(1.0);
+        if speed > SPEED_MAX {
+            let seconds = (SPEED_MAX * LENGTH_MS_MAX / 1_000.0) as usize;
+            return Err(too_long("an animation", "动画", seconds, "seconds of playback", "秒的播放内容"));
+        }
+
+        let positions_ms = (0u32..).map(|frame| start_ms + f64::from(frame) * FRAME_MS * speed);
+        Ok(positions_ms.take_while(|position_ms| *position_ms < end_ms).chain([end_ms]).collect())
+    }
+}

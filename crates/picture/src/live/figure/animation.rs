@@ -1,0 +1,150 @@
+//! A figure's frames, as placements of drawings that are each stored once.
+
+use super::arcs::{self, Arc};
+use super::text::Block;
+use super::{Figure, STAGE_PX};
+use crate::flow::{Area, Point};
+use crate::live::geometry::ORIGIN;
+use crate::live::{Key, Sprite, Stage};
+use faultline_scenario::live::Observer;
+use std::collections::BTreeMap;
+
+pub const FRAME_MS: f64 = 50.0;
+/// Each value of a countdown is a drawing, so it changes only at events and after this many frames.
+const COUNTDOWN_FRAMES: usize = 8;
+/// The share of its remaining distance that a waiter or a key moves in a frame.
+const GLIDE: f64 = 0.4;
+/// How far a node's status and log reach beyond its body.
+const OVERHANG_PX: f64 = 40.0;
+/// The room for a countdown, and for a tile or a key, around its position.
+const COUNTDOWN: Area = Area { x: -90.0, y: -10.0, width: 180.0, height: 70.0 };
+const ITEM: Area = Area { x: -100.0, y: -60.0, width: 360.0, height: 120.0 };
+
+pub struct Animation<'a> {
+    pub(super) figure: &'a Figure<'a>,
+    pub(super) height: f64,
+    pub(super) drawings: Vec<Drawing>,
+    pub(super) frames: Vec<Vec<Placement>>,
+    /// The index of each drawing, by its SVG.
+    indices: BTreeMap<String, usize>,
+}
+
+pub(super) struct Drawing {
+    pub svg: String,
+    /// It draws nothing outside this area around its position.
+    pub extent: Area,
+    /// Of the sprite that first used it. Text has none.
+    pub key: Option<Key>,
+}
+
+/// A drawing in a frame.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Placement {
+    pub drawing: usize,
+    pub at: Point,
+    pub(super) key: Option<Key>,
+    /// How much of a timer's circle is left. For other drawings it is 1.
+    pub(super) share: f64,
+}
+
+impl Placement {
+    /// Whether the drawing is visible at this offset from its position.
+    pub fn reveals(&self, offset: Point) -> bool {
+        self.share >= 1.0 || arcs::turns(offset) < self.share
+    }
+}
+
+impl<'a> Animation<'a> {
+    /// One frame for each of these positions, which must be in ascending order.
+    pub fn of(figure: &'a Figure<'a>, positions_ms: &[f64]) -> Animation<'a> {
+        let mut animation =
+            Animation { figure, height: 0.0, drawings: Vec::new(), frames: Vec::new(), indices: BTreeMap::new() };
+        let mut stage = figure.stage();
+        let mut observer = Observer::default();
+        let header = Block::header(figure);
+        let top = header.height;
+        let title = animation.place_text(header, 0.0);
+
+        for positions_ms in positions_ms.chunk_by(|one, next| figure.event_at(*one) == figure.event_at(*next)) {
+            let event = figure.event_at(positions_ms[0]);
+            let moment = observer.moment(figure.run, event);
+            let shot = stage.shot(figure.run, &figure.run.scene(event), &moment);
+            let footer = animation.place_text(Block::footer(figure, event, &moment), top + STAGE_PX);
+
+            for positions_ms in positions_ms.chunks(COUNTDOWN_FRAMES) {
+                let first = shot.frame(figure.pace.micros_at(positions_ms[0]));
+                for position_ms in positions_ms {
+                    let mut frame = vec![title, footer];
+                    for sprite in &shot.frame(figure.pace.micros_at(*position_ms)) {
+                        let held = first.iter().find(|it| matches!(it.key, Key::TimeLeft(_)) && it.key == sprite.key);
+                        animation.add_sprite(&mut frame, held.unwrap_or(sprite), &stage, top);
+                    }
+                    animation.frames.push(frame);
+                }
+            }
+        }
+        animation
+    }
+
+    fn place_text(&mut self, Block { svg, height }: Block, y: f64) -> Placement {
+        self.height = self.height.max(y + height);
+        let extent = Area { x: 0.0, y: 0.0, width: self.figure.width, height };
+        self.place(Drawing { svg, extent, key: None }, Point { x: 0.0, y })
+    }
+
+    fn add_sprite(&mut self, frame: &mut Vec<Placement>, sprite: &Sprite, stage: &Stage, top: f64) {
+        let zoom = stage.zoom();
+        let in_figure = |at: Point| at * zoom + Point { x: 0.0, y: top };
+        let key = Some(sprite.key);
+
+        if sprite.key == Key::Arcs {
+            for arc in Arc::all_in(&sprite.svg) {
+                let extent = Area::around(ORIGIN, (8.0, 8.0)).grown(arc.radius);
+                let circle = Drawing { svg: arc.circle(), extent, key }.zoomed(zoom);
+                frame.push(Placement { share: arc.share, ..self.place(circle, in_figure(arc.centre)) });
+            }
+        } else if !sprite.svg.is_empty() {
+            let drawing = Drawing { svg: sprite.svg.to_string(), extent: extent(sprite, stage), key }.zoomed(zoom);
+            frame.push(self.place(drawing, self.glided(sprite.key, in_figure(sprite.at))));
+        }
+    }
+
+    /// An item of the subject takes a few frames to reach its new position.
+    fn glided(&self, key: Key, target: Point) -> Point {
+        let previous = self.frames.last().filter(|_| matches!(key, Key::Item(_)));
+        let from = previous.and_then(|frame| frame.iter().find(|it| it.key == Some(key)));
+        from.filter(|from| (target - from.at).length() > 2.0).map_or(target, |from| from.at.towards(target, GLIDE))
+    }
+
+    fn place(&mut self, drawing: Drawing, at: Point) -> Placement {
+        let key = drawing.key;
+        let index = *self.indices.entry(drawing.svg.clone()).or_insert(self.drawings.len());
+        if index == self.drawings.len() {
+            self.drawings.push(drawing);
+        }
+        Placement { drawing: index, at, key, share: 1.0 }
+    }
+}
+
+impl Drawing {
+    fn zoomed(self, zoom: f64) -> Drawing {
+        if zoom == 1.0 {
+            return self;
+        }
+
+        let extent = Area::around(self.extent.middle() * zoom, (self.extent.width * zoom, self.extent.height * zoom));
+        Drawing { svg: format!("<g transform=\"scale({zoom:.3})\">{}</g>", self.svg), extent, ..self }
+    }
+}
+
+fn extent(sprite: &Sprite, stage: &Stage) -> Area {
+    let body = sprite.bounds.map(|bounds| Area::around(bounds.middle() - sprite.at, (bounds.width, bounds.height)));
+    match (sprite.key, body) {
+        (Key::Message(_), Some(body)) => body.grown(2.0),
+        (_, Some(body)) => body.grown(OVERHANG_PX),
+        (Key::TimeLeft(_), _) => COUNTDOWN,
+        (Key::Item(_), _) if sprite.at != ORIGIN => ITEM,
+        _ => Area { x: 0.0, y: 0.0, width: stage.size.0 - sprite.at.x, height: stage.size.1 - sprite.at.y },
+    }
+}
