@@ -1,7 +1,7 @@
 //! `faultline compare`: several protocols under the same seed and faults, or a named comparison.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, comparison_table, help, open};
+use super::{FINE, Failure, comparison_table, help, open_searchable};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_catalogue::COMPARISONS;
 use faultline_check::measure::{self, Extent, Measure, Unit};
@@ -76,7 +76,7 @@ pub(super) fn compare(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dy
     if seeds.is_some() {
         return Err(Failure::Input(format!("--seeds applies only to a named comparison: {}", comparisons())));
     }
-    with_others(catalogue, open(catalogue, scenario)?, &protocols, as_json, out)
+    with_others(catalogue, open_searchable(catalogue, scenario)?, &protocols, as_json, out)
 }
 
 /// Replays a link's seed and faults under other protocols.

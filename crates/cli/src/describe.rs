@@ -30,7 +30,8 @@ pub(super) fn command() -> Command {
         )
         .arg(options::json())
         .after_help(help::notes(
-            "These are the names that a link can use. Parameters come with their ranges and sources.",
+            "These are the names that a link can use. Parameters come with their ranges and sources. Sandboxes and their \
+             operations are listed last. A sandbox can be run and exported, but it has no workload to search, sweep, compare or check.",
             &[("Show what a link to the Redis lock can set", "describe redis-lock")],
         ))
 }
@@ -140,17 +141,45 @@ impl Description {
         if self.custom_faults().next().is_some() {
             writeln!(out, "\nProtocol-specific faults: do=<node>@<time>:<fault>")?;
         }
-        for custom_fault in self.custom_faults() {
-            let CustomFault { key, name, arguments, .. } = custom_fault;
-            let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
-            let key = once((*key).to_owned()).chain(arguments).collect::<String>();
-            writeln!(out, "  {key:<28} {name} ({})", self.targets(custom_fault).join(", "))?;
+        self.custom_faults().try_for_each(|custom_fault| self.write_custom_fault(custom_fault, out))?;
+        self.write_sandboxes(out)
+    }
+
+    fn write_sandboxes(&self, out: &mut dyn Write) -> io::Result<()> {
+        if !self.protocol.sandboxes().is_empty() {
+            writeln!(out, "\nSandboxes: 1/<sandbox>")?;
         }
-        Ok(())
+        for sandbox in self.protocol.sandboxes() {
+            writeln!(out, "  {:<28} {}", sandbox.spec.id, sandbox.spec.question)?;
+        }
+
+        if !self.protocol.operations().is_empty() {
+            writeln!(out, "\nOperations in a sandbox: do=<node>@<time>:<operation>")?;
+        }
+        self.protocol.operations().iter().try_for_each(|operation| self.write_custom_fault(operation, out))
+    }
+
+    fn write_custom_fault(&self, custom_fault: &CustomFault, out: &mut dyn Write) -> io::Result<()> {
+        let CustomFault { key, name, arguments, .. } = custom_fault;
+        let arguments = arguments.iter().map(|argument| format!(".<{}>", argument.key));
+        let key = once((*key).to_owned()).chain(arguments).collect::<String>();
+        writeln!(out, "  {key:<28} {name} ({})", self.targets(custom_fault).join(", "))
     }
 
     fn nodes(&self) -> impl Iterator<Item = &'static str> {
         self.topology.nodes.iter().map(|node| node.name)
+    }
+
+    fn custom_fault_json(&self, custom_fault: &CustomFault) -> Value {
+        let CustomFault { key, name, help, arguments, .. } = custom_fault;
+        let arguments = arguments.iter().map(|argument| {
+            let Argument { key, name, minimum, maximum, .. } = argument;
+            json!({ "key": key, "name": text(name), "minimum": minimum, "maximum": maximum })
+        });
+        json!({
+            "key": key, "name": text(name), "help": text(help), "nodes": self.targets(custom_fault),
+            "arguments": arguments.collect::<Vec<_>>(),
+        })
     }
 
     fn json(&self) -> Value {
@@ -158,17 +187,11 @@ impl Description {
         let properties = protocol.properties().iter().map(|Property { id, kind, title, source, .. }| {
             json!({ "id": id, "kind": kind.word(), "title": text(title), "source": source })
         });
-        let custom_faults = self.custom_faults().map(|custom_fault| {
-            let CustomFault { key, name, help, arguments, .. } = custom_fault;
-            let arguments = arguments.iter().map(|argument| {
-                let Argument { key, name, minimum, maximum, .. } = argument;
-                json!({ "key": key, "name": text(name), "minimum": minimum, "maximum": maximum })
-            });
-            json!({
-                "key": key, "name": text(name), "help": text(help), "nodes": self.targets(custom_fault),
-                "arguments": arguments.collect::<Vec<_>>(),
-            })
-        });
+        let custom_faults = self.custom_faults().map(|custom_fault| self.custom_fault_json(custom_fault));
+        let operations = protocol.operations().iter().map(|operation| self.custom_fault_json(operation));
+        let sandboxes =
+            protocol.sandboxes().iter().map(|it| json!({ "id": it.spec.id, "title": text(&it.spec.question) }));
+
         let mut object = json!({
             "id": protocol.id(),
             "name": text(&protocol.name()),
@@ -179,6 +202,8 @@ impl Description {
             "assumptions": text(&statement(&Scenario::of(protocol))),
             "faults": FAULTS.map(|(key, example)| json!({ "key": key, "example": example })),
             "interventions": custom_faults.collect::<Vec<_>>(),
+            "operations": operations.collect::<Vec<_>>(),
+            "sandboxes": sandboxes.collect::<Vec<_>>(),
         });
         for (title, _, kinds) in self.kinds() {
             let kinds = kinds.iter().map(|kind| json!({ "key": kind, "meaning": text(self.gloss(kind)) }));

@@ -3,7 +3,7 @@
 use super::memory::Memory;
 use super::options::{self, Parsed};
 use super::verdicts::Requirement;
-use super::{Failure, checked_property, default_search, designs, help, open, random_walk, verdicts};
+use super::{Failure, checked_property, default_search, designs, help, open_searchable, random_walk, verdicts};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -149,8 +149,8 @@ impl<'a> Options<'a> {
 
     /// The link to search.
     pub fn link(&self, catalogue: Catalogue) -> Result<Link, Failure> {
-        let named = self.scenario.map(|text| open(catalogue, text)).transpose()?;
-        let link = open(catalogue, self.start())?;
+        let named = self.scenario.map(|text| open_searchable(catalogue, text)).transpose()?;
+        let link = open_searchable(catalogue, self.start())?;
         let scenario = &link.scenario;
         if let Some(named) = named
             && named.scenario.protocol.id() != scenario.protocol.id()

@@ -177,6 +177,7 @@ fn execute(
     let (name, arguments) = matches.subcommand().expect("a command is required");
     let json = || arguments.get_flag("json");
     let link = || open(catalogue, arguments.value::<String>("scenario"));
+    let searchable = || open_searchable(catalogue, arguments.value::<String>("scenario"));
     match name {
         "list" => match arguments.texts("words")[..] {
             [] => list::list(catalogue, json(), out),
@@ -186,11 +187,11 @@ fn execute(
         "run" => run::run(link()?, json(), out, err),
         "next" => next::next(link()?, json(), out),
         "compare" => compare::compare(catalogue, arguments, out),
-        "sample" => sample::sample(link()?.scenario, arguments, out),
+        "sample" => sample::sample(searchable()?.scenario, arguments, out),
         "explore" => explore::explore(catalogue, arguments, out, err),
-        "sweep" => sweep::sweep(&link()?, catalogue, arguments, out),
-        "mutate" => mutate::mutate(&link()?, catalogue, arguments, out),
-        "check" => check::check(link()?.scenario, catalogue, arguments, out),
+        "sweep" => sweep::sweep(&searchable()?, catalogue, arguments, out),
+        "mutate" => mutate::mutate(&searchable()?, catalogue, arguments, out),
+        "check" => check::check(searchable()?.scenario, catalogue, arguments, out),
         "model" => model::model(arguments, out),
         "linearizable" => linearizable::linearizable(arguments, out),
         "schedule" => schedule::schedule(arguments.value::<String>("file"), out),
@@ -219,6 +220,12 @@ fn checked_property(scenario: &Scenario, id: &str) -> Result<&'static Property, 
         let known = scenario.properties().map(|property| property.id).collect::<Vec<_>>().join(", ");
         format!("“{id}” {why}; expected one of: {known}")
     })
+}
+
+/// Like [`open`], for a command that needs a workload.
+fn open_searchable(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
+    faultline_search::searchable(open(catalogue, text)?)
+        .map_err(|error| Failure::Input(format!("“{}”: {}. {}.", error.part, error.what, error.mend)))
 }
 
 /// Resolves a scenario ID, a protocol ID, a link or a program's file.

@@ -1,7 +1,7 @@
 //! `faultline explore --by exchanges`: random walks in which one RPC round is one step.
 
 use super::explore::{Options, input_error, property};
-use super::{Failure, open, verdicts};
+use super::{Failure, open_searchable, verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
@@ -19,7 +19,7 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, 
         let message = "--by exchanges starts from the initial state and injects its own faults: remove --faults, --at-most and --from";
         return Err(input_error(message.to_owned()));
     }
-    let scenario = open(catalogue, options.start())?.scenario;
+    let scenario = open_searchable(catalogue, options.start())?.scenario;
     let is_checkable = |property: &Property| scenario.protocol.holds_without_timing(&scenario.values, property);
     let properties: Vec<&'static Property> = if options.properties.is_empty() {
         scenario

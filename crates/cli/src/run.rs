@@ -65,10 +65,10 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
     Ok(code)
 }
 
-/// The catalogue scenario whose expected verdicts apply; `None` if the link modifies the run.
+/// The catalogue scenario whose expected verdicts apply; `None` if the link modifies the run, or names a sandbox.
 fn unmodified(link: &Link) -> Option<Listed> {
     let listed = Listed { protocol: link.scenario.protocol, entry: link.entry? };
-    (listed.scenario() == link.scenario).then_some(listed)
+    (!link.scenario.values.is_sandbox() && listed.scenario() == link.scenario).then_some(listed)
 }
 
 fn write_json(run: &Run, link: &Link, original: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {

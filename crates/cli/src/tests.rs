@@ -319,3 +319,15 @@ fn next_lists_possible_events_with_a_link_to_each() {
     }
     assert_eq!(cli(&["next"]).0, BAD_INPUT);
 }
+
+#[test]
+fn a_sandbox_is_described_and_run_but_not_searched() {
+    assert!(cli_with_catalogue(&["describe", "2pc"]).1.contains("2pc-sandbox"));
+    assert_eq!(cli_with_catalogue(&["run", "2pc-sandbox"]).0, FINE);
+
+    for command in ["explore", "check", "sample", "sweep", "mutate", "compare"] {
+        let (code, out, err) = cli_with_catalogue(&[command, "2pc-sandbox"]);
+        assert_eq!(code, BAD_INPUT, "{command}");
+        assert!((out + &err).contains("Use 1/2pc instead"), "{command}: {err}");
+    }
+}

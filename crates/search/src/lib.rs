@@ -20,6 +20,7 @@ pub mod markdown;
 pub mod model_check;
 pub mod mutation;
 pub mod random_walk;
+mod searchable;
 pub mod searched_table;
 pub mod seed_sweep;
 pub mod share;
@@ -31,6 +32,7 @@ mod threshold;
 pub mod verdicts;
 mod watch;
 
+pub use searchable::searchable;
 pub use verdicts::{Verdict, Verdicts};
 
 /// A search for counterexamples. It advances in slices, so that its caller can report and cancel.

@@ -2,6 +2,7 @@
 
 use crate::Search as _;
 use crate::default_search::{Options, Request, Search};
+use crate::searchable;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_protocol::{Mutant, ParameterKind, Value};
 use faultline_scenario::Scenario;
@@ -61,7 +62,7 @@ pub struct Mutation {
 impl Mutation {
     /// Only the request's program, its parameters and its budget matter.
     pub fn new(request: &Request, catalogue: Catalogue) -> Read<Mutation> {
-        let scenario = Link::read(&request.link, catalogue)?.scenario;
+        let scenario = searchable(Link::read(&request.link, catalogue)?)?.scenario;
         let Some(own) = program::copy(&Scenario { faults: Vec::new(), schedule: None, ..scenario.clone() }) else {
             let what = Text::new(
                 "only a program can be weakened, and this protocol is built in",

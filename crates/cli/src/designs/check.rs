@@ -4,7 +4,7 @@ use super::find::{Design, Expected, Program};
 use crate::default_search::{Searched, request};
 use crate::explore::Options;
 use crate::program::{diagnostic, link_of_code};
-use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open};
+use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open_searchable};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
@@ -169,7 +169,7 @@ impl Checked {
         };
         let searched = match design {
             Design::Unreadable { why, .. } => Err(error(why.clone())),
-            Design::Link(link) => open(catalogue, link)
+            Design::Link(link) => open_searchable(catalogue, link)
                 .and_then(|link| {
                     checked.search(
                         &Opened { link, shift: 0, codes: None },

@@ -2,6 +2,7 @@
 
 use super::{Bounds, Budget, Found, Progress, Search, SearchParameters, SearchStatus, StopCondition};
 use crate::Verdicts;
+use crate::searchable;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -84,7 +85,7 @@ impl SearchRequest {
 
 /// Parses the link of a timed run; rejects an untimed interleaving.
 pub(crate) fn timed(link: &str, catalogue: Catalogue) -> Read<Link> {
-    let link = Link::read(link, catalogue)?;
+    let link = searchable(Link::read(link, catalogue)?)?;
     if link.scenario.schedule.is_some() {
         return Err(InputSlice::of("order")
             .bad(BY_ORDER, Text::new("Remove “order” from the link", "请从链接中去掉 order 参数")));

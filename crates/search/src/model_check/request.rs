@@ -2,6 +2,7 @@
 
 use super::{faults, state_space};
 use crate::fault_injection::Budget;
+use crate::searchable;
 use faultline_check::PropertyKind;
 use faultline_check::search::Options;
 use faultline_check::state_space::{StateSpace, TimerRule};
@@ -67,7 +68,7 @@ impl CheckRequest {
     }
 
     pub fn validate(&self, catalogue: Catalogue) -> Read<ValidatedRequest> {
-        let scenario = Link::read(&self.link, catalogue)?.scenario;
+        let scenario = searchable(Link::read(&self.link, catalogue)?)?.scenario;
         let mut properties: Vec<_> = Vec::new();
         for id in &self.properties {
             properties.push(scenario.property(id).map_err(|why| {

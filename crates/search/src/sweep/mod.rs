@@ -11,6 +11,7 @@ pub use grid::{Cell, Grid, Outcome};
 use crate::Search as _;
 use crate::Verdict;
 use crate::default_search::{self, Options, Outage, OutageKind, Search};
+use crate::searchable;
 use crate::share::Share;
 use axis::Point;
 use defaults::outages;
@@ -55,7 +56,7 @@ pub struct Sweep {
 
 impl Sweep {
     pub fn new(request: &Request, share: Share, catalogue: Catalogue) -> Read<Sweep> {
-        let link = Link::read(&request.link, catalogue)?;
+        let link = searchable(Link::read(&request.link, catalogue)?)?;
         let base = default_search::Request {
             properties: request.property.iter().cloned().collect(),
             steps_max: request.steps_max,
