@@ -39,13 +39,13 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
 
     connectedCallback() {
       all.add(this);
-      this.resize();
       this.retheme();
       if (!this.sign) {
         this.root.adoptedStyleSheets = [sheet];
         this.picture.append(document.createElement("slot"));
         this.root.append(this.picture, (this.sign = this.button()));
       }
+      this.resize();
       // The whole picture, as large as there is room.
       put(this.querySelector("a"), "position:absolute;inset:0 0 60px;overflow:hidden;");
       put(this.querySelector("img"), "width:100%;height:100%;object-fit:contain;");
@@ -74,7 +74,18 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       if (this.near) this.open();
     }
 
+    address() {
+      return this.getAttribute("src") ?? this.querySelector("a")?.href ?? "";
+    }
+
+    // A sandbox in Live has no poster. Its frame runs by itself while it is in view.
+    isSandbox() {
+      return /^[^?]*-sandbox($|\?(?!.*picture=(?!live)))/.test(this.link ?? this.address().split("#")[1]);
+    }
+
     resize() {
+      // The height that the frame will report (src/ui/embedding/height.rs).
+      if (this.isSandbox()) this.style.setProperty("--run-height", this.clientWidth < 600 ? "700px" : "640px");
       const height = parseFloat(this.getAttribute("height"));
       this.style.height = height ? `${height}px` : "";
     }
@@ -122,10 +133,11 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       }
       live.push(this);
       const given = (name) => this.getAttribute(name);
-      const [base, own = "1/"] = (given("src") ?? this.querySelector("a")?.href ?? "").split("#");
+      const [base, own = "1/"] = this.address().split("#");
       const link = this.link ?? own;
       const begins = /[?&]play=([^&-]+)/.exec(`${link}&play=${given("play")}`)?.[1];
-      const wants = ["embed=1", `t=${/^\d/.test(begins) ? begins : "0us"}`];
+      const wants = ["embed=1"];
+      if (!this.isSandbox()) wants.push(`t=${/^\d/.test(begins) ? begins : "0us"}`);
       if (given("lang")) wants.push(`lang=${/^zh/i.test(given("lang")) ? "zh" : "en"}`);
       for (const key of ["view", "play"]) if (given(key)) wants.push(`${key}=${given(key)}`);
       if (this.hasAttribute("readonly")) wants.push("readonly=1");
@@ -191,9 +203,10 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
         clearInterval(this.greeting);
         if (this.theme !== "auto") this.post({ do: "theme", theme: this.theme });
         if (this.now) this.post({ do: "return", link: this.now });
+        if (this.now && this.running) this.post({ do: "play" });
         this.waiting.forEach((order) => this.post(order));
         this.waiting = undefined;
-        if (this.asked) this.show(true);
+        if (this.asked || this.isSandbox()) this.show(true);
         // The frame draws a poster that fits its size. Without controls, it is the host's to narrate and must not show the end.
         else if (!/[?&]only=/.test(this.frame.src)) {
           this.post({ do: "poster" });
@@ -203,9 +216,12 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       else this.now = detail.link ?? this.now;
       if (event === "size") this.style.setProperty("--run-height", `${detail.height}px`);
       if (event === "step") {
+        // A sandbox never ends, so it does not take turns with the others.
+        this.running = detail.playing && this.isSandbox();
+        const playing = detail.playing && !this.running;
         // Only one that begins pauses the others: they go on reporting until they have heard of it.
-        if (detail.playing && !this.playing) all.forEach((it) => it !== this && it.playing && it.pause());
-        this.playing = detail.playing;
+        if (playing && !this.playing) all.forEach((it) => it !== this && it.playing && it.pause());
+        this.playing = playing;
         if (detail.ended) this.played = true;
         if (detail.ended && this.hasAttribute("loop") && !still.matches) this.again = setTimeout(() => this.play(), 1500);
         else if (detail.ended || this.left) all.forEach((it) => it.auto());

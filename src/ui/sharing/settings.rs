@@ -5,7 +5,7 @@ use crate::ui::draft::time;
 use crate::ui::embedding::height;
 use crate::ui::environment;
 use faultline::say;
-use faultline::scenario::link::{self, Link, Range};
+use faultline::scenario::link::{self, Diagram, Link, Range};
 use faultline::sim::time::Instant;
 use faultline::state::player::PlaybackState;
 use faultline::state::{Section, State, Theme, address};
@@ -36,7 +36,7 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// The defaults. If the user has paused mid-run, the link opens at that position.
+    /// The defaults. If the user has paused mid-run, the link opens at that position. Live replays from the start.
     pub fn new(state: &State) -> Settings {
         let player = &state.bench;
         let PlaybackState { playing, at_start, at_end } = player.playback_state();
@@ -44,7 +44,7 @@ impl Settings {
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
         Settings {
             format: Format::Link,
-            from_here: player.touched && !playing && !at_start && !at_end,
+            from_here: player.touched && !playing && !at_start && !at_end && !player.is_live(),
             whole: false,
             from: written(range.from),
             to: written(range.to),
@@ -189,9 +189,10 @@ impl ExportRequest {
         self.page.clone().unwrap_or_else(environment::base_url) + &self.link.fragment()
     }
 
-    /// The public URL of this run's image. The build renders one for every unedited scenario.
+    /// The public URL of this run's image. The build renders one for every unedited scenario, but not of Live.
     pub fn hosted_image(&self) -> Option<String> {
-        self.page.as_ref().filter(|_| self.link.play.is_none()).map(|page| format!("{page}run.svg"))
+        let is_hosted = self.link.play.is_none() && self.link.picture != Some(Diagram::Live);
+        self.page.as_ref().filter(|_| is_hosted).map(|page| format!("{page}run.svg"))
     }
 
     /// The title in the export's language.
