@@ -13,6 +13,7 @@ mod comparisons;
 mod faults;
 mod flow_picture;
 mod links;
+mod live;
 mod lock_queue;
 mod lookup;
 mod narration;

@@ -29,7 +29,7 @@ pub(crate) fn front_sandbox(edition: Edition) -> Markup {
                 @if let Some(sandbox) = player.run.scenario.sandbox() { small { (edition.words(&sandbox.spec.answer)) } }
             }
             div.live-stage { div.live-view {
-                div.live-status { i.glyph {} span { (edition.words(&playback.status(&player).text())) } }
+                div.live-status { i.glyph {} span { (edition.words(&playback.status().text())) } }
                 div.live-picture data-for="flow" {
                     div.sight.phone { (picture(PHONE_PX)) }
                     div.sight.desktop { (picture(DESKTOP_PX)) }

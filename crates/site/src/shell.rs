@@ -8,8 +8,8 @@ use std::fs;
 use std::path::Path;
 
 /// The name prefixes of the style sheets that lay out a first frame, in cascade order.
-const SHEETS: [&str; 9] =
-    ["faultline-", "picture-", "run-", "views-", "charts-", "comparison-", "catalogue-", "front-", "topics-"];
+const SHEETS: [&str; 10] =
+    ["faultline-", "picture-", "run-", "views-", "charts-", "comparison-", "catalogue-", "live-", "front-", "topics-"];
 
 /// The comments around the front page's first frame, by which a later call finds and replaces it.
 const FIRST_FRAME: (&str, &str) = ("    <!-- The first frame. -->\n", "    <!-- The page. -->\n");

@@ -2,6 +2,8 @@
 
 use super::is_editable;
 use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::faults::targets::FLOW_ID;
 use faultline::picture::flow::Point;
 use faultline::picture::live::{Key, Shot, Sprite, Stage, target_at};
 use faultline::picture::path::written;
@@ -102,7 +104,14 @@ impl Canvas {
             self.sprites.push(sprite);
             self.elements.push(element);
         }
-        old.into_iter().for_each(|(_, element)| element.remove());
+
+        for (_, element) in old {
+            // The keyboard must not lose its place when a message arrives.
+            if element.matches(":focus-visible").unwrap_or(false) {
+                environment::focus(FLOW_ID);
+            }
+            element.remove();
+        }
     }
 
     pub fn highlight(&self, picked: &[NodeId]) {

@@ -2,16 +2,16 @@
 
 use super::{Message, Mode, Parts, is_editable};
 use crate::ui::icon::glyph;
-use faultline::scenario::live::Caption;
+use faultline::scenario::live::{Caption, Status};
 use faultline::scenario::words::instant;
 use faultline::state::Action;
-use faultline::state::live::{Command, Status, words};
+use faultline::state::live::{Command, words};
 use faultline::state::verdict::PropertyStatus;
 use yew::prelude::*;
 
 pub(super) fn status(parts: &Parts) -> Html {
     let app = parts.app;
-    let status = parts.playback.status(&app.state.bench);
+    let status = parts.playback.status();
     let (class, sign, offer) = match status {
         Status::Violated(it) => {
             ("is-violated", PropertyStatus::Violated, Some((words::EXPLAIN, Command::Explain(it.id))))

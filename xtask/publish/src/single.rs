@@ -44,8 +44,19 @@ pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
         &format!("{SCENARIO}\n<script>{script}</script>"),
     )?;
     scripts.push(hash(&script));
-    let sheets =
-        ["faultline", "picture", "run", "views", "search", "charts", "comparison", "catalogue", "front", "topics"];
+    let sheets = [
+        "faultline",
+        "picture",
+        "run",
+        "views",
+        "search",
+        "charts",
+        "comparison",
+        "catalogue",
+        "live",
+        "front",
+        "topics",
+    ];
     for sheet in sheets {
         let sheet = name(&format!("{sheet}-"), ".css")?;
         let style = inlinable(&read(&folder.join(&sheet))?, "style")?;

@@ -5,8 +5,8 @@ mod tests;
 
 use super::steps::WIDTH_PX;
 use super::{Export, too_long};
-use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet, violations};
-use faultline_scenario::live::{Pace, horizon};
+use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet};
+use faultline_scenario::live::{Pace, horizon, violations};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{Ending, EventIndex};

@@ -26,6 +26,23 @@ pub(super) struct Dial {
     row: Option<Area>,
 }
 
+pub(super) struct Arc {
+    pub class: &'static str,
+    pub centre: Point,
+    pub radius: f64,
+    /// The share of the circle, clockwise from the top.
+    pub share: f64,
+}
+
+impl Arc {
+    fn path(&self) -> String {
+        let [from, to] = [0.0, self.share].map(|share| self.centre + Point::on_dial(share * TAU) * self.radius);
+        let [x, y, radius, to_x, to_y] = [from.x, from.y, self.radius, to.x, to.y].map(written);
+        let is_large = u8::from(self.share > 0.5);
+        format!("<path class=\"dial {}\" d=\"M{x} {y}A{radius} {radius} 0 {is_large} 1 {to_x} {to_y}\"/>", self.class)
+    }
+}
+
 impl Dial {
     pub fn of(source: &Source, node: NodeId) -> Option<Dial> {
         let card = source.scene.cards.get(node.index());
@@ -53,25 +70,26 @@ impl Dial {
         })
     }
 
-    fn arc(&self, left_micros: f64) -> String {
+    pub fn arc(&self, now_micros: f64) -> Arc {
         // An arc of a whole turn would not be drawn.
-        let share = (left_micros / self.length_micros).min(0.995);
+        let share = (self.left_micros(now_micros) / self.length_micros).min(0.995);
         let (centre, radius) = node::dial(self.slot.shape);
-        let [from, to] = [0.0, share].map(|share| self.slot.centre + centre + Point::on_dial(share * TAU) * radius);
+        Arc { class: self.class, centre: self.slot.centre + centre, radius, share }
+    }
 
-        let [x, y, radius, to_x, to_y] = [from.x, from.y, radius, to.x, to.y].map(written);
-        let is_large = u8::from(share > 0.5);
-        format!("<path class=\"dial {}\" d=\"M{x} {y}A{radius} {radius} 0 {is_large} 1 {to_x} {to_y}\"/>", self.class)
+    fn left_micros(&self, now_micros: f64) -> f64 {
+        (self.ends_micros - now_micros).max(0.0)
     }
 
     /// Two digits of the whole length are enough, and change seldom enough to be read.
-    fn time_left(&self, left_micros: f64) -> Option<Sprite> {
+    fn time_left(&self, now_micros: f64) -> Option<Sprite> {
         let row = self.row?;
         let unit = 10u64.pow((self.length_micros as u64).ilog10().saturating_sub(1));
-        let left = match (left_micros.ceil() as u64).next_multiple_of(unit).min(self.length_micros as u64) {
-            0 => EXPIRED.in_language(self.language).to_owned(),
-            micros => Span::micros(micros).short(),
-        };
+        let left =
+            match (self.left_micros(now_micros).ceil() as u64).next_multiple_of(unit).min(self.length_micros as u64) {
+                0 => EXPIRED.in_language(self.language).to_owned(),
+                micros => Span::micros(micros).short(),
+            };
 
         let mut text = String::new();
         node::write_row(&mut text, row, self.name.in_language(self.language), &left, "key");
@@ -80,9 +98,8 @@ impl Dial {
 }
 
 pub(super) fn draw(sprites: &mut Vec<Sprite>, dials: &[Dial], now_micros: f64) {
-    let left = |dial: &Dial| (dial.ends_micros - now_micros).max(0.0);
-    let arcs: String = dials.iter().map(|dial| dial.arc(left(dial))).collect();
+    let arcs: String = dials.iter().map(|dial| dial.arc(now_micros).path()).collect();
 
     sprites.push(Sprite::new(Key::Arcs, ORIGIN, &arcs));
-    sprites.extend(dials.iter().filter_map(|dial| dial.time_left(left(dial))));
+    sprites.extend(dials.iter().filter_map(|dial| dial.time_left(now_micros)));
 }

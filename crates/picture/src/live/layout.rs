@@ -3,7 +3,9 @@
 use super::geometry::ORIGIN;
 use super::tiers::Tier;
 use crate::flow::{Area, Orientation, Point};
+use faultline_protocol::card::FieldValue;
 use faultline_scenario::run::Scene;
+use faultline_sim::trace::NodeId;
 use std::f64::consts::{PI, TAU};
 
 /// The height of a card's name and status, and of each row below them.
@@ -75,12 +77,24 @@ pub(super) fn arrange(tiers: &[Tier], scene: &Scene, field: Area) -> Option<Vec<
     // One row is for the timer.
     let useful_rows = scene.cards.iter().map(|card| card.fields.len() + 1).max().unwrap_or(ROWS_MAX).min(ROWS_MAX);
 
+    let has_logs =
+        scene.cards.iter().flat_map(|card| &card.fields).any(|it| matches!(it.value, FieldValue::Log { .. }));
+    let field = field.grown(-MARGIN_PX);
+
+    let mut variants = vec![(Orientation::Right, &[][..], tiers), (Orientation::Down, &[], tiers)];
+    if let [clients, circle] = tiers
+        && clients.nodes.len() <= 2
+        && circle.are_peers
+    {
+        variants.push((Orientation::Down, &clients.nodes, &tiers[1..]));
+    }
+
     let mut best: Option<(f64, Vec<Slot>)> = None;
-    for orientation in [Orientation::Right, Orientation::Down] {
+    for (orientation, corners, tiers) in variants {
         for (width, rows) in
             CARD_WIDTHS_PX.into_iter().flat_map(|width| (0..=useful_rows).map(move |rows| (width, rows)))
         {
-            let plan = Plan { tiers, field: field.grown(-MARGIN_PX), orientation, width, rows };
+            let plan = Plan { tiers, corners, field, orientation, width, rows, has_logs };
             if let Some(score) = plan.score().filter(|score| best.as_ref().is_none_or(|(best, _)| score > best)) {
                 best = Some(plan.slots()).filter(|slots| are_apart(slots)).map(|slots| (score, slots)).or(best);
             }
@@ -92,10 +106,13 @@ pub(super) fn arrange(tiers: &[Tier], scene: &Scene, field: Area) -> Option<Vec<
 /// One orientation and size of cards. *Along* is the direction from tier to tier.
 struct Plan<'a> {
     tiers: &'a [Tier],
+    /// The clients of a circle can use the corners above it in place of a tier.
+    corners: &'a [NodeId],
     field: Area,
     orientation: Orientation,
     width: f64,
     rows: usize,
+    has_logs: bool,
 }
 
 impl Plan<'_> {
@@ -112,6 +129,15 @@ impl Plan<'_> {
         Shape::Card { width: self.width, rows: self.rows }
     }
 
+    /// Three peers without logs have room for their cards, which say more.
+    fn has_discs(&self, tier: &Tier) -> bool {
+        tier.are_peers && (self.has_logs || tier.nodes.len() > 3)
+    }
+
+    fn shape(&self, tier: &Tier) -> Shape {
+        if self.has_discs(tier) { Shape::Peer } else { self.card() }
+    }
+
     /// A tier with too many cards wraps into several lanes.
     fn lanes(&self, tier: &Tier) -> usize {
         let fitting = (self.room().1 + MARGIN_PX) / (self.turned(self.card().size()).1 + MARGIN_PX);
@@ -120,11 +146,11 @@ impl Plan<'_> {
 
     /// The least length that a tier takes.
     fn depth(&self, tier: &Tier) -> f64 {
+        let card = self.turned(self.card().size()).0;
         match tier.are_peers {
-            true => {
-                PEER_PX.1 + tier.nodes.len() as f64 * if self.orientation == Orientation::Right { 48.0 } else { 34.0 }
-            }
-            false => self.lanes(tier) as f64 * (self.turned(self.card().size()).0 + MARGIN_PX) - MARGIN_PX,
+            true if self.has_discs(tier) => PEER_PX.1 + tier.nodes.len() as f64 * self.turned((48.0, 34.0)).0,
+            true => 2.0 * card,
+            false => self.lanes(tier) as f64 * (card + MARGIN_PX) - MARGIN_PX,
         }
     }
 
@@ -137,12 +163,17 @@ impl Plan<'_> {
 
     /// Room for the messages counts most, then the rows and the width of the cards.
     fn score(&self) -> Option<f64> {
-        let has_circle = self.tiers.iter().any(|tier| tier.are_peers);
+        let has_circle = self.tiers.iter().any(|tier| self.has_discs(tier));
         let wanted_gap = self.turned((120.0, 64.0)).0 / if has_circle { 2.5 } else { 1.0 };
         let roominess = self.gap() / wanted_gap;
-        let wraps: usize = self.tiers.iter().map(|tier| self.lanes(tier) - 1).sum();
+        let wraps = self.tiers.iter().map(|tier| self.lanes(tier) - 1).sum::<usize>() + self.corners.len();
 
-        let fits = roominess >= 0.2 && self.turned(self.card().size()).1 <= self.room().1;
+        // Two cards of a triangle are side by side, with messages between them.
+        let has_triangle = self.tiers.iter().any(|tier| tier.are_peers && !self.has_discs(tier));
+        let across = self.turned(self.card().size()).1;
+        let breadth = if has_triangle { 2.0 * across + self.turned((80.0, 36.0)).1 } else { across };
+
+        let fits = roominess >= 0.2 && breadth.max(PEER_PX.1) <= self.room().1;
         let detail = 40.0 * (self.rows as f64).sqrt() + 90.0 * self.width.ln();
         fits.then(|| 130.0 * roominess.min(1.0).sqrt() + 4.0 * roominess.min(2.0) + detail - 45.0 * wraps as f64)
     }
@@ -150,18 +181,21 @@ impl Plan<'_> {
     fn slots(&self) -> Vec<Slot> {
         let gap = self.gap();
         let depth = |tier: &Tier| self.depth(tier) + if tier.are_peers { gap } else { 0.0 };
-        let count = self.tiers.iter().map(|tier| tier.nodes.len()).sum();
+        let count = self.tiers.iter().map(|tier| tier.nodes.len()).sum::<usize>() + self.corners.len();
         let mut slots = vec![Slot { centre: ORIGIN, shape: Shape::Peer }; count];
+        for (node, x) in self.corners.iter().zip([f64::MIN, f64::MAX]) {
+            let centre = self.field.confine(Point { x, y: f64::MIN }, self.card().size());
+            slots[node.index()] = Slot { centre, shape: self.card() };
+        }
 
         let mut start = (gap - self.tiers.iter().map(|tier| depth(tier) + gap).sum::<f64>()) / 2.0;
         for tier in self.tiers {
             let (x, y) = self.turned((start + depth(tier) / 2.0, 0.0));
             let middle = self.field.middle() + Point { x, y };
             for (index, node) in tier.nodes.iter().enumerate() {
-                slots[node.index()] = match tier.are_peers {
-                    true => Slot { centre: middle + self.in_circle(tier, index, depth(tier)), shape: Shape::Peer },
-                    false => Slot { centre: middle + self.in_lane(tier, index), shape: self.card() },
-                };
+                let offset =
+                    if tier.are_peers { self.in_circle(tier, index, depth(tier)) } else { self.in_lane(tier, index) };
+                slots[node.index()] = Slot { centre: middle + offset, shape: self.shape(tier) };
             }
             start += depth(tier) + gap;
         }
@@ -190,8 +224,9 @@ impl Plan<'_> {
         let widest = (0..count).map(|index| direction(index).x).fold(0.0, f64::max);
 
         let (width, height) = self.turned((depth, self.room().1));
-        let radius_x = (width - PEER_PX.0) / 2.0 / widest;
-        let radius_y = ((height - PEER_PX.1) / (1.0 + lowest)).min(1.2 * radius_x);
+        let size = self.shape(tier).size();
+        let radius_x = (width - size.0) / 2.0 / widest;
+        let radius_y = ((height - size.1) / (1.0 + lowest)).min(1.2 * radius_x);
         Point { x: direction(index).x * radius_x, y: (direction(index).y + (1.0 - lowest) / 2.0) * radius_y }
     }
 }

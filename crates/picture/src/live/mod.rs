@@ -172,12 +172,14 @@ impl Shot {
     }
 }
 
-/// The node at a point of a frame, or else the nearest message within reach.
+/// What a tap at this point means. Labels pass over the edges of nodes, so they count more there, but not in the middle.
 pub fn target_at(frame: &[Sprite], point: Point) -> Option<Key> {
-    let distance = |sprite: &Sprite| match (sprite.key, sprite.bounds?) {
+    let rank = |sprite: &Sprite| match (sprite.key, sprite.bounds?) {
+        (Key::Node(_), bounds) if bounds.grown(-REACH_PX).has(point) => Some(-3.0),
         (Key::Node(_), bounds) => bounds.has(point).then_some(-1.0),
+        (_, bounds) if bounds.has(point) => Some(-2.0),
         (_, bounds) => bounds.grown(REACH_PX).has(point).then(|| (sprite.at - point).length()),
     };
-    let near = frame.iter().filter_map(|sprite| Some((distance(sprite)?, sprite.key)));
+    let near = frame.iter().filter_map(|sprite| Some((rank(sprite)?, sprite.key)));
     near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, key)| key)
 }

@@ -9,6 +9,7 @@ use crate::flow::{Area, Point};
 use crate::svg::{self, Style};
 use crate::text_metrics::{BOLD, abbreviated};
 use faultline_protocol::card::{Card, Field, FieldValue};
+use faultline_scenario::run::Scene;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 
@@ -80,6 +81,20 @@ pub(super) fn write_row(text: &mut String, area: Area, label: &str, value: &str,
     style.write(text, (area.x + area.width, area.y + 12.5), value, room - label_room);
 }
 
+/// Centres a log in a row. Every log has as many cells as the longest, and small ones, as on a narrow card.
+fn log_area(scene: &Scene, row: Area) -> Area {
+    const WIDTH_PX: f64 = 98.0;
+    const CELL_PX: f64 = 22.0;
+    let values = scene.cards.iter().flat_map(|card| &card.fields).map(|field| &field.value);
+    let lengths = values.filter_map(|it| {
+        if let FieldValue::Log { first, cells } = it { Some(*first as usize + cells.len()) } else { None }
+    });
+
+    let width = row.width.min(WIDTH_PX);
+    let used = (lengths.max().unwrap_or(0).saturating_sub(1) as f64).min((width / CELL_PX).floor()) * CELL_PX;
+    Area { x: row.middle().x - used / 2.0, width, ..row }
+}
+
 struct NodePainter<'a> {
     source: &'a Source<'a>,
     name: Text,
@@ -122,8 +137,14 @@ impl NodePainter<'_> {
 
         self.short_name("caption middle", if inside.is_some() { -1.0 } else { 6.0 }, room);
         SMALL.write(&mut self.svg, (0.0, 15.0), &inside.unwrap_or_default(), room);
-        if let Some(field) = below {
-            self.field(field, Area { x: -width / 2.0, y: height / 2.0 - ROW_PX, width, height: ROW_PX });
+        match below {
+            Some(log @ Field { value: FieldValue::Log { .. }, .. }) => {
+                self.field(log, Area { x: -width / 2.0, y: height / 2.0 - ROW_PX, width, height: ROW_PX });
+            }
+            _ => {
+                let words = below.map(|field| self.labelled(field)).unwrap_or_default();
+                Style::VALUE_BELOW.write(&mut self.svg, (0.0, height / 2.0 - 5.0), &words, width);
+            }
         }
     }
 
@@ -170,8 +191,7 @@ impl NodePainter<'_> {
         let fits = |text: &&Text| Style::KEY.width(text.in_language(language)) <= 0.7 * area.width;
         let shown = match value {
             FieldValue::Log { first, cells } => {
-                // As on a narrow card, which has small cells.
-                let area = Area::around(area.middle(), (area.width.min(98.0), area.height));
+                let area = log_area(scene, area);
                 return Fields { scene, fields: &[], changed: 0, language }.log(
                     &mut self.svg,
                     (*first, cells),
@@ -189,7 +209,9 @@ impl NodePainter<'_> {
 
     fn labelled(&self, Field { label, value }: &Field) -> String {
         let Source { scene, language, .. } = *self.source;
-        format!("{} {}", label.in_language(language), value_text(value, scene.at).in_language(language))
+        // "term 2", but "x = 2".
+        let separator = if label.en.len() == 1 { " = " } else { " " };
+        format!("{}{separator}{}", label.in_language(language), value_text(value, scene.at).in_language(language))
     }
 
     fn description(&self) -> String {

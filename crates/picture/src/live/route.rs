@@ -10,6 +10,8 @@ const BENDS_PX: [f64; 7] = [18.0, 130.0, -130.0, 220.0, -220.0, 320.0, -320.0];
 const SAMPLES: u32 = 24;
 /// The distance that a route keeps from nodes.
 const CLEARANCE_PX: f64 = 6.0;
+/// Between close nodes, a route reaches into both, so that its messages visibly move.
+const LENGTH_PX_MIN: f64 = 28.0;
 
 /// The part of a quadratic Bézier curve between two nodes' centres that is outside both.
 #[derive(Clone, Copy, PartialEq)]
@@ -36,10 +38,13 @@ impl Route {
             let whole = Route { points: [start, start.towards(end, 0.5) + offset, end], start: 0.0, end: 1.0 };
             let first = samples().find(|share| !sender.has(whole.at(*share))).unwrap_or(0.0);
             let last = samples().rfind(|share| !receiver.has(whole.at(*share))).unwrap_or(1.0);
-            Route { start: first.min(last), end: first.max(last), ..whole }
+            let middle = f64::midpoint(first, last);
+            let half = ((last - first).abs().max(LENGTH_PX_MIN / (end - start).length()) / 2.0).min(0.5);
+            Route { start: middle - half, end: middle + half, ..whole }
         };
 
-        let is_free = |point: Point| source.field.has(point) && source.slots.iter().all(|slot| !slot.body().has(point));
+        let others = || source.slots.iter().zip(0..=u8::MAX).filter(|(_, node)| ![from.0, to.0].contains(node));
+        let is_free = |point: Point| source.field.has(point) && others().all(|(slot, _)| !slot.body().has(point));
         let is_clear = |route: &Route| samples().all(|share| is_free(route.at(share)));
         BENDS_PX.into_iter().map(bent).find(is_clear).unwrap_or_else(|| bent(BENDS_PX[0]))
     }

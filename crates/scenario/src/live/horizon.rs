@@ -35,8 +35,16 @@ pub fn run_beyond(scenario: Scenario, now: Instant) -> Run {
     run.finish()
 }
 
+/// Whether the playhead is where a limit has cut the run short.
+pub fn is_exhausted(run: &Run, playhead: EventIndex) -> bool {
+    match run.scenario.values.is_sandbox() {
+        true => is_at_limit(run) && playhead + 1 >= run.len().min(EVENTS_MAX),
+        false => run.ending.is_limit() && playhead + 1 >= run.len(),
+    }
+}
+
 /// Whether a sandbox has used up its events or its time.
-pub fn is_at_limit(run: &Run) -> bool {
+fn is_at_limit(run: &Run) -> bool {
     let is_out_of_time = run.trace.end().as_micros() > TIME_MAX_MICROS / 2;
     run.ending.is_limit() || run.len() >= EVENTS_MAX || is_out_of_time
 }

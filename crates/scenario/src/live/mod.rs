@@ -8,6 +8,7 @@ pub mod horizon;
 mod input;
 mod moment;
 mod pace;
+mod status;
 mod timers;
 
 pub use captions::Caption;
@@ -15,12 +16,18 @@ pub use controls::{Choice, Controls, Tool};
 pub use input::{Applied, Input};
 pub use moment::{Flight, Moment, Observer};
 pub use pace::Pace;
+pub use status::{Status, violations};
 pub use timers::Countdown;
 
 use crate::run::Run;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, StepKind};
+
+/// The event at which the last fault or operation is injected, or else the first event.
+pub fn last_fault(run: &Run) -> EventIndex {
+    run.trace.struck.iter().filter_map(|steps| steps.first()).max().map_or(0, |step| run.trace.event_of(*step))
+}
 
 /// The faults that have begun by this event and have not been healed, each with its index and its start.
 fn active_faults(run: &Run, event: EventIndex) -> impl Iterator<Item = (usize, &Fault, Instant)> {

@@ -1,17 +1,17 @@
 //! Live: playback that is paced by events, and the user's input while it plays.
 
 mod playback;
-mod status;
+#[cfg(test)]
+mod tests;
 pub mod words;
 
 pub use playback::{Playback, Toolbar};
-pub use status::Status;
 
 use crate::edit::{edit, setting};
 use crate::shared::Shared;
 use crate::{Change, PlayerState, Route, State, partial_run};
 use faultline_scenario::link::Diagram;
-use faultline_scenario::live::{Applied, Input, horizon};
+use faultline_scenario::live::{Applied, Input, Status, horizon};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
@@ -68,8 +68,8 @@ fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Sh
     if !player.is_sandbox() {
         return edit(&player.run, &Change::Faults(scenario.faults)).map(|edited| partial_run::begin(edited.scenario));
     }
-    if player.is_out_of_events() || scenario.faults.len() > FAULTS_MAX {
-        return Err(words::AT_LIMIT);
+    if horizon::is_exhausted(&player.run, player.cursor) || scenario.faults.len() > FAULTS_MAX {
+        return Err(Status::AtLimit.text());
     }
     match scenario.protocol.conflict(&scenario.values) {
         Some(why) => Err(why),
@@ -150,12 +150,5 @@ impl PlayerState {
         let cursor = self.cursor;
         self.replace_run(run);
         self.seek(cursor);
-    }
-
-    fn is_out_of_events(&self) -> bool {
-        match self.is_sandbox() {
-            true => horizon::is_at_limit(&self.run) && self.cursor + 1 >= self.run.len().min(horizon::EVENTS_MAX),
-            false => self.run.ending.is_limit() && self.cursor + 1 >= self.run.len(),
-        }
     }
 }

@@ -1,9 +1,9 @@
 //! The playhead between two events. It moves every frame, so it is kept outside the reducer, which hears only of events.
 
-use super::{Command, Status};
+use super::Command;
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
-use faultline_scenario::live::{Choice, Controls, Moment, Observer, Pace, Tool};
+use faultline_scenario::live::{Choice, Controls, Moment, Observer, Pace, Status, Tool, last_fault};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -35,8 +35,7 @@ impl Playback {
         let run = player.run.clone();
         let pace = Pace::of(&run);
         let position_ms = pace.position_of(start_of_event(player));
-        let last_fault = run.trace.struck.iter().filter_map(|steps| steps.first()).max();
-        let furthest_ms = last_fault.map_or(0.0, |step| pace.position_of(run.trace.steps[*step as usize].at));
+        let furthest_ms = pace.position_of(run.trace.event(last_fault(&run)).at);
 
         let mut observer = Observer::default();
         let (moment, toolbar) = observe(&mut observer, &run, player.cursor);
@@ -119,8 +118,8 @@ impl Playback {
         self.observer.controls(&self.run, self.event)
     }
 
-    pub fn status(&self, player: &PlayerState) -> Status {
-        Status::of(player, &self.pace)
+    pub fn status(&self) -> Status {
+        Status::of(&self.run, &self.pace, self.event)
     }
 
     fn is_at_end(&self, player: &PlayerState) -> bool {

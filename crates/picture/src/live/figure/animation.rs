@@ -1,9 +1,10 @@
 //! A figure's frames, as placements of drawings that are each stored once.
 
-use super::arcs::{self, Arc};
+use super::arcs;
 use super::text::Block;
 use super::{Figure, STAGE_PX};
 use crate::flow::{Area, Point};
+use crate::live::countdown::Arc;
 use crate::live::geometry::ORIGIN;
 use crate::live::{Key, Sprite, Stage};
 use faultline_scenario::live::Observer;
@@ -76,9 +77,14 @@ impl<'a> Animation<'a> {
                 let first = shot.frame(figure.pace.micros_at(positions_ms[0]));
                 for position_ms in positions_ms {
                     let mut frame = vec![title, footer];
-                    for sprite in &shot.frame(figure.pace.micros_at(*position_ms)) {
+                    let now_micros = figure.pace.micros_at(*position_ms);
+                    for sprite in shot.frame(now_micros).into_iter().filter(|sprite| !sprite.svg.is_empty()) {
                         let held = first.iter().find(|it| matches!(it.key, Key::TimeLeft(_)) && it.key == sprite.key);
-                        animation.add_sprite(&mut frame, held.unwrap_or(sprite), &stage, top);
+                        let arcs = shot.dials.iter().map(|dial| dial.arc(now_micros));
+                        match sprite.key {
+                            Key::Arcs => frame.extend(arcs.map(|arc| animation.place_arc(&arc, &stage, top))),
+                            _ => frame.push(animation.place_sprite(held.unwrap_or(&sprite), &stage, top)),
+                        }
                     }
                     animation.frames.push(frame);
                 }
@@ -93,21 +99,17 @@ impl<'a> Animation<'a> {
         self.place(Drawing { svg, extent, key: None }, Point { x: 0.0, y })
     }
 
-    fn add_sprite(&mut self, frame: &mut Vec<Placement>, sprite: &Sprite, stage: &Stage, top: f64) {
-        let zoom = stage.zoom();
-        let in_figure = |at: Point| at * zoom + Point { x: 0.0, y: top };
-        let key = Some(sprite.key);
+    fn place_sprite(&mut self, sprite: &Sprite, stage: &Stage, top: f64) -> Placement {
+        let drawing = Drawing { svg: sprite.svg.to_string(), extent: extent(sprite, stage), key: Some(sprite.key) };
+        let at = self.glided(sprite.key, sprite.at * stage.zoom + Point { x: 0.0, y: top });
+        self.place(drawing.zoomed(stage.zoom), at)
+    }
 
-        if sprite.key == Key::Arcs {
-            for arc in Arc::all_in(&sprite.svg) {
-                let extent = Area::around(ORIGIN, (8.0, 8.0)).grown(arc.radius);
-                let circle = Drawing { svg: arc.circle(), extent, key }.zoomed(zoom);
-                frame.push(Placement { share: arc.share, ..self.place(circle, in_figure(arc.centre)) });
-            }
-        } else if !sprite.svg.is_empty() {
-            let drawing = Drawing { svg: sprite.svg.to_string(), extent: extent(sprite, stage), key }.zoomed(zoom);
-            frame.push(self.place(drawing, self.glided(sprite.key, in_figure(sprite.at))));
-        }
+    fn place_arc(&mut self, arc: &Arc, stage: &Stage, top: f64) -> Placement {
+        let extent = Area::around(ORIGIN, (8.0, 8.0)).grown(arc.radius);
+        let circle = Drawing { svg: arc.circle(), extent, key: Some(Key::Arcs) };
+        let at = arc.centre * stage.zoom + Point { x: 0.0, y: top };
+        Placement { share: arc.share, ..self.place(circle.zoomed(stage.zoom), at) }
     }
 
     /// An item of the subject takes a few frames to reach its new position.

@@ -1,38 +1,19 @@
 //! A timer's arc differs in every frame, so an animation draws its whole circle once and reveals a part of it.
 
 use crate::flow::Point;
+use crate::live::countdown::Arc;
 use crate::path::written;
 use std::f64::consts::TAU;
 
-pub(super) struct Arc<'a> {
-    class: &'a str,
-    pub centre: Point,
-    pub radius: f64,
-    /// The share of the circle, clockwise from the top.
-    pub share: f64,
-}
-
-impl Arc<'_> {
-    /// The arcs in the timers' sprite.
-    pub fn all_in(svg: &str) -> impl Iterator<Item = Arc<'_>> {
-        svg.split("<path class=\"").filter_map(Arc::read)
-    }
-
-    fn read(element: &str) -> Option<Arc<'_>> {
-        let (class, path) = element.split_once("\" d=\"M")?;
-        let numbers: Vec<f64> = path.split([' ', 'A', '"']).map_while(|number| number.parse().ok()).collect();
-        let [x, y, radius, .., to_x, to_y] = numbers[..] else { return None };
-
-        let centre = Point { x, y: y + radius };
-        Some(Arc { class, centre, radius, share: turns(Point { x: to_x, y: to_y } - centre) })
-    }
-
+impl Arc {
     /// The whole circle around the origin, as one dash of [`DASH`] units.
     pub fn circle(&self) -> String {
         let class = self.class;
         let radius = written(self.radius);
         let half = format!("A{radius} {radius} 0 0 1 0");
-        format!("<path class=\"{class}\" pathLength=\"{DASH}\" d=\"M0 -{radius}{half} {radius}{half} -{radius}\"/>")
+        format!(
+            "<path class=\"dial {class}\" pathLength=\"{DASH}\" d=\"M0 -{radius}{half} {radius}{half} -{radius}\"/>"
+        )
     }
 }
 

@@ -12,7 +12,6 @@ pub use sheet::{Cell, Sheet};
 use super::Stage;
 use crate::flow::Area;
 use crate::svg::{self, ColourScheme, Document};
-use faultline_check::{Property, PropertyKind, Verdict};
 use faultline_scenario::live::{Observer, Pace};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
@@ -74,14 +73,4 @@ impl<'a> Figure<'a> {
         svg::rect(&mut ground, "ground", Area { x: 0.0, y: 0.0, width: self.width, height }, 0.0);
         self.document((self.width, height)).write(&(ground + elements), self.colour_scheme, style)
     }
-}
-
-/// The violations that Live shows, with their events. In a sandbox the user can still restart a node, so no wait is final.
-pub fn violations(run: &Run) -> impl DoubleEndedIterator<Item = (EventIndex, &'static Property)> {
-    let is_sandbox = run.scenario.values.is_sandbox();
-    let results = run.verdicts.iter().filter(move |it| it.property.kind == PropertyKind::Always || !is_sandbox);
-    results.filter_map(|result| match result.verdict {
-        Verdict::Violated { at, .. } => Some((at, result.property)),
-        _ => None,
-    })
 }

@@ -1,17 +1,19 @@
 //! The text above and below the picture.
 
-use super::{Figure, violations};
+use super::Figure;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
 use crate::wrapping::wrapped_by_phrase;
-use faultline_scenario::live::Moment;
+use faultline_scenario::live::{Moment, Status};
 use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
 
 const MARGIN_PX: f64 = 14.0;
 const LINE_PX: f64 = 22.0;
 const TITLE: Style = Style { class: "caption", size: 16.0 * BOLD };
 const CAPTION: Style = Style { class: "start", size: 15.0 };
 const VIOLATION: Style = Style { class: "caption violation", ..TITLE };
+const UNMET: Style = Style { class: "caption unmet", ..TITLE };
 
 /// Lines of text across the figure.
 pub(super) struct Block {
@@ -24,12 +26,15 @@ impl Block {
         Block::of(&[(TITLE, figure.title)], figure.width)
     }
 
-    /// The latest caption and the latest violation.
+    /// The latest caption and what has gone wrong.
     pub fn footer(figure: &Figure, event: EventIndex, moment: &Moment) -> Block {
         let caption = moment.captions.last().map_or("", |caption| caption.text.in_language(figure.language));
-        let latest = violations(figure.run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at);
-        let violation = latest.map_or("", |(_, property)| property.says.broken.in_language(figure.language));
-        Block::of(&[(CAPTION, caption), (VIOLATION, violation)], figure.width)
+        let (style, verdict) = match Status::of(figure.run, figure.pace, event) {
+            Status::Healthy => (CAPTION, Text::NONE),
+            status @ Status::Violated(_) => (VIOLATION, status.text()),
+            status => (UNMET, status.text()),
+        };
+        Block::of(&[(CAPTION, caption), (style, verdict.in_language(figure.language))], figure.width)
     }
 
     fn of(paragraphs: &[(Style, &str)], width: f64) -> Block {

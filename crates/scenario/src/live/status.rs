@@ -1,0 +1,59 @@
+//! The verdict at the playhead. It reveals no violation that is still to come.
+
+use super::{Pace, horizon, last_fault};
+use crate::run::{PropertyVerdict, Run};
+use faultline_check::{Property, PropertyKind, Verdict};
+use faultline_sim::fault::FAULTS_MAX;
+use faultline_sim::trace::EventIndex;
+use faultline_text::Text;
+
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub enum Status {
+    Healthy,
+    /// A liveness property is pending, and stays so as far as the run is simulated.
+    Stuck(&'static Property),
+    /// The latest violation.
+    Violated(&'static Property),
+    /// The run takes no more events or no more input.
+    AtLimit,
+}
+
+impl Status {
+    pub fn of(run: &Run, pace: &Pace, event: EventIndex) -> Status {
+        let last_fault = last_fault(run);
+        if horizon::is_exhausted(run, event) || (run.scenario.faults.len() >= FAULTS_MAX && event >= last_fault) {
+            return Status::AtLimit;
+        }
+        if let Some((_, property)) = violations(run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at) {
+            return Status::Violated(property);
+        }
+
+        let known_from = if run.scenario.values.is_sandbox() { last_fault } else { pace.last_novelty() };
+        let is_stuck = |result: &&PropertyVerdict| {
+            let since = result.turns.last().map_or(known_from, |turn| known_from.max(*turn));
+            result.property.kind == PropertyKind::Eventually && result.verdict != Verdict::Holds && since <= event
+        };
+        let stuck = run.asked().into_iter().chain(&run.verdicts).find(is_stuck);
+        stuck.map_or(Status::Healthy, |result| Status::Stuck(result.property))
+    }
+
+    pub fn text(self) -> Text {
+        match self {
+            Status::Healthy => Text::new("No violation so far", "目前没有违反任何性质"),
+            Status::Stuck(property) => property.says.so_far.clone(),
+            Status::Violated(property) => property.says.broken.clone(),
+            Status::AtLimit => Text::new("This run has reached its length limit.", "本次运行已达到长度上限。"),
+        }
+    }
+}
+
+/// The violations with their events. In a sandbox the user can still restart a node, so no wait is final.
+pub fn violations(run: &Run) -> impl DoubleEndedIterator<Item = (EventIndex, &'static Property)> {
+    let is_sandbox = run.scenario.values.is_sandbox();
+    let results = run.verdicts.iter().filter(move |it| it.property.kind == PropertyKind::Always || !is_sandbox);
+    results.filter_map(|result| match result.verdict {
+        Verdict::Violated { at, .. } => Some((at, result.property)),
+        _ => None,
+    })
+}

@@ -1,0 +1,138 @@
+//! Playing through the reducer, as the page does.
+
+use super::{Command, Playback};
+use crate::{Action, Browser, Route, Speed, State, Theme, address};
+use faultline_scenario::link::Diagram;
+use faultline_scenario::live::{Input, Status, horizon};
+use faultline_sim::trace::NodeId;
+use faultline_text::Language;
+
+struct Page {
+    state: State,
+    playback: Playback,
+}
+
+impl Page {
+    fn open(link: &str) -> Page {
+        let state = address::first(
+            link,
+            Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false },
+        );
+        Page { playback: Playback::new(&state.bench), state }
+    }
+
+    fn act(&mut self, action: Action) -> &mut Page {
+        if let Some(state) = self.state.after(action) {
+            self.state = state;
+            self.playback.follow(&self.state.bench);
+        }
+        self
+    }
+
+    fn watch(&mut self, seconds: u32) -> &mut Page {
+        for _ in 0..2 * seconds {
+            self.playback.advance(&self.state.bench, 500.0).map(|action| self.act(action));
+        }
+        self
+    }
+
+    fn input(&mut self, input: Option<Input>) -> &mut Page {
+        self.act(Action::Live(Command::Input { input: input.expect("it is enabled"), now: self.playback.now() }))
+    }
+
+    fn press(&mut self, tool: usize) -> &mut Page {
+        self.input(self.playback.toolbar().tools[tool].choices()[0].input.clone())
+    }
+
+    fn faults(&self) -> usize {
+        self.state.bench.run.scenario.faults.len() - self.state.bench.author.faults.len()
+    }
+}
+
+#[test]
+fn a_sandbox_keeps_running_under_its_plain_address() {
+    let mut page = Page::open("1/raft-sandbox");
+    let planned = page.state.bench.run.len();
+    page.watch(240);
+
+    assert!(page.state.bench.playing && page.state.bench.cursor > planned);
+    assert_eq!(address::of(&page.state), "1/raft-sandbox");
+}
+
+#[test]
+fn an_input_keeps_the_past_and_its_link_replays_it() {
+    let mut page = Page::open("1/raft-sandbox");
+    let before = page.watch(3).state.bench.clone();
+    page.press(0);
+
+    let past = ..=before.run.trace.events[before.cursor as usize] as usize;
+    assert_eq!(page.state.bench.run.trace.steps[past], before.run.trace.steps[past]);
+    assert_eq!(page.state.bench.cursor, before.cursor + 1);
+
+    let shared = Page::open(&address::to_share(&page.state, false).to_string()).state.bench;
+    assert_eq!((shared.run.digest, shared.warning), (page.state.bench.run.digest, None));
+    assert!(shared.playing && shared.cursor < before.cursor);
+}
+
+#[test]
+fn an_input_in_the_past_replaces_later_ones_and_undo_restores_them() {
+    let mut page = Page::open("1/raft-sandbox");
+    let start = page.playback.position_ms();
+    let played = page.watch(2).press(1).watch(8).press(0).state.bench.run.digest;
+
+    let back = page.playback.seek(start).unwrap();
+    assert_eq!(page.act(back).press(0).faults(), 1);
+    assert_eq!(page.act(Action::Undo).state.bench.run.digest, played);
+    assert_eq!(page.act(Action::Live(Command::StartOver)).faults(), 0);
+}
+
+#[test]
+fn healing_ends_the_partition_at_the_playhead() {
+    let mut page = Page::open("1/raft-sandbox");
+    page.input(Input::partition(&page.state.bench.run, &[NodeId(1)])).watch(3);
+    assert_eq!(page.playback.moment().partitions.len(), 1);
+
+    page.input(page.playback.toolbar().heal.clone().and_then(|heal| heal.input));
+    assert_eq!((page.playback.moment().partitions.len(), page.faults()), (0, 1));
+}
+
+#[test]
+fn a_violation_shows_only_once_it_happens_and_steps_explain_it() {
+    let mut page = Page::open(address::FRONT);
+    assert!(matches!(page.press(0).playback.status(), Status::Healthy));
+    let Status::Violated(property) = page.watch(25).playback.status() else { panic!("the lock survives a pause") };
+    assert!(page.state.place == Route::Front);
+
+    let state = &page.act(Action::Live(Command::Explain(property.id))).state;
+    assert!(state.place == Route::Scenario && state.diagram() == Diagram::Steps && state.preferred_picture.is_none());
+    assert_eq!(state.bench.run.asked().unwrap().property.id, "no-stale-write");
+    assert!(state.bench.axis.length() > 0.0);
+}
+
+#[test]
+fn a_sandbox_says_when_it_is_at_its_limit_and_starts_over() {
+    let mut page = Page::open("1/raft-sandbox");
+    page.act(Action::Speed(Speed(u16::MAX))).watch(30);
+    assert!(matches!(page.playback.status(), Status::AtLimit));
+    assert!(page.state.bench.run.len() < horizon::EVENTS_MAX + 100);
+    assert_eq!(page.press(0).faults(), 0);
+
+    assert!(matches!(page.act(Action::Live(Command::StartOver)).playback.status(), Status::Healthy));
+}
+
+#[test]
+fn a_scenario_plays_to_its_end_and_a_link_to_its_topology_opens_live() {
+    let mut page = Page::open("1/2pc-all-yes?view=topology");
+    assert!(page.state.diagram() == Diagram::Live && page.state.bench.playing && page.state.bench.section.is_none());
+
+    let player = &page.watch(60).state.bench;
+    assert!(!player.playing && player.cursor + 1 == player.run.len());
+}
+
+#[test]
+fn a_sandbox_is_never_searched_and_a_read_only_one_takes_no_input() {
+    let state = Page::open("1/2pc-sandbox?view=search,explore").state;
+    assert!(state.inquiry.is_none() && state.bench.section.is_none());
+
+    assert_eq!(Page::open("1/2pc-sandbox?readonly=1").press(0).faults(), 0);
+}

@@ -1,0 +1,163 @@
+//! Live's pace and picture, for every sandbox and scenario.
+
+use crate::{KNOWN, run};
+use faultline::picture::flow::Area;
+use faultline::picture::live::{Key, Sprite, Stage, target_at};
+use faultline::scenario::live::{Observer, Pace};
+use faultline::scenario::run::Run;
+use faultline::sim::time::Instant;
+use faultline::text::Language;
+use faultline_testkit::Player;
+
+/// The picture on a phone, in a blog's column and on a laptop.
+const SIZES: [(f64, f64); 3] = [(376.0, 340.0), (680.0, 400.0), (996.0, 550.0)];
+
+fn sandboxes() -> impl Iterator<Item = Player> {
+    KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.entry.id)))
+}
+
+fn frame(run: &Run, stage: &mut Stage, now: Instant) -> Vec<Sprite> {
+    let event = run.trace.event_at(now);
+    stage.shot(run, &run.scene(event), &Observer::default().moment(run, event)).frame(now.as_micros() as f64)
+}
+
+/// Every node is in view and can be tapped, and no label covers another. Returns the zoom.
+#[track_caller]
+fn assert_legible(run: &Run, now: Instant, size: (f64, f64), what: &str) -> f64 {
+    let mut stage = Stage::of(run, size, Language::English);
+    let sprites = frame(run, &mut stage, now);
+    let zoom = stage.zoom();
+
+    let nodes: Vec<_> = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_))).collect();
+    assert_eq!(nodes.len(), run.topology.nodes.len(), "{what}");
+    for node in nodes {
+        let Area { x, y, width, height } = node.bounds.unwrap();
+        assert!(
+            x >= 0.0 && y >= 0.0 && (x + width) * zoom <= size.0 && (y + height) * zoom <= size.1,
+            "{what} {size:?}"
+        );
+        assert_eq!(target_at(&sprites, node.at), Some(node.key), "{what} {size:?}");
+    }
+
+    let labels = sprites.iter().filter(|sprite| matches!(sprite.key, Key::Message(_)) && sprite.svg.contains("<text"));
+    let labels: Vec<Area> = labels.filter_map(|sprite| sprite.bounds).collect();
+    for (index, label) in labels.iter().enumerate() {
+        assert!(!labels[..index].iter().any(|other| other.meets(label)), "{what} {size:?}");
+    }
+    zoom
+}
+
+#[test]
+fn every_sandbox_fits_every_screen_at_full_size() {
+    let mut shrunk = Vec::new();
+    for mut player in sandboxes() {
+        let link = player.link();
+        player.play_randomly(1, 2, &["Isolate"]);
+        let sizes = SIZES.into_iter().filter(|size| assert_legible(&player.run, player.now, *size, &link) < 1.0);
+        shrunk.extend(sizes.map(|size| format!("{link} {size:?}")));
+    }
+    assert!(shrunk.is_empty(), "{shrunk:#?}");
+}
+
+#[test]
+fn a_millisecond_flight_and_a_long_lease_are_both_watchable() {
+    let run = run("1/redis-lock-pause");
+    let pace = Pace::of(&run);
+    let first = &run.trace.messages[0];
+    let flight_ms = pace.position_of(first.due) - pace.position_of(run.trace.steps[first.sent as usize].at);
+
+    assert!((900.0..1_100.0).contains(&flight_ms), "{flight_ms}");
+    assert!(pace.position_of(run.trace.event(run.story().decisive).at) < 60_000.0);
+    for step in &run.trace.steps {
+        assert_eq!(pace.instant_at(pace.position_of(step.at)), step.at);
+    }
+}
+
+#[test]
+fn a_seek_finds_the_same_messages_and_timers_as_playback() {
+    for link in ["1/raft-stale-read", "1/zookeeper-lock-herd", "1/2pc-abort-overtakes-prepare"] {
+        let run = run(link);
+        let mut observer = Observer::default();
+        for event in (0..run.len().min(300)).step_by(7) {
+            let [played, sought] = [&mut observer, &mut Observer::default()].map(|it| it.moment(&run, event));
+            assert_eq!((played.flights, played.countdowns), (sought.flights, sought.countdowns), "{link} {event}");
+        }
+    }
+}
+
+#[test]
+fn a_message_travels_from_its_sender_to_its_receiver() {
+    let run = run("1/2pc-all-yes");
+    let message = &run.trace.messages[0];
+    let sent = run.trace.steps[message.sent as usize].at.as_micros();
+    let mut stage = Stage::of(&run, SIZES[2], Language::English);
+
+    let distances = [1, 5, 9].map(|tenths| {
+        let sprites =
+            frame(&run, &mut stage, Instant::from_micros(sent + (message.due.as_micros() - sent) * tenths / 10));
+        let at = |key| sprites.iter().find(|sprite| sprite.key == key).unwrap().at;
+        [message.name.from, message.name.to].map(|node| (at(Key::Message(0)) - at(Key::Node(node))).length())
+    });
+    assert!(distances.is_sorted_by(|one, next| one[0] < next[0] && one[1] > next[1]), "{distances:?}");
+}
+
+#[test]
+fn no_search_can_inject_an_operation() {
+    for protocol in KNOWN.protocols() {
+        for operation in protocol.operations() {
+            assert!(protocol.interventions().iter().all(|fault| fault.key != operation.key), "{}", operation.key);
+        }
+    }
+}
+
+mod release {
+    use super::*;
+    use faultline::protocols::{ParameterKind, Value};
+    use faultline::scenario::link::Link;
+    use faultline::sim::fault::FAULTS_MAX;
+
+    #[test]
+    #[ignore = "release"]
+    fn every_scenario_is_legible_in_live() {
+        for (listed, run) in crate::runs() {
+            for size in SIZES {
+                assert_legible(run, run.trace.event(run.story().decisive).at, size, listed.entry.id);
+            }
+        }
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn every_sandbox_can_be_played_to_its_limit() {
+        for mut player in sandboxes() {
+            let clicks = FAULTS_MAX - player.run.scenario.faults.len();
+            let link = player.play_randomly(2, clicks as u64, &["Crash"]).link();
+
+            assert_eq!(run(&link).digest, player.run.digest, "{link}");
+            assert_legible(&player.run, player.now, SIZES[0], &link);
+            assert!(!player.run.outline().rows.is_empty(), "{link}");
+        }
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn a_sandbox_plays_under_every_setting_that_its_link_accepts() {
+        for listed in KNOWN.sandboxes() {
+            for parameter in listed.protocol.parameters() {
+                let values = match parameter.kind {
+                    ParameterKind::Number { minimum, maximum, .. } => [minimum, maximum].map(Value::Number).to_vec(),
+                    ParameterKind::Time { minimum, maximum, .. } => [minimum, maximum].map(Value::Time).to_vec(),
+                    ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
+                };
+
+                let links = values.iter().map(|value| format!("1/{}?{}={value}", listed.entry.id, parameter.key));
+                for link in links.filter(|link| Link::read(link, KNOWN).is_ok()) {
+                    println!("{link}");
+                    let mut player = Player::open(KNOWN, &link);
+                    player.play_randomly(3, 4, &["Crash"]);
+                    assert_legible(&player.run, player.now, SIZES[0], &link);
+                }
+            }
+        }
+    }
+}
