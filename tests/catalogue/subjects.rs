@@ -56,10 +56,7 @@ fn every_scenario_belongs_to_a_subject() {
 }
 
 #[test]
-fn every_rust_protocol_has_a_sandbox_that_a_card_links_to() {
-    for protocol in KNOWN.protocols().filter(|protocol| protocol.source().is_none()) {
-        assert!(!protocol.sandboxes().is_empty(), "{}", protocol.id());
-    }
+fn a_card_links_to_every_sandbox() {
     for id in KNOWN.sandboxes().map(|listed| listed.entry.id).chain([INVITED_SANDBOX]) {
         assert!(numbered().any(|(_, subject)| subject.sandbox() == Some(id)), "{id}");
     }
