@@ -45,7 +45,7 @@ impl State {
     /// Live plays as soon as it is shown. It is paced differently, so leaving it pauses.
     pub(crate) fn switch_to(&mut self, picture: Diagram) {
         let player = &mut self.bench;
-        let is_resting = !player.touched && player.is_played();
+        let is_resting = !player.touched && !player.playing;
         player.leave();
         player.choosing = None;
         if player.is_live() {
@@ -55,11 +55,17 @@ impl State {
         self.picture = Some(picture);
         self.prefer(self.preference(picture));
 
-        if self.bench.is_live() && !self.still {
-            if is_resting && !self.bench.is_sandbox() {
-                self.bench.seek(self.bench.plays_from());
-            }
-            self.bench.play();
+        let player = &mut self.bench;
+        if !player.is_live() {
+            return;
+        }
+        match player.explained_at.take() {
+            Some(event) if is_resting => player.seek(event),
+            _ if is_resting && !self.still => player.seek(player.plays_from()),
+            _ => {}
+        }
+        if !self.still {
+            player.play();
         }
     }
 
@@ -72,10 +78,21 @@ impl State {
         Some(picture).filter(|picture| ![self.bench.suited_picture, Diagram::Subject].contains(picture))
     }
 
+    /// Presentations, comparisons and the list of next events replace Live for as long as they last.
+    pub(crate) fn follow_live(&mut self) {
+        if (self.diagram() == Diagram::Live) != self.bench.is_live() {
+            self.follow_picture();
+        }
+    }
+
     /// Each picture has its own resting event. A playhead that the user has placed stays.
     pub(crate) fn follow_picture(&mut self) {
         let is_resting = !self.bench.touched && !self.bench.playing && self.bench.is_played();
         self.bench.picture = self.diagram();
+        // An embed that has shown Live keeps its height, and a switch that leads back.
+        if self.frame.embedded && self.bench.is_live() {
+            self.bench.suited_picture = Diagram::Live;
+        }
         if self.bench.is_sandbox() {
             self.bench.rescale(self.bench.axis.scale());
         }

@@ -43,7 +43,10 @@ impl State {
             Order::Hello | Order::Poster => {}
             Order::Play(range) => self.play(*range),
             Order::Pause => self.bench.pause(),
-            Order::Seek(at) => self.obey(&Order::SeekEvent(self.bench.run.trace.event_at(*at))),
+            Order::Seek(at) => {
+                self.bench.run_to(Some(*at));
+                self.obey(&Order::SeekEvent(self.bench.run.trace.event_at(*at)));
+            }
             Order::SeekEvent(event) => {
                 self.bench.touch();
                 self.bench.playing = false;
@@ -63,6 +66,7 @@ impl State {
         let player = &mut self.bench;
         if range != Range::default() {
             player.range = range;
+            player.run_to(range.from.max(range.to));
             player.seek(player.plays_from());
         }
         player.play();

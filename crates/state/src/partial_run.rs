@@ -7,7 +7,7 @@ use faultline_sim::driver::Limits;
 use faultline_sim::trace::Ending;
 
 /// The most events simulated on the main thread.
-const MAIN_THREAD_EVENTS_MAX: u32 = 20_000;
+pub(crate) const MAIN_THREAD_EVENTS_MAX: u32 = 20_000;
 
 /// Runs a scenario, up to the event limit.
 pub fn begin(scenario: Scenario) -> Shared<Run> {

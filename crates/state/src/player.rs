@@ -77,6 +77,8 @@ pub struct PlayerState {
     pub suited_picture: Diagram,
     /// The picture on the screen, which decides where it rests.
     pub picture: Diagram,
+    /// Where Live goes on after Steps has explained a failure.
+    pub explained_at: Option<EventIndex>,
     /// The run's outline, if the user has opened a fold or a host page has added rows.
     pub unfolded: Option<Shared<Outline>>,
     /// The scene at the playhead, or the previous one until that is computed.
@@ -154,6 +156,7 @@ impl PlayerState {
             axis: own_axis(&run, Scale::Folded, picture),
             suited_picture: if is_sandbox { Diagram::Live } else { Diagram::Steps },
             picture,
+            explained_at: None,
             unfolded: None,
             scene: Shared::new(run.scene(0)),
             behind: false,
@@ -379,6 +382,7 @@ impl PlayerState {
         self.run = run;
         self.before = None;
         self.unfolded = None;
+        self.explained_at = None;
         self.replay = Shared::new(RefCell::default());
         self.took_micros = None;
         self.cursor = EventIndex::MAX;

@@ -11,7 +11,6 @@ use super::shared::Shared;
 use super::{Announcement, Change, Route, Section, State, address, live, partial_run, playhead, scheduling, words};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -37,9 +36,7 @@ impl State {
         if state.inquiry.is_some() {
             design::search_again(&mut state);
         }
-        if (state.diagram() == Diagram::Live) != state.bench.is_live() {
-            state.follow_picture();
-        }
+        state.follow_live();
         state.bench.keep_running();
         Some(state)
     }
@@ -97,6 +94,7 @@ impl State {
             Action::Play => {
                 player.choosing = None;
                 player.play();
+                self.follow_live();
             }
             Action::Pause => player.pause(),
             Action::Speed(speed) => player.speed = speed,

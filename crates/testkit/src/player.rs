@@ -47,7 +47,7 @@ impl Player {
         let mut messages = observer.moment(&self.run, self.event()).flights.into_iter().map(|flight| flight.message);
         let message = messages.find(|it| self.run.trace.message(*it).name.kind == kind).expect("a message in flight");
 
-        let menu = observer.controls(&self.run, self.event()).of_message(message);
+        let menu = observer.controls(&self.run, self.event()).of_message(message, self.now);
         self.choose(enabled("", &menu), name)
     }
 

@@ -16,10 +16,10 @@ use super::resize::ResizeListener;
 pub use controls::{full_page_link, restore_button, section};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Range;
-use faultline::scenario::run::Run;
+use faultline::scenario::live::violations;
+use faultline::scenario::run::{PropertyVerdict, Run};
 use faultline::state::embedding::{Order, has_played};
 use faultline::state::shared::Shared;
-use faultline::state::verdict::PropertyStatus;
 use faultline::state::{Action, State, address, verdict};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
@@ -154,7 +154,9 @@ impl Host {
         }
         if self.reported.scenario.as_ref() != Some(scenario) {
             let name = if self.reported.scenario.is_none() { "ready" } else { "edit" };
-            self.reported = Reported { scenario: Some(scenario.clone()), ..Reported::default() };
+            // An input in a sandbox keeps its past, whose violations have been reported.
+            let cursor = self.reported.cursor.filter(|_| player.is_sandbox());
+            self.reported = Reported { scenario: Some(scenario.clone()), cursor, playing: false };
             self.post(Report::new(name).text("link", &link).number("of", player.run.len()));
         }
         let before = self.reported.cursor.replace(player.cursor);
@@ -181,7 +183,9 @@ impl Host {
         // Playback ends on the decisive event, so the verdicts that are still open are reported there.
         // A sandbox has no end, and reports only violations.
         let rest = if player.is_sandbox() { u32::MAX } else { player.resting_event() };
-        let is_reported = |result: &&_| !player.is_sandbox() || verdict::at_end(result) == PropertyStatus::Violated;
+        let is_reported = |result: &&PropertyVerdict| {
+            !player.is_sandbox() || violations(&player.run).any(|(_, property)| property.id == result.property.id)
+        };
         for result in player.run.verdicts.iter().filter(is_reported) {
             if passed(verdict::decided_at(&player.run, result).min(rest)) {
                 let id = result.property.id;

@@ -37,11 +37,11 @@ impl Press {
 }
 
 impl Gesture {
-    pub fn of_key(event: &KeyboardEvent) -> Option<Gesture> {
+    pub fn of_key(event: &KeyboardEvent, can_dismiss: bool) -> Option<Gesture> {
         let target = event.target_dyn_into::<Element>()?;
         let is_picture = target.id() == FLOW_ID && !(event.ctrl_key() || event.meta_key() || event.alt_key());
         let gesture = match event.key().as_str() {
-            "Escape" => return Some(Gesture::Escape),
+            "Escape" if can_dismiss => Gesture::Escape,
             "Enter" | " " if target.tag_name() == "g" => Gesture::Activate(target.into()),
             " " if is_picture => Gesture::PlayOrPause,
             "ArrowRight" if is_picture => Gesture::Step(Move::Next),
@@ -59,7 +59,7 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
     match gesture {
         Gesture::Escape => live.dismiss(),
         Gesture::Step(by) => app.dispatcher.emit(Action::Move(*by)),
-        Gesture::PlayOrPause => app.dispatcher.emit(if app.state.bench.playing { Action::Pause } else { Action::Play }),
+        Gesture::PlayOrPause => app.dispatcher.emit(live.playback.toggle(&app.state.bench)),
         _ if !is_editable(app) => return false,
         Gesture::Pointer(event) => track(live, context, event),
         Gesture::Activate(node) => select(live, context, live.canvas.key_of(node)),

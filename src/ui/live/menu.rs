@@ -9,7 +9,7 @@ use faultline::picture::live::{Key, Sprite};
 use faultline::picture::path::written;
 use faultline::protocols::card::{Field, literal};
 use faultline::say;
-use faultline::scenario::live::{Choice, Tool};
+use faultline::scenario::live::{Choice, Countdown, Tool};
 use faultline::state::live::{Playback, words};
 use faultline::text::Text;
 use wasm_bindgen::JsCast;
@@ -20,7 +20,7 @@ const MARGIN_PX: f64 = 4.0;
 
 pub(super) struct Menu {
     title: Text,
-    /// A node's fields in full, or a remark on a message.
+    /// A node's fields in full and its timer, or a remark on a message.
     details: Vec<Text>,
     choices: Vec<Choice>,
     /// Whether a choice without an input is the current value, and not an impossible one.
@@ -57,11 +57,24 @@ impl Menu {
         let (title, details, choices) = match sprite.key {
             Key::Node(node) => {
                 let fields = player.scene.cards.get(node.index()).into_iter().flat_map(|card| &card.fields);
-                (player.run.topology.display_name(node), fields.map(line).collect(), playback.controls().of_node(node))
+                let timer =
+                    playback.moment().countdowns.get(node.index())?.as_ref().map(|Countdown { name, to, .. }| {
+                        let left = to.since(now).short();
+                        say!("Timer ({name}): {left}", "定时器（{}）：{left}", name.zh)
+                    });
+                (
+                    player.run.topology.display_name(node),
+                    fields.map(line).chain(timer).collect(),
+                    playback.controls().of_node(node),
+                )
             }
             Key::Message(message) => {
                 let remark = player.run.trace.messages.get(message as usize)?.connected.then_some(words::ON_CONNECTION);
-                (literal(sprite.description.as_ref()?), Vec::from_iter(remark), playback.controls().of_message(message))
+                (
+                    literal(sprite.description.as_ref()?),
+                    Vec::from_iter(remark),
+                    playback.controls().of_message(message, now),
+                )
             }
             _ => return None,
         };

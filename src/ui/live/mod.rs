@@ -149,7 +149,8 @@ impl Component for Live {
         let link = context.link();
         let parts = Parts { app, link, playback: &self.playback, mode: &self.mode };
         let on_pointer = link.callback(|event| Message::Gesture(Gesture::Pointer(event)));
-        let on_key = link.batch_callback(|event| Gesture::of_key(&event).map(Message::Gesture));
+        let can_dismiss = !matches!(self.mode, Mode::Watching);
+        let on_key = link.batch_callback(move |event| Gesture::of_key(&event, can_dismiss).map(Message::Gesture));
         let is_bare = app.state.frame.only.is_some();
 
         html! {

@@ -37,10 +37,11 @@ impl Transport {
                     onclick={parts.on_click(action.clone().map(Message::Dispatch))}>{ icon(sign) }</button>
             }
         };
-        let (name, sign, action) = match (player.playing, player.is_played()) {
-            (true, _) => (words::PAUSE, icon::PAUSE, Action::Pause),
-            (false, true) => (words::AGAIN, icon::PLAY, Action::Play),
-            (false, false) => (words::PLAY, icon::PLAY, Action::Play),
+        let action = parts.playback.toggle(player);
+        let (name, sign) = match action {
+            Action::Pause => (words::PAUSE, icon::PAUSE),
+            Action::Play => (words::AGAIN, icon::PLAY),
+            _ => (words::PLAY, icon::PLAY),
         };
         let oninput = parts.link.callback(|event: InputEvent| {
             Message::Scrub(event.target_unchecked_into::<HtmlInputElement>().value_as_number() * STEP_MS)

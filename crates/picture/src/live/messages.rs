@@ -19,6 +19,8 @@ use std::rc::Rc;
 
 const HEIGHT_PX: f64 = 20.0;
 const DOT_PX: f64 = 16.0;
+/// How far a label can reach into a node without covering its text.
+const OVERLAP_PX: f64 = 8.0;
 /// A long label is used if it fits the route, or else the first of these widths. No label exceeds the second.
 const LABEL_PX: (f64, f64) = (112.0, 190.0);
 /// How far along its route a delayed message waits, and one to a crashed node is marked as lost.
@@ -37,6 +39,8 @@ pub(super) struct Packet {
     /// The share of its route at which it stops, and when it arrives after all.
     stops_at: f64,
     arrives: Option<f64>,
+    /// Whether its label must not cover a node either: it is a heartbeat, or another message has the same.
+    yields: bool,
     look: Look,
     /// From this share of its flight time on, it looks lost.
     lost: Option<(f64, Look)>,
@@ -104,6 +108,7 @@ fn idle_links(source: &Source) -> Path {
 
 pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f64) {
     let first = sprites.len();
+    let nodes: Vec<Area> = sprites.iter().filter_map(|node| Some(node.bounds?.grown(-OVERLAP_PX))).collect();
     let mut labels: Vec<Area> = Vec::new();
     for packet in packets {
         let (share, look) = packet.progress(now_micros);
@@ -113,7 +118,8 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f6
         // Messages that travel together stack up, for as long as there is room.
         let places = [0.0, -1.0, 1.0].map(|line| point + Point { x: 0.0, y: line * (HEIGHT_PX + 1.0) });
         let mut places = places.into_iter().map(|place| Area::around(packet.field.confine(place, size), size));
-        let free = places.find(|place| !labels.iter().any(|other| other.meets(place)));
+        let obstacles = || labels.iter().chain(nodes.iter().filter(|_| packet.yields));
+        let free = places.find(|place| !obstacles().any(|other| other.meets(place)));
         labels.extend(free);
 
         let bounds = free.unwrap_or(Area::around(point, (DOT_PX, DOT_PX)));
@@ -153,6 +159,7 @@ impl Packet {
         let class = if fault.is_some() { "delayed" } else { class(flight, message.payload.tone()) };
         let [from, to] = [name.from, name.to].map(|node| run.topology.display_name(node));
         let label = &flight.label.long;
+        let is_earlier_twin = |other: &Flight| other.message < flight.message && other.label == flight.label;
         Packet {
             message: flight.message,
             route,
@@ -161,6 +168,7 @@ impl Packet {
             trip: (micros(message.due) - micros(flight.sent)).max(1.0),
             stops_at,
             arrives: flight.ends.filter(|_| flight.loss.is_none()).map(micros),
+            yields: fault.is_none() && (flight.label.is_routine || source.moment.flights.iter().any(is_earlier_twin)),
             look: Look::of(words, class, Some(route.direction())),
             lost: lost_at.map(|share| (share, Look::of(words, "dropped", None))),
             description: say!("{from} → {to}: {label}", "{from:#} → {to:#}：{}", label.zh).in_language(language).into(),

@@ -21,6 +21,7 @@ use crate::svg;
 use countdown::Dial;
 use faultline_scenario::live::Moment;
 use faultline_scenario::run::{Run, Scene};
+use faultline_sim::driver::Limits;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
 use layout::Slot;
@@ -34,6 +35,7 @@ const ZOOM_MAX: f64 = 1.35;
 /// A picture with too many nodes shrinks in such steps until they fit.
 const ZOOM_STEP: f64 = 0.9;
 const SIDE_PX_MIN: f64 = 160.0;
+const BEGINNING_EVENTS: u32 = 1_000;
 /// How far a tap may miss a message.
 const REACH_PX: f64 = 14.0;
 
@@ -104,6 +106,11 @@ struct Source<'a> {
 impl Stage {
     pub fn of(run: &Run, (width, height): (f64, f64), language: Language) -> Stage {
         let [width, height] = [width, height].map(|side| side.max(SIDE_PX_MIN));
+        // A run from the worker has no scenes here, so its beginning is simulated again.
+        let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
+        let beginning = run.is_remote().then(|| Run::within(run.scenario.clone(), limits));
+        let run = beginning.as_ref().unwrap_or(run);
+
         // By then every node has started.
         let scene = run.scene(run.topology.nodes.len() as u32);
         let tiers = tiers::of(run, &scene);

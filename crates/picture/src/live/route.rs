@@ -51,7 +51,8 @@ impl Route {
 
     pub fn at(&self, share: f64) -> Point {
         let parameter = self.start + (self.end - self.start) * share;
-        self.blossom(parameter, parameter)
+        let [from, control, to] = self.points;
+        from.towards(control, parameter).towards(control.towards(to, parameter), parameter)
     }
 
     /// From its sender to its receiver.
@@ -59,15 +60,9 @@ impl Route {
         (self.points[2] - self.points[0]).unit()
     }
 
+    /// The whole curve. The nodes cover its ends.
     pub fn draw(&self, path: &mut Path) {
-        let [from, control, to] = [self.at(0.0), self.blossom(self.start, self.end), self.at(1.0)];
-        path.to(from.x, from.y).bow(control.x, control.y, to.x, to.y);
-    }
-
-    /// De Casteljau's construction with a parameter for each level. Two different ones give the control point of the
-    /// part between them.
-    fn blossom(&self, first: f64, second: f64) -> Point {
         let [from, control, to] = self.points;
-        from.towards(control, first).towards(control.towards(to, first), second)
+        path.to(from.x, from.y).bow(control.x, control.y, to.x, to.y);
     }
 }

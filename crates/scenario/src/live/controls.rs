@@ -10,7 +10,7 @@ use faultline_protocol::sandbox::{Command, Control};
 use faultline_protocol::{CustomFault, ParameterKind};
 use faultline_sim::fault::Fault;
 use faultline_sim::show::ConditionKind;
-use faultline_sim::time::Span;
+use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
 use faultline_sim::world::World;
 use faultline_text::{Text, say};
@@ -132,10 +132,16 @@ impl Controls<'_> {
         [crash, pause, isolate].into_iter().chain(own).filter(|choice| choice.input.is_some()).collect()
     }
 
-    /// A connection retransmits a dropped message, so one on a connection can only be delayed.
-    pub fn of_message(&self, index: MessageIndex) -> Vec<Choice> {
+    /// A connection retransmits a dropped message, so one on a connection can only be delayed. Both faults count from
+    /// the sending, so neither applies to a message that is overdue, such as one that waits at a paused node.
+    pub fn of_message(&self, index: MessageIndex, now: Instant) -> Vec<Choice> {
         let Some(sent) = self.run.trace.messages.get(index as usize) else { return Vec::new() };
         let message = sent.name;
+        let own = self.run.scenario.faults.iter().filter(|fault| fault.message() == Some(message));
+        if now >= own.fold(sent.due, |due, fault| if let Fault::Delay { by, .. } = fault { due + *by } else { due }) {
+            return Vec::new();
+        }
+
         let drop = Some(Fault::Drop { message }).filter(|it| !sent.connected && !self.run.scenario.faults.contains(it));
 
         let delays = [self.run.topology.base_latency.times(DELAY_LATENCIES), self.outage()].map(|by| {

@@ -22,11 +22,14 @@ pub enum Status {
 impl Status {
     pub fn of(run: &Run, pace: &Pace, event: EventIndex) -> Status {
         let last_fault = last_fault(run);
-        if horizon::is_exhausted(run, event) || (run.scenario.faults.len() >= FAULTS_MAX && event >= last_fault) {
-            return Status::AtLimit;
-        }
-        if let Some((_, property)) = violations(run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at) {
-            return Status::Violated(property);
+        let is_full = run.scenario.faults.len() >= FAULTS_MAX && event >= last_fault;
+        let limit = (is_full || horizon::is_exhausted(run, event)).then_some(Status::AtLimit);
+        let latest = violations(run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at);
+        let violation = latest.map(|(_, property)| Status::Violated(property));
+
+        // A sandbox that stops must say why. Any other run is there for its verdict.
+        if let Some(status) = if run.scenario.values.is_sandbox() { limit.or(violation) } else { violation.or(limit) } {
+            return status;
         }
 
         let known_from = if run.scenario.values.is_sandbox() { last_fault } else { pace.last_novelty() };

@@ -63,7 +63,7 @@ impl Timers {
                 && matches!(fault, Fault::Pause { .. } | Fault::Crash { .. } | Fault::PowerLoss { .. })
         });
         if let Some((_, Fault::Pause { lasting, .. }, from)) = outages.max_by_key(|(.., from)| *from) {
-            return Some(Countdown { name: Text::new("resumes in", "距恢复"), from, to: from + *lasting });
+            return Some(Countdown { name: Text::new("pause", "停顿"), from, to: from + *lasting });
         }
 
         let own = self.pending.iter().map(|(timer, from)| (run.trace.local(*timer), *from));

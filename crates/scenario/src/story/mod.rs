@@ -118,7 +118,7 @@ impl Story {
             decisive = causes::focus(run, observation, decisive);
         }
         let note = note(run, observation.as_ref(), decisive);
-        // The front page's scenarios are of this kind, so that it loads without the code for the others.
+        // A scenario that declares no event and keeps its settings has no other event to rest on.
         let is_plain = |it: Listed| it.entry.rests_on.is_none() && it.scenario().values == run.scenario.values;
         if !run.scenario.origin.is_some_and(is_plain) {
             let shows_failure = |event: &EventIndex| note.is_none() || *event > decisive;

@@ -288,13 +288,15 @@ fn open(state: &mut State, mut link: Link) {
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
     player.as_written = link.is_as_written(CATALOGUE);
-    let is_live = player.is_sandbox() || state.picture == Some(Diagram::Live);
-    player.suited_picture = if is_live { Diagram::Live } else { suited_to(&player.run) };
+    if !player.is_sandbox() {
+        player.suited_picture = suited_to(&player.run);
+    }
     player.expected = link.digest;
     let whole = link.digest.filter(|_| !partial_run::is_begun(&player.run));
     player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
     player.section = section_of(&link, &player.run);
     player.range = link.play.unwrap_or_default();
+    player.run_to(link.at.max(player.range.from).max(player.range.to));
     player.compare_with(link.compare.first().copied());
     player.compare_settings(link.beside);
     if player.compared.is_some() {
@@ -308,7 +310,6 @@ fn open(state: &mut State, mut link: Link) {
             let event = state.bench.run.trace.event_at(at);
             state.bench.touched = true;
             state.bench.seek(event);
-            state.bench.keep_running();
         }
         None => begin(state),
     }
@@ -329,6 +330,7 @@ fn seek_embed(state: &mut State, link: &Link) {
     let player = &mut state.bench;
     player.touch();
     player.range = link.play.unwrap_or_default();
+    player.run_to(link.at.max(player.range.from).max(player.range.to));
     player.section = section_of(link, &player.run);
     match link.at {
         Some(at) => {

@@ -4,7 +4,7 @@
 use super::inquiry::{self, SubmittedTask, Trigger};
 use super::saved_run::{self, without_untriggered};
 use crate::program::text_of;
-use crate::{Action, Change, PlayerState, Route, ScenarioHandle, State, partial_run};
+use crate::{Action, Change, PlayerState, Route, ScenarioHandle, State, live, partial_run};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
@@ -30,6 +30,8 @@ pub(crate) fn prepare(state: &mut State, action: &Action) {
             _ => saved_run::keep(state),
         },
         Action::Choose(_) | Action::Compare(_) | Action::CompareEarlier(_) => saved_run::keep(state),
+        Action::Live(live::Command::Input { .. }) => saved_run::keep(state),
+        Action::Live(live::Command::StartOver) => saved_run::leave(state),
         Action::Undo | Action::Redo | Action::Reopen(_) | Action::Restore => saved_run::leave(state),
         _ => {}
     }

@@ -8,6 +8,7 @@ pub mod words;
 pub use playback::{Playback, Toolbar};
 
 use crate::edit::{edit, setting};
+use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{Change, PlayerState, Route, State, partial_run};
 use faultline_scenario::link::Diagram;
@@ -26,6 +27,8 @@ use faultline_text::Text;
 pub enum Command {
     /// Playback or the scrubber has reached an event.
     Reach(EventIndex),
+    /// Plays on from the playhead.
+    Resume,
     /// The playhead is usually between two events, so the input brings its time.
     Input { input: Input, now: Instant },
     /// Shows in Steps why this property fails.
@@ -40,6 +43,7 @@ pub(crate) fn act(state: &mut State, command: Command) {
             state.bench.seek(event);
             state.bench.keep_running();
         }
+        Command::Resume => state.bench.playing = true,
         Command::Input { input, now } => apply(state, &input, now),
         Command::Explain(property) => explain(state, property),
         Command::StartOver => start_over(state),
@@ -61,10 +65,14 @@ fn apply(state: &mut State, input: &Input, now: Instant) {
     player.history.edited(past);
     player.install(run, |new, _| new.trace.event_at(at));
     player.range.to = None;
-    player.playing = true;
+    // A picture-only embed has no pause button.
+    player.playing |= state.frame.only.is_none();
 }
 
 fn simulate(player: &PlayerState, scenario: Scenario, now: Instant) -> Result<Shared<Run>, Text> {
+    if player.cursor >= MAIN_THREAD_EVENTS_MAX {
+        return Err(words::TOO_LATE);
+    }
     if !player.is_sandbox() {
         return edit(&player.run, &Change::Faults(scenario.faults)).map(|edited| partial_run::begin(edited.scenario));
     }
@@ -100,14 +108,16 @@ fn explain(state: &mut State, property: &'static str) {
         player.continue_in(partial_run::begin(Scenario { about, ..player.run.scenario.clone() }));
     }
 
+    player.explained_at = Some(player.cursor);
     state.picture = Some(Diagram::Steps);
     state.follow_picture();
     state.bench.rest();
 }
 
 fn start_over(state: &mut State) {
-    let scenario = untouched(&state.bench.author);
-    state.put(scenario, words::START_OVER);
+    if !state.frame.read_only {
+        state.put(untouched(&state.bench.author), words::START_OVER);
+    }
 
     let player = &mut state.bench;
     player.seek(player.plays_from());
@@ -140,8 +150,13 @@ impl PlayerState {
 
     /// Simulates more of a sandbox before the playhead reaches its horizon.
     pub(crate) fn keep_running(&mut self) {
-        if self.is_live() && horizon::is_near(&self.run, self.cursor) {
-            self.continue_in(Shared::new(horizon::run_beyond(self.run.scenario.clone(), self.at())));
+        self.run_to(self.is_live().then(|| self.at()));
+    }
+
+    /// Simulates a sandbox as far as a time that a link or a host page names.
+    pub(crate) fn run_to(&mut self, at: Option<Instant>) {
+        if let Some(at) = at.filter(|at| horizon::is_near(&self.run, self.run.trace.event_at(*at))) {
+            self.continue_in(Shared::new(horizon::run_beyond(self.run.scenario.clone(), at)));
         }
     }
 

@@ -77,6 +77,15 @@ impl Playback {
         (event != self.event).then_some(Action::Live(Command::Reach(event)))
     }
 
+    /// What the play button does. Only at the very end does it start again: a lease may run down after the last event.
+    pub fn toggle(&self, player: &PlayerState) -> Action {
+        match (player.playing, player.is_played() && self.is_at_end(player)) {
+            (true, _) => Action::Pause,
+            (false, true) => Action::Play,
+            (false, false) => Action::Live(Command::Resume),
+        }
+    }
+
     /// Whether a sandbox has nothing to play until the next input.
     pub fn is_idle(&self, player: &PlayerState) -> bool {
         player.is_endless() && self.is_at_end(player) && self.event + 1 >= self.run.len()

@@ -103,10 +103,19 @@ fn a_violation_shows_only_once_it_happens_and_steps_explain_it() {
     let Status::Violated(property) = page.watch(25).playback.status() else { panic!("the lock survives a pause") };
     assert!(page.state.place == Route::Front);
 
+    let present = page.state.bench.cursor;
     let state = &page.act(Action::Live(Command::Explain(property.id))).state;
     assert!(state.place == Route::Scenario && state.diagram() == Diagram::Steps && state.preferred_picture.is_none());
     assert_eq!(state.bench.run.asked().unwrap().property.id, "no-stale-write");
     assert!(state.bench.axis.length() > 0.0);
+
+    assert_eq!(page.act(Action::Picture(Diagram::Live)).state.bench.cursor, present);
+}
+
+#[test]
+fn a_link_can_name_a_time_beyond_the_horizon() {
+    assert!(Page::open("1/raft-sandbox?t=8s").state.bench.at().as_micros() > 7_900_000);
+    assert!(Page::open("1/raft-sandbox?play=8s-9s").state.bench.playing);
 }
 
 #[test]

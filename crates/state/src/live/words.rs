@@ -6,8 +6,7 @@ pub const LIVE: Text = Text::new("Live", "实时");
 pub const PICTURE: Text = Text::new("The running system", "运行中的系统");
 pub const OPERATIONS: Text = Text::new("Operations", "操作");
 pub const RECENT_EVENTS: Text = Text::new("Recent events", "最近的事件");
-pub const TAP_HINT: Text =
-    Text::new("Tap a node to crash it, or a message to delay it.", "点击节点让它宕机，点击消息让它延迟。");
+pub const TAP_HINT: Text = Text::new("Tap a node or a message to inject a fault.", "点击节点或消息，即可注入故障。");
 pub const RESTART: Text = Text::new("Restart a node", "重启节点");
 pub const PARTITION: Text = Text::new("Partition…", "网络分区…");
 pub const PICK_SIDE: Text = Text::new("Tap the nodes on one side of the partition.", "请点选分区一侧的节点。");
@@ -17,3 +16,7 @@ pub const ON_CONNECTION: Text = Text::new("TCP would retransmit it if dropped.",
 pub const EXPLAIN: Text = Text::new("Explain", "查看原因");
 pub const START_OVER: Text = Text::new("Start over", "重新开始");
 pub const FAST_FORWARD: Text = Text::new("Fast-forward", "快进");
+pub const TOO_LATE: Text = Text::new(
+    "This far into a long run, add faults in Steps or the timeline.",
+    "运行太长，请在步骤或时间线视图中注入此处的故障。",
+);
