@@ -15,6 +15,7 @@ mod deprecated;
 pub mod leading;
 pub mod load;
 pub mod memcached;
+pub mod numbering;
 pub mod partition;
 pub mod redis;
 pub mod store;

@@ -2,9 +2,12 @@
 //! request.
 
 use super::cards::{ClientState, Recent};
+use crate::numbering::Numbering;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::marker::PhantomData;
+
+const NUMBERING: Numbering = Numbering::per_millisecond(100);
 
 #[doc(hidden)]
 pub use crate::deprecated::consensus_client::*;
@@ -91,6 +94,9 @@ pub struct Client<M> {
     next: NodeId,
     #[serde(skip)]
     recent: Recent,
+    /// The numbers that a sandbox's client may have used before it restarted. Servers would take them for retries.
+    #[serde(skip)]
+    skipped: u32,
     #[serde(skip)]
     messages: PhantomData<fn() -> M>,
 }
@@ -114,8 +120,12 @@ impl<M: ClientMessages> Client<M> {
         (self.setup.is_on_demand() || self.number >= self.setup.wanted) && !self.is_waiting()
     }
 
+    fn next_number(&self) -> u32 {
+        self.number.max(self.skipped) + 1
+    }
+
     fn begin_request(&mut self, now: LocalTime) {
-        self.number += 1;
+        self.number = self.next_number();
         self.told = None;
         self.recent.called = now;
         self.recent.requests += 1;
@@ -147,7 +157,17 @@ impl<M: ClientMessages> Role for Client<M> {
             turn.set(M::NEXT, setup.begins + Span::micros(offset));
         }
         let recent = Recent { has_restarted: turn.now() > LocalTime::default(), ..Recent::default() };
-        Client { setup: *setup, number: 0, told: None, server: first, next: first, recent, messages: PhantomData }
+        let skipped = if setup.is_on_demand() { NUMBERING.skipped(turn.now()) } else { 0 };
+        Client {
+            setup: *setup,
+            number: 0,
+            told: None,
+            server: first,
+            next: first,
+            recent,
+            skipped,
+            messages: PhantomData,
+        }
     }
 
     fn receive(&mut self, from: NodeId, message: &M, turn: &mut Turn<Self>) {
@@ -177,7 +197,16 @@ impl<M: ClientMessages> Role for Client<M> {
     }
 
     fn fire(&mut self, timer: &M::Timer, turn: &mut Turn<Self>) {
-        match timer.kind() == M::NEXT.kind() {
+        let is_new = timer.kind() == M::NEXT.kind();
+        if is_new
+            && self.setup.is_on_demand()
+            && let Some(wait) = NUMBERING.wait(self.next_number(), turn.now())
+        {
+            turn.set(M::NEXT, wait);
+            return;
+        }
+
+        match is_new {
             true => self.begin_request(turn.now()),
             false => self.try_next_server(),
         }
@@ -189,12 +218,8 @@ impl<M: ClientMessages> Role for Client<M> {
             return false;
         }
 
-        // Servers would take a reused serial number for a retry, so a restarted client continues from its clock.
-        if self.recent.has_restarted && self.number == 0 {
-            self.number = (turn.now().as_micros() / 1_000).min(u64::from(u32::MAX / 2)) as u32;
-        }
-        self.begin_request(turn.now());
-        self.send_request(turn);
+        turn.cancel(M::NEXT);
+        self.fire(&M::NEXT, turn);
         true
     }
 

@@ -3,11 +3,14 @@
 
 use super::message::{Arrival, Message};
 use super::settings::{Popularity, Settings};
+use faultline_components::numbering::Numbering;
 use faultline_protocol::prelude::*;
 use faultline_sim::random::{Zipf, one_of};
 use faultline_sim::role::Turn as RoleTurn;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
+
+const NUMBERING: Numbering = Numbering::per_millisecond(100);
 
 type Turn<'a> = RoleTurn<'a, Client>;
 
@@ -112,7 +115,7 @@ impl Role for Client {
         let is_sandbox = setup.settings.is_sandbox;
         let lost_its_memory = turn.now() > LocalTime::default() && !is_sandbox;
         // A sandbox's clients continue after a restart, and take new request numbers from the clock.
-        let first = if is_sandbox { 1 + (turn.now().as_micros() / 1_000) as u32 } else { 1 };
+        let first = if is_sandbox { 1 + NUMBERING.skipped(turn.now()) } else { 1 };
         let rate = u32::from(!setup.settings.is_ring_sandbox());
 
         let awaited = SortedMap::new();
@@ -138,6 +141,13 @@ impl Role for Client {
     }
 
     fn fire(&mut self, Arrival(number): &Arrival, turn: &mut Turn) {
+        if self.setup.settings.is_sandbox
+            && let Some(wait) = NUMBERING.wait(*number, turn.now())
+        {
+            turn.set(Arrival(*number), wait);
+            return;
+        }
+
         let key = self.key(*number, turn);
         let balancer = self.setup.settings.balancer((*number - 1) % self.setup.settings.balancers);
         self.next = *number + 1;

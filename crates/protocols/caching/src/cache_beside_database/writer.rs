@@ -5,6 +5,7 @@ use super::message::{Call, FIRST_PRICE, Message, Row, Timer};
 use super::operations::WRITE;
 use super::settings::{Mistake, Settings};
 use super::strategy::{Step, recipe};
+use faultline_components::numbering::Numbering;
 use faultline_protocol::prelude::*;
 
 /// The number of attempts at a cache operation before the writer gives up on it.
@@ -27,11 +28,6 @@ pub struct Writer {
     last_write: u64,
 }
 
-/// Write numbers never get ahead of the clock, so a restarted writer can skip all that it may have used.
-fn write_max(settings: &Settings, now: LocalTime) -> u64 {
-    1 + 2 * now.as_micros() / settings.latency.as_micros()
-}
-
 impl Writer {
     /// Each step has its own request ID, which retries reuse.
     fn call(&self) -> Call {
@@ -43,7 +39,7 @@ impl Writer {
         let writers = self.settings.writers;
         let offset = self.last_write * u64::from(writers) + u64::from(turn.me().0 % writers);
         let price = u32::try_from(u64::from(FIRST_PRICE) + 1 + offset).ok();
-        price.filter(|_| self.last_write < write_max(&self.settings, turn.now()))
+        price.filter(|_| self.last_write < u64::from(Numbering::by_latency(self.settings.latency).limit(turn.now())))
     }
 
     fn execute_step(&mut self, turn: &mut Turn<Writer>) {
@@ -102,8 +98,11 @@ impl Role for Writer {
 
     fn start(&(settings, price): &(Settings, u32), turn: &mut Turn<Writer>) -> Writer {
         let row = Row { price, version: 0 };
-        let last_write =
-            if settings.is_sandbox && !is_first_start(turn) { write_max(&settings, turn.now()) } else { 0 };
+        let last_write = if settings.is_sandbox && !is_first_start(turn) {
+            u64::from(Numbering::by_latency(settings.latency).limit(turn.now()))
+        } else {
+            0
+        };
         let mut writer = Writer {
             settings,
             cache: settings.cache(),

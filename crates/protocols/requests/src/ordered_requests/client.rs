@@ -6,6 +6,7 @@ use super::settings::{FRONT, Mistake, Settings, Strategy};
 use faultline_components::broker::partitioned::Partition;
 use faultline_components::broker::partitioned::partitioner::Partitioner;
 use faultline_components::broker::partitioned::sequences::{Batch, REMEMBERED};
+use faultline_components::numbering::Numbering;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -49,11 +50,6 @@ enum State {
     OutOfSequence,
 }
 
-/// Order numbers never get ahead of the clock, so a restarted client can skip all that it may have used.
-fn order_max(settings: &Settings, now: LocalTime) -> u32 {
-    u32::try_from(1 + 2 * now.as_micros() / settings.latency.as_micros()).unwrap_or(u32::MAX)
-}
-
 impl Client {
     pub(super) fn unacknowledged(&self) -> impl Iterator<Item = Step> {
         self.open.iter().map(|request| request.step)
@@ -61,7 +57,8 @@ impl Client {
 
     /// The first step of a new order.
     fn new_order(&self, now: LocalTime) -> Option<Step> {
-        let order = self.last_order.checked_add(1).filter(|order| *order <= order_max(&self.settings, now))?;
+        let limit = Numbering::by_latency(self.settings.latency).limit(now);
+        let order = self.last_order.checked_add(1).filter(|order| *order <= limit)?;
         Some(Step { order, action: Action::Insert, key: self.settings.key(order) })
     }
 
@@ -145,7 +142,11 @@ impl Role for Client {
 
     fn start(settings: &Settings, turn: &mut Turn<Client>) -> Client {
         let is_first_start = turn.now() == LocalTime::default();
-        let last_order = if settings.is_sandbox && !is_first_start { order_max(settings, turn.now()) } else { 0 };
+        let last_order = if settings.is_sandbox && !is_first_start {
+            Numbering::by_latency(settings.latency).limit(turn.now())
+        } else {
+            0
+        };
         let mut client = Client {
             settings: *settings,
             open: Vec::new(),

@@ -5,20 +5,14 @@
 use super::business::{Business, Order};
 use super::database::Transaction;
 use super::operations;
+use faultline_components::numbering::Numbering;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
 /// How many orders can be pending in a sandbox.
 const PENDING_MAX: usize = 8;
 
-/// The highest order number that a sandbox's client may use by `now`. The client has no disk, so only its clock can
-/// keep the numbers unique across restarts.
-fn number_limit(now: LocalTime) -> u32 {
-    const AT_START: u32 = 100;
-
-    let millis = now.as_micros() / 1_000;
-    AT_START + millis.min(u64::from(u32::MAX / 2)) as u32
-}
+const NUMBERING: Numbering = Numbering::per_millisecond(100);
 
 /// A client's orders, with a `T` for each pending one.
 #[derive(Clone, Debug, Serialize)]
@@ -53,7 +47,7 @@ impl<T> Orders<T> {
     /// orders, and places no more because their numbers may be in use. In a sandbox, it skips those numbers.
     pub fn known_at(now: LocalTime, business: Business, at_once: u32) -> Orders<T> {
         let lost_its_memory = now > LocalTime::default();
-        let next = if lost_its_memory && business.is_sandbox() { number_limit(now) + 1 } else { 1 };
+        let next = if business.is_sandbox() { NUMBERING.skipped(now) + 1 } else { 1 };
         Orders {
             business,
             at_once,
@@ -67,7 +61,7 @@ impl<T> Orders<T> {
 
     /// Makes a sandbox's operation the next order to place. Returns whether that is possible now.
     pub(crate) fn request<R: Role>(&mut self, key: &str, turn: &Turn<R>) -> bool {
-        let has_room = self.waiting.len() < PENDING_MAX && self.next <= number_limit(turn.now());
+        let has_room = self.waiting.len() < PENDING_MAX && self.next <= NUMBERING.limit(turn.now());
         let Some(units) = operations::units(key).filter(|_| self.business.is_sandbox() && has_room) else {
             return false;
         };

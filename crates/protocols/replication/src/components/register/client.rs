@@ -4,8 +4,11 @@ use super::calls::{Reply, listed};
 use super::cards::{ClientState, Recent};
 use super::operations::BURST_LENGTH;
 use super::{CarriesRegister, Load, Message, Plan, Session, Timer, Verb};
+use faultline_components::numbering::Numbering;
 use faultline_protocol::prelude::*;
 use std::sync::Arc;
+
+const NUMBERING: Numbering = Numbering::per_millisecond(100);
 
 #[derive(Clone, Debug)]
 pub struct Setup {
@@ -39,6 +42,9 @@ pub struct Client<M: CarriesRegister> {
     /// In a sandbox: the servers of a burst's remaining writes.
     #[serde(skip)]
     burst: Vec<NodeId>,
+    /// In a sandbox: a request that waits until its number may be used.
+    #[serde(skip)]
+    deferred: Option<(Verb, NodeId)>,
 }
 
 impl<M: CarriesRegister> Client<M> {
@@ -90,6 +96,14 @@ impl<M: CarriesRegister> Client<M> {
     fn send(&mut self, verb: Verb, server: NodeId, turn: &mut Turn<Self>) {
         self.open = Some(verb);
         self.called = turn.now();
+        if self.setup.plan.as_on_demand().is_some()
+            && let Some(wait) = NUMBERING.wait(self.number, turn.now())
+        {
+            self.deferred = Some((verb, server));
+            turn.set(Timer::Next, wait);
+            return;
+        }
+
         turn.set(Timer::Timeout, self.setup.timeout);
         turn.send(server, M::carrying(Message::Request { number: self.number, verb, session: self.session.clone() }));
     }
@@ -127,10 +141,11 @@ impl<M: CarriesRegister> Role for Client<M> {
             recent: Arc::default(),
             sequence: 0,
             burst: Vec::new(),
+            deferred: None,
         };
         if setup.plan.as_on_demand().is_some() {
             // Request numbers and values must not repeat after a restart, so they continue from the clock.
-            client.number = (turn.now().as_micros() / 1_000).min(u64::from(u32::MAX / 16)) as u32;
+            client.number = NUMBERING.skipped(turn.now());
             client.sequence = client.number;
         }
         client.schedule_next(None, turn);
@@ -150,7 +165,10 @@ impl<M: CarriesRegister> Role for Client<M> {
 
     fn fire(&mut self, timer: &Timer, turn: &mut Turn<Self>) {
         match timer {
-            Timer::Next => self.send_request(turn),
+            Timer::Next => match self.deferred.take() {
+                Some((verb, server)) => self.send(verb, server, turn),
+                None => self.send_request(turn),
+            },
             Timer::Timeout => {
                 self.must_write_again |= self.open != Some(Verb::Read) && self.setup.plan.ends_conditionally();
                 self.complete(Reply::TimedOut, turn);
