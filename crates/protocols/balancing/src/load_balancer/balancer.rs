@@ -237,7 +237,7 @@ impl Balancer {
             }
         };
         health.suspended = true;
-        // Playback would skip an idle fail timeout, so a ring sandbox waits for a late reply or a new registration.
+        // Playback would skip an idle fail timeout, so a ring sandbox waits for a probe, a late reply or a registration.
         if !self.settings.is_ring_sandbox() {
             turn.set(Timer::TryAgain(u32::from(provider) + 1), duration);
         }
@@ -300,6 +300,15 @@ impl Balancer {
         }
     }
 
+    /// A ring sandbox has no fail timeout, so each new request triggers a check of the suspended providers.
+    fn probe_suspended(&self, turn: &mut Turn) {
+        if self.settings.is_ring_sandbox() {
+            for index in self.settings.provider_indices().filter(|index| self.has_marked_down(*index)) {
+                turn.send(self.settings.provider(index), Message::Check);
+            }
+        }
+    }
+
     fn check_all(&mut self, turn: &mut Turn) {
         self.snapshot_counts();
         for (index, health) in (0..).zip(&mut self.health).filter(|(_, health)| health.member) {
@@ -320,7 +329,7 @@ impl Balancer {
         health.missed = 0;
         health.passed += 1;
         health.dead &= health.passed < self.settings.rise;
-        if self.settings.passive == PassiveChecks::Outliers {
+        if self.settings.passive == PassiveChecks::Outliers || self.settings.is_ring_sandbox() {
             // As in Envoy, passing a check ends an ejection.
             health.suspended = false;
             health.failures = 0;
@@ -387,15 +396,20 @@ impl Role for Balancer {
     fn receive(&mut self, from: NodeId, message: &Message, turn: &mut Turn) {
         let provider = self.settings.provider_index(from);
         match (message, provider) {
-            // Clients that restart very quickly can reuse a number.
+            // A duplicate of a request that is still in flight.
             (Message::Request { number, .. }, None)
                 if self.settings.is_sandbox && self.awaited.contains_key(number) => {}
             (Message::Request { number, key }, None) => {
                 self.dispatch(Attempts { number: *number, key: *key, attempt: 1, tried: 0 }, turn);
+                self.probe_suspended(turn);
             }
             (Message::Reply { number, attempt }, Some(provider)) => self.on_reply(*number, provider, *attempt, turn),
             (Message::Refusal { number, attempt }, Some(provider)) => self.failed(*number, provider, *attempt, turn),
             (Message::Healthy { up_for }, Some(provider)) => self.check_passed(provider, *up_for, turn.now()),
+            // A sandbox's standby has restarted, and asks whether it was registered.
+            (Message::Check, Some(provider)) if self.health[usize::from(provider)].member => {
+                turn.send_connected(from, Message::Join);
+            }
             (Message::Join, Some(provider)) => self.set_member(provider, true),
             (Message::Leave, Some(provider)) => self.set_member(provider, false),
             _ => {}

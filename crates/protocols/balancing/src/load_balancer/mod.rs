@@ -166,6 +166,10 @@ impl Definition for LoadBalancer {
     }
 
     fn under_load(values: &Values, requests: u32) -> Option<(Values, Span)> {
+        if values.is_sandbox() {
+            return None;
+        }
+
         let mut values = values.clone();
         values.set("requests", Value::Number(requests));
         let time_limit = charting::time_limit(values.time("every"), &Settings::of(&values));
@@ -178,8 +182,8 @@ impl Definition for LoadBalancer {
             id if id == properties::property::KEYS_STAY.id => Guarantee::KeysStay,
             id if id == properties::property::BOUNDED.id => Guarantee::BoundedLoad,
             id if id == properties::property::LEAST_BUSY.id => Guarantee::LeastBusy,
-            // Under endless traffic, some request is always in flight.
-            id if id == properties::property::ANSWERED.id => return !settings.has_endless_traffic(),
+            // A sandbox's traffic may be endless, and its clients forget their requests in a crash.
+            id if id == properties::property::ANSWERED.id => return !settings.is_sandbox,
             // The other properties apply to every algorithm.
             _ => return true,
         };

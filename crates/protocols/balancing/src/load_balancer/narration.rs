@@ -148,6 +148,13 @@ impl Event<'_> {
             Message::Failure { number } => {
                 say!("The client receives an error for request {number}", "客户端收到请求 {number} 的失败响应")
             }
+            Message::Check if balancer(self.context.after, self.node).is_some() => say!(
+                "{sender} has restarted and asks {here} whether it is registered",
+                "{sender:#} 重启后向 {here:#} 查询自己是否已注册"
+            ),
+            Message::Join if provider(self.context.after, self.node).is_some() => {
+                say!("{here} learns that it was registered before its restart", "{here:#} 得知自己重启前已注册")
+            }
             Message::Healthy { .. } => {
                 let index = balancer(self.context.after, self.node)?.settings().provider_index(from)?;
                 match self.health(index)? {

@@ -82,12 +82,13 @@ impl Role for Provider {
         let serving = Vec::new();
         let waiting = Vec::new();
         let started = (turn.now() > LocalTime::default()).then_some(turn.now());
-        let mut provider = Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 };
+        let provider = Provider { setup: *setup, started, jobs: 0, serving, waiting, member, waiting_max: 0 };
 
         // A sandbox has no periodic health checks that would notice the restart.
         if settings.is_sandbox && started.is_some() {
-            provider.member = true;
-            provider.notify_balancers(&Message::Join, turn);
+            // A standby has no disk, so only the balancers know whether it had joined.
+            let message = if member { Message::Join } else { Message::Check };
+            provider.notify_balancers(&message, turn);
         }
         provider
     }
@@ -109,7 +110,12 @@ impl Role for Provider {
                     turn.send_connected(from, Message::Refusal { number, attempt });
                 }
             }
-            // The balancer has restarted, and knows only the initial pool.
+            // It was registered before it restarted.
+            Message::Join if !self.member => {
+                self.member = true;
+                self.notify_balancers(&Message::Join, turn);
+            }
+            // The balancer may have restarted, and then knows only the initial pool.
             Message::Check if settings.is_sandbox && self.member != settings.is_member_at_first(index) => {
                 turn.send_connected(from, if self.member { Message::Join } else { Message::Leave });
             }

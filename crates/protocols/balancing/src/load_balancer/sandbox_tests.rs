@@ -32,6 +32,13 @@ fn restarted_nodes_recover_the_pool_and_keep_serving() {
 }
 
 #[test]
+fn a_restarted_standby_stays_offline() {
+    let mut player = open("load-balancer-ring-sandbox");
+    player.tap("p4", "Crash").watch(2.0).tap("p4", "Restart").watch(4.0);
+    assert_eq!(player.status("p4"), "Offline");
+}
+
+#[test]
 fn least_active_shortens_the_slow_providers_queue() {
     let queued = |player: &Player| player.field("p3", "queued").split(' ').next().unwrap().parse::<u32>().unwrap();
     let mut player = open("load-balancer-sandbox");

@@ -186,8 +186,8 @@ settings! {
         virtual_nodes: u32 = number("virtual-nodes", 1..=10_000, 160)
             .named("Virtual nodes", "虚拟节点")
             .help(
-                "Virtual nodes per provider on Dubbo's ring (at least 4 are used), and on a sandbox's ring.",
-                "每个提供者在 Dubbo 哈希环（不足 4 个按 4 个算）或沙盒哈希环上的虚拟节点数。",
+                "Virtual nodes per provider on Dubbo's ring (at least 4), and on a sandbox's ring.",
+                "每个提供者在 Dubbo 哈希环（至少 4 个）或沙盒哈希环上的虚拟节点数。",
             )
             .source("Dubbo: hash.nodes, 160", "Dubbo：hash.nodes 默认 160"),
         ring_size: u32 = number("ring-size", 1..=65_536, 1_024)
@@ -386,6 +386,22 @@ impl Settings {
                 "All providers would be backups: “backups” must be less than “providers”",
                 "所有提供者都被设成了备用节点：backups 必须小于 providers",
             ));
+        }
+        if self.algorithm == Algorithm::DubboRing && self.virtual_nodes < 4 {
+            return Some(Text::new(
+                "Dubbo's ring needs at least 4 virtual nodes per provider: increase “virtual-nodes”",
+                "Dubbo 哈希环要求每个提供者至少有 4 个虚拟节点：请调大 virtual-nodes",
+            ));
+        }
+        // Every change to a sandbox's pool rebuilds the ring and looks up every key.
+        if self.is_sandbox && (self.virtual_nodes > 160 || self.keys > 100 || self.ring_size > 1_024) {
+            return Some(Text::new(
+                "A sandbox supports at most virtual-nodes=160, keys=100 and ring-size=1024",
+                "沙盒最多支持 virtual-nodes=160、keys=100 和 ring-size=1024",
+            ));
+        }
+        if self.is_sandbox && self.every < Span::millis(8) {
+            return Some(Text::new("In a sandbox, “every” must be at least 8 ms", "沙盒中 every 不能小于 8 ms"));
         }
         let is_random = matches!(self.algorithm, Algorithm::Random | Algorithm::WeightedRandom);
         let may_have_backups = self.algorithm.input() != AlgorithmInput::AtKey && !is_random;
