@@ -6,6 +6,7 @@ use super::provider::Provider;
 use super::tables::{self, Store};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
+use std::cell::LazyCell;
 
 #[doc(hidden)]
 pub use crate::deprecated::idempotent_request_properties::*;
@@ -77,6 +78,15 @@ pub fn times_charged(view: &View, customer: u8) -> usize {
     view.nodes().flat_map(|node| charges_at(view, node)).filter(|charge| charge.customer == customer).count()
 }
 
+/// Whether each customer has been charged. Monitors compute it lazily, because most steps need no lookup.
+fn charged_customers(view: &View) -> [bool; 256] {
+    let mut is_charged = [false; 256];
+    for charge in view.nodes().flat_map(|node| charges_at(view, node)) {
+        is_charged[usize::from(charge.customer)] = true;
+    }
+    is_charged
+}
+
 /// The customers whose client shows this status.
 fn shown(view: &View, belief: Belief) -> impl Iterator<Item = u8> {
     let clients = view.all::<Client>().filter_map(|(_, client)| client);
@@ -114,7 +124,8 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
     for customer in shown(view, Belief::Paid) {
         confirmed.insert(customer);
     }
-    confirmed.retain(|customer| times_charged(view, *customer) == 0);
+    let is_charged = LazyCell::new(|| charged_customers(view));
+    confirmed.retain(|customer| !is_charged[usize::from(*customer)]);
     outstanding.evaluate(confirmed.first().copied(), |customer| {
         let customer = customer_name(view, customer);
         say!("{customer} received “paid” but was not charged", "{customer:#}收到“支付成功”，实际却没有扣款")
@@ -122,7 +133,8 @@ fn confirmed_is_charged((confirmed, outstanding): &mut (SortedSet<u8>, Outstandi
 }
 
 fn not_locked_out(outstanding: &mut Outstanding<u8>, view: &View) -> MonitorOutput {
-    let unpaid = shown(view, Belief::TurnedAway).find(|customer| times_charged(view, *customer) == 0);
+    let is_charged = LazyCell::new(|| charged_customers(view));
+    let unpaid = shown(view, Belief::TurnedAway).find(|customer| !is_charged[usize::from(*customer)]);
     outstanding.evaluate(unpaid, |customer| {
         let customer = customer_name(view, customer);
         say!(
@@ -170,7 +182,8 @@ fn own_receipt(_: &mut (), view: &View) -> MonitorOutput {
 }
 
 fn unpaid_is_uncharged(_: &mut (), view: &View) -> MonitorOutput {
-    let charged = shown(view, Belief::Unpaid).find(|customer| times_charged(view, *customer) > 0);
+    let is_charged = LazyCell::new(|| charged_customers(view));
+    let charged = shown(view, Belief::Unpaid).find(|customer| is_charged[usize::from(*customer)]);
     match charged.map(|customer| customer_name(view, customer)) {
         Some(customer) => MonitorOutput::Broken(say!(
             "{customer} is shown “not paid” but is charged",

@@ -200,10 +200,12 @@ impl Settings {
     }
 
     pub fn conflict(&self) -> Option<Text> {
-        if self.is_sandbox && (self.plan != Plan::OneClick || self.way.has_tokens()) {
+        if self.is_sandbox
+            && (self.plan != Plan::OneClick || self.on_timeout != OnTimeout::Retry || self.way.has_tokens())
+        {
             return Some(Text::new(
-                "the sandbox needs customer=one-click and a strategy without tokens",
-                "沙盒只支持 customer=one-click 和不使用 Token 的方案",
+                "the sandbox needs customer=one-click, retries on timeout and a strategy without tokens",
+                "沙盒只支持 customer=one-click、超时后重试和不使用 Token 的方案",
             ));
         }
         if self.in_redis && self.way != Strategy::RowFirst && !self.way.claims_in_redis() {

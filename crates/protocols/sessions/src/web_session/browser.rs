@@ -61,6 +61,9 @@ struct InFlight {
     /// The items confirmed before it was sent, for display only.
     #[serde(skip)]
     confirmed: Contents,
+    /// The time since the user's previous request, for display only.
+    #[serde(skip)]
+    idle: Span,
 }
 
 /// A user's browser.
@@ -91,6 +94,9 @@ pub struct Browser {
     /// What was wrong with the last response, for display only.
     #[serde(skip)]
     incident: Option<Incident>,
+    /// When the user's last request was sent, for display only.
+    #[serde(skip)]
+    last_sent: LocalTime,
 }
 
 impl Browser {
@@ -179,7 +185,9 @@ impl Browser {
         // A login does not send the previous session's cookie.
         let cookie = self.cookie.clone().filter(|_| !matches!(action, Action::LogIn { .. }));
         let confirmed = self.confirmed().map(|(_, told)| told).unwrap_or_default();
-        self.awaited.insert(number, InFlight { action, id: cookie.as_ref().map(Cookie::id), confirmed });
+        let idle = if self.settings.is_sandbox { turn.now().since(self.last_sent) } else { self.settings.think };
+        self.last_sent = turn.now();
+        self.awaited.insert(number, InFlight { action, id: cookie.as_ref().map(Cookie::id), confirmed, idle });
         self.send(number, cookie, action, turn);
     }
 
@@ -218,8 +226,8 @@ impl Browser {
             (.., None) => self.incident,
             (Page::Error, ..) => Some(Incident::Error),
             // A user who is idle for longer than the timeout is logged out by design.
-            (Page::PleaseLogIn, LoginState::LoggedIn { .. } | LoginState::LoggingIn, _) => {
-                (self.settings.think < self.settings.time_out).then_some(Incident::LoggedOut)
+            (Page::PleaseLogIn, LoginState::LoggedIn { .. } | LoginState::LoggingIn, Some(awaited)) => {
+                (awaited.idle < self.settings.time_out).then_some(Incident::LoggedOut)
             }
             (Page::Shows { id, session }, _, Some(awaited)) => {
                 match (session.contents.lacks(&awaited.confirmed), &response.cookie) {
@@ -343,6 +351,7 @@ impl Role for Browser {
             foreign: 0,
             lost_its_memory: is_restart && !settings.is_sandbox,
             incident: None,
+            last_sent: turn.now(),
         }
     }
 
