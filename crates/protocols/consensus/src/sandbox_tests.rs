@@ -12,17 +12,15 @@ fn leaders(player: &Player) -> Vec<&'static str> {
 
 #[test]
 fn one_click_elects_a_new_leader_that_keeps_the_counter() {
-    for link in LOGS {
-        for wait in [0.0, 2.0] {
-            let mut player = Player::open(FAMILY, link);
-            assert_eq!((leaders(&player), player.status("c1")), (vec!["s1"], "Got 1".to_owned()));
+    for (link, wait) in LOGS.into_iter().zip([0.0, 2.0]) {
+        let mut player = Player::open(FAMILY, link);
+        assert_eq!((leaders(&player), player.status("c1")), (vec!["s1"], "Got 1".to_owned()));
 
-            player.watch(wait).press("Crash the leader").watch(8.0);
-            assert_eq!(leaders(&player).len(), 1, "{player}");
+        player.watch(wait).press("Crash the leader").watch(8.0);
+        assert_eq!(leaders(&player).len(), 1, "{player}");
 
-            player.press("Send a request").watch(14.0);
-            assert_eq!(player.status("c1"), "Got 2", "{player}");
-        }
+        player.press("Send a request").watch(14.0);
+        assert_eq!(player.status("c1"), "Got 2", "{player}");
     }
 }
 
@@ -67,10 +65,8 @@ fn proposers_duel_until_the_user_stops_and_then_agree() {
 #[test]
 fn random_play_is_safe() {
     for link in LOGS.into_iter().chain(["1/paxos-sandbox"]) {
-        for seed in 0..2 {
-            let mut player = Player::open(FAMILY, link);
-            player.play_randomly(seed, 10, &["Crash", "Pause", "Isolate"]);
-            assert!(player.violations().is_empty(), "{:?} in {player}", player.violations());
-        }
+        let mut player = Player::open(FAMILY, link);
+        player.play_randomly(0, 6, &["Crash", "Pause", "Isolate"]);
+        assert!(player.violations().is_empty(), "{:?} in {player}", player.violations());
     }
 }

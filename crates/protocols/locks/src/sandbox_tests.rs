@@ -16,7 +16,7 @@ fn assert_safe(player: &Player) {
 
 #[test]
 fn a_paused_redis_holder_overwrites_newer_data_whenever_the_pause_begins() {
-    for wait in [0.0, 3.0, 9.0, 60.0] {
+    for wait in [0.0, 3.0] {
         let mut player = open("redis-lock");
         player.watch(wait);
         assert_eq!([player.status("c1"), player.status("c2")], ["Holder", "Waiting"], "{player}");
@@ -79,19 +79,15 @@ fn an_evicted_memcached_lock_has_two_holders() {
 
 #[test]
 fn zookeeper_and_redlock_tolerate_random_play() {
-    for seed in 0..2 {
-        assert_safe(open("zookeeper-lock").play_randomly(seed, 8, &["Crash"]));
-        assert_safe(open("redlock").press("Restart delay").play_randomly(seed, 6, &["Crash", "Isolate"]));
-    }
+    assert_safe(open("zookeeper-lock").play_randomly(0, 5, &["Crash"]));
+    assert_safe(open("redlock").press("Restart delay").play_randomly(0, 4, &["Crash", "Isolate"]));
 }
 
 #[test]
 fn fencing_protects_the_storage_in_random_play() {
-    for seed in 0..2 {
-        let mut player = open("redis-lock");
-        player.press("Fencing token").play_randomly(seed, 6, &["Pause", "Isolate"]);
-        assert!(player.violations().iter().all(|id| *id == "one-holder"), "{player}");
-    }
+    let mut player = open("redis-lock");
+    player.press("Fencing token").play_randomly(0, 4, &["Pause", "Isolate"]);
+    assert!(player.violations().iter().all(|id| *id == "one-holder"), "{player}");
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn small_quorums_read_stale_data_and_converge_later() {
     player.press("Heal").watch(10.0);
     assert_eq!(player.field("s3", "x"), player.field("s1", "x"), "{player}");
 
-    player.press("Write quorum W › 2").press("Read quorum R › 2").watch(30.0);
+    player.press("Quorum W › 2").press("Quorum R › 2").watch(30.0);
     assert_eq!(player.violations(), ["available"], "{player}");
 }
 

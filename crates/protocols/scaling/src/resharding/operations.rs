@@ -28,14 +28,14 @@ pub(super) static OPERATIONS: &[CustomFault] = &[
     },
     CustomFault {
         key: UPDATE,
-        name: Text::new("Update the moving row", "修改迁移行"),
+        name: Text::new("Update the moving row", "修改待迁移的行"),
         help: Text::new("Updates the first row that changes shards.", "修改第一条需要迁移的记录。"),
         applies: |node, topology| topology.name(node).starts_with('c'),
         arguments: &[],
     },
     CustomFault {
         key: READ,
-        name: Text::new("Read the moving row", "读取迁移行"),
+        name: Text::new("Read the moving row", "读取待迁移的行"),
         help: Text::new("Reads the first row that changes shards.", "读取第一条需要迁移的记录。"),
         applies: |node, topology| topology.name(node).starts_with('c'),
         arguments: &[],
