@@ -3,9 +3,11 @@
 use crate::{KNOWN, run};
 use faultline::picture::flow::Area;
 use faultline::picture::live::{Key, Sprite, Stage, target_at};
-use faultline::scenario::live::{Observer, Pace};
+use faultline::scenario::live::{Input, Observer, Pace};
 use faultline::scenario::run::Run;
+use faultline::sim::fault::Fault;
 use faultline::sim::time::Instant;
+use faultline::sim::trace::NodeId;
 use faultline::text::Language;
 use faultline_testkit::Player;
 
@@ -108,6 +110,20 @@ fn no_search_can_inject_an_operation() {
             assert!(protocol.interventions().iter().all(|fault| fault.key != operation.key), "{}", operation.key);
         }
     }
+}
+
+#[test]
+fn a_restarted_client_takes_operations_again() {
+    let is_at_client = |input: &Input| matches!(input, Input::Inject(Fault::Intervention { node: NodeId(0), .. }));
+    let can_send = |player: &Player| player.buttons().iter().any(|(_, input)| is_at_client(input));
+
+    let mut stuck = Vec::new();
+    for mut player in sandboxes().filter(can_send) {
+        let client = player.run.topology.name(NodeId(0));
+        player.tap(client, "Crash").watch(1.0).tap(client, "Restart").watch(10.0);
+        stuck.extend((!can_send(&player)).then(|| player.link()));
+    }
+    assert!(stuck.is_empty(), "{stuck:#?}");
 }
 
 mod release {

@@ -13,7 +13,6 @@ use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
 use faultline_sim::fault::InjectionPoint;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::NodeId;
 
 const BROWSER: Browser = Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false };
 
