@@ -13,8 +13,8 @@ pub struct Replay(Option<Driver>);
 
 impl Replay {
     /// The state that the last replay has reached.
-    pub(super) fn world(&self) -> Option<&World> {
-        self.0.as_ref().map(Driver::world)
+    pub(super) fn driver(&self) -> Option<&Driver> {
+        self.0.as_ref()
     }
 }
 

@@ -126,7 +126,7 @@ mod tests {
             assert_eq!((boundaries.contains(name), boundaries.is_later(name)), (is_boundary, is_later), "{name}");
         }
         let of = |protocol| {
-            format!("<faultline_locks::{protocol}::Lock as faultline_protocol::protocol::Protocol>::entries")
+            format!("<faultline_locks::{protocol}::Lock as faultline_protocol::protocol::Protocol>::topology")
         };
         assert!(boundaries.contains(&of("fencing")) && !boundaries.contains(&of("lease")));
     }

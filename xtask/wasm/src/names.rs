@@ -102,17 +102,8 @@ pub fn is_debug(name: &str) -> bool {
 
 /// Whether a function is a method of `Protocol` that only a scenario's page calls.
 pub fn is_detail(name: &str) -> bool {
-    const METHODS: [&str; 9] = [
-        "annotations",
-        "entries",
-        "measures",
-        "interventions",
-        "timeline",
-        "charting",
-        "summary",
-        "modelled",
-        "not_modelled",
-    ];
+    const METHODS: [&str; 8] =
+        ["annotations", "entries", "measures", "timeline", "charting", "summary", "modelled", "not_modelled"];
     name.split_once(PROTOCOL).is_some_and(|(_, method)| METHODS.contains(&method))
 }
 

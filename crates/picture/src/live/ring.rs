@@ -25,9 +25,10 @@ const OWNER_OFFSET_PX: f64 = OWNER_RADIUS_PX + 11.0;
 /// A smaller ring's keys would touch the card in its centre.
 const RADIUS_PX_MIN: f64 = 92.0;
 /// The widths of the columns beside the ring, and the least of a picture that has them. A narrower one has a row above it.
-const CLIENTS_PX: f64 = 124.0;
+const CLIENTS_PX: f64 = 116.0;
 const TALLY_PX: f64 = 190.0;
 const COLUMNS_PX_MIN: f64 = 620.0;
+const BRIEF_TALLY_PX: f64 = 32.0;
 const KEY_PITCH_PX: f64 = 2.0 * KEY_RADIUS_PX + 3.0;
 const BAR_PITCH_PX: f64 = 24.0;
 
@@ -64,7 +65,7 @@ impl Ring {
         let has_columns = field.width >= COLUMNS_PX_MIN;
         let [clients, square, tally] = divide(field, has_columns, others.len());
         let centre = square.middle();
-        let radius = square.width.min(square.height) / 2.0 - OWNER_OFFSET_PX - OWNER_RADIUS_PX - 4.0;
+        let radius = square.width.min(square.height) / 2.0 - OWNER_OFFSET_PX - OWNER_RADIUS_PX - 3.0;
 
         let mut slots = vec![Slot { centre, shape: CARD }; run.topology.nodes.len()];
         let pitch = if has_columns { Point { x: 0.0, y: HEADER_PX + 16.0 } } else { Point { x: CLIENTS_PX, y: 0.0 } };
@@ -176,10 +177,15 @@ impl Ring {
     /// How many keys the last change has moved and, if there is room, each server's keys before and after it.
     fn tally(&self, canvas: &mut Canvas, placed: Placed) {
         let Area { x, y, width, height } = self.tally;
+        let (number, words) = headline(canvas, placed);
+        if height <= BRIEF_TALLY_PX {
+            let right = x + width - 8.0;
+            canvas.say(Style { class: "caption end", size: 16.0 * BOLD }, (right, y + 15.0), &number, width - 8.0);
+            return canvas.say(Style { class: "key small end", ..Style::KEY }, (right, y + 30.0), &words, width - 8.0);
+        }
+
         let bars_px = Some(placed.ring.owners.len() as f64 * BAR_PITCH_PX).filter(|bars| bars + HEADER_PX <= height);
         let top = y + (height - HEADER_PX - bars_px.unwrap_or(0.0)) / 2.0;
-
-        let (number, words) = headline(canvas, placed);
         canvas.say(Style { class: "tally", size: 22.0 * BOLD }, (x, top + 26.0), &number, width - 8.0);
         canvas.say(Style::KEY, (x, top + 45.0), &words, width - 8.0);
         if bars_px.is_some() {
@@ -201,8 +207,9 @@ fn divide(field: Area, has_columns: bool, clients: usize) -> [Area; 3] {
     }
 
     let row = Area { width: clients as f64 * CLIENTS_PX, height: HEADER_PX + 12.0, ..field };
-    let square = Area { y: row.height - 8.0, height: field.height - row.height + 8.0, ..field };
-    [row, square, Area { x: row.width + 16.0, width: field.width - row.width - 16.0, ..row }]
+    // The clients fit into the corner beside the ring, so only the tally takes height from it.
+    let square = Area { y: BRIEF_TALLY_PX, height: field.height - BRIEF_TALLY_PX, ..field };
+    [row, square, Area { x: row.width, width: field.width - row.width, height: BRIEF_TALLY_PX, ..row }]
 }
 
 /// Each server is at its point, also before it joins, and at least `gap` from the next. Servers with several points or none

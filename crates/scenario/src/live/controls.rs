@@ -2,17 +2,19 @@
 
 use super::active_faults;
 use super::input::{Input, NOW};
+use super::pace::idle_at;
 use crate::notation::Notation;
 use crate::run::Run;
 use crate::window::outlasting;
 use crate::words::span;
 use faultline_protocol::sandbox::{Command, Control};
 use faultline_protocol::{CustomFault, ParameterKind};
-use faultline_sim::fault::Fault;
+use faultline_sim::driver::Driver;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::recorder::Silent;
 use faultline_sim::show::ConditionKind;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Stretch, StretchKind};
-use faultline_sim::world::World;
 use faultline_text::{Text, say};
 
 /// A short delay, in typical latencies. It lets a few round trips overtake the message.
@@ -71,7 +73,7 @@ pub struct Controls<'a> {
     pub(super) run: &'a Run,
     pub(super) event: EventIndex,
     /// `None` for a run that was made in the worker. Every operation is then offered.
-    pub(super) world: Option<&'a World>,
+    pub(super) driver: Option<&'a Driver>,
 }
 
 fn inject(name: Text, fault: Fault) -> Choice {
@@ -210,9 +212,17 @@ impl Controls<'_> {
         self.accepts(&fault).then_some(Input::Inject(fault))
     }
 
+    /// Tries an operation on a copy of the simulator. After the last event, the user acts where the clock comes to rest.
     fn accepts(&self, fault: &Fault) -> bool {
-        let Fault::Intervention { node, key, arguments, .. } = fault else { return false };
-        self.world.is_none_or(|world| world.accepts(*node, key, arguments))
+        let Some(driver) = self.driver else { return true };
+        let at = idle_at(self.run).filter(|_| self.event + 1 >= self.run.len()).unwrap_or(driver.now());
+        let Some(fault) = fault.at_point(InjectionPoint::At(at)) else { return false };
+
+        let mut copy = driver.clone();
+        copy.add(fault);
+        copy.stop_at(at);
+        copy.advance(&mut Silent);
+        copy.events() > driver.events()
     }
 
     fn outage(&self) -> Span {

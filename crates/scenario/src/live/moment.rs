@@ -73,7 +73,7 @@ impl Observer {
 
     pub fn controls<'a>(&'a mut self, run: &'a Run, event: EventIndex) -> Controls<'a> {
         self.advance(run, event);
-        Controls { run, event, world: self.replay.world() }
+        Controls { run, event, driver: self.replay.driver() }
     }
 
     fn advance(&mut self, run: &Run, event: EventIndex) {

@@ -70,9 +70,8 @@ impl Pace {
             }
         }
 
-        if run.ending == Ending::Quiescent {
-            let idle_from = trace.end().max(run.scenario.warmed_up());
-            pace.extend(last_expiry(run).max(idle_from + latency.times(IDLE_LATENCIES)), &mut flights, latency);
+        if let Some(idle_at) = idle_at(run) {
+            pace.extend(last_expiry(run).max(idle_at), &mut flights, latency);
         }
         pace
     }
@@ -157,6 +156,12 @@ impl Pace {
         }
         end.position_ms -= length_ms - REPEATS_MS_MAX;
     }
+}
+
+/// Where the clock comes to rest, unless a lease runs longer. `None` if something is still pending at the end of the run.
+pub(super) fn idle_at(run: &Run) -> Option<Instant> {
+    let quiet_from = run.trace.end().max(run.scenario.warmed_up());
+    (run.ending == Ending::Quiescent).then(|| quiet_from + run.topology.base_latency.times(IDLE_LATENCIES))
 }
 
 fn ratio(part: Span, whole: Span) -> f64 {

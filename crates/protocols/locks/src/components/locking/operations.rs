@@ -3,6 +3,7 @@
 //! There, a holder writes at once and then periodically, so that a pause at any moment can lead to a stale write. It
 //! keeps a renewed lock until the user releases it, and releases any other lock after a few writes.
 
+use super::CLIENTS_MAX;
 use faultline_protocol::prelude::*;
 
 pub(super) const ACQUIRE: &str = "acquire";
@@ -26,5 +27,5 @@ pub(crate) static OPERATIONS: &[CustomFault] = &[
 ];
 
 fn is_client(node: NodeId, topology: &Topology) -> bool {
-    topology.name(node).starts_with('c')
+    matches!(topology.nodes[node.index()].position, Position::Service(..=CLIENTS_MAX))
 }
