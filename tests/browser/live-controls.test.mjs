@@ -224,10 +224,14 @@ for (const [width, height] of [[680, 640], [390, 700]]) {
 
       // A frame that is off screen gets no animation frames, so the host polls.
       await page.evaluate((height) => scrollTo(0, height + 100), height);
-      await until(page, "the embed pauses", () => frame.evaluate(() => document.querySelector("#play").ariaLabel === "Play"));
+      await fastForward(frame);
+      await until(page, "the embed's clock stops", async () => {
+        const before = await clock(frame);
+        await frames(page, 20);
+        return (await clock(frame)) === before;
+      });
 
       await page.evaluate(() => scrollTo(0, 0));
-      await fastForward(frame);
       await playEvents(frame, 1);
     }));
 }

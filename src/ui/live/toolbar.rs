@@ -2,7 +2,10 @@
 //! when it is disabled or renamed, so that a click never misses.
 
 use super::{Message, Mode, Parts};
+use crate::ui::context::AppContext;
+use faultline::protocols::subjects::subject_of;
 use faultline::scenario::live::{Choice, Input, Tool};
+use faultline::state::address;
 use faultline::state::live::words;
 use faultline::text::Text;
 use web_sys::HtmlInputElement;
@@ -33,8 +36,21 @@ pub(super) fn view(parts: &Parts) -> Html {
             { for toolbar.tools.iter().enumerate().map(|(index, own)| tool(parts, index, own)) }
             { button(parts, "recover".to_owned(), recovery, None) }
             { button(parts, "partition".to_owned(), partition, None) }
+            { sandbox_link(parts.app) }
         </div>
     }
+}
+
+/// A scenario has a scripted workload, so the buttons that send requests are in its protocol's sandbox.
+fn sandbox_link(app: &AppContext) -> Option<Html> {
+    let player = &app.state.bench;
+    if player.is_sandbox() || app.state.frame.embedded {
+        return None;
+    }
+
+    let of_subject = player.entry.and_then(|spec| subject_of(spec.0.id)?.1.sandbox());
+    let id = of_subject.or_else(|| Some(player.run.scenario.protocol.sandboxes().first()?.spec.id))?;
+    Some(html! { <a class="button" href={address::of_scenario(id)}>{ app.text(&words::OPEN_SANDBOX) }</a> })
 }
 
 fn tool(parts: &Parts, index: usize, tool: &Tool) -> Html {

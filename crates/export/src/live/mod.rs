@@ -100,10 +100,12 @@ impl<'a> Live<'a> {
         if let Some(from) = self.export.link.play.and_then(|range| range.from) {
             return self.pace.position_of(from);
         }
-        let Some(sandbox) = self.run().scenario.sandbox() else { return 0.0 };
+        if !self.run().scenario.values.is_sandbox() {
+            return 0.0;
+        }
 
         let trace = &self.run().trace;
-        let warmed_up = Instant::START + sandbox.warm_up;
+        let warmed_up = self.run().scenario.warmed_up();
         let inputs = trace.struck.iter().flatten().map(|step| trace.steps[*step as usize].at);
         let first = inputs.filter(|at| *at >= warmed_up).min().filter(|_| self.export.link.play.is_none());
         first.map_or(0.0, |at| self.pace.position_of(at) - LEAD_MS).max(self.pace.position_of(warmed_up))

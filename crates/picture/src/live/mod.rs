@@ -115,7 +115,8 @@ impl Stage {
         let scene = run.scene(run.topology.nodes.len() as u32);
         let tiers = tiers::of(run, &scene);
 
-        let mut zoom = (width / NATURAL_PX.0).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
+        let natural_width = NATURAL_PX.0 + subject::beside_px(&scene);
+        let mut zoom = (width / natural_width).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
         loop {
             let size = (width / zoom, height / zoom);
             let (subject, field) = Subject::of(run, &scene, size);

@@ -72,6 +72,11 @@ impl Subject {
     }
 }
 
+/// The width that the subject would like beside the nodes.
+pub(super) fn beside_px(scene: &Scene) -> f64 {
+    lists::of(scene).map_or(0.0, |_| LISTS_PX.0)
+}
+
 /// Each client's tile is a sprite of its own, so that it moves up the queue.
 fn lock(mut canvas: Canvas, (mut queue, kind): (Queue, Kind), area: Area, scene: &Scene) -> Vec<Sprite> {
     // The lease runs down at its node. Here it would stand still between events.

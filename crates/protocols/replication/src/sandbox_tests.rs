@@ -9,7 +9,7 @@ fn a_lagging_replica_is_stale_unless_reads_wait() {
     player.press("Write").watch(5.0).press("Read › From Replica 2").watch(3.0);
     assert!(player.violations().contains(&"read-your-writes"), "{player}");
 
-    player.press("Read routing › wait").watch(20.0);
+    player.press("Routing › wait").watch(20.0);
     assert_eq!((player.status("c1"), player.violations()), ("Read 2".to_owned(), vec![]), "{player}");
 }
 

@@ -10,6 +10,7 @@ use crate::{course, interview};
 use faultline_chapters::{Chapter, FollowUp};
 use faultline_index::subjects::{SHOP, numbered};
 use faultline_picture::thumbnail::Thumbnail;
+use faultline_state::live::words::OPEN_SANDBOX;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 /// A chapter's number on the front page.
@@ -127,7 +128,7 @@ impl Page<'_> {
             (SHOP, invitation, self.say("Open the shop simulator", "打开商店模拟器"))
         } else {
             let invitation = self.say("Send requests and crash nodes yourself.", "亲手发请求、让节点宕机。");
-            (subject.sandbox()?, invitation, self.say("Open the sandbox", "打开沙盒"))
+            (subject.sandbox()?, invitation, self.words(&OPEN_SANDBOX))
         };
 
         Some(html! {

@@ -20,3 +20,4 @@ pub const TOO_LATE: Text = Text::new(
     "This far into a long run, add faults in Steps or the timeline.",
     "运行太长，请在步骤或时间线视图中注入此处的故障。",
 );
+pub const OPEN_SANDBOX: Text = Text::new("Open the sandbox", "打开沙盒");

@@ -12,19 +12,24 @@ type Path = (&'static str, &'static str);
 const SHAFT: &str = "M1 9h35";
 const TIP: &str = "M43 9 34 5v8z";
 const BAND: &str = "M5 2h34a4 4 0 0 1 4 4v6a4 4 0 0 1-4 4H5a4 4 0 0 1-4-4V6a4 4 0 0 1 4-4z";
+const ARC: &str = "M22 2a7 7 0 1 1-7 7";
 const HATCH: &str = "M3 14 15 2M10 16 24 2M19 16 33 2M28 16 41 3";
 
 /// The paths of a sample, and its name.
 type Mark = (&'static [Path], Text);
 
-/// The marks that both pictures have.
-static SHARED: [Mark; 9] = [
+/// The messages of Steps and the timeline.
+static ARROWS: [Mark; 3] = [
     (&[("arrow request shaft", SHAFT), ("arrow request tip", TIP)], Text::new("Request", "请求")),
     (&[("arrow reply shaft", SHAFT), ("arrow reply tip", TIP)], Text::new("Response", "响应")),
     (
         &[("arrow request shaft", SHAFT), ("arrow request cross", "M32 4l10 10M32 14 42 4")],
         Text::new("Dropped message", "消息丢失"),
     ),
+];
+
+/// The marks that every picture has.
+static SHARED: [Mark; 6] = [
     (&[("band held", BAND)], Text::new("Holds a lock, a lease or a reservation", "持有锁、租约或预留资源")),
     (&[("band leader", BAND)], Text::new("Leader", "Leader 或主节点")),
     (&[("band waiting", BAND)], Text::new("Waiting", "等待中")),
@@ -56,6 +61,12 @@ static TIMELINE: [Mark; 5] = [
     ),
 ];
 
+static LIVE: [Mark; 3] = [
+    (&[("dial of-timer", ARC)], Text::new("Time until the node's next timer fires", "距节点下一个定时器触发的时间")),
+    (&[("dial of-lease", ARC)], Text::new("Time until a lease expires", "租约的剩余时间")),
+    (&[("stem dead", "M1 9h42")], Text::new("These nodes have exchanged messages", "两个节点近期有消息往来")),
+];
+
 #[component]
 pub fn Legend(AppProps { app }: &AppProps) -> Html {
     let run = &app.state.bench.run;
@@ -63,7 +74,11 @@ pub fn Legend(AppProps { app }: &AppProps) -> Html {
         run.trace.messages.iter().map(|message| message.name.kind).collect::<SortedSet<&'static str>>()
     });
     let terms = run.scenario.protocol.terms().iter().filter(|term| kinds.contains(&term.kind));
-    let own: &[Mark] = if app.state.diagram() == Diagram::Timeline { &TIMELINE } else { &STEPS };
+    let (arrows, own): (&[Mark], &[Mark]) = match app.state.diagram() {
+        Diagram::Timeline => (&ARROWS, &TIMELINE),
+        Diagram::Live => (&[], &LIVE),
+        _ => (&ARROWS, &STEPS),
+    };
     let mark = |(paths, name): &Mark| {
         html! {
             <li>
@@ -76,7 +91,7 @@ pub fn Legend(AppProps { app }: &AppProps) -> Html {
     };
     html! {
         <>
-            <ul class="legend-marks">{ for SHARED.iter().chain(own).map(mark) }</ul>
+            <ul class="legend-marks">{ for arrows.iter().chain(&SHARED).chain(own).map(mark) }</ul>
             <dl class="legend-terms">
                 { for terms.map(|term| html! {
                     <><dt>{ app.text(&term.label) }</dt><dd>{ app.text(&term.gloss) }</dd></>

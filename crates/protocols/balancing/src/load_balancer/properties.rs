@@ -33,8 +33,8 @@ pub mod property {
         "仅当原提供者不可用，或被分配到新加入的提供者时，客户端才会迁移",
     )
     .so_far("No unnecessary remapping so far", "目前没有多余的迁移")
-    .broken("A client was remapped needlessly", "客户端发生了不必要的迁移")
-    .held("No client was remapped needlessly", "没有多余的迁移")
+    .broken("A key was remapped needlessly", "有 key 发生了不必要的迁移")
+    .held("No key was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: PropertySpec =
         always("bounded-load", "No provider exceeds its load bound", "已达负载上限的提供者不会被选中")

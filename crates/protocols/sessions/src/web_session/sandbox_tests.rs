@@ -15,7 +15,7 @@ fn a_crash_loses_only_the_sessions_that_are_stored_nowhere_else() {
     assert_eq!([player.status("u1"), player.status("u2")], ["Logged out", "Logged in"]);
 
     for storage in ["replicated", "primary-backup", "Redis", "a signed token"] {
-        player.press(&format!("Session storage › {storage}")).watch(10.0);
+        player.press(&format!("Storage › {storage}")).watch(10.0);
         assert_eq!((player.violations(), player.unmet()), (vec![], vec![]), "{player}");
         assert_eq!(player.field("u1", "added"), "1 item");
     }
