@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { open, playing } from "./lib/browser.mjs";
 import { address, follow, press, question } from "./lib/laboratory.mjs";
-import { centreOf, choose, currentEvent, inLive, node, phone, playEvents, pointAt, tool, watchUntil } from "./lib/live.mjs";
+import { centreOf, choose, clock, currentEvent, inLive, node, phone, playEvents, pointAt, tool, watchUntil } from "./lib/live.mjs";
 import { post, snippet } from "./lib/post.mjs";
 import { exampleLink } from "./lib/program.mjs";
 import { browser, site } from "./lib/stage.mjs";
