@@ -51,7 +51,9 @@ test("the first screen says what this is, shows a running sandbox, and has one c
     const { page } = visit;
     await started(page);
     await page.locator("#flow svg.paper[data-written]").waitFor();
-    for (const part of ["h1", ".live h2", ".live-captions", "#flow", "#tool-0", "#try"]) assert.ok(await isInSight(page.locator(part)), part);
+    // A phone's first screen is the sandbox, whose first button is the call to action.
+    const beside = options.viewport.width > 720 ? ["#try"] : [];
+    for (const part of ["h1", ".live h2", ".live-captions", "#flow", "#tool-0", ...beside]) assert.ok(await isInSight(page.locator(part)), part);
     assert.match(await page.locator("h1").innerText(), /^(See how distributed systems break|看懂分布式系统)/);
     assert.match(await page.locator("#play").getAttribute("aria-label"), /^(Pause|暂停)$/);
     assert.match(await page.locator("#go-on").innerText(), /Start with 2PC|从 2PC 开始/);
@@ -73,7 +75,7 @@ test("a topic's card and its chapter lead to a healthy sandbox", async () => {
   await healthy.waitFor();
   await address(page, /^#1\/2pc-sandbox/);
   await page.goto(`${site.url}learn/redis-lock/`);
-  await page.getByRole("link", { name: "Open the sandbox" }).click();
+  await page.getByRole("link", { name: "Open the sandbox" }).first().click();
   await healthy.waitFor();
   await address(page, /^#1\/redis-lock-sandbox/);
   visit.assertQuiet();

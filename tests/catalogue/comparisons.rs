@@ -31,14 +31,14 @@ fn assert_matches_snapshot(comparison: &Comparison) {
 macro_rules! snapshot_tests {
     ($($name:ident: $index:literal)*) => {
         $(#[test]
-        #[ignore = "slow"]
+        #[ignore = "release"]
         fn $name() {
             assert_matches_snapshot(COMPARISONS[$index]);
         })*
     };
 }
 
-mod slow {
+mod release {
     use super::*;
 
     snapshot_tests! {

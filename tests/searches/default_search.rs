@@ -169,6 +169,36 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
 mod slow {
     use super::*;
 
+    /// Kafka's design notes: a committed message survives only while one in-sync replica does.
+    #[test]
+    #[ignore = "slow"]
+    fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
+        let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
+        let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
+        assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
+    }
+
+    /// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
+    #[test]
+    #[ignore = "slow"]
+    fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
+        let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
+        assert!(report.headline_violation().is_some(), "{}", report.summary);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn correct_protocols_have_no_violation_inside_their_assumptions() {
+        for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
+            let report = searched(&request(&format!("1/{id}")));
+            assert!(!report.has_violation(), "{id}: {}", report.summary);
+        }
+    }
+}
+
+mod release {
+    use super::*;
+
     /// The scenarios whose violation the search does not rediscover. `docs/searches.md` lists them.
     const MISSES: &[&str] = &[
         "tcc-mistake-delete-on-duplicate",
@@ -186,23 +216,6 @@ mod slow {
         "raft?own-entry-first=off",
         "raft?mistake=old-answers-counted",
     ];
-
-    /// Kafka's design notes: a committed message survives only while one in-sync replica does.
-    #[test]
-    #[ignore = "slow"]
-    fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
-        let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
-        let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
-        assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
-    }
-
-    /// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
-    #[test]
-    #[ignore = "slow"]
-    fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
-        let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
-        assert!(report.headline_violation().is_some(), "{}", report.summary);
-    }
 
     /// What a scenario with one or two faults is known to violate: its headline property, or else any of the others.
     fn known_violations(listed: Listed) -> Vec<&'static str> {
@@ -239,7 +252,7 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn the_default_search_finds_the_deliberate_mistakes_of_consensus() {
         let mut count = 0;
         let mut missed = Vec::new();
@@ -260,16 +273,7 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow"]
-    fn correct_protocols_have_no_violation_inside_their_assumptions() {
-        for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
-            let report = searched(&request(&format!("1/{id}")));
-            assert!(!report.has_violation(), "{id}: {}", report.summary);
-        }
-    }
-
-    #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn the_default_search_rediscovers_the_violations_of_the_catalogue() {
         let scenarios = KNOWN.scenarios().map(|listed| (listed, known_violations(listed)));
         let scenarios: Vec<_> = scenarios.filter(|(_, known)| !known.is_empty()).collect();
