@@ -116,7 +116,7 @@ fn a_program_without_properties_is_not_checked() {
     assert!(!verdicts.is_complete() && verdicts.rows.iter().any(|row| row.verdict == Verdict::NotChecked));
 }
 
-mod slow {
+mod release {
     use super::*;
 
     /// Nothing is violated or left unchecked, the plan finishes, and the proof covers this many faults.
@@ -127,7 +127,7 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn small_designs_are_verified_with_two_faults() {
         assert_passes(&design("orders.py"), "save-first=on", Some(2));
         assert_passes(&design("task-limit.py"), "conditional=on", Some(2));
@@ -137,16 +137,20 @@ mod slow {
     }
 
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn designs_that_retry_or_redeliver_forever_pass_completely() {
         assert_passes(source_of("outbox.py"), "outbox=on", Some(1));
         assert_passes(&design("sqs-cured.py"), "", Some(1));
         assert_passes(&design("outbox-gap-cured.py"), "", Some(1));
     }
+}
+
+mod slow {
+    use super::*;
 
     #[test]
     #[ignore = "slow"]
-    fn those_designs_fail_without_their_fixes() {
+    fn designs_fail_without_their_fixes() {
         for (file, query) in
             [("task-limit.py", "conditional=off"), ("sqs-cured.py", "dedupe=off"), ("outbox-gap-cured.py", "mark=off")]
         {

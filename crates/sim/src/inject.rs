@@ -6,7 +6,6 @@ use super::recorder::{Recorder, Status};
 use super::rules;
 use super::trace::{FaultIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_START, Due, World};
-use std::sync::Arc;
 
 impl World {
     /// Injects a fault and returns whether it applied. Message faults are applied at send time instead.
@@ -73,15 +72,6 @@ impl World {
             }
             Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } | Fault::First { .. } => false,
         }
-    }
-
-    /// Whether a protocol's custom fault or operation would have an effect now. It is tried on a copy of the node.
-    pub fn accepts(&self, node: NodeId, key: &str, arguments: &[u32]) -> bool {
-        let Some(mut copy) = self.nodes().get(node.index()).map(|process| process.cloned()) else { return false };
-
-        self.status(node) != Status::Paused
-            && Arc::get_mut(&mut copy)
-                .is_some_and(|it| it.intervene(self.context(node), key, arguments, &mut Vec::new()))
     }
 
     /// Ends a fault that has a duration. Returns whether it was active.

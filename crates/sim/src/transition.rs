@@ -21,7 +21,7 @@ pub(super) struct MessageFaults {
 
 impl World {
     /// The context passed to a node's handler.
-    pub(super) fn context(&self, node: NodeId) -> Now {
+    fn context(&self, node: NodeId) -> Now {
         let clock = &self.runtimes[node.index()].clock;
         Now { me: node, monotonic: clock.monotonic(self.now), wall: clock.wall(self.now), seed: self.seed }
     }

@@ -42,7 +42,7 @@ fn only_the_next_zookeeper_waiter_gets_a_crashed_holders_lock() {
 
     assert_eq!([player.status("c2"), player.status("c3")], ["Holder", "Waiting"], "{player}");
     assert_safe(&player);
-    assert_eq!(player.press("Watch target").violations(), ["one-woken-per-release"]);
+    assert_eq!(player.press("Watch").violations(), ["one-woken-per-release"]);
 }
 
 #[test]

@@ -218,7 +218,7 @@ impl Controls<'_> {
         let at = idle_at(self.run).filter(|_| self.event + 1 >= self.run.len()).unwrap_or(driver.now());
         let Some(fault) = fault.at_point(InjectionPoint::At(at)) else { return false };
 
-        let mut copy = driver.clone();
+        let mut copy = driver.clone().settled();
         copy.add(fault);
         copy.stop_at(at);
         copy.advance(&mut Silent);
