@@ -11,7 +11,7 @@ pub(super) const PROPOSE: CustomFault = CustomFault {
 };
 
 pub(super) const TIME_OUT: CustomFault = CustomFault {
-    key: "time-out",
+    key: "force-timeout",
     name: Text::new("Time out now", "立即超时"),
     help: Text::new(
         "The proposer abandons its round and retries with a higher proposal number.",
