@@ -73,6 +73,7 @@ static CUSTOM_FAULTS: &[CustomFault] = &[
 impl Definition for BestEffortNotification {
     type Settings = Settings;
     const ID: &'static str = "notify";
+    const VERSION: u16 = 2;
     const FAMILY: Family = Family::Transactions;
     const NAME: Text = Text::new("Best-effort notification", "最大努力通知");
     const SUMMARY: Text = words::SUMMARY;

@@ -164,6 +164,12 @@ impl Notifier {
         let Some(Row { event, attempts, status: Status::Due(_) }) = self.table.row(transaction).copied() else {
             return;
         };
+
+        // Otherwise the previous attempt's timeout could fire during the fsync, and fail this attempt.
+        if self.calling.contains(&transaction) {
+            turn.cancel(NotifierTimer::NoAnswer(transaction));
+        }
+
         let gap = self.retry_interval(attempts);
         // A crash loses the send time and the response, so assume the latest: the response timeout.
         let due = turn.wall().after(self.settings.answer_wait).after(gap.unwrap_or(Span::ZERO));

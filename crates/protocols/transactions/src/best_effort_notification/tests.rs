@@ -1,6 +1,7 @@
 //! Notification tests: the published schedules and random faults.
 
 use super::BestEffortNotification;
+use super::notifier::Record;
 use crate::tests as trial;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
@@ -19,6 +20,17 @@ fn retry_intervals(schedule: &str) -> Vec<u64> {
     let times: Vec<u64> =
         notified.map(|message| run.trace.steps[message.sent as usize].at.as_micros() / 1_000_000).collect();
     times.windows(2).map(|pair| pair[1] - pair[0]).collect()
+}
+
+/// Without backoff, attempt n is sent after 5(n − 1) s, just as the previous one times out. There are 16.
+#[test]
+fn an_attempt_is_not_failed_by_the_previous_attempts_timeout() {
+    for (restart, record, second) in [("2s", "confirmed", 5), ("72s", "confirmed", 75), ("90s", "given-up", 80)] {
+        let run =
+            run(&[("mistake", "impatient")], &["crash=b@1ms", &format!("restart=b@{restart}")], Span::seconds(100));
+        let last = run.trace.locals.iter().rev().find_map(|local| Some((local.payload.get::<Record>()?, local.due)));
+        assert_eq!(last.map(|(it, at)| (Named::kind(it), at.as_micros() / 1_000_000)), Some((record, second)));
+    }
 }
 
 /// Parses a duration of the published table: 15s, 3m, 1h.
