@@ -46,13 +46,15 @@ fn only_the_next_zookeeper_waiter_gets_a_crashed_holders_lock() {
 }
 
 #[test]
-fn a_zookeeper_waiter_that_loses_its_session_is_not_treated_unfairly() {
+fn a_zookeeper_waiter_is_overtaken_if_its_session_expires_but_not_if_it_restarts() {
     let queued = || {
         let mut player = open("zookeeper-lock");
         player.press("Client 2: acquire").watch(1.0).press("Client 3: acquire").watch(9.0);
         player
     };
-    assert_safe(queued().tap("c2", "Isolate").press("Client 1: release").watch(40.0));
+    let mut player = queued();
+    player.tap("c2", "Isolate").press("Client 1: release").watch(40.0);
+    assert_eq!(player.violations(), ["first-come-first-served"], "{player}");
 
     let mut player = queued();
     player.tap("c2", "Crash").press("Restart").press("Client 2: acquire").watch(4.0);

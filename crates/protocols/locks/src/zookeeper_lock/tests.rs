@@ -1,12 +1,14 @@
 //! Tests of handover cost, session expiry and fencing tokens.
 
 use super::recipe::Message;
+use crate::components::locking::property::FIRST_COME;
 use crate::components::locking::resource;
 use crate::components::zookeeper;
 use crate::tests::scenario;
 use faultline_components::Word;
 use faultline_protocol::prelude::*;
 use faultline_scenario::run::Run;
+use faultline_testkit::holds;
 
 fn run(parameters: &str) -> Run {
     Run::of(scenario(&format!("1/zookeeper-lock?{parameters}")))
@@ -14,6 +16,13 @@ fn run(parameters: &str) -> Run {
 
 fn sent(run: &Run, kind: &str) -> usize {
     run.trace.messages.iter().filter(|message| message.name.kind == kind).count()
+}
+
+/// Client 2's znode from before the crash reaches the head of the queue, but Client 2 now waits behind Client 3.
+#[test]
+fn a_restarted_waiters_orphaned_znode_overtakes_no_client() {
+    let run = run("clients=3&think=0ms&session=9s&tick=1s&work=10s&until=60s&crash=c2@5s&restart=c2@6s");
+    assert!(holds(&run, FIRST_COME));
 }
 
 /// Counts handover messages: all but each client's initial getChildren and watch.

@@ -175,13 +175,12 @@ struct Waiting {
 /// Detects a grant to a later arrival: a violation if the lock guarantees FIFO order, else an observation.
 pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
     watching(Waiting::default(), |waiting, view| {
-        // In a sandbox, a waiter whose session has expired is out of the queue, even if it does not know yet.
-        let has_left = |client| is_sandbox::<P>(view, client) && !P::is_down(view) && !P::has_come(view, client);
-        let is_waiting = |client: &NodeId| P::wants(view, *client).is_some() && !has_left(*client);
+        // A waiter whose session has expired still counts: it loses its place to a later arrival.
+        let is_waiting = |client: &NodeId| P::wants(view, *client).is_some();
         let wanting: SortedSet<NodeId> = clients::<P>(view).into_iter().filter(is_waiting).collect();
 
         // An entry from before a client's restart is not its current request.
-        let is_leftover = |hold: Hold| is_sandbox::<P>(view, hold.client) && P::wants(view, hold.client) != Some(hold);
+        let is_leftover = |hold: Hold| P::wants(view, hold.client) != Some(hold);
         let holder = P::held(view).map(|held| held.hold);
         let new = holder.filter(|hold| waiting.holder != Some(*hold) && !is_leftover(*hold)).map(|hold| hold.client);
         waiting.holder = holder;
