@@ -1,7 +1,7 @@
 //! The client, which issues each order's three steps and resends each until it is acknowledged.
 
 use super::message::{Action, BrokerMessage, ClientTimer, Message, Step};
-use super::operations::{BURST, STEP};
+use super::operations::{BURST, RESEND, STEP};
 use super::settings::{FRONT, Mistake, Settings, Strategy};
 use faultline_components::broker::partitioned::Partition;
 use faultline_components::broker::partitioned::partitioner::Partitioner;
@@ -31,6 +31,9 @@ pub struct Client {
     /// In a sandbox, a restarted producer needs a higher epoch, because its sequence numbers start again.
     #[serde(skip)]
     epoch: u16,
+    /// What a sandbox's user can send again.
+    #[serde(skip)]
+    pub(super) last_sent: Option<(Step, Message)>,
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -110,10 +113,13 @@ impl Client {
                 continue;
             }
             let batch = is_idempotent.then_some(Batch { epoch: self.epoch, first: sequence, last: sequence });
-            match self.settings.ownership() {
-                Some(_) => turn.send(FRONT, Message::Broker(BrokerMessage::Produce { body: step, partition, batch })),
-                None => turn.send(FRONT, Message::Do(step)),
-            }
+            let message = match self.settings.ownership() {
+                Some(_) => Message::Broker(BrokerMessage::Produce { body: step, partition, batch }),
+                None => Message::Do(step),
+            };
+
+            self.last_sent = self.settings.is_sandbox.then(|| (step, message.clone()));
+            turn.send(FRONT, message);
             turn.set(ClientTimer::Resend { request: number }, RESEND_AFTER);
             request.state = State::Sent;
         }
@@ -142,11 +148,8 @@ impl Role for Client {
 
     fn start(settings: &Settings, turn: &mut Turn<Client>) -> Client {
         let is_first_start = turn.now() == LocalTime::default();
-        let last_order = if settings.is_sandbox && !is_first_start {
-            Numbering::by_latency(settings.latency).limit(turn.now())
-        } else {
-            0
-        };
+        let last_order =
+            if settings.is_sandbox { Numbering::by_latency(settings.latency).skipped(turn.now()) } else { 0 };
         let mut client = Client {
             settings: *settings,
             open: Vec::new(),
@@ -155,6 +158,7 @@ impl Role for Client {
             partitions: settings.partitions,
             last_order,
             single_step: None,
+            last_sent: None,
             epoch: u16::try_from(last_order).unwrap_or(u16::MAX),
         };
         if last_order > 0 {
@@ -197,6 +201,11 @@ impl Role for Client {
     }
 
     fn intervene(&mut self, key: &str, _arguments: &[u32], turn: &mut Turn<Client>) -> bool {
+        if let (RESEND, Some((_, message))) = (key, &self.last_sent) {
+            turn.send(FRONT, message.clone());
+            return true;
+        }
+
         let step = match key {
             BURST => self.new_order(turn.now()),
             STEP => self.next_single_step(turn.now()),

@@ -1,12 +1,13 @@
 //! The sandbox's operations, and their narration.
 
 use super::client::Client;
-use super::message::ClientTimer;
+use super::message::{ClientTimer, Message};
 use super::settings::CLIENT;
 use faultline_protocol::prelude::*;
 
 pub const BURST: &str = "burst";
 pub const STEP: &str = "step";
+pub const RESEND: &str = "resend";
 
 pub static OPERATIONS: &[CustomFault] = &[
     CustomFault {
@@ -26,6 +27,13 @@ pub static OPERATIONS: &[CustomFault] = &[
         applies: |node, _| node == CLIENT,
         arguments: &[],
     },
+    CustomFault {
+        key: RESEND,
+        name: Text::new("Send the last step again", "重发上一步"),
+        help: Text::new("Repeats the last request unchanged, as a retry does.", "像重试一样，原样重发上一个请求。"),
+        applies: |node, _| node == CLIENT,
+        arguments: &[],
+    },
 ];
 
 pub fn narrate(context: &EventContext) -> Option<Text> {
@@ -39,8 +47,13 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
     let StepKind::Strike(_) = context.step().kind else { return None };
     let (before, _) = context.ran::<Client>()?;
     let (client, _) = context.runs::<Client>()?;
-    let step = client.unacknowledged().last().filter(|_| client.decided > before.decided)?;
+    if client.decided == before.decided {
+        let (step, _) = context.sent::<Message>().next().and(client.last_sent.as_ref())?;
+        let name = step.name();
+        return Some(say!("The client sends {name} again", "客户端重发{name:#}"));
+    }
 
+    let step = client.unacknowledged().last()?;
     let name = step.name();
     Some(match client.single_step == Some(step) {
         true => say!("The client sends {name}", "客户端发出{name:#}"),

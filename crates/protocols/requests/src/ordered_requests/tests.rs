@@ -192,6 +192,20 @@ fn a_sandbox_burst_is_reordered_without_a_queue_or_a_write_condition() {
 }
 
 #[test]
+fn a_resent_insert_overwrites_the_update_without_a_write_condition() {
+    let mut player = sandbox("");
+    assert!(player.buttons().iter().all(|(name, _)| name != "Send it again"));
+
+    player.press("Send next step").watch(15.0).press("Send it again");
+    assert!(player.scene().narration.en.ends_with(" again"), "{player}");
+    player.press("Send next step").watch(15.0);
+    assert!(player.violations().contains(&IN_ORDER.id), "{player}");
+
+    player.press("Write condition › accept only").watch(15.0);
+    assert_eq!((player.field("db", "order").as_str(), player.violations()), ("updated", vec![]), "{player}");
+}
+
+#[test]
 fn a_restarted_sandbox_client_starts_a_new_order() {
     let mut player = sandbox("?way=partitions&partitions=1");
     for state in ["inserted", "updated", "deleted", "inserted"] {
