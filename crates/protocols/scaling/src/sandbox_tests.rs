@@ -64,6 +64,20 @@ fn removing_a_shard_keeps_its_writes() {
     assert_eq!(player.field("c1", "read"), player.field("c1", "wrote"), "{player}");
 }
 
+/// The second removal must not replay the write that the shard accepted before the first.
+#[test]
+fn a_shard_can_be_added_and_removed_repeatedly() {
+    let mut player = open("resharding");
+    for button in ["Add a shard", "Update", "Remove", "Update", "Add a shard"] {
+        player.press(button).watch(20.0);
+    }
+    assert_eq!([player.status("m"), player.status("s3")], ["Switched", "New routing"], "{player}");
+
+    player.press("Remove").watch(20.0).press("Look up › The").watch(5.0);
+    assert_eq!(player.field("c1", "read"), player.field("c1", "wrote"), "{player}");
+    assert_eq!((player.violations(), player.unmet()), (vec![], vec![]), "{player}");
+}
+
 #[test]
 fn a_search_is_stale_until_the_refresh() {
     let mut player = open("search-index");

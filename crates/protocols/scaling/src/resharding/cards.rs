@@ -4,7 +4,7 @@ use super::client::Client;
 use super::labels::{row_name, row_value};
 use super::map::Map;
 use super::mover::{Checkpoint, Mover, Stage};
-use super::placement::Layout;
+use super::placement::{Layout, is_new_routing};
 use super::queries::{Analyst, counts};
 use super::settings::{Mistake, Strategy, Work};
 use super::shard::Shard;
@@ -15,7 +15,7 @@ use faultline_protocol::prelude::*;
 pub(super) fn cards(view: &View, layout: &Layout) -> Vec<Card> {
     let map = Map::of(view, layout);
     let settings = &layout.settings;
-    let checkpoint = view.nodes().find_map(|node| view.node::<Mover>(node)?.1.checkpoint());
+    let checkpoint = Mover::checkpoint_in(view);
     let copied_up_to = checkpoint.map_or(0, Checkpoint::copied_up_to);
     // A steady workload edits random rows, so no single row is representative.
     let edited = (settings.writers() > 0 && settings.work != Work::Steady).then(|| EditedRow::of(view, &map));
@@ -44,6 +44,7 @@ struct EditedRow {
     is_being_written: bool,
     /// A former owner that accepted a write which the new owner will never see.
     diverged: Option<u8>,
+    precedes_cutover: bool,
 }
 
 impl EditedRow {
@@ -70,6 +71,7 @@ impl EditedRow {
             is_being_written: settings.way.writes_twice()
                 && pending.any(|(_, request)| request.key == key && request.epoch < map.epoch),
             diverged: diverged.map(|(index, _)| *index),
+            precedes_cutover: map.precedes_cutover(view),
         }
     }
 
@@ -86,7 +88,7 @@ impl EditedRow {
         let value = (row.is_some() || is_home).then(|| row_value(row));
         let kind = if alert.is_some() { BandKind::Wrong } else { BandKind::Value };
         // After cutover, rows left on the old shard are never read.
-        let is_in_use = is_home || map.epoch == 0 || alert.is_some();
+        let is_in_use = is_home || self.precedes_cutover || alert.is_some();
         let band = value.clone().filter(|_| is_in_use).map(|value| Band::new(kind, joined(&name, ": ", &value), value));
         let value = match (value, self.latest) {
             (Some(value), Some(Row { value: latest, .. })) if is_stale => Some(joined(&value, " ≠ ", &literal(latest))),
@@ -141,13 +143,13 @@ fn mover_card(checkpoint: Option<&Checkpoint>, copied_up_to: Key, layout: &Layou
     let moving = copied_by(Key::MAX);
     let rows = layout.settings.rows;
     let percent = (200 * moving + rows) / (2 * rows);
-    let stage = checkpoint.and_then(|checkpoint| match (checkpoint.stage, checkpoint.epoch) {
+    let stage = checkpoint.and_then(|checkpoint| match (checkpoint.stage, is_new_routing(checkpoint.epoch)) {
         (Stage::Copy, _) => band(BandKind::Waiting, ["copying rows", "copying"], ["复制存量数据", "复制"]),
         (Stage::Follow | Stage::Stop, _) if layout.settings.way == Strategy::Log => {
             band(BandKind::Waiting, ["catching up on the log", "catch-up"], ["追增量日志", "追日志"])
         }
         (Stage::Compare, _) => band(BandKind::Waiting, ["verifying rows", "verifying"], ["校验数据", "校验"]),
-        (Stage::Rest | Stage::Done, 1) => {
+        (Stage::Rest | Stage::Done, true) => {
             band(BandKind::Value, ["switched to the new routing", "switched"], ["已切换到新路由", "已切换"])
         }
         (Stage::Done, _) => band(BandKind::Value, ["back on the old routing", "reverted"], ["退回旧路由", "已回退"]),
@@ -179,7 +181,9 @@ fn client_card(client: Option<&Client>, node: NodeId, view: &View, layout: &Layo
     if layout.settings.way == Strategy::Slots {
         return card.optional(Text::new("redirects", "重定向"), number(client.map(|client| client.redirects)));
     }
-    let routing = |client: &Client| if client.epoch() == 1 { Text::new("new", "新") } else { Text::new("old", "旧") };
+    let routing = |client: &Client| {
+        if is_new_routing(client.epoch()) { Text::new("new", "新") } else { Text::new("old", "旧") }
+    };
     card.optional(Text::new("routing", "路由"), client.map(routing))
 }
 

@@ -1,6 +1,7 @@
 //! Message labels. A row has one column, `x`.
 
 use super::message::{Message, Order, Reply, Report, Request, Tail, Verb};
+use super::placement::is_new_routing;
 use super::queries::{Analyst, Found, Query};
 use super::settings::{Settings, Strategy, Work};
 use super::store::{Key, Row, RowChange};
@@ -56,7 +57,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
             Order::Load { changes: loaded, .. } => with(Text::new("load", "导入"), &changes(loaded, settings)),
             Order::Stop { .. } => plain("stop writes", "停写"),
             Order::Compare => plain("compare", "校验"),
-            Order::Switch(1) => {
+            Order::Switch(epoch) if is_new_routing(*epoch) => {
                 MessageLabel::new(Text::new("switch routing", "切换路由"), Text::new("switch", "切换路由"))
             }
             Order::Switch(_) => plain("switch back", "切回"),
@@ -74,7 +75,7 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
             Report::Stopped(log) => with(Text::new("log", "日志"), &changes(&log.changes, settings)),
             Report::Done => plain("done", "完成"),
         },
-        Message::Table(1) => plain("new routing", "新路由"),
+        Message::Table(epoch) if is_new_routing(*epoch) => plain("new routing", "新路由"),
         Message::Table(_) => plain("old routing", "旧路由"),
         Message::Query(query) => query_label(*query, context).unwrap_or(plain("MGET", "MGET")),
         Message::Found(Found::Rows(ids)) if settings.work == Work::Insert => {

@@ -1,6 +1,7 @@
 //! The row-to-shard map, built from durable state for the properties and the panel.
 
-use super::placement::{Epoch, Layout};
+use super::mover::{Mover, Stage};
+use super::placement::{Epoch, Layout, is_new_routing};
 use super::shard::Shard;
 use super::store::{Key, Row, Store};
 use faultline_protocol::prelude::*;
@@ -23,6 +24,13 @@ impl<'a> Map<'a> {
     pub fn of(view: &View<'a>, layout: &'a Layout) -> Map<'a> {
         let stores: Vec<&Store> = view.nodes().filter_map(|node| Some(view.node::<Shard>(node)?.1)).collect();
         Map { layout, epoch: stores.iter().map(|store| store.epoch).max().unwrap_or(0), stores }
+    }
+
+    /// Whether a cutover to the new routing is still ahead: at first, and while a removed shard is added again.
+    pub(super) fn precedes_cutover(&self, view: &View) -> bool {
+        let is_migrating =
+            Mover::checkpoint_in(view).is_some_and(|at| at.epoch == self.epoch && at.stage != Stage::Done);
+        self.epoch == 0 || (is_migrating && !is_new_routing(self.epoch))
     }
 
     pub fn row(&self, index: u8, key: Key) -> Option<Row> {

@@ -164,6 +164,6 @@ impl Definition for Resharding {
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
         let view = context.view();
-        vec![panels::panel(&map::Map::of(&view, &layout(&view, settings)))]
+        vec![panels::panel(&view, &layout(&view, settings))]
     }
 }

@@ -5,7 +5,7 @@
 
 use super::message::{Call, Message, Order, Report, Round, Tail, Timer};
 use super::operations::{ADD_SHARD, REMOVE_SHARD};
-use super::placement::{Epoch, Layout};
+use super::placement::{Epoch, Layout, is_new_routing};
 use super::settings::{Back, Check, Mistake, Settings, Strategy};
 use super::store::{Key, Row, RowChange, WriteMode};
 use faultline_protocol::prelude::*;
@@ -93,6 +93,11 @@ pub struct Mover {
 }
 
 impl Mover {
+    /// The last durable checkpoint, even while the migrator is down.
+    pub(super) fn checkpoint_in<'a>(view: &View<'a>) -> Option<&'a Checkpoint> {
+        view.nodes().find_map(|node| view.node::<Mover>(node)?.1.checkpoint())
+    }
+
     /// The number of shards that have not responded in this round.
     pub fn answers_awaited(&self) -> usize {
         self.awaited.len()
@@ -113,7 +118,7 @@ impl Mover {
             (Stage::Stop, _) if check != Check::None && !repairs_late => Stage::Compare,
             (Stage::Stop | Stage::Assign, _) => Stage::Switch,
             (Stage::Compare, _) if !repairs_late => Stage::Switch,
-            (Stage::Switch, _) if self.at.epoch == 1 && (back != Back::Never || repairs_late) => Stage::Rest,
+            (Stage::Switch, _) if is_new_routing(self.at.epoch) && (back != Back::Never || repairs_late) => Stage::Rest,
             (Stage::Rest, _) if repairs_late => Stage::Compare,
             (Stage::Rest, _) => Stage::Stop,
             (Stage::Compare | Stage::Switch | Stage::Undo | Stage::Done, _) => Stage::Done,
@@ -129,7 +134,9 @@ impl Mover {
     fn position(&self, index: u8) -> Option<u32> {
         let Settings { way, back, mistake, .. } = self.layout.settings;
         let is_skipped = match self.at.stage {
-            Stage::Stop => mistake == Mistake::SwitchEarly || (self.at.epoch == 1 && back == Back::WithoutLog),
+            Stage::Stop => {
+                mistake == Mistake::SwitchEarly || (is_new_routing(self.at.epoch) && back == Back::WithoutLog)
+            }
             _ => mistake == Mistake::LogFromEnd,
         };
         (way == Strategy::Log && !is_skipped).then(|| self.at.positions.get(&index).copied().unwrap_or(0))
@@ -157,7 +164,7 @@ impl Mover {
     fn can_abort(&self) -> bool {
         match self.at.stage {
             Stage::Stop => self.layout.settings.way != Strategy::Stop,
-            Stage::Compare => self.at.epoch == 0,
+            Stage::Compare => !is_new_routing(self.at.epoch),
             _ => false,
         }
     }
@@ -372,12 +379,12 @@ impl Role for Mover {
             return false;
         }
 
-        let stage = match (key, self.at.epoch) {
-            (ADD_SHARD, 0) => {
+        let stage = match (key, is_new_routing(self.at.epoch)) {
+            (ADD_SHARD, false) => {
                 self.at.copied_up_to = 0;
                 first_stage(way)
             }
-            (REMOVE_SHARD, 1) if way == Strategy::Log => Stage::Stop,
+            (REMOVE_SHARD, true) if way == Strategy::Log => Stage::Stop,
             _ => return false,
         };
 
@@ -394,7 +401,7 @@ impl Role for Mover {
     }
 
     fn face(&self, _disk: &Progress) -> NodeStatus {
-        match (self.at.stage, self.at.epoch) {
+        match (self.at.stage, is_new_routing(self.at.epoch)) {
             _ if self.at.number == 0 => NodeStatus::new("Idle", "空闲", StatusKind::Idle),
             (Stage::Import | Stage::Migrate, _) => NodeStatus::new("Preparing", "标记槽", StatusKind::Busy),
             (Stage::Copy, _) => NodeStatus::new("Copying", "复制存量", StatusKind::Busy),
@@ -403,7 +410,7 @@ impl Role for Mover {
             (Stage::Compare, _) => NodeStatus::new("Comparing", "校验", StatusKind::Busy),
             (Stage::Assign | Stage::Switch, _) => NodeStatus::new("Switching", "切换", StatusKind::Holding),
             (Stage::Undo, _) => NodeStatus::new("Aborting", "放弃切换", StatusKind::Busy),
-            (Stage::Rest | Stage::Done, 1) => {
+            (Stage::Rest | Stage::Done, true) => {
                 NodeStatus::new("Switched", "已切换", StatusKind::Decided(Outcome::Commit))
             }
             (Stage::Rest | Stage::Done, _) => {

@@ -3,6 +3,7 @@
 use super::client::Client;
 use super::message::{Message, Order, Reply, Report, Request, Timer, Verb};
 use super::mover::{Mover, Stage};
+use super::placement::is_new_routing;
 use super::queries::{Analyst, Found, Query};
 use super::settings::{Strategy, Work};
 use super::shard::Shard;
@@ -24,12 +25,12 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
 
 /// In a sandbox, the migrator waits for the user.
 fn operation(context: &EventContext, mover: &Mover) -> Option<Text> {
-    let (en, zh) = match (context.step().kind, context.writes("checkpoint"), mover.at.epoch) {
+    let (en, zh) = match (context.step().kind, context.writes("checkpoint"), is_new_routing(mover.at.epoch)) {
         _ if !mover.layout.settings.is_sandbox => return None,
         (StepKind::Start, false, _) => {
             ("The migrator starts, with no migration in progress", "迁移程序启动，当前没有迁移任务")
         }
-        (StepKind::Strike(_), true, 0) => ("A shard is added, and the migration begins", "添加分片，开始迁移数据"),
+        (StepKind::Strike(_), true, false) => ("A shard is added, and the migration begins", "添加分片，开始迁移数据"),
         (StepKind::Strike(_), true, _) => (
             "To remove the new shard, the migrator stops writes and replicates the changes back",
             "为移除新分片，迁移程序先停写，再反向同步增量数据",
@@ -215,7 +216,9 @@ fn on_order(context: &EventContext, order: &Order, before: &Shard, shard: &Shard
         }
         (Order::Load { changes, .. }, _) => loaded(context, changes, before, shard, here),
         (Order::Stop { .. }, _) => say!("{here} starts blocking writes", "{here:#}停止接受写入"),
-        (Order::Switch(1), _) => say!("{here} switches to the new routing table", "{here:#}改用新路由"),
+        (Order::Switch(epoch), _) if is_new_routing(*epoch) => {
+            say!("{here} switches to the new routing table", "{here:#}改用新路由")
+        }
         (Order::Switch(_), _) => say!("{here} reverts to the old routing table", "{here:#}改回旧路由"),
         (Order::Compare, Some(Report::Listed(rows))) => {
             let count = rows.len();
@@ -349,14 +352,14 @@ fn awaiting(count: usize) -> Text {
 }
 
 fn entered(stage: Stage, epoch: u32) -> Text {
-    let (en, zh) = match (stage, epoch) {
+    let (en, zh) = match (stage, is_new_routing(epoch)) {
         (Stage::Import, _) => ("The migrator prepares the target nodes first", "迁移程序先通知目标节点准备导入"),
         (Stage::Migrate, _) => {
             ("The migrator then notifies the source nodes of those slots", "迁移程序接着通知这些槽所在的旧节点")
         }
         (Stage::Copy, _) => ("The migrator starts a backfill batch", "迁移程序开始复制一批存量数据"),
         (Stage::Follow, _) => ("The backfill is complete, and binlog replay starts", "全量复制完毕，开始增量同步"),
-        (Stage::Stop, 0) => ("The migrator prepares to block writes", "迁移程序准备停写"),
+        (Stage::Stop, false) => ("The migrator prepares to block writes", "迁移程序准备停写"),
         (Stage::Stop, _) => ("The migrator blocks writes again to roll back", "迁移程序再次停写，准备回滚"),
         (Stage::Compare, _) => ("The migrator verifies the new shards against the old", "迁移程序开始比对新旧分片"),
         (Stage::Assign, _) => (
@@ -365,7 +368,7 @@ fn entered(stage: Stage, epoch: u32) -> Text {
         ),
         (Stage::Switch, _) => ("The migrator decides to cut over", "迁移程序决定切换路由"),
         (Stage::Undo, _) => ("The cutover times out and is aborted", "切换超时，放弃切换"),
-        (Stage::Rest | Stage::Done, 1) => ("Every shard has the new routing table", "所有分片都已使用新路由"),
+        (Stage::Rest | Stage::Done, true) => ("Every shard has the new routing table", "所有分片都已使用新路由"),
         (Stage::Rest | Stage::Done, _) => {
             ("The migration ends with the old routing table in effect", "迁移结束，生效的是旧路由")
         }

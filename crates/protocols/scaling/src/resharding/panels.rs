@@ -1,6 +1,7 @@
 //! The data distribution panel: rows per shard, or lists of inserted rows or tables.
 
 use super::map::Map;
+use super::placement::{Layout, is_new_routing};
 use super::queries::counts;
 use super::settings::Work;
 use super::store::{Key, Row};
@@ -12,8 +13,9 @@ const LETTERS_MAX: usize = 6;
 
 const TITLE: Text = Text::new("Data distribution", "数据分布");
 
-pub(super) fn panel(map: &Map) -> Panel {
-    let settings = &map.layout.settings;
+pub(super) fn panel(view: &View, layout: &Layout) -> Panel {
+    let map = &Map::of(view, layout);
+    let settings = &layout.settings;
     let indices = || (0..).zip(&map.stores).map(|(index, _)| index);
     let list = |name: Text, letters: &dyn Fn(u8) -> Vec<QueuedMessage>| {
         let of = |index| Mailbox { node: settings.shard(index), name: name.clone(), letters: letters(index) };
@@ -33,7 +35,7 @@ pub(super) fn panel(map: &Map) -> Panel {
         }
         work => {
             let written = written(map);
-            let shards = indices().map(|index| rows(map, index, &written)).collect();
+            let shards = indices().map(|index| rows(map, index, &written, map.precedes_cutover(view))).collect();
             Panel::Shards(Shards { title: TITLE, tells_all: matches!(work, Work::Nothing | Work::Count), shards })
         }
     }
@@ -54,23 +56,23 @@ fn written(map: &Map) -> Written {
     written
 }
 
-fn rows(map: &Map, index: u8, written: &Written) -> ShardRows {
+fn rows(map: &Map, index: u8, written: &Written, precedes_cutover: bool) -> ShardRows {
     let settings = &map.layout.settings;
     // Two shards that both accept writes to a row assign the same version.
     let lacks = |row: Row, write: &Row| {
-        row.version < write.version || (map.epoch == 1 && row.version == write.version && row != *write)
+        row.version < write.version || (is_new_routing(map.epoch) && row.version == write.version && row != *write)
     };
     let state = |key: Key| match (written.get(&key), map.row(index, key)) {
         (Some(writes), _) if writes.contains(&None) => RowState::Deleted,
         (Some(writes), Some(row)) if writes.iter().flatten().any(|write| lacks(row, write)) => RowState::Stale,
         _ if !map.layout.moves(key) => RowState::Stays,
         _ if map.home(key) != index => RowState::Copied,
-        _ if map.epoch > 0 || map.layout.owner(1, key) == index => RowState::Moved,
+        _ if !precedes_cutover || map.layout.owner(1, key) == index => RowState::Moved,
         _ => RowState::WillMove(settings.shard(map.layout.owner(1, key))),
     };
     let (mut keys, copies): (Vec<Key>, Vec<Key>) = keys_at(map, index).partition(|key| map.home(*key) == index);
     // After cutover, rows left on the old shard are never read.
-    if map.epoch == 0 {
+    if precedes_cutover {
         keys.extend(copies);
     }
     ShardRows { node: settings.shard(index), rows: keys.into_iter().map(|key| (key, state(key))).collect() }

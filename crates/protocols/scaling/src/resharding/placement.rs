@@ -7,8 +7,12 @@ use faultline_components::balancing::ring::{Point, Ring};
 use faultline_sim::random::draw;
 use std::ops::RangeInclusive;
 
-/// The routing table's version: 0 is the old table, 1 the new one, 2 the old one after a rollback.
+/// The routing table's version: 0 is the old table, 1 the new one, 2 the old one after a rollback, and so on.
 pub type Epoch = u32;
+
+pub(super) fn is_new_routing(epoch: Epoch) -> bool {
+    !epoch.is_multiple_of(2)
+}
 
 /// Virtual nodes per shard, as in ketama.
 const POINTS: u64 = 160;
@@ -84,7 +88,7 @@ impl Layout {
 
     /// The shard count in that epoch.
     pub fn shards(&self, epoch: Epoch) -> u8 {
-        if epoch.is_multiple_of(2) { self.settings.shards } else { self.settings.all_shards() }
+        if is_new_routing(epoch) { self.settings.all_shards() } else { self.settings.shards }
     }
 
     pub fn seller(&self, key: Key) -> u32 {

@@ -1,7 +1,7 @@
 //! A shard, which serves the rows it owns and executes the migrator's commands.
 
 use super::message::{Message, Order, Reply, Report, Request, Scanned, Tail, Verb};
-use super::placement::Layout;
+use super::placement::{Layout, is_new_routing};
 use super::queries;
 use super::settings::{Mistake, Strategy};
 use super::slots::{Route, Slot};
@@ -123,9 +123,12 @@ impl Shard {
     /// The binlog from `position`. Rows above `up_to` are skipped: a later backfill batch will include their changes.
     fn tail(&self, position: Option<u32>, up_to: Key) -> Tail {
         let end = self.store.log.len() as u32;
-        let unread = self.store.log.iter().skip(position.unwrap_or(end) as usize).map(|accepted| accepted.change);
+        let unread = self.store.log.iter().skip(position.unwrap_or(end) as usize);
+
+        // Since an earlier epoch, another shard has owned these rows and may have overwritten them.
+        let current = unread.filter(|accepted| accepted.epoch >= self.store.epoch).map(|accepted| accepted.change);
         let is_wanted = |&RowChange { key, .. }: &RowChange| key <= up_to && self.owns(key) && self.layout.moves(key);
-        Tail { changes: unread.filter(is_wanted).collect(), end }
+        Tail { changes: current.filter(is_wanted).collect(), end }
     }
 
     /// Commands are idempotent, because they may be retried.
@@ -205,7 +208,9 @@ impl Role for Shard {
             Store { is_read_only: true, .. } => NodeStatus::new("Read-only", "只读", StatusKind::Waiting),
             Store { has_open_slots: true, .. } if is_new => NodeStatus::new("Importing", "导入中", StatusKind::Busy),
             Store { has_open_slots: true, .. } => NodeStatus::new("Migrating", "迁出中", StatusKind::Busy),
-            Store { epoch: 1, .. } => NodeStatus::new("New routing", "新路由", StatusKind::Decided(Outcome::Commit)),
+            _ if is_new_routing(disk.epoch) => {
+                NodeStatus::new("New routing", "新路由", StatusKind::Decided(Outcome::Commit))
+            }
             _ if is_new => NodeStatus::new("Standby", "待命", StatusKind::Idle),
             _ => NodeStatus::new("Serving", "服务中", StatusKind::Idle),
         }
