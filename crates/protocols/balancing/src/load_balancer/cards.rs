@@ -87,12 +87,13 @@ fn marked_down(balancer: &Balancer, context: &EventContext, settings: &Settings)
     let first = down.next()?;
     let others = down.count();
     let count = others + 1;
+    let noun = settings.provider_noun();
     let name = match others {
         0 => context.display_name(settings.provider(first)),
         _ if !settings.provider_indices().any(|index| balancer.believes_well(index)) => {
-            Text::new("all providers", "全部提供者")
+            say!("all {noun}s", "全部{noun:#}")
         }
-        _ => say!("{count} providers", "{count} 个提供者"),
+        _ => say!("{count} {noun}s", "{count} 个{noun:#}"),
     };
     let label = say!("{name} marked down", "已摘除{name:#}");
     Some(Band::new(BandKind::Waiting, label, say!("{count} down", "摘除 {count} 个")))

@@ -146,7 +146,7 @@ impl Definition for LoadBalancer {
             nodes.push(node::<Balancer>(name, Text::new("Balancer", "负载均衡器"), position, fsync, settings));
         }
         for index in settings.provider_indices() {
-            let title = Text::new("Provider", "提供者");
+            let title = settings.provider_title();
             let position = Position::Service(1 + index as u8);
             nodes.push(node::<Provider>(settings.name(index), title, position, fsync, &(*settings, index)));
         }

@@ -77,10 +77,11 @@ impl Event<'_> {
                 "{here:#} 启动：工作线程都空闲，队列为空"
             );
         }
-        if balancer(self.context.after, self.node).is_some() {
+        if let Some(balancer) = balancer(self.context.after, self.node) {
+            let noun = balancer.settings().provider_noun();
             return say!(
-                "{here} loads its providers and weights, and assumes that all are healthy",
-                "{here:#} 读取各提供者及其权重，先假定它们都正常"
+                "{here} loads its {noun}s and weights, and assumes that all are healthy",
+                "{here:#} 读取各{noun:#}及其权重，先假定它们都正常"
             );
         }
         if self.context.runs::<Client>().is_some_and(|(client, _)| client.rate == 0) {
@@ -186,13 +187,14 @@ impl Event<'_> {
     /// The provider picked for a request, and why.
     fn picked(&self, number: u32, key: u32) -> Option<Text> {
         let here = &self.here;
+        let settings = balancer(self.context.after, self.node)?.settings();
         let Some(Message::Call { seen, .. }) = self.sent(|message| matches!(message, Message::Call { .. })) else {
+            let noun = settings.provider_noun();
             return Some(say!(
-                "{here} has no available provider: request {number} fails with 502",
-                "{here:#} 没有可用的提供者：请求 {number} 立即失败，相当于 nginx 返回 502"
+                "{here} has no available {noun}: request {number} fails with 502",
+                "{here:#} 没有可用的{noun:#}：请求 {number} 立即失败，相当于 nginx 返回 502"
             ));
         };
-        let settings = balancer(self.context.after, self.node)?.settings();
         let reason = reason(settings, seen, key);
         let name = self.provider_name(settings, seen.picked);
         Some(say!(
@@ -226,7 +228,10 @@ impl Event<'_> {
             _ if awaited.1.is_last_of(after.settings().tries) => {
                 say!("{en}, and that was the last attempt", "{zh}，且尝试次数已用完")
             }
-            _ => say!("{en}, and no other provider is left to try", "{zh}，且没有其他提供者可供重试"),
+            _ => {
+                let noun = after.settings().provider_noun();
+                say!("{en}, and no other {noun} is left to try", "{zh}，且没有其他{noun:#}可供重试")
+            }
         })
     }
 
@@ -316,8 +321,8 @@ impl Event<'_> {
                 "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求中有部分无法重试"
             ),
             _ => say!(
-                "{here} loses its connection to {name} and retries the in-flight requests ({lost}) on another provider",
-                "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求改发给其他提供者"
+                "{here} loses its connection to {name} and retries the in-flight requests ({lost}) elsewhere",
+                "{here:#} 与 {name:#} 的连接断开，{lost} 个在途请求改发给其他节点"
             ),
         })
     }
@@ -377,8 +382,8 @@ impl Event<'_> {
         let needless = moves.iter().filter(|moved| moved.is_needless).count();
         if needless > 0 {
             return say!(
-                "{share}, {needless} of them between the other providers",
-                "{share:#}，其中 {needless} 个发生在其他提供者之间"
+                "{share}, {needless} of them between the other servers",
+                "{share:#}，其中 {needless} 个发生在其他服务器之间"
             );
         }
 
@@ -429,6 +434,7 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
     }
 
     let key = settings.key_name(key);
+    let noun = settings.provider_noun();
     match algorithm {
         Algorithm::Random => say!("it is picked at random", "随机抽中"),
         Algorithm::WeightedRandom => {
@@ -474,29 +480,29 @@ fn reason(settings: &Settings, seen: &Seen, key: u32) -> Text {
             )
         }
         Algorithm::DubboRing | Algorithm::NginxRing | Algorithm::Ketama | Algorithm::EnvoyRing => {
-            say!("it owns the next virtual node after {key}", "在哈希环上，{key:#} 之后的第一个虚拟节点属于该提供者")
+            say!("it owns the next virtual node after {key}", "在哈希环上，{key:#} 之后的第一个虚拟节点属于该{noun:#}")
         }
         Algorithm::BoundedLoad => {
             say!(
-                "it is the first provider with spare capacity clockwise from {key} on the ring",
-                "从{key:#} 的位置沿哈希环查找，该提供者是第一个未达负载上限的"
+                "it is the first {noun} with spare capacity clockwise from {key} on the ring",
+                "从{key:#} 的位置沿哈希环查找，该{noun:#}是第一个未达负载上限的"
             )
         }
         Algorithm::Maglev => {
-            say!("{key} maps to its slot in the lookup table", "{key:#} 在查找表中命中了该提供者的槽位")
+            say!("{key} maps to its slot in the lookup table", "{key:#} 在查找表中命中了该{noun:#}的槽位")
         }
         Algorithm::Jump => say!("{key} hashes to its bucket", "{key:#} 被哈希到它对应的桶"),
         Algorithm::Rendezvous => {
-            say!("it has the highest hash for {key}", "对{key:#} 计算哈希时，该提供者的哈希值最大")
+            say!("it has the highest hash for {key}", "对{key:#} 计算哈希时，该{noun:#}的哈希值最大")
         }
         Algorithm::Modulo => {
             say!(
-                "it is selected by hashing {key} modulo the number of providers",
-                "{key:#} 的哈希值对提供者数量取模，命中该节点"
+                "it is selected by hashing {key} modulo the number of {noun}s",
+                "{key:#} 的哈希值对{noun:#}数量取模，命中该节点"
             )
         }
         Algorithm::IpHash => {
-            say!("the subnet of {key} hashes to this provider", "按{key:#} 所在网段的哈希值选中")
+            say!("the subnet of {key} hashes to this {noun}", "按{key:#} 所在网段的哈希值选中")
         }
     }
 }

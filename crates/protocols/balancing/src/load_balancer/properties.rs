@@ -29,11 +29,11 @@ pub mod property {
     .source("nginx, commit 52327e06: smooth weighted round robin");
     pub const KEYS_STAY: PropertySpec = always(
         "keys-stay",
-        "A client is remapped only if its provider fails or it moves to a newly added provider",
-        "仅当原提供者不可用，或被分配到新加入的提供者时，客户端才会迁移",
+        "A key is remapped only from an unavailable node or to a newly added one",
+        "键只会从不可用的节点迁出，或迁入新加入的节点",
     )
     .so_far("No unnecessary remapping so far", "目前没有多余的迁移")
-    .broken("A key was remapped needlessly", "有 key 发生了不必要的迁移")
+    .broken("A key was remapped needlessly", "有键发生了不必要的迁移")
     .held("No key was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: PropertySpec =
@@ -180,8 +180,8 @@ fn needless_move(view: &View) -> Option<Text> {
     let from = number(moved.from);
     let to = number(moved.to);
     Some(say!(
-        "Key {key} moves from Provider {from} to Provider {to}, although neither provider joined or left",
-        "键 {key} 从提供者 {from} 迁移到了提供者 {to}，但两者都没有上线或下线"
+        "Key {key} moves from Server {from} to Server {to}, although neither server joined or left",
+        "键 {key} 从服务器 {from} 迁移到了服务器 {to}，但两者都没有上线或下线"
     ))
 }
 

@@ -62,6 +62,16 @@ impl Settings {
         }
     }
 
+    /// Consistent hashing is usually explained with servers rather than Dubbo's providers.
+    pub(super) fn provider_title(&self) -> Text {
+        if self.is_ring_sandbox() { Text::new("Server", "服务器") } else { Text::new("Provider", "提供者") }
+    }
+
+    /// The title as a common noun.
+    pub(super) fn provider_noun(&self) -> Text {
+        if self.is_ring_sandbox() { Text::new("server", "服务器") } else { Text::new("provider", "提供者") }
+    }
+
     pub(super) fn key_name(&self, key: u32) -> Text {
         if self.is_sandbox { say!("key {key}", "键 {key}") } else { say!("client {key}", "客户端 {key}") }
     }

@@ -11,7 +11,7 @@ fn open(link: &str) -> Player {
 fn a_new_server_takes_one_arc_but_modulo_moves_other_keys_too() {
     let mut player = open("load-balancer-ring-sandbox");
     player.press("Add a server").watch(1.5);
-    assert_eq!(player.scene().narration.en, "Provider 4 joins: 3 of 12 keys move, from Provider 2 to Provider 4");
+    assert_eq!(player.scene().narration.en, "Server 4 joins: 3 of 12 keys move, from Server 2 to Server 4");
     assert!(player.press("Virtual nodes › 160").violations().is_empty(), "{player}");
 
     assert_eq!(player.press("Algorithm › modulo").violations(), ["keys-stay"]);
