@@ -42,7 +42,7 @@ test("one click adds a server to the ring, which takes a quarter of the keys", (
   visiting("1/load-balancer-ring-sandbox", async (page) => {
     await tool(page, "Add a server").click();
     await watchUntil(page, '#flow [role=img][aria-label*="3 of 12 keys"]');
-    assert.match(await page.locator(".live-captions").innerText(), /Provider 4 joins/);
+    assert.match(await page.locator(".live-captions").innerText(), /Server 4 joins/);
   }));
 
 test("three taps block two-phase commit", () =>

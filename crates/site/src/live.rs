@@ -34,7 +34,7 @@ pub(crate) fn front_sandbox(edition: Edition) -> Markup {
                     div.sight.phone { (picture(PHONE_PX)) }
                     div.sight.desktop { (picture(DESKTOP_PX)) }
                 }
-                ol.live-captions { li { (edition.words(&words::TAP_HINT)) } }
+                div.live-captions { ol { li { (edition.words(&words::TAP_HINT)) } } }
                 (toolbar(&playback.toolbar().tools, edition))
                 div.live-transport {}
             } }

@@ -24,6 +24,7 @@ pub(super) struct Canvas {
     layer: NodeRef,
     size: (f64, f64),
     is_editable: bool,
+    picked: Vec<NodeId>,
     staged: Option<Staged>,
     /// The last frame, and the element of each of its sprites.
     sprites: Vec<Sprite>,
@@ -114,7 +115,12 @@ impl Canvas {
         }
     }
 
-    pub fn highlight(&self, picked: &[NodeId]) {
+    pub fn highlight(&mut self, picked: &[NodeId]) {
+        if self.picked == picked {
+            return;
+        }
+
+        self.picked = picked.to_vec();
         for (sprite, element) in self.sprites.iter().zip(&self.elements) {
             match sprite.key {
                 Key::Node(node) if picked.contains(&node) => set(element, "aria-pressed", "true"),

@@ -50,10 +50,12 @@ pub(super) fn captions(parts: &Parts) -> Html {
         let time = player.run.scenario.schedule.is_none().then(|| instant(*at));
         html! { <li key={*event}><time>{ time }</time>{ app.text(text) }</li> }
     };
+    // Yew reuses elements by key only if every item has one.
+    let instruction = instruction.map(|it| html! { <li key="instruction">{ app.text(&it) }</li> });
+    let items = instruction.into_iter().chain(captions.iter().rev().map(item));
     html! {
-        <ol class="live-captions" aria-label={app.text(&words::RECENT_EVENTS)}>
-            if let Some(instruction) = instruction { <li>{ app.text(&instruction) }</li> }
-            { for captions.iter().rev().map(item) }
-        </ol>
+        <div class="live-captions">
+            <ol aria-label={app.text(&words::RECENT_EVENTS)}>{ items.collect::<Html>() }</ol>
+        </div>
     }
 }

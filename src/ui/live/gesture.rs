@@ -61,6 +61,7 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
         Gesture::Step(by) => app.dispatcher.emit(Action::Move(*by)),
         Gesture::PlayOrPause => app.dispatcher.emit(live.playback.toggle(&app.state.bench)),
         _ if !is_editable(app) => return false,
+        Gesture::Pointer(event) if event.type_() == "pointermove" && event.pointer_type() == "touch" => return false,
         Gesture::Pointer(event) => track(live, context, event),
         Gesture::Activate(node) => select(live, context, live.canvas.key_of(node)),
         Gesture::Click(_) if live.has_drawn => {}
@@ -82,7 +83,7 @@ fn track(live: &mut Live, context: &Context<Live>, event: &PointerEvent) {
             // The release must arrive even if it happens outside the picture.
             drop(live.canvas.container().map(|picture| picture.set_pointer_capture(event.pointer_id())));
         }
-        ("pointermove", Some(press)) if event.pointer_type() != "touch" => press.to = point,
+        ("pointermove", Some(press)) => press.to = point,
         ("pointerup", press) => {
             let line = press.take().and_then(|press| press.line());
             live.has_drawn = line.is_some();

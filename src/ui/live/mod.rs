@@ -222,6 +222,9 @@ impl Live {
         if !self.is_running(app) {
             self.frame = None;
             self.previous_ms = None;
+            if let Some(action) = self.playback.catch_up() {
+                app.dispatcher.emit(action);
+            }
         } else if self.frame.is_none() {
             let link = context.link().clone();
             self.frame = Some(request_animation_frame(move |now_ms| link.send_message(Message::Frame(now_ms))));

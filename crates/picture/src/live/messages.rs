@@ -27,6 +27,8 @@ const LABEL_PX: (f64, f64) = (112.0, 190.0);
 const WAITS_AT: f64 = 0.5;
 const UNDELIVERABLE_AT: f64 = 0.7;
 const RECENT_MESSAGES: usize = 200;
+/// More labels than this would keep displacing each other. The other messages are dots.
+const LABELS_MAX: usize = 12;
 
 /// A message, or several equal ones that travel together.
 pub(super) struct Packet {
@@ -48,30 +50,37 @@ pub(super) struct Packet {
 }
 
 struct Look {
-    width: f64,
-    label: Rc<str>,
+    /// With its width.
+    label: Option<(Rc<str>, f64)>,
     dot: Rc<str>,
 }
 
-/// In the order in which they claim room for their labels.
-pub(super) fn packets(source: &Source) -> Vec<Packet> {
+/// In the order in which they claim room for their labels. Updates the list of those that have one.
+pub(super) fn packets(source: &Source, labelled: &mut Vec<MessageIndex>) -> Vec<Packet> {
     let journey = |flight: &Flight| {
         let name = source.run.trace.message(flight.message).name;
-        (name.from, name.to, flight.sent, flight.ends, flight.loss)
+        (name.from, name.to, flight.ends, flight.loss)
     };
 
     let mut groups: Vec<(&Flight, usize)> = Vec::new();
     for flight in &source.moment.flights {
-        match groups
-            .iter_mut()
-            .find(|(first, _)| journey(first) == journey(flight) && first.label.short == flight.label.short)
-        {
+        match groups.iter_mut().find(|(first, _)| {
+            first.sent == flight.sent && journey(first) == journey(flight) && first.label.short == flight.label.short
+        }) {
             Some((_, count)) => *count += 1,
             None => groups.push((flight, 1)),
         }
     }
-    sort_by_key(&mut groups, |(flight, _)| (fault_of(source, flight).is_none(), flight.label.is_routine));
-    groups.into_iter().map(|(flight, count)| Packet::of(source, flight, count)).collect()
+
+    // A message keeps its label until it arrives. The newest one then takes it over.
+    let rank = |flight: &Flight| (fault_of(source, flight).is_none(), flight.label.is_routine);
+    let mut candidates: Vec<_> =
+        groups.iter().rev().map(|(it, _)| (rank(it), !labelled.contains(&it.message), it.message)).collect();
+    sort_by_key(&mut candidates, |(rank, is_new, _)| (*rank, *is_new));
+    *labelled = candidates.into_iter().take(LABELS_MAX).map(|(.., message)| message).collect();
+
+    sort_by_key(&mut groups, |(flight, _)| (!labelled.contains(&flight.message), rank(flight)));
+    groups.into_iter().map(|(it, count)| Packet::of(source, it, count, labelled.contains(&it.message))).collect()
 }
 
 /// The routes of the messages in flight, and dotted links between the other cards that have talked lately.
@@ -113,20 +122,21 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f6
     for packet in packets {
         let (share, look) = packet.progress(now_micros);
         let point = packet.route.at(share);
-        let size = (look.width, HEIGHT_PX);
-
-        // Messages that travel together stack up, for as long as there is room.
-        let places = [0.0, -1.0, 1.0].map(|line| point + Point { x: 0.0, y: line * (HEIGHT_PX + 1.0) });
-        let mut places = places.into_iter().map(|place| Area::around(packet.field.confine(place, size), size));
         let obstacles = || labels.iter().chain(nodes.iter().filter(|_| packet.yields));
-        let free = places.find(|place| !obstacles().any(|other| other.meets(place)));
-        labels.extend(free);
+        let label = look.label.as_ref().and_then(|(svg, width)| {
+            // Messages that travel together stack up, for as long as there is room.
+            let size = (*width, HEIGHT_PX);
+            let places = [0.0, -1.0, 1.0].map(|line| point + Point { x: 0.0, y: line * (HEIGHT_PX + 1.0) });
+            let mut places = places.into_iter().map(|place| Area::around(packet.field.confine(place, size), size));
+            Some((svg, places.find(|place| !obstacles().any(|other| other.meets(place)))?))
+        });
+        labels.extend(label.map(|(_, bounds)| bounds));
 
-        let bounds = free.unwrap_or(Area::around(point, (DOT_PX, DOT_PX)));
+        let (svg, bounds) = label.unwrap_or((&look.dot, Area::around(point, (DOT_PX, DOT_PX))));
         sprites.push(Sprite {
             key: Key::Message(packet.message),
             at: bounds.middle(),
-            svg: if free.is_some() { look.label.clone() } else { look.dot.clone() },
+            svg: svg.clone(),
             description: Some(packet.description.clone()),
             bounds: Some(bounds),
         });
@@ -135,7 +145,7 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f6
 }
 
 impl Packet {
-    fn of(source: &Source, flight: &Flight, count: usize) -> Packet {
+    fn of(source: &Source, flight: &Flight, count: usize, has_label: bool) -> Packet {
         let Source { run, scene, language, .. } = *source;
         let message = run.trace.message(flight.message);
         let name = message.name;
@@ -154,8 +164,8 @@ impl Packet {
             loss => (1.0, loss.filter(|_| is_receiver_down).and(Some(UNDELIVERABLE_AT))),
         };
 
-        let words = words(source, flight, &route, count);
-        let words = words.in_language(language);
+        let words = has_label.then(|| words(source, flight, &route, count));
+        let words = words.as_ref().map(|words| words.in_language(language));
         let class = if fault.is_some() { "delayed" } else { class(flight, message.payload.tone()) };
         let [from, to] = [name.from, name.to].map(|node| run.topology.display_name(node));
         let label = &flight.label.long;
@@ -215,21 +225,25 @@ fn words(source: &Source, flight: &Flight, route: &Route, count: usize) -> Text 
 
 impl Look {
     /// It has an arrowhead in its direction. Without one it is lost, and has a cross.
-    fn of(words: &str, class: &str, direction: Option<Point>) -> Look {
-        let style = Style { class: &format!("label packet {class}"), ..Style::NAME_ABOVE };
-        let words_px = style.width(words).min(LABEL_PX.1);
-        let width = words_px + DOT_PX + 10.0;
-        let side = if direction.is_some_and(|direction| direction.x < -0.1) { -1.0 } else { 1.0 };
-
+    fn of(words: Option<&str>, class: &str, direction: Option<Point>) -> Look {
         let plate = |size: (f64, f64), sign_x: f64| {
             let mut text = String::new();
             svg::rect(&mut text, &format!("packet {class}"), Area::around(ORIGIN, size), size.1 / 2.0);
             svg::path(&mut text, &format!("packet {class}"), sign(Point { x: sign_x, y: 0.0 }, direction));
             text
         };
-        let mut label = plate((width, HEIGHT_PX), side * (width - HEIGHT_PX) / 2.0);
-        style.write(&mut label, (-side * 5.0, 4.2), words, words_px);
-        Look { width, label: label.into(), dot: plate((DOT_PX, DOT_PX), 0.0).into() }
+
+        let label = words.map(|words| {
+            let style = Style { class: &format!("label packet {class}"), ..Style::NAME_ABOVE };
+            let words_px = style.width(words).min(LABEL_PX.1);
+            let width = words_px + DOT_PX + 10.0;
+            let side = if direction.is_some_and(|direction| direction.x < -0.1) { -1.0 } else { 1.0 };
+
+            let mut label = plate((width, HEIGHT_PX), side * (width - HEIGHT_PX) / 2.0);
+            style.write(&mut label, (-side * 5.0, 4.2), words, words_px);
+            (label.into(), width)
+        });
+        Look { label, dot: plate((DOT_PX, DOT_PX), 0.0).into() }
     }
 }
 

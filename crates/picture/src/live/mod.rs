@@ -26,6 +26,7 @@ use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
 use layout::Slot;
 use messages::Packet;
+use route::Routes;
 use std::rc::Rc;
 use subject::Subject;
 
@@ -84,6 +85,9 @@ pub struct Stage {
     field: Area,
     slots: Vec<Slot>,
     subject: Subject,
+    routes: Routes,
+    /// The messages that had a label in the last shot.
+    labelled: Vec<MessageIndex>,
 }
 
 /// What is drawn from one event until the next.
@@ -101,6 +105,7 @@ struct Source<'a> {
     language: Language,
     field: Area,
     slots: &'a [Slot],
+    routes: &'a Routes,
 }
 
 impl Stage {
@@ -125,7 +130,8 @@ impl Stage {
                 _ => layout::arrange(&tiers, &scene, field),
             };
             if let Some(slots) = slots {
-                return Stage { size, zoom, language, field, slots, subject };
+                let routes = Routes::new(slots.len());
+                return Stage { size, zoom, language, field, slots, subject, routes, labelled: Vec::new() };
             }
             zoom = if zoom > 1.0 { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
         }
@@ -141,9 +147,17 @@ impl Stage {
     }
 
     pub fn shot(&mut self, run: &Run, scene: &Scene, moment: &Moment) -> Shot {
-        let source = Source { run, scene, moment, language: self.language, field: self.field, slots: &self.slots };
+        let source = Source {
+            run,
+            scene,
+            moment,
+            language: self.language,
+            field: self.field,
+            slots: &self.slots,
+            routes: &self.routes,
+        };
         let nodes = || (0..self.slots.len() as u8).map(NodeId);
-        let packets = messages::packets(&source);
+        let packets = messages::packets(&source, &mut self.labelled);
 
         let mut still = self.subject.draw(&source);
         still.push(messages::routes(&source, &packets));

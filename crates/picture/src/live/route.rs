@@ -4,6 +4,7 @@ use super::Source;
 use crate::flow::Point;
 use crate::path::Path;
 use faultline_sim::trace::NodeId;
+use std::cell::OnceCell;
 
 /// How far a curve's control point may be to its left. The first keeps the two directions of a link apart.
 const BENDS_PX: [f64; 7] = [18.0, 130.0, -130.0, 220.0, -220.0, 320.0, -320.0];
@@ -21,14 +22,28 @@ pub(super) struct Route {
     end: f64,
 }
 
+/// The route for each ordered pair of a stage's nodes, found when it is first needed.
+pub(super) struct Routes(Vec<OnceCell<Route>>);
+
+impl Routes {
+    pub fn new(nodes: usize) -> Routes {
+        Routes(vec![OnceCell::new(); nodes * nodes])
+    }
+}
+
 /// Evenly spaced shares from 0 to 1.
 pub(super) fn samples() -> impl DoubleEndedIterator<Item = f64> {
     (0..=SAMPLES).map(|index| f64::from(index) / f64::from(SAMPLES))
 }
 
 impl Route {
-    /// The straightest route that avoids the other nodes.
     pub fn between(source: &Source, from: NodeId, to: NodeId) -> Route {
+        let pair = from.index() * source.slots.len() + to.index();
+        *source.routes.0[pair].get_or_init(|| Route::find(source, from, to))
+    }
+
+    /// The straightest route that avoids the other nodes.
+    fn find(source: &Source, from: NodeId, to: NodeId) -> Route {
         let [sender, receiver] = [from, to].map(|node| source.slots[node.index()].body().grown(CLEARANCE_PX));
         let [start, end] = [sender.middle(), receiver.middle()];
         let bent = |bend: f64| {

@@ -9,6 +9,10 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
 use std::ops::RangeInclusive;
 
+/// Events that follow each other faster than this are reported together, in playback time. Nobody can read them one by
+/// one, and each report renders the page. Messages keep moving in between.
+const REPORT_INTERVAL_MS: f64 = 100.0;
+
 #[derive(Clone, PartialEq)]
 #[non_exhaustive]
 pub struct Toolbar {
@@ -65,7 +69,12 @@ impl Playback {
     pub fn advance(&mut self, player: &PlayerState, elapsed_ms: f64) -> Option<Action> {
         let position_ms = self.position_ms + elapsed_ms * f64::from(player.speed.0) / 100.0;
         let reached = self.seek(position_ms.min(self.end_ms(player)));
-        reached.or_else(|| (self.is_at_end(player) && !player.is_endless()).then_some(Action::Pause))
+        if self.is_at_end(player) {
+            return reached.or((!player.is_endless()).then_some(Action::Pause));
+        }
+
+        let reported_ms = self.pace.position_of(player.at());
+        reached.filter(|_| self.position_ms >= reported_ms + REPORT_INTERVAL_MS)
     }
 
     /// Moves the playhead. Returns an action if that takes it to another event.
@@ -75,6 +84,13 @@ impl Playback {
 
         let event = self.run.trace.event_at(self.now());
         (event != self.event).then_some(Action::Live(Command::Reach(event)))
+    }
+
+    /// Reports the events that [`Playback::advance`] has held back, for when the clock stops.
+    pub fn catch_up(&self) -> Option<Action> {
+        let trace = &self.run.trace;
+        let event = trace.event_at(self.now());
+        (trace.event(event).at > trace.event(self.event).at).then_some(Action::Live(Command::Reach(event)))
     }
 
     /// What the play button does. Only at the very end does it start again: a lease may run down after the last event.
