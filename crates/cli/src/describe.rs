@@ -57,6 +57,8 @@ struct Description {
     protocol: &'static dyn Protocol,
     /// The topology with default parameters.
     topology: Topology,
+    /// That of its first sandbox, in which its operations apply.
+    sandbox: Option<Topology>,
     /// The kinds that occur in the protocol's scenarios.
     messages: BTreeSet<&'static str>,
     records: BTreeSet<&'static str>,
@@ -78,7 +80,10 @@ impl Description {
                 };
             }
         }
-        Description { protocol, topology, messages, records, timers }
+
+        let sandbox = protocol.sandboxes().first().and_then(|sandbox| catalogue.find(sandbox.spec.id));
+        let sandbox = sandbox.map(|listed| protocol.topology(&listed.scenario().values));
+        Description { protocol, topology, sandbox, messages, records, timers }
     }
 
     fn kinds(&self) -> [(&'static str, &'static str, &BTreeSet<&'static str>); 3] {
@@ -100,13 +105,13 @@ impl Description {
         self.protocol.interventions().iter().chain(disk_faults)
     }
 
-    /// The nodes to which a protocol-specific fault applies.
+    /// The nodes to which a protocol-specific fault or an operation applies.
     fn targets(&self, custom_fault: &CustomFault) -> Vec<&'static str> {
-        let nodes = (0..self.topology.nodes.len() as u8).map(NodeId);
-        nodes
-            .filter(|node| (custom_fault.applies)(*node, &self.topology))
-            .map(|node| self.topology.name(node))
-            .collect()
+        let is_operation = self.protocol.operations().iter().any(|operation| operation.key == custom_fault.key);
+        let topology = self.sandbox.as_ref().filter(|_| is_operation).unwrap_or(&self.topology);
+
+        let nodes = (0..topology.nodes.len() as u8).map(NodeId);
+        nodes.filter(|node| (custom_fault.applies)(*node, topology)).map(|node| topology.name(node)).collect()
     }
 
     fn write(&self, out: &mut dyn Write) -> io::Result<()> {

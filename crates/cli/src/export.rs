@@ -5,7 +5,9 @@ use super::{FINE, Failure, help};
 use clap::{ArgMatches, Command};
 use faultline_export::{Export, Form};
 use faultline_scenario::link::Link;
+use faultline_scenario::live::horizon;
 use faultline_scenario::run::Run;
+use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
 use std::io::Write;
 
@@ -36,7 +38,7 @@ pub(super) fn command() -> Command {
 }
 
 pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let run = Run::of(link.scenario.clone());
+    let run = simulate(link);
     let export = Export::of(&run, link).map_err(failure)?;
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
@@ -45,6 +47,17 @@ pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -
     };
     out.write_all(&file)?;
     Ok(FINE)
+}
+
+/// A sandbox keeps running, so its range can begin after its horizon.
+fn simulate(link: &Link) -> Run {
+    let scenario = link.scenario.clone();
+    match link.play.and_then(|range| range.from.max(range.to)) {
+        Some(at) if scenario.values.is_sandbox() && at > Instant::START + scenario.until => {
+            horizon::run_beyond(scenario, at)
+        }
+        _ => Run::of(scenario),
+    }
 }
 
 fn failure(message: Text) -> Failure {

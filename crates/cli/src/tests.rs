@@ -324,6 +324,9 @@ fn next_lists_possible_events_with_a_link_to_each() {
 fn a_sandbox_is_described_and_run_but_not_searched() {
     assert!(cli_with_catalogue(&["describe", "2pc"]).1.contains("2pc-sandbox"));
     assert_eq!(cli_with_catalogue(&["run", "2pc-sandbox"]).0, FINE);
+    assert!(!cli_with_catalogue(&["describe", "resharding"]).1.contains(" ()"));
+    assert!(cli_with_catalogue(&["run", "redis-lock?do=c1@1ms:acquire"]).1.contains("only in a sandbox"));
+    assert_eq!(cli_with_catalogue(&["export", "raft-sandbox?play=2s-3s", "--as", "svg"]).0, FINE);
 
     for command in ["explore", "check", "sample", "sweep", "mutate", "compare"] {
         let (code, out, err) = cli_with_catalogue(&[command, "2pc-sandbox"]);

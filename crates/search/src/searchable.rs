@@ -4,7 +4,7 @@ use faultline_scenario::link::Link;
 use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_text::{Text, say};
 
-/// Refuses a link to a sandbox. Its only requests are the user's, so its properties would hold vacuously.
+/// Refuses a link to a sandbox. A result would cover only the requests that the user happened to send.
 pub fn searchable(link: Link) -> Read<Link> {
     let Some(sandbox) = link.scenario.origin.filter(|_| link.scenario.values.is_sandbox()) else { return Ok(link) };
 

@@ -129,8 +129,8 @@ impl Section {
         Section::ALL.into_iter().filter(move |section| match section {
             Section::Charts => has_charts,
             Section::Topology => false,
-            // A search would test only the requests that the user happens to have sent.
-            Section::Explore => !is_sandbox,
+            // These need a workload, and a sandbox has only the requests that the user happens to have sent.
+            Section::Explore | Section::Compare => !is_sandbox,
             _ => true,
         })
     }

@@ -336,6 +336,7 @@ impl PlayerState {
 
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
     pub fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
+        let protocol = protocol.filter(|_| !self.is_sandbox());
         self.compared = protocol.map(|protocol| partial_run::begin(carry(&self.run, protocol).scenario));
         self.has_settings = false;
     }

@@ -172,8 +172,13 @@ impl Controls<'_> {
         let values = &self.run.scenario.values;
         let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
 
-        let offered = offered.iter().filter_map(|text| parameter.parse(text).ok());
-        let choices = offered.filter(|_| protocol.applies(values, key)).map(|value| Choice {
+        // A link can have any value.
+        let mut offered: Vec<_> = offered.iter().filter_map(|text| parameter.parse(text).ok()).collect();
+        if let Some(current) = values.get(key).filter(|current| !offered.contains(current)) {
+            offered.insert(offered.iter().filter(|value| **value < current).count(), current);
+        }
+
+        let choices = offered.into_iter().filter(|_| protocol.applies(values, key)).map(|value| Choice {
             name: parameter.named(value),
             input: (values.get(key) != Some(value)).then_some(Input::Set(key, value)),
         });

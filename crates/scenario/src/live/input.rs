@@ -47,7 +47,7 @@ impl Input {
         }))
     }
 
-    /// Applies it at `now`. In a sandbox, it replaces whatever the user had done later.
+    /// Applies it at `now`. In a sandbox, any input but a setting replaces whatever the user had done later.
     pub fn apply(&self, run: &Run, now: Instant) -> Applied {
         let now = now.max(run.scenario.warmed_up() + Span::micros(1));
         let event = run.trace.event_at(now);
@@ -64,7 +64,7 @@ impl Input {
                 _ => {}
             }
         }
-        if scenario.values.is_sandbox() {
+        if scenario.values.is_sandbox() && !matches!(self, Input::Set(..)) {
             discard_future(&mut scenario.faults, run, event, at);
         }
 

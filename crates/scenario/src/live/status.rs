@@ -23,12 +23,14 @@ impl Status {
     pub fn of(run: &Run, pace: &Pace, event: EventIndex) -> Status {
         let last_fault = last_fault(run);
         let is_full = run.scenario.faults.len() >= FAULTS_MAX && event >= last_fault;
-        let limit = (is_full || horizon::is_exhausted(run, event)).then_some(Status::AtLimit);
+        let is_exhausted = horizon::is_exhausted(run, event);
+        let limit = (is_full || is_exhausted).then_some(Status::AtLimit);
         let latest = violations(run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at);
         let violation = latest.map(|(_, property)| Status::Violated(property));
 
         // A sandbox that stops must say why. Any other run is there for its verdict.
-        if let Some(status) = if run.scenario.values.is_sandbox() { limit.or(violation) } else { violation.or(limit) } {
+        let has_stopped = is_exhausted && run.scenario.values.is_sandbox();
+        if let Some(status) = violation.filter(|_| !has_stopped).or(limit) {
             return status;
         }
 
@@ -51,7 +53,7 @@ impl Status {
     }
 }
 
-/// The violations with their events. In a sandbox the user can still restart a node, so no wait is final.
+/// The violations with their events. In a sandbox the user can still restart a node or retry, so no wait is final.
 pub fn violations(run: &Run) -> impl DoubleEndedIterator<Item = (EventIndex, &'static Property)> {
     let is_sandbox = run.scenario.values.is_sandbox();
     let results = run.verdicts.iter().filter(move |it| it.property.kind == PropertyKind::Always || !is_sandbox);

@@ -92,7 +92,8 @@ fn describe(run: &Run, input: &Input) -> Text {
         (Input::Inject(_), Some(fault)) => Words::new(protocol, &run.topology).fault(fault),
         (Input::Set(key, value), _) => setting(protocol, key, &value.to_string()),
         (Input::Heal, _) => Text::new("Heal the partition", "恢复网络"),
-        _ => Text::new("End the pause", "结束停顿"),
+        (Input::Resume(_), _) => Text::new("End the pause", "结束停顿"),
+        _ => Text::NONE,
     }
 }
 
@@ -120,6 +121,7 @@ fn start_over(state: &mut State) {
     }
 
     let player = &mut state.bench;
+    player.run_to(player.range.from.max(player.range.to));
     player.seek(player.plays_from());
     player.playing = !state.still;
 }

@@ -142,6 +142,37 @@ fn a_scenario_plays_to_its_end_and_a_link_to_its_topology_opens_live() {
 fn a_sandbox_is_never_searched_and_a_read_only_one_takes_no_input() {
     let state = Page::open("1/2pc-sandbox?view=search,explore").state;
     assert!(state.inquiry.is_none() && state.bench.section.is_none());
+    assert!(Page::open("1/2pc-sandbox?compare=3pc").state.bench.compared.is_none());
 
     assert_eq!(Page::open("1/2pc-sandbox?readonly=1").press(0).faults(), 0);
+}
+
+#[test]
+fn a_burst_of_events_is_reported_in_batches_and_in_full_when_the_clock_stops() {
+    let mut page = Page::open("1/load-balancer?requests=500&every=4ms&latency=50ms&until=1s&t=300ms&picture=live");
+    let first = page.state.bench.cursor;
+    let reports =
+        (0..100).filter_map(|_| page.playback.advance(&page.state.bench, 10.0).map(|it| page.act(it).faults()));
+    assert!((8..=13).contains(&reports.count()));
+
+    page.playback.catch_up().map(|action| page.act(action));
+    let player = &page.state.bench;
+    assert!(player.cursor > first + 50);
+    assert_eq!(player.cursor, player.run.trace.event_at(page.playback.now()));
+}
+
+#[test]
+fn a_setting_keeps_the_inputs_that_are_still_to_be_played() {
+    let mut page = Page::open("1/raft-sandbox?crash=s1@900ms");
+    let faults = page.state.bench.run.scenario.faults.clone();
+    let servers = faultline_protocol::Value::Number(3);
+    let scenario = &page.input(Some(Input::Set("servers", servers))).state.bench.run.scenario;
+    assert_eq!((scenario.values.get("servers"), scenario.faults.len()), (Some(servers), faults.len()));
+}
+
+#[test]
+fn starting_over_returns_to_the_start_of_the_range() {
+    let mut page = Page::open("1/raft-sandbox?play=8s-");
+    let start = page.state.bench.at();
+    assert_eq!(page.watch(2).press(0).act(Action::Live(Command::StartOver)).state.bench.at(), start);
 }
