@@ -15,10 +15,12 @@ class Redis(Node):
         self._changed(None)
 
     def get(self, key):
+        key = self._spelling(key, self.data)
         self._expire()
         return self.data.get(key)
 
     def set(self, key, value, nx=False, px=None):
+        key = self._spelling(key, self.data)
         self._check_writable()
         if px is not None and px <= ms(0):
             raise Failed("ERR invalid expire time in 'set' command")
@@ -31,6 +33,7 @@ class Redis(Node):
         return self._changed(True)
 
     def incr(self, key, by=1, px=None):
+        key = self._spelling(key, self.data)
         self._check_writable()
         value = self._integer(self.data.get(key, 0))
         if px is not None and key not in self.data:
@@ -39,6 +42,7 @@ class Redis(Node):
         return self._changed(value + by)
 
     def delete(self, key):
+        key = self._spelling(key, self.data)
         self._check_writable()
         if key not in self.data:
             return False
@@ -46,6 +50,7 @@ class Redis(Node):
         return self._changed(True)
 
     def pexpire(self, key, px):
+        key = self._spelling(key, self.data)
         self._check_writable()
         if key not in self.data:
             return False
@@ -53,6 +58,7 @@ class Redis(Node):
         return self._changed(True)
 
     def pttl(self, key):
+        key = self._spelling(key, self.data)
         self._expire()
         return self.expires[key] - now() if key in self.expires else None
 
@@ -64,24 +70,28 @@ class Redis(Node):
 
     def hset(self, key, field, value):
         fields = self._writable(key, {})
+        field = self._spelling(field, fields)
         is_new = field not in fields
         fields[field] = value
         return self._store(key, fields, is_new)
 
     def hget(self, key, field):
-        return self._container(key, {}).get(field)
+        fields = self._container(key, {})
+        return fields.get(self._spelling(field, fields))
 
     def hgetall(self, key):
         return self._container(key, {})
 
     def hdel(self, key, field):
         fields = self._writable(key, {})
+        field = self._spelling(field, fields)
         existed = field in fields
         fields.pop(field, None)
         return self._store(key, fields, existed)
 
     def hincrby(self, key, field, by=1):
         fields = self._writable(key, {})
+        field = self._spelling(field, fields)
         fields[field] = self._integer(fields.get(field, 0)) + by
         return self._store(key, fields, fields[field])
 
@@ -102,6 +112,8 @@ class Redis(Node):
         return self._store(key, items, items.pop() if items else None)
 
     def lmove(self, source, destination):
+        source = self._spelling(source, self.data)
+        destination = self._spelling(destination, self.data)
         if self._writable(source, []):
             items = self._container(destination, [])
             items.append(self.data[source].pop(0))
@@ -121,18 +133,24 @@ class Redis(Node):
 
     def zadd(self, key, member, score, nx=False):
         pairs = self._writable(key, set())
+        member = self._spelling(member, [own for score, own in pairs])
         old = {pair for pair in pairs if pair[1] == member}
         return self._store(key, pairs if old and nx else pairs - old | {(score, member)}, not old)
 
     def zrem(self, key, member):
         pairs = self._writable(key, set())
+        member = self._spelling(member, [own for score, own in pairs])
         kept = {pair for pair in pairs if pair[1] != member}
         return self._store(key, kept, len(kept) < len(pairs))
 
     def zscore(self, key, member):
-        return next((score for score, own in self._container(key, set()) if own == member), None)
+        pairs = self._container(key, set())
+        member = self._spelling(member, [own for score, own in pairs])
+        return next((score for score, own in pairs if own == member), None)
 
     def zrangebyscore(self, key, low=None, high=None, limit=None):
+        if limit is not None and limit < 0:
+            limit = None
         pairs = self._ranked(key)
         return [own for score, own in pairs if (low is None or low <= score) and (high is None or score <= high)][:limit]
 
@@ -182,8 +200,17 @@ class Redis(Node):
             raise Failed("ERR value is not an integer")
         return value
 
+    # To Redis, 7 and "7" are one key, field or member. It keeps the form in which it was first stored.
+    def _spelling(self, key, data):
+        if isinstance(key, int) and str(key) in data:
+            return str(key)
+        if isinstance(key, str) and key not in data and key.removeprefix("-").isdigit():
+            return next((own for own in data if isinstance(own, int) and str(own) == key), key)
+        return key
+
     # A hash is a dict, a list a list, and a sorted set a set of (score, member).
     def _container(self, key, empty):
+        key = self._spelling(key, self.data)
         self._expire()
         value = self.data.get(key, empty)
         kinds = [(isinstance(each, dict), isinstance(each, list), isinstance(each, set)) for each in (value, empty)]
@@ -200,6 +227,7 @@ class Redis(Node):
 
     # Redis has no empty containers.
     def _store(self, key, container, result):
+        key = self._spelling(key, self.data)
         if container:
             self.data[key] = container
         elif key in self.data:

@@ -22,6 +22,20 @@ fn redis_treats_an_integer_and_its_string_alike() {
 }
 
 #[test]
+fn an_integer_and_its_string_are_one_redis_key_field_or_member() {
+    for (calls, expected) in [
+        ("redis.set(7, 1), redis.set('7', 5, nx=True), redis.incr('7'), redis.get('07')", "[True, False, 2, None]"),
+        ("redis.set('-7', 1), redis.pexpire(-7, seconds(9)), redis.pttl(-7) is None", "[True, True, False]"),
+        ("redis.hset('h', 1, 'a'), redis.hset('h', '1', 'b'), redis.hgetall('h')", "[True, False, {1: 'b'}]"),
+        ("redis.zadd('z', 7, 1), redis.zscore('z', '7'), redis.zrem('z', '7')", "[True, 1, True]"),
+        ("redis.zadd('z', 7, 1), redis.zadd('z', '7', 2), redis.zrangebyscore('z', limit=-1)", "[True, False, [7]]"),
+    ] {
+        let network = Network::of(&with_main(&format!("self.out = [{calls}]"), "redis = Redis()")).finished();
+        assert_eq!(network.field("a.out"), expected, "{calls}");
+    }
+}
+
+#[test]
 fn redis_rejects_a_zero_ttl_and_a_counter_that_is_no_integer() {
     for command in ["set('k', 1, px=ms(0))", "incr('word')", "incr('padded')"] {
         let body = format!("try:\n    self.out = redis.{command}\nexcept Failed:\n    self.out = 'rejected'");

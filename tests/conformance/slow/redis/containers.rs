@@ -15,16 +15,16 @@ enum Returns {
     Same,
     Boolean,
     Dict,
-    /// A member and its score, or `None`.
-    Pair,
+    /// A list, or a tuple that is `None` if the response is empty.
+    List,
 }
 
 /// A method call, the same as a command, and the form of its result. Keys mostly have the command's type.
 fn random_call(choices: &mut Choices) -> (String, String, Returns) {
     use Returns::*;
     let mut key = |own| if choices.below(12) == 0 { choices.one_of(&["h", "l", "z"]) } else { own };
-    let [h, l, z, other] = ["h", "l", "z", "m"].map(&mut key);
-    let [word, field] = [["a", "b", "10", "9"], ["f", "g", "F", "g"]].map(|all| choices.one_of(&all));
+    let [h, l, z, other] = ["h", "l", "z", "5"].map(&mut key);
+    let [word, field] = [["a", "b", "10", "9"], ["f", "F", "-1", "1"]].map(|all| choices.one_of(&all));
     let [n, m] = [(); 2].map(|()| choices.below(7) as i64 - 3);
     let all = [
         (format!("hset('{h}', '{field}', '{word}')"), format!("HSET {h} {field} {word}"), Boolean),
@@ -39,20 +39,28 @@ fn random_call(choices: &mut Choices) -> (String, String, Returns) {
         (format!("rpop('{other}')"), format!("RPOP {other}"), Same),
         (format!("lmove('{other}', '{l}')"), format!("LMOVE {other} {l} LEFT RIGHT"), Same),
         (format!("lrem('{l}', '{word}')"), format!("LREM {l} 0 {word}"), Same),
-        (format!("lrange('{l}', {n}, {m})"), format!("LRANGE {l} {n} {m}"), Same),
+        (format!("lrange('{l}', {n}, {m})"), format!("LRANGE {l} {n} {m}"), List),
         (format!("llen('{l}')"), format!("LLEN {l}"), Same),
         (format!("zadd('{z}', '{word}', {n})"), format!("ZADD {z} {n} {word}"), Boolean),
         (format!("zadd('{z}', '{word}', {n}, nx=True)"), format!("ZADD {z} NX {n} {word}"), Boolean),
         (format!("zrem('{z}', '{word}')"), format!("ZREM {z} {word}"), Boolean),
         (format!("zscore('{z}', '{word}')"), format!("ZSCORE {z} {word}"), Same),
-        (format!("zrangebyscore('{z}', {n}, {m})"), format!("ZRANGEBYSCORE {z} {n} {m}"), Same),
-        (format!("zrangebyscore('{z}', high={n}, limit=2)"), format!("ZRANGEBYSCORE {z} -inf {n} LIMIT 0 2"), Same),
-        (format!("zpopmin('{z}')"), format!("ZPOPMIN {z}"), Pair),
+        (format!("zrangebyscore('{z}', {n}, {m})"), format!("ZRANGEBYSCORE {z} {n} {m}"), List),
+        (format!("zrangebyscore('{z}', high={n}, limit={m})"), format!("ZRANGEBYSCORE {z} -inf {n} LIMIT 0 {m}"), List),
+        (format!("zpopmin('{z}')"), format!("ZPOPMIN {z}"), List),
         (format!("zcard('{z}')"), format!("ZCARD {z}"), Same),
         (format!("delete('{other}')"), format!("DEL {other}"), Boolean),
         (format!("incr('{other}')"), format!("INCR {other}"), Same),
     ];
-    all[choices.below(all.len() as u64) as usize].clone()
+    let (mut call, command, returns) = all[choices.below(all.len() as u64) as usize].clone();
+
+    // A client sends an integer as its string.
+    for text in [other, word, field] {
+        if text.parse::<i64>().is_ok() && choices.below(2) == 0 {
+            call = call.replace(&format!("'{text}'"), text);
+        }
+    }
+    (call, command, returns)
 }
 
 fn literal(response: &Response) -> String {
@@ -85,7 +93,7 @@ fn hashes_lists_and_sorted_sets_agree_with_the_server() {
                 (Returns::Dict, _) => {
                     (format!("[str(it) for pair in redis.{call}.items() for it in pair]"), literal(&response))
                 }
-                (Returns::Pair, _) => (format!("[str(it) for it in redis.{call} or []]"), literal(&response)),
+                (Returns::List, _) => (format!("[str(it) for it in redis.{call} or []]"), literal(&response)),
                 _ => (format!("redis.{call}"), literal(&response)),
             };
             recording.push_call(call, result);
