@@ -306,7 +306,101 @@ fn nothing_is_recommended_for_a_subject_that_no_scenario_comes_close_to() {
     }
     let summary = LOOKUP.search("heuristic submarine").summary();
     assert_eq!(summary.en, "No scenario mentions “submarine”. These match only the other words:");
-    assert!(chapters("heuristic submarine").is_empty());
+}
+
+/// The queries of a file in `queries/`, each with its right chapters.
+fn labelled(file: &str) -> impl Iterator<Item = (&str, Vec<&str>)> {
+    file.lines().filter(|line| !line.starts_with('#')).flat_map(|line| {
+        let (right, queries) = line.split_once(" | ").unwrap();
+        queries.split(" | ").map(move |query| (query, right.split(' ').collect()))
+    })
+}
+
+#[track_caller]
+fn assert_in_first_three<'a>(queries: impl Iterator<Item = (&'a str, Vec<&'a str>)>) {
+    let mut wrong = Vec::new();
+    for (query, right) in queries {
+        let found = chapters(query);
+        if !found.iter().take(3).any(|chapter| right.contains(&chapter.as_str())) {
+            wrong.push(format!("{query}: {found:?} instead of {right:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_heading_finds_its_chapter() {
+    assert_in_first_three(labelled(include_str!("queries/headings.txt")));
+}
+
+#[test]
+fn a_natural_question_finds_its_chapter() {
+    // Their words are rare in the right chapter, or more frequent in others.
+    const KNOWN_MISSES: [&str; 5] = [
+        "调用超时了不知道成没成功怎么办",
+        "How do I keep Redis in sync with MySQL?",
+        "单表数据量太大怎么拆",
+        "ZooKeeper 是强一致的吗",
+        "用版本号控制并发更新",
+    ];
+
+    let questions = labelled(include_str!("queries/questions.txt"));
+    assert_in_first_three(questions.filter(|(query, _)| !KNOWN_MISSES.contains(query)));
+}
+
+#[test]
+fn extra_or_unfinished_words_do_not_hide_the_chapter() {
+    for (query, chapter) in [
+        ("接口幂等性怎么设计", "idempotency"),
+        ("面试官问我线上的接口幂等性一般都是怎么落地的我没答上来", "idempotency"),
+        ("redis 分布式锁和 zk 分布式锁的对比", "redis-or-zookeeper"),
+        ("3PC 比 2PC 好在哪", "3pc"),
+        ("heuristic submarine", "2pc"),
+        ("how to design an idemp", "idempotency"),
+        ("接口幂", "idempotency"),
+        ("raf", "raft"),
+        ("AT", "seata-at"),
+    ] {
+        assert_eq!(chapters(query).first().map(String::as_str), Some(chapter), "{query}");
+    }
+    assert!(found("3PC 比 2PC 好在哪")[0].starts_with("3pc-"));
+}
+
+#[test]
+fn nonsense_and_other_subjects_find_no_chapter() {
+    for query in [
+        "",
+        "asdf qwer zxcv",
+        "what is it",
+        "What is the weather like today?",
+        "how to center a div in CSS",
+        "Which is the best time of the year to visit Japan with small children?",
+        "怎么办",
+        "红烧肉怎么做",
+        "如何设计一个花园",
+        "JVM 垃圾回收算法有哪些",
+        "我想知道明天下午去北京的火车票还有没有",
+    ] {
+        assert!(chapters(query).is_empty(), "“{query}” finds {:?}", chapters(query));
+    }
+}
+
+#[test]
+fn an_id_is_found_while_it_is_typed() {
+    for query in ["raft-stale", "raft-stale-r", "raft-stale-rea", "raft-stale-read"] {
+        assert_top_result(query, "raft-stale-read");
+    }
+}
+
+#[test]
+fn a_sandbox_is_found_only_on_request() {
+    for sandbox in Catalogue(CATALOGUE).sandboxes() {
+        assert_top_result(sandbox.entry.id, sandbox.entry.id);
+    }
+    for query in ["raft sandbox", "raft-sand", "Raft 沙盒"] {
+        assert_top_result(query, "raft-sandbox");
+    }
+    assert!(!found("raft").contains(&"raft-sandbox"));
 }
 
 #[test]

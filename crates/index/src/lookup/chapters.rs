@@ -1,80 +1,162 @@
-//! The chapters to read for a query: first those whose title it matches, then those of the best scenarios.
+//! Ranks the chapters for a query with BM25F, so that no word is required and the informative ones decide.
 
 use super::Hit;
+use super::documents::Document;
+use super::evidence::{Evidence, has_phrase};
 use super::index::Index;
 use super::passages::Field;
-use super::query::{Query, Terms};
-use super::tokens::keys;
-use crate::subjects::{Group, SUBJECTS, Subject, subject_of};
+use super::query::{Query, Terms, sum_over};
+use super::tokens::joined;
+use crate::subjects::{Subject, subject_of};
 use faultline_sim::sorted::sort_by_key;
-use faultline_text::Text;
 
 const CHAPTERS_MAX: usize = 3;
-/// So many of the best matches bring their chapters along.
-const BEST: usize = 3;
-/// So many of the best matches can confirm a title that is only a part of the query.
-const CONFIRMING: usize = 8;
 
-/// How a title matches the query. The best comes first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Fit {
-    Same,
-    /// The title has every term, and more.
-    Longer,
-    /// The query has the whole title, and so many other terms.
-    Shorter(u32),
+// What a term adds in a phrase, a keyword and a title. Its frequency alone is worth up to 100.
+const PAIR_WEIGHT: u32 = 50;
+const KEYWORD_WEIGHT: u32 = 50;
+const TITLE_WEIGHT: u32 = 80;
+
+/// A query is off topic unless its terms score this much on average in some document. Unknown words weigh most.
+const SCORE_MIN: u32 = 27;
+/// A title or a keyword that is this rare finds its chapter among any other words.
+const NAME_RARITY_MIN: u32 = 14;
+/// A chapter needs this share of the best score, in percent.
+const SHARE_MIN: u32 = 40;
+
+/// The inverse document frequency, in quarters of a bit. Most subjects mention most words somewhere, so each counts only
+/// by its frequency.
+fn rarity(frequencies: &[u32]) -> u32 {
+    // The factor of 16 keeps the fraction; the fourth power turns it into 16 bits.
+    let ratio = 100 * 16 * frequencies.len() as u64 / u64::from(100 + frequencies.iter().sum::<u32>());
+    ratio.pow(4).max(1).ilog2().saturating_sub(16).max(1)
 }
 
-pub fn chapters(index: &Index, query: &Query, matches: &[Hit]) -> Vec<&'static Subject> {
-    let of_hits: Vec<&Subject> = matches.iter().filter_map(|hit| index.subject_of(hit)).collect();
-    let rank = |subject: &Subject| of_hits.iter().position(|other| std::ptr::eq(*other, subject));
-    let is_keyword = index.keyword(&query.typed).is_some();
-    let mut titled = Vec::new();
-    for Group { title, subjects } in SUBJECTS {
-        for subject in *subjects {
-            // A keyword means what its topic says: "order timeout" is not about "Ordering".
-            let own = fit(index, query, &subject.name).filter(|fit| *fit <= Fit::Longer || !is_keyword);
-            let own = own.map(|fit| (fit, rank(subject)));
-            // A chapter that compares the protocols of its group also goes by the group's title.
-            let compares = subject.protocol.is_none() && subject.comparison.is_some();
-            let of_group = compares.then(|| Some((fit(index, query, title)?, subjects.iter().filter_map(rank).min())));
-            for (fit, rank) in own.into_iter().chain(of_group.flatten()) {
-                // "Sessions" is not the chapter for "zookeeper session".
-                if fit <= Fit::Longer || rank.is_some_and(|rank| rank < CONFIRMING) {
-                    titled.push((fit, rank.unwrap_or(usize::MAX), subject));
-                }
+/// A subject, and how well it answers the query.
+pub struct Ranked {
+    pub subject: &'static Subject,
+    /// The query has one of its titles in full.
+    pub has_title: bool,
+    /// The rarity of the rarest title or keyword that the query has in full.
+    name_rarity: u32,
+    score: u32,
+}
+
+/// The chapters to read, best first; `evidence` is by passage.
+pub fn rank(index: &Index, query: &Query, evidence: &[Evidence]) -> Vec<Ranked> {
+    let unscored =
+        |document: &Document| Ranked { subject: document.subject, has_title: false, name_rarity: 0, score: 0 };
+    let ranked = index.documents.all.iter().map(unscored).collect();
+    let mut scorer = Scorer { index, query, evidence, rarities: Vec::new(), ranked };
+    scorer.add_terms();
+    scorer.add_pairs();
+    if query.is_only_stop_words {
+        // They mean something only in a name, such as "Seata AT".
+        scorer.ranked.iter_mut().for_each(|it| it.score = 0);
+    }
+    scorer.add_keywords();
+    scorer.add_titles();
+
+    let total = scorer.weigh(query.countable()).max(1);
+    let mut ranked = scorer.ranked;
+    let best = ranked.iter().map(|it| it.score).max().unwrap_or(0);
+    let is_on_topic = best >= SCORE_MIN * total;
+    ranked.retain(|it| is_on_topic || it.name_rarity >= NAME_RARITY_MIN);
+    ranked.retain(|it| 100 * it.score >= SHARE_MIN * best && it.subject.chapter().is_some());
+
+    let typed = joined(&query.typed);
+    let is_typed = |Subject { name, .. }: &Subject| joined(&name.en) == typed || joined(&name.zh) == typed;
+    sort_by_key(&mut ranked, |it| (!is_typed(it.subject), u32::MAX - it.score));
+    ranked.truncate(CHAPTERS_MAX);
+    ranked
+}
+
+struct Scorer<'a> {
+    index: &'a Index,
+    query: &'a Query,
+    evidence: &'a [Evidence],
+    /// By term.
+    rarities: Vec<u32>,
+    /// By document.
+    ranked: Vec<Ranked>,
+}
+
+impl Scorer<'_> {
+    fn weigh(&self, terms: Terms) -> u32 {
+        sum_over(terms, &self.rarities)
+    }
+
+    /// The passages that have all of these terms.
+    fn having(&self, terms: Terms) -> impl Iterator<Item = usize> {
+        (0..self.evidence.len()).filter(move |passage| self.evidence[*passage].terms & terms == terms)
+    }
+
+    fn add(&mut self, values: &[u32], factor: u32) {
+        for (ranked, value) in self.ranked.iter_mut().zip(values) {
+            ranked.score += value * factor;
+        }
+    }
+
+    fn add_terms(&mut self) {
+        for term in 0..self.query.terms.len() {
+            let frequencies = self.index.documents.frequencies(&self.index.passages, self.having(1 << term));
+            let rarity = rarity(&frequencies);
+            self.add(&frequencies, rarity);
+            self.rarities.push(rarity);
+        }
+    }
+
+    /// Neighbouring terms count again where they are a phrase: "read committed" says more than its words.
+    fn add_pairs(&mut self) {
+        for second in 1..self.query.terms.len() {
+            let pair = 0b11 << (second - 1);
+            let passages = self.having(pair).filter(|passage| has_phrase(self.index, self.query, *passage, pair));
+            let frequencies = self.index.documents.frequencies(&self.index.passages, passages);
+            self.add(&frequencies, rarity(&frequencies) * PAIR_WEIGHT / 100);
+        }
+    }
+
+    /// Terms count again if they spell a whole keyword or ID, most for the first subject that it leads to.
+    fn add_keywords(&mut self) {
+        let mut bonuses = vec![0; self.ranked.len()];
+        for (passage, evidence) in self.evidence.iter().enumerate().filter(|(_, it)| it.is_named) {
+            let rarity = self.weigh(evidence.terms);
+            for (document, place) in self.index.documents.of_passage[passage].iter().zip(1..) {
+                let ranked = &mut self.ranked[*document];
+                ranked.name_rarity = ranked.name_rarity.max(rarity);
+                bonuses[*document] = bonuses[*document].max(KEYWORD_WEIGHT * rarity / place);
             }
         }
+        self.add(&bonuses, 1);
     }
-    sort_by_key(&mut titled, |(fit, rank, _)| (*fit, *rank));
-    let mut chapters: Vec<&Subject> = Vec::new();
-    for subject in titled.iter().map(|(.., subject)| *subject).chain(of_hits.iter().copied().take(BEST)) {
-        if subject.chapter().is_some() && !chapters.iter().any(|other| std::ptr::eq(*other, subject)) {
-            chapters.push(subject);
-        }
-    }
-    chapters.truncate(CHAPTERS_MAX);
-    chapters
-}
 
-/// The better fit of a title's two languages.
-fn fit(index: &Index, query: &Query, title: &Text) -> Option<Fit> {
-    let required = query.select(|term| term.is_required);
-    let fit = |title: &str| {
-        let sequence = index.tokens(&keys(title));
-        let located = query.locate(&sequence);
-        let missing = required & !located.iter().fold(0, |all: Terms, terms| all | terms);
-        let is_typed =
-            located.iter().zip(&sequence).all(|(terms, token)| terms & required != 0 || index.is_stop(*token));
-        match (missing, is_typed) {
-            _ if missing == required => None,
-            (0, true) => Some(Fit::Same),
-            (0, false) => Some(Fit::Longer),
-            (_, true) => Some(Fit::Shorter(missing.count_ones())),
-            (_, false) => None,
+    /// Terms count again in a title, by how much of it they spell.
+    fn add_titles(&mut self) {
+        for (position, document) in self.index.documents.all.iter().enumerate() {
+            let mut bonus = 0;
+            for title in &document.titles {
+                let (terms, share) = self.spelling(title);
+                let rarity = self.weigh(terms);
+                bonus = bonus.max(TITLE_WEIGHT * rarity * share / 100);
+                if share == 100 {
+                    let ranked = &mut self.ranked[position];
+                    ranked.has_title = true;
+                    ranked.name_rarity = ranked.name_rarity.max(rarity);
+                }
+            }
+            self.ranked[position].score += bonus;
         }
-    };
-    [&title.en, &title.zh].into_iter().filter_map(|title| fit(title)).min()
+    }
+
+    /// The terms that a title has, and the share of it that they spell.
+    fn spelling(&self, title: &[String]) -> (Terms, u32) {
+        let sequence = self.index.tokens(title);
+        let located = self.query.locate(&sequence);
+        let spelt = located.iter().filter(|terms| **terms != 0).count();
+        let rest =
+            located.iter().zip(sequence).filter(|(terms, token)| **terms == 0 && !self.index.is_stop(*token)).count();
+        (located.iter().fold(0, |all, terms| all | terms), (100 * spelt / (spelt + rest).max(1)) as u32)
+    }
 }
 
 impl Index {

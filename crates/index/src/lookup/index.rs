@@ -1,5 +1,6 @@
 //! The inverted index: which passages have a token, and each passage as a sequence of tokens.
 
+use super::documents::Documents;
 use super::passages::{Field, Passage};
 use super::tokens::{joined, keys, tokenize};
 use super::vocabulary::{STOP_WORDS, SYNONYMS};
@@ -17,6 +18,7 @@ const UNKNOWN: Token = *HAN.end() as usize - *HAN.start() as usize + 1;
 pub struct Index {
     pub scenarios: Vec<Listed>,
     pub passages: Vec<Passage>,
+    pub documents: Documents,
     /// The tokens of each passage.
     pub sequences: Vec<Vec<Token>>,
     /// The tokens that are not Chinese, by their stems.
@@ -52,6 +54,7 @@ impl Index {
         let mut index = Index {
             scenarios,
             passages: Vec::new(),
+            documents: Documents::new(),
             sequences: Vec::new(),
             words: BTreeMap::new(),
             postings: vec![Vec::new(); UNKNOWN + 1],
@@ -83,6 +86,7 @@ impl Index {
         if matches!(passage.field, Field::Keyword) {
             self.keywords.push((joined(&passage.text.en), position));
         }
+        self.documents.add(&passage, &self.scenarios);
         self.sequences.push(sequence);
         self.passages.push(passage);
     }

@@ -1,9 +1,12 @@
 //! Full-text search over the catalogue, in English and Chinese.
 //!
 //! `tokens` splits and stems text, `passages` lists what is indexed, `index` is the inverted index, `query` turns what was
-//! typed into terms, `rank` orders the scenarios, `chapters` picks the chapters, and `excerpt` shows why one matched.
+//! typed into terms, `rank` orders the scenarios, `chapters` orders the subjects' `documents`, and `excerpt` shows why one
+//! matched.
 
 mod chapters;
+mod documents;
+mod evidence;
 mod excerpt;
 mod index;
 mod passages;
@@ -45,6 +48,7 @@ pub struct Results<'a> {
     pub matches: Vec<Hit>,
     /// A few scenarios that are only related, best first.
     pub related: Vec<Hit>,
+    chapters: Vec<&'static Subject>,
     index: &'a Index,
     query: Query,
 }
@@ -94,7 +98,7 @@ pub fn language_of(text: &str) -> Language {
 
 impl Indexer {
     pub fn new(catalogue: Catalogue) -> Indexer {
-        let scenarios: Vec<Listed> = catalogue.scenarios().collect();
+        let scenarios: Vec<Listed> = catalogue.scenarios().chain(catalogue.sandboxes()).collect();
         let pending = Box::new(passages::passages(catalogue, scenarios.as_slice().into()));
         Indexer { index: Index::new(scenarios), pending }
     }
@@ -163,16 +167,13 @@ impl Results<'_> {
         }
     }
 
-    /// The chapters to read, best first. A query that no scenario matches has none.
+    /// The chapters to read, best first. They need not have every word.
     pub fn chapters(&self, language: Language) -> Vec<Chapter> {
-        if self.matches.is_empty() {
-            return Vec::new();
-        }
         let whole = |text: &Text| Excerpt::of(text.in_language(language), Extent::Whole, &self.query, self.index);
         let chapter = |subject: &'static Subject| {
             Some(Chapter { subject, title: whole(&subject.name), answer: whole(&passages::answer_of(subject)?) })
         };
-        chapters::chapters(self.index, &self.query, &self.matches).into_iter().filter_map(chapter).collect()
+        self.chapters.iter().copied().filter_map(chapter).collect()
     }
 
     /// Why a scenario was found, in the reader's language: a passage that matched in the other one is quoted in translation.

@@ -2,6 +2,7 @@
 
 use crate::subjects::{Subject, numbered};
 use crate::topics::{Topic, topics};
+use faultline_protocol::sandbox::ID_SUFFIX;
 use faultline_protocol::{Parameter, ParameterKind, Protocol};
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::{Text, say};
@@ -72,7 +73,7 @@ impl Field {
             Field::Property => ("property", "Property", "性质"),
             Field::Fault => ("fault", "Fault", "故障"),
             Field::Description => ("description", "Description", "说明"),
-            Field::Chapter(_) => ("chapter", "Chapter", "章节"),
+            Field::Chapter(_) => ("chapter", "Chapter", "专题"),
             Field::NotModelled => ("not-modelled", "Not modelled", "未建模"),
         }
     }
@@ -115,6 +116,11 @@ pub fn passages(catalogue: Catalogue, scenarios: Rc<[Listed]>) -> impl Iterator<
     })
 }
 
+/// A sandbox is indexed only by its ID and its protocol's name.
+pub fn is_sandbox(listed: &Listed) -> bool {
+    listed.entry.id.ends_with(ID_SUFFIX)
+}
+
 /// The thirty-second answer of a subject's chapter, if it has one.
 pub fn answer_of(subject: &Subject) -> Option<Text> {
     paragraphs_of(subject).find(|paragraph| paragraph.is_answer).map(|answer| Text::new(answer.en, answer.zh))
@@ -153,8 +159,10 @@ impl Passages<'_> {
 
     fn add_scenario(&mut self, position: usize) {
         let entry = self.scenarios[position].entry;
-        self.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
-        self.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
+        if !is_sandbox(&self.scenarios[position]) {
+            self.add(Field::Question, entry.question.clone(), vec![(position, 10)]);
+            self.add(Field::Answer, entry.answer.clone(), vec![(position, 6)]);
+        }
         self.add(Field::Id, Text::same(entry.id), vec![(position, 7)]);
     }
 
@@ -170,19 +178,22 @@ impl Passages<'_> {
             let shown_by: Vec<_> = self.index_of(scenario).map(|position| (position, 5)).into_iter().collect();
             if *is_answer {
                 self.add(Field::Chapter(subject), subject.name.clone(), shown_by.clone());
+                self.add(Field::Chapter(subject), subject.question.clone(), shown_by.clone());
             }
             self.add(Field::Chapter(subject), Text::new(en, zh), shown_by);
         }
     }
 
     fn add_protocol(&mut self, protocol: &'static dyn Protocol) {
-        let own: Vec<(usize, Listed)> =
+        let mut own: Vec<(usize, Listed)> =
             self.scenarios.iter().copied().enumerate().filter(|(_, it)| it.protocol.id() == protocol.id()).collect();
         let Some(&(first, _)) = own.first() else { return };
+        self.add(Field::Protocol, protocol.name(), own.iter().map(|(position, _)| (*position, 8)).collect());
+
+        own.retain(|(_, listed)| !is_sandbox(listed));
         let weighted = |weight: u32, applies: &dyn Fn(&Listed) -> bool| -> Vec<(usize, u32)> {
             own.iter().filter(|(_, listed)| applies(listed)).map(|(position, _)| (*position, weight)).collect()
         };
-        self.add(Field::Protocol, protocol.name(), weighted(8, &|_| true));
         self.add(Field::Description, protocol.summary(), vec![(first, 4)]);
         for term in protocol.terms() {
             self.add(Field::Description, explained(&term.label, &term.gloss), vec![(first, 2)]);

@@ -18,11 +18,17 @@ const HAN_WORD_MAX: usize = 3;
 /// A set of a query's terms, one bit each.
 pub type Terms = u32;
 
+/// The sum of some terms' values, which are listed by term.
+pub fn sum_over(terms: Terms, values: &[u32]) -> u32 {
+    values.iter().enumerate().filter(|(index, _)| terms & (1 << index) != 0).map(|(_, value)| value).sum()
+}
+
 pub struct Query {
     pub typed: String,
     /// The keys of all its tokens, including stop words.
     pub keys: Vec<String>,
     pub terms: Vec<Term>,
+    pub is_only_stop_words: bool,
 }
 
 pub struct Term {
@@ -46,7 +52,7 @@ impl Term {
 
 impl Query {
     pub fn parse(typed: &str, index: &Index) -> Query {
-        let typed: String = typed.trim().chars().take(CHARACTERS_MAX).collect();
+        let typed: String = without_numbering(typed.trim()).chars().take(CHARACTERS_MAX).collect();
         let mut ranges = Vec::new();
         let mut keys = Vec::new();
         tokenize(&typed, |range, key| {
@@ -55,7 +61,8 @@ impl Query {
         });
         let parser = Parser { index, typed: &typed, ranges: &ranges, keys: &keys };
         let mut words = parser.words();
-        if words.iter().any(|word| !parser.is_stop_word(word)) {
+        let is_only_stop_words = words.iter().all(|word| parser.is_stop_word(word));
+        if !is_only_stop_words {
             words.retain(|word| !parser.is_stop_word(word));
         }
         let mut terms: Vec<Term> = words.iter().map(|word| parser.term(word, true)).collect();
@@ -63,12 +70,17 @@ impl Query {
         let parts = compounds.flat_map(Range::clone).map(|part| part..part + 1);
         terms.extend(parts.filter(|part| !parser.is_stop_word(part)).map(|part| parser.term(&part, false)));
         terms.truncate(Terms::BITS as usize);
-        Query { typed, keys, terms }
+        Query { typed, keys, terms, is_only_stop_words }
     }
 
     /// The terms for which `test` is true.
     pub fn select(&self, test: impl Fn(&Term) -> bool) -> Terms {
         self.terms.iter().enumerate().filter(|(_, term)| test(term)).map(|(position, _)| 1 << position).sum()
+    }
+
+    /// The terms that make up its weight. An unknown compound is represented by its parts.
+    pub fn countable(&self) -> Terms {
+        self.select(|term| !(term.is_compound && term.is_missing()))
     }
 
     /// For each token of a sequence, the terms that it is part of.
@@ -85,6 +97,13 @@ impl Query {
         }
         located
     }
+}
+
+/// A pasted heading without its number: "2) Caching" and "2.Redis", but not "2.5" or "2PC".
+fn without_numbering(typed: &str) -> &str {
+    let rest = typed.trim_start_matches(|character: char| character.is_ascii_digit());
+    let heading = rest.strip_prefix(['.', ')', '）', '、']).map(str::trim_start);
+    heading.filter(|heading| heading.starts_with(char::is_alphabetic)).filter(|_| rest != typed).unwrap_or(typed)
 }
 
 /// The indices of a word's tokens in the query.
@@ -200,6 +219,9 @@ impl Parser<'_> {
         let mut is_corrected = false;
         if forms.is_empty() && synonyms.is_empty() && is_required && letters.is_ascii() {
             forms = self.corrections(&letters, word.end == self.keys.len());
+            if forms.is_empty() && self.is_compound(word) && word.end == self.keys.len() {
+                forms = self.compound_completions(word);
+            }
             is_corrected = !forms.is_empty();
         }
         Term { typed, forms, synonyms, is_required, is_corrected, is_compound: self.is_compound(word) }
@@ -229,6 +251,15 @@ impl Parser<'_> {
             }
         }
         spellings
+    }
+
+    /// The completions of an ID or a setting's name whose last part is still being typed.
+    fn compound_completions(&self, word: &Word) -> Vec<Vec<Token>> {
+        let last = word.end - 1;
+        let head = self.index.tokens(&self.keys[word.start..last]);
+        let endings = self.index.words.iter().filter(|(known, _)| known.starts_with(&self.keys[last]));
+        let forms = endings.map(|(_, token)| [&head[..], &[*token]].concat());
+        forms.filter(|form| !self.index.containing(form).is_empty()).collect()
     }
 
     /// The completions of a word that is still being typed, or else the known word with the nearest spelling.

@@ -1,10 +1,13 @@
 //! Scores the scenarios for a query, and separates matches from related scenarios.
 
+use super::chapters::{self, Ranked};
+use super::evidence::{Evidence, has_phrase};
 use super::index::Index;
-use super::passages::{Field, INHERITED};
-use super::query::{Query, Terms};
-use super::tokens::joined;
+use super::passages::{Field, INHERITED, is_sandbox};
+use super::query::{Query, Terms, sum_over};
+use super::tokens::{joined, keys};
 use super::{Coverage, Hit, Results};
+use faultline_protocol::sandbox::ID_SUFFIX;
 use faultline_sim::sorted::sort_by_key;
 
 /// Partial matches fill the results up to this length.
@@ -17,18 +20,6 @@ const RARE: u32 = 8;
 const INHERITING_MAX: usize = 3;
 /// The bonus for a topic's first scenario when a keyword is the whole query. A match in a question is worth 40.
 const KEYWORD_BONUS: u32 = 300;
-
-/// How a passage matches the query.
-#[derive(Clone, Copy, Default)]
-struct Evidence {
-    terms: Terms,
-    /// The terms that it has other than by a synonym.
-    literal: Terms,
-    /// It has all required terms next to each other.
-    is_phrase: bool,
-    /// It is a keyword or an ID, and the query has all of it.
-    is_named: bool,
-}
 
 /// A passage that leads to a scenario.
 #[derive(Clone, Copy)]
@@ -62,8 +53,18 @@ struct Ranker<'a> {
 }
 
 pub fn rank(index: &Index, query: Query) -> Results<'_> {
-    let (coverage, matches, related) = Ranker::new(index, &query).results();
-    Results { coverage, matches, related, index, query }
+    let ranker = Ranker::new(index, &query);
+    let mut chapters = chapters::rank(index, &query, &ranker.evidence);
+    let (coverage, matches, related) = ranker.results(&chapters);
+
+    // A chapter that merely shares words with an uncovered subject would seem to cover it.
+    if matches!(coverage, Coverage::Uncovered(_)) {
+        let closest = related.first().and_then(|hit| index.subject_of(hit));
+        chapters.retain(|it| it.has_title || closest.is_some_and(|closest| std::ptr::eq(closest, it.subject)));
+    }
+
+    let chapters = chapters.iter().map(|chapter| chapter.subject).collect();
+    Results { coverage, matches, related, chapters, index, query }
 }
 
 impl<'a> Ranker<'a> {
@@ -100,7 +101,7 @@ impl<'a> Ranker<'a> {
 
     /// The total rarity of some terms.
     fn weigh(&self, terms: Terms) -> u32 {
-        self.rarities.iter().enumerate().filter(|(index, _)| terms & (1 << index) != 0).map(|(_, rarity)| rarity).sum()
+        sum_over(terms, &self.rarities)
     }
 
     fn field(&self, passage: usize) -> Field {
@@ -115,8 +116,8 @@ impl<'a> Ranker<'a> {
         self.hit(candidate.scenario, candidate.reasons.iter().map(|link| link.passage).collect())
     }
 
-    fn results(&self) -> (Coverage, Vec<Hit>, Vec<Hit>) {
-        let candidates = self.candidates();
+    fn results(&self, chapters: &[Ranked]) -> (Coverage, Vec<Hit>, Vec<Hit>) {
+        let candidates = self.candidates(chapters);
         let (full, partial): (Vec<&Candidate>, Vec<&Candidate>) =
             candidates.iter().partition(|candidate| candidate.terms & self.required == self.required);
         let mut matches = self.named_by_keyword(&candidates);
@@ -201,7 +202,7 @@ impl<'a> Ranker<'a> {
     }
 
     /// The scenarios that match enough of the query, best first.
-    fn candidates(&self) -> Vec<Candidate> {
+    fn candidates(&self, chapters: &[Ranked]) -> Vec<Candidate> {
         let mut links = vec![Vec::new(); self.index.scenarios.len()];
         for (index, passage) in self.index.passages.iter().enumerate() {
             if self.evidence[index].terms != 0 && !matches!(passage.field, Field::NotModelled) {
@@ -212,13 +213,21 @@ impl<'a> Ranker<'a> {
         }
         let linked = links.iter().enumerate().filter(|(_, links)| !links.is_empty());
         let mut candidates: Vec<Candidate> = linked.map(|(index, links)| self.candidate(index, links)).collect();
-        candidates.retain(|candidate| !candidate.reasons.is_empty());
-        // An unknown compound is represented by its parts.
-        let total = self.weigh(self.query.select(|term| !(term.is_compound && term.is_missing())));
+        // A sandbox answers no question, so it is listed only on request.
+        let suffix = self.index.tokens(&keys(ID_SUFFIX));
+        let mut forms = self.query.terms.iter().flat_map(|term| term.forms.iter().chain(&term.synonyms));
+        let wants_sandbox = forms.any(|form| form.ends_with(&suffix));
+        let is_wanted = |it: &Candidate| wants_sandbox || !is_sandbox(&self.index.scenarios[it.scenario]);
+        candidates.retain(|candidate| !candidate.reasons.is_empty() && is_wanted(candidate));
+        let total = self.weigh(self.query.countable());
         let is_full = |it: &Candidate| it.terms & self.required == self.required;
         candidates.retain(|it| is_full(it) || 100 * self.weigh(it.terms) >= PARTIAL_MIN * total.max(1));
+        // The chapters tell which words of a partial match matter.
+        let chapter = |it: &Candidate| {
+            chapters.iter().take_while(|chapter| !self.index.documents.belongs(it.scenario, chapter.subject)).count()
+        };
         // The sort is stable, so ties are in the catalogue's order.
-        sort_by_key(&mut candidates, |it| (!is_full(it), u32::MAX - it.score));
+        sort_by_key(&mut candidates, |it| ((!is_full(it)).then(|| chapter(it)), u32::MAX - it.score));
         let mut inheriting = vec![0; self.index.passages.len()];
         candidates.retain(|candidate| {
             candidate.reasons.iter().filter(|link| link.weight == INHERITED).all(|link| {
@@ -315,17 +324,6 @@ impl<'a> Ranker<'a> {
             unexplained &= self.required & !self.evidence[best.passage].terms;
         }
     }
-}
-
-/// Whether a passage that has the `wanted` terms has them next to each other.
-fn has_phrase(index: &Index, query: &Query, passage: usize, wanted: Terms) -> bool {
-    let sequence = &index.sequences[passage];
-    let mut adjacent = 0;
-    wanted.count_ones() <= 1
-        || query.locate(sequence).into_iter().zip(sequence).any(|(terms, token)| {
-            adjacent = if terms != 0 || index.is_stop(*token) { adjacent | terms } else { 0 };
-            adjacent & wanted == wanted
-        })
 }
 
 fn has(hits: &[Hit], hit: &Hit) -> bool {

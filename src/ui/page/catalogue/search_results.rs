@@ -110,15 +110,16 @@ impl Shown {
         let rows = |hits: &[Hit]| -> Vec<Row> {
             hits.iter().take(SHOWN_MAX).map(|hit| row(hit.listed, results.reasons(hit, language), language)).collect()
         };
+        let chapters = results.chapters(language);
         let is_shop = shop::matches_query(query);
         let is_history = history::matches_query(query);
         let is_empty = results.matches.is_empty() && results.related.is_empty();
         let summary =
             if is_empty && results.coverage == Coverage::Partial { words::NO_MATCH } else { results.summary() };
-        let class = if results.matches.is_empty() { "summary none" } else { "summary muted" };
+        let class = if results.matches.is_empty() && chapters.is_empty() { "summary none" } else { "summary muted" };
         let heading = html! {
             <>
-                { for results.chapters(language).iter().map(|chapter| card(chapter, language)) }
+                { for chapters.iter().map(|chapter| card(chapter, language)) }
                 if is_shop { { shop::search_link(language) } }
                 if is_history { { history::search_link(language) } }
                 if !(is_empty && (is_shop || is_history)) {
