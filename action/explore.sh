@@ -1,16 +1,33 @@
 #!/usr/bin/env bash
-# Installs the npm package outside the checkout, and searches the designs. action.yml describes the variables.
+# Unpacks the npm package outside the checkout, and searches the designs. action.yml describes the variables.
 set -euo pipefail
 
-if [[ -f $PACKAGE ]]; then
-  PACKAGE=$(cd "$(dirname "$PACKAGE")" && pwd)/$(basename "$PACKAGE")
-elif [[ $PACKAGE != https://* ]]; then
-  echo "::error title=Faultline::The input package must be the path or the https URL of faultline.tgz."
+fail() {
+  echo "::error title=Faultline::$1"
   exit 2
+}
+
+command -v node >/dev/null || fail "Node.js was not found. Run actions/setup-node before this step."
+folder=$RUNNER_TEMP/faultline
+rm -rf "$folder/package"
+mkdir -p "$folder"
+
+# The package has no dependencies, so it needs no npm, which refuses URLs from version 12 on.
+if [[ -f $PACKAGE ]]; then
+  tarball=$PACKAGE
+elif [[ $PACKAGE == https://* ]]; then
+  tarball=$folder/download.tgz
+  curl --fail --silent --show-error --globoff --location --proto '=https' --retry 3 --output "$tarball" "$PACKAGE" ||
+    fail "The input package could not be downloaded. Check its URL; if it needs a login, download it first and pass its path."
+else
+  fail "The input package must be the path or the https URL of faultline.tgz."
 fi
-prefix=$RUNNER_TEMP/faultline
-mkdir -p "$prefix"
-npm install --prefix "$prefix" --no-audit --no-fund --ignore-scripts --loglevel error "$PACKAGE"
+
+# Through standard input, because GNU tar takes a Windows drive letter for a host name.
+program=$folder/package/bin/faultline.js
+if ! (cd "$folder" && tar -xzf -) <"$tarball" || [[ ! -f $program ]]; then
+  fail "The input package is not Faultline's npm tarball. Use faultline.tgz from a release."
+fi
 
 arguments=(--github --markdown "$GITHUB_STEP_SUMMARY")
 [[ -z $BASE ]] || arguments+=(--base "$BASE")
@@ -21,4 +38,4 @@ arguments+=(--)
 while read -r path; do
   [[ -z $path ]] || arguments+=("$path")
 done <<<"$PATHS"
-exec node "$prefix/node_modules/faultline/bin/faultline.js" explore "${arguments[@]}"
+exec node "$program" explore "${arguments[@]}"
