@@ -18,11 +18,12 @@ jobs:
     strategy:
       matrix:
         include:
-          # The oldest Ubuntu, for the oldest glibc.
-          - { runner: ubuntu-22.04, name: linux-x86_64 }
+          # Debian 12 has an older glibc than the runners, so the program also starts on older systems.
+          - { runner: ubuntu-latest, container: "rust:bookworm", name: linux-x86_64 }
           - { runner: macos-latest, name: macos-arm64 }
           - { runner: windows-latest, name: windows-x86_64 }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
     timeout-minutes: 45
     defaults:
       run:
@@ -32,7 +33,7 @@ jobs:
     steps:
       # Content files are compiled in, and their line endings are part of links.
       - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo build --profile dist --locked --package faultline
       - name: Check that the tag names this version, and that a search works
         run: |
@@ -42,7 +43,7 @@ jobs:
         run: tar --create --gzip --file "$ARCHIVE.tar.gz" LICENSE -C target/dist faultline
       - if: runner.os == 'Windows'
         run: 7z a "$ARCHIVE.zip" LICENSE ./target/dist/faultline.exe
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.name }}
           path: faultline-${{ matrix.name }}.*
@@ -52,7 +53,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends fonts-noto-cjk
       - run: cargo xtask package
         env:
@@ -61,7 +62,7 @@ jobs:
         with:
           package: target/faultline.tgz
           paths: tests/programs/documents/payments.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: |
@@ -76,7 +77,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: sha256sum faultline* >SHA256SUMS

@@ -19,8 +19,9 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
+    # A fixed image, because it decides the versions of the servers that the models are compared with.
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.release-tier && 240 || 120 }}
     env:
       # As in `.ci/run`, so that the release tier reuses its build.
       CARGO_INCREMENTAL: 0
@@ -30,7 +31,7 @@ jobs:
         external_histories_get_their_published_verdicts
         the_first_non_linearizable_operation_is_reported_in_external_histories
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # Compiled dependencies and installed tools. Pull requests restore what the run on `main` has saved.
       - uses: Swatinem/rust-cache@v2
         with:
@@ -41,7 +42,7 @@ jobs:
             ~/.npm
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
       # `.ci/run` installs actionlint and MySQL with it.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: bash .ci/run
       - if: inputs.release-tier
         run: cargo xtask test --release
