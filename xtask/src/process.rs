@@ -1,6 +1,7 @@
 //! Helpers for running subprocesses and parallel jobs.
 
 use std::env;
+use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -54,7 +55,7 @@ pub fn say(sentence: &str) {
 }
 
 /// A command that runs in the project's folder.
-pub fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
+pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(root());
     command
@@ -67,9 +68,14 @@ pub fn cargo() -> Command {
 
 /// The program of this name on the PATH.
 pub fn find(name: &str) -> Option<PathBuf> {
-    let path = env::var_os("PATH")?;
-    let file = format!("{name}{}", env::consts::EXE_SUFFIX);
-    env::split_paths(&path).map(|folder| folder.join(&file)).find(|candidate| candidate.is_file())
+    candidates(name, &env::var_os("PATH")?, cfg!(windows)).find(|candidate| candidate.is_file())
+}
+
+fn candidates(name: &str, path: &OsStr, is_windows: bool) -> impl Iterator<Item = PathBuf> {
+    // On Windows npm is `npm.cmd`. The `npm` beside it is a shell script, which cannot be started there.
+    let suffixes: &[&str] = if is_windows { &[".exe", ".cmd"] } else { &[""] };
+    env::split_paths(path)
+        .flat_map(move |folder| suffixes.iter().map(move |suffix| folder.join(format!("{name}{suffix}"))))
 }
 
 /// Runs a command to completion, with inherited output.
@@ -107,4 +113,17 @@ pub fn line(command: &Command) -> String {
 
 fn cannot_start(command: &Command, error: &std::io::Error) -> String {
     format!("`{}` cannot be started: {error}.", line(command))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_program_may_be_a_batch_file_on_windows() {
+        let files = |is_windows| candidates("npm", OsStr::new("bin"), is_windows).collect::<Vec<_>>();
+
+        assert_eq!(files(true), ["bin/npm.exe", "bin/npm.cmd"].map(PathBuf::from));
+        assert_eq!(files(false), [PathBuf::from("bin/npm")]);
+    }
 }
