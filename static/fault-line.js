@@ -11,7 +11,7 @@
   const idle = () => ![...all].some((it) => it.playing || (it.waiting && it.asked));
   // What is ours stands apart from the host's styles; of the element itself these give way to any of theirs.
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:host{display:block;position:relative;overflow:hidden;height:var(--run-height,440px);background:light-dark(#F5F7F8,#0F161B)}
+  sheet.replaceSync(`:host{display:block;position:relative;overflow:hidden;height:var(--run-height,440px);background:Canvas;background:light-dark(#F5F7F8,#0F161B)}
 :host([hidden]){display:none}
 iframe{position:absolute;inset:0;width:100%;height:100%;border:0;opacity:0}
 button{position:absolute;z-index:1;left:12px;bottom:6px;height:40px;padding:0 24px;font:600 15px system-ui;cursor:pointer;border:0;border-radius:24px;background:CanvasText;color:Canvas}

@@ -30,7 +30,7 @@ type Rgb = [f64; 3];
 type Lab = [f64; 3];
 type Palette = BTreeMap<String, Rgb>;
 
-/// The light and dark palettes, from `--name: light-dark(#rrggbb, #rrggbb)` in the style sheet.
+/// The light and dark palettes, from `--name: var(--light, #rrggbb) var(--dark, #rrggbb)` in the style sheet.
 fn themes() -> [Palette; 2] {
     let sheet = include_str!("../../static/faultline.css");
     let mut themes = [Palette::new(), Palette::new()];
@@ -38,10 +38,10 @@ fn themes() -> [Palette; 2] {
         let Some((name, value)) = line.trim().strip_prefix("--").and_then(|rest| rest.split_once(':')) else {
             continue;
         };
-        let Some(pair) = value.trim().strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(");")) else {
+        let Some(pair) = value.trim().strip_prefix("var(--light,").and_then(|rest| rest.strip_suffix(");")) else {
             continue;
         };
-        let (light, dark) = pair.split_once(',').expect("light-dark takes two colours");
+        let (light, dark) = pair.split_once(") var(--dark,").expect("a dark colour follows the light one");
         for (theme, colour) in themes.iter_mut().zip([light, dark]) {
             let colour = hexadecimal(colour.trim()).unwrap_or_else(|| panic!("{name} is not #rrggbb: {colour}"));
             assert!(theme.insert(name.to_string(), colour).is_none(), "{name} is set twice");
