@@ -4,4 +4,5 @@ mod colours;
 mod conventions;
 mod docs;
 mod embedding;
+mod installation;
 mod references;
