@@ -196,20 +196,27 @@ fn assignments(engine: Engine, query: &Query, spelling: &dyn Spelling) -> String
     let set = |(column, value): (Column, Datum)| {
         format!("{} = {}", spelling.column(&column), spelling.literal(&column, &value))
     };
-    let mut all = Vec::new();
+    let mut constants: Vec<(Column, Datum)> = Vec::new();
+    let mut sums = Vec::new();
     for assignment in query.assignments() {
         match assignment {
-            Assignment::Merge(changes @ Datum::Columns(_)) => all.extend(columns_of(changes).into_iter().map(set)),
-            Assignment::Merge(value) | Assignment::Replace(value) => {
-                all.extend(spelling.replacement(value).into_iter().map(set))
-            }
+            Assignment::Merge(changes @ Datum::Columns(_)) => constants.extend(columns_of(changes)),
+            Assignment::Merge(value) | Assignment::Replace(value) => constants.extend(spelling.replacement(value)),
             Assignment::Add(column, amount) => {
+                // PostgreSQL rejects two assignments to one column.
+                if let Some((_, value)) = constants.iter_mut().find(|(own, _)| own == column)
+                    && let Some(sum) = value.plus(amount)
+                {
+                    *value = sum;
+                    continue;
+                }
+
                 let name = spelling.column(column);
                 let amount = spelling.literal(column, amount);
                 // In PostgreSQL's upsert, a bare name could also mean the row that was not inserted.
                 let is_ambiguous = engine == Engine::Postgres && matches!(query.action, Action::Insert(..));
                 let old = if is_ambiguous { format!("{}.{name}", spelling.table()) } else { name.clone() };
-                all.push(match amount.strip_prefix('-') {
+                sums.push(match amount.strip_prefix('-') {
                     Some(magnitude) => format!("{name} = {old} - {magnitude}"),
                     None if amount.ends_with('\'') => format!("{name} = CONCAT({old}, {amount})"),
                     None => format!("{name} = {old} + {amount}"),
@@ -217,6 +224,8 @@ fn assignments(engine: Engine, query: &Query, spelling: &dyn Spelling) -> String
             }
         }
     }
+
+    let all: Vec<String> = constants.into_iter().map(set).chain(sums).collect();
     let key = spelling.column(&Column::Key);
     if all.is_empty() { format!("{key} = {}.{key}", spelling.table()) } else { all.join(", ") }
 }

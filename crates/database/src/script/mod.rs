@@ -139,7 +139,10 @@ impl Writer<'_> {
         }
         self.heading(&say!("Connections: {names}", "连接：{names}"));
         if *engine == Engine::InnoDb {
-            return self.statement(&format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}"));
+            self.statement(&format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}"));
+            self.statement("SET SESSION autocommit = 1");
+            self.comment(&say!("Wait for a lock for an hour instead of 50 s.", "把锁等待超时从 50 秒延长到 1 小时。"));
+            return self.statement("SET SESSION innodb_lock_wait_timeout = 3600");
         }
         self.statement(&format!("SET default_transaction_isolation = '{level}'"));
         self.comment(&say!("Use the indexes, as for a large table.", "像大表一样使用索引。"));

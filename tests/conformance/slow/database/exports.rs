@@ -30,6 +30,17 @@ clients = many(Client, 2)
 db = Database(engine=ENGINE, order={"x": {"select": None, "Group": False, "id": 0}})
 "#;
 
+/// Statements that both set a column and add to it.
+const SET_AND_ADD: &str = r#"
+class Client(Node):
+    def main(self):
+        db.update_where("t", {"id": 1}, changes={"n": 2000000000, "s": "b"}, add={"n": 2000000000, "m": -1, "s": "c"})
+        db.upsert("t", 2, {"n": 0, "m": 0, "s": ""}, changes={"n": 5}, add={"n": -7})
+        db.update_where("plain", {"id": 1}, changes=5, add=1)
+client = Client()
+db = Database(engine=ENGINE, t={key: {"n": 1, "m": 1, "s": "a"} for key in (1, 2)}, plain={1: 0})
+"#;
+
 fn export(link: &str) -> String {
     let (code, script) = cli(&["export", link, "--as", "sql"]);
     assert_eq!(code, FINE, "{link}: {script}");
@@ -124,6 +135,7 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
     all.push(export(&format!("1/database-gap-locks?engine={engine}&isolation=read-committed&workload=two-rows")));
     all.push(counterexample(&format!("1/database-locks?engine={engine}&lock=for-update")));
     all.push(script_of(&AWKWARD.replace("ENGINE", &format!("'{engine}'")), Some("crash=client2@1s")));
+    all.push(script_of(&SET_AND_ADD.replace("ENGINE", &format!("'{engine}'")), None));
 
     let count =
         std::env::var("FAULTLINE_SQL_PROGRAMS").map_or(RANDOM_PROGRAMS, |count| count.parse().expect("a number"));
@@ -151,10 +163,28 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
     }
 }
 
+/// Uses each word that a query lists as a column's name. MySQL rejects some that it does not list as reserved.
+fn assert_keywords_replay(server: &dyn Server, engine: &str, query: &str) {
+    let keywords = server.connect().query(query);
+    assert!(keywords.len() > 400, "only {} keywords", keywords.len());
+
+    for words in keywords.chunks(50) {
+        let source = format!(
+            "ROW = {{word: 1 for word in {words:?}}}\n\
+             class Client(Node):\n def main(self):\n  db.update_where('t', ROW, add=ROW)\n\
+             client = Client()\ndb = Database(engine='{engine}', t={{1: ROW}})\n"
+        );
+        let script = script_of(&source, None);
+        assert!(script.contains("=> 1 row"), "{script}");
+        assert_eq!(difference(server, &script), None);
+    }
+}
+
 #[test]
 #[ignore = "slow"]
 fn exported_scripts_replay_on_postgresql() {
     let Some(server) = Running::start() else { return };
+    assert_keywords_replay(&server, "postgresql", "SELECT word FROM pg_get_keywords()");
     assert_exports_replay(&server, "PostgreSQL", "postgresql", &["read-committed", "repeatable-read", "serializable"]);
 }
 
@@ -163,5 +193,9 @@ fn exported_scripts_replay_on_postgresql() {
 fn exported_scripts_replay_on_mysql() {
     let Some(server) = MySql::start() else { return };
     let levels = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
+    assert_keywords_replay(&server, "mysql", "SELECT LOWER(word) FROM information_schema.keywords");
     assert_exports_replay(&server, "MySQL", "mysql", &levels);
+
+    let settings = "\n-- Step 99: bob\nSELECT @@innodb_lock_wait_timeout;\n-- => (3600)\n";
+    assert_eq!(difference(&server, &(export("1/database-isolation?engine=mysql") + settings)), None);
 }
