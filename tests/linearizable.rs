@@ -275,3 +275,36 @@ fn an_uncheckable_history_is_bad_input() {
         assert!(err.contains(named), "{arguments:?}: {err}");
     }
 }
+
+#[test]
+fn the_command_and_the_page_give_the_same_warnings() {
+    let text = r#"{:process 0 :type :invoke :f :write :value [0 7]}
+        {:process 0 :type :ok :f :write :value [0 7]}
+        {:process 0 :type :invoke :f :read :value [0 nil]}
+        {:process 0 :type :ok :f :read :value [0 "7"]}
+        {:process 0 :type :invoke :f :read :value [0 nil]}
+        {:process 0 :type :fail :f :read :value [0 nil] :error [:key-does-not-exist "missing"]}"#;
+    let file = TempFile::of("warnings.edn", text.as_bytes());
+    let (code, out, _) = streams(&["linearizable", file.path()]);
+    let warnings: Vec<&str> = out.lines().filter_map(|line| line.strip_prefix("warning: ")).collect();
+    assert_eq!((code, warnings.len()), (FINE, 2), "{out}");
+
+    let (_, json, _) = streams(&["linearizable", "--json", file.path()]);
+    assert_eq!(serde_json::from_str::<Value>(&json).unwrap()["warnings"], Value::from(warnings.clone()));
+
+    let opened = open(Source::File(text.into()), None, &|_| {}).unwrap();
+    assert_eq!(opened.detected.en.lines().skip(1).collect::<Vec<_>>(), warnings);
+}
+
+#[test]
+fn inference_is_suggested_for_a_used_store_and_kept_in_its_link() {
+    let text = "0 :invoke :read [x nil]\n0 :ok :read [x a]\n0 :invoke :read [y nil]\n0 :ok :read [y b]\n";
+    let file = TempFile::of("used-store.txt", text.as_bytes());
+    let (code, out, _) = streams(&["linearizable", file.path()]);
+    assert!(code == UNEXPECTED && out.contains("linearizable with --initial :infer,"), "{out}");
+    assert_eq!(streams(&["linearizable", "--initial", ":infer", file.path()]).0, FINE);
+
+    let suggested = open(Source::File(text.into()), None, &|_| {}).unwrap().otherwise;
+    let link = open(Source::File(text.into()), suggested, &|_| {}).unwrap().link.unwrap();
+    assert_eq!(open(Source::Link(link), None, &|_| {}).unwrap().verdict().en, "Linearizable.");
+}

@@ -159,3 +159,18 @@ test("examples, pasted text and gzip are checked, and the page says what it dete
   visit.assertQuiet();
   await visit.close();
 });
+
+test("the page warns about a changed type, and infers initial values on request", async () => {
+  const visit = await laboratory(browser, site, "1/history");
+  const { page } = visit;
+  await choose(page, operation(0, "write", 7) + operation(0, "read", '"7"'));
+  await page.locator(".warning", { hasText: "line 4 reads what line 1 wrote" }).waitFor();
+
+  await choose(page, "0 :invoke :read [x nil]\n0 :ok :read [x a]\n0 :invoke :read [y nil]\n0 :ok :read [y b]\n");
+  await button(page, "Check with that assumption").click();
+  await says(page, /^Linearizable.*initial values inferred/);
+  await page.getByLabel("Infer what each key started with").click();
+  await says(page, "Not linearizable for 2 of 2 keys.");
+  visit.assertQuiet();
+  await visit.close();
+});

@@ -59,7 +59,7 @@ pub(super) fn command() -> Command {
         .args([
             file.help("A history from Jepsen, or in JSON, JSON Lines or CSV, optionally gzipped; `-` for standard input"),
             options::option("spec", "SPEC", "The data type, if it should not be detected").value_parser(specifications),
-            options::option("initial", "VALUE", "The initial value, in EDN [default: nil]").value_parser(initial),
+            options::option("initial", "VALUE", "The initial value, in EDN, or `:infer` to infer each key's [default: nil]").value_parser(initial),
             options::option("nil", "MEANING", "What a read of nil observed").value_parser(meanings).default_value("nothing"),
             options::option("map", "FROM=TO", "What a field or a word of the file means; repeatable").action(ArgAction::Append),
             options::number_option("configurations", 1, CONFIGURATIONS_MAX, configurations),
@@ -201,6 +201,7 @@ impl Analysis<'_> {
             "limit": limit,
             "format": self.format.en,
             "read_as": history.read_as,
+            "warnings": history.warnings().iter().map(|warning| &warning.en).collect::<Vec<_>>(),
             "spec": history.reading.specification.word(),
             "operations": history.operations().len(),
             "unanswered": self.indeterminate(),
@@ -227,6 +228,9 @@ impl Analysis<'_> {
         };
         writeln!(out, "{verdict}")?;
         self.write_violation(out)?;
+        for warning in history.warnings() {
+            writeln!(out, "warning: {warning}")?;
+        }
         writeln!(out, "format: {}; data type: {}", self.format, history.data_type())?;
         if !history.read_as.is_empty() {
             writeln!(out, "read as: {}", history.read_as.join(", "))?;

@@ -26,10 +26,11 @@ pub struct History {
     pub skipped_lines: usize,
     /// Whether it starts in the middle of an operation.
     pub is_excerpt: bool,
+    pub(crate) warnings: Vec<Text>,
     pub(crate) text: String,
     pub(crate) values: Values,
     pub(crate) initial: Value,
-    /// In an excerpt, each key's possible initial values.
+    /// Each key's possible initial values, if they are inferred.
     pub(crate) starts: IdMap<Value, Vec<Value>>,
     /// Grouped by object, and in invocation order within each.
     pub(crate) operations: Vec<Operation>,
@@ -84,6 +85,11 @@ impl History {
         self.operations.iter().any(Operation::observes)
     }
 
+    /// Signs of a bug that the verdict does not take into account, as sentences.
+    pub fn warnings(&self) -> &[Text] {
+        &self.warnings
+    }
+
     /// A value's text; none for nil.
     pub fn text(&self, value: Value) -> Option<&str> {
         self.values.text(value)
@@ -120,19 +126,19 @@ impl History {
         let details = [
             (keys > 1).then(|| say!("{keys} keys", "{keys} 个 key")),
             self.appends_to_lists.then_some(Text::new("appends to lists", "追加到列表")),
-            self.reading
-                .initial
-                .as_ref()
-                .map(|_| self.short(self.initial))
+            (self.initial != Value::NIL)
+                .then(|| self.short(self.initial))
                 .map(|it| say!("initially {it}", "初始值为 {it}")),
-            self.has_unknown_start()
-                .then_some(Text::new("an excerpt, so the initial value is inferred", "这是片段，初始值由读到的值推断")),
+            self.has_unknown_start().then_some(match self.is_excerpt {
+                true => Text::new("an excerpt, so the initial value is inferred", "这是片段，初始值由读到的值推断"),
+                false => Text::new("initial values inferred", "初始值由读到的值推断"),
+            }),
         ];
         details.into_iter().flatten().fold(name, |all, detail| say!("{all}, {detail}", "{all:#}，{detail:#}"))
     }
 
     pub(crate) fn has_unknown_start(&self) -> bool {
-        self.is_excerpt && self.initial == Value::NIL
+        self.reading.infers_initial() || self.is_excerpt && self.initial == Value::NIL
     }
 
     /// The key, and the element if those are independent.

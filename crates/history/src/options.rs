@@ -89,9 +89,19 @@ pub enum Nil {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
     pub specification: Specification,
-    /// The initial value of the object or of every key; none for nil.
+    /// The initial value of the object or of every key; none for nil. It can be [`Reading::INFER`].
     pub initial: Option<String>,
     pub nil: Nil,
+}
+
+impl Reading {
+    /// As the initial value, this keyword lets each register start with whatever value its first operations need.
+    pub const INFER: &str = ":infer";
+
+    /// Whether the initial value is [`Reading::INFER`].
+    pub fn infers_initial(&self) -> bool {
+        self.initial.as_deref() == Some(Reading::INFER)
+    }
 }
 
 /// What the user has said about a history. The rest is detected.

@@ -8,6 +8,11 @@ pub struct Value(u32);
 
 impl Value {
     pub const NIL: Value = Value(0);
+
+    /// Values are numbered consecutively.
+    pub(crate) fn index(self) -> usize {
+        self.0 as usize
+    }
 }
 
 /// The result of reading a whole set.

@@ -110,9 +110,17 @@ fn status(app: &AppContext, check: &Check) -> Html {
         CheckStatus::Done(opened) => html! {
             <>
                 <h2 class="narration">{ translate(opened.verdict()) }</h2>
-                <p class="small muted">{ app.text(&opened.detected) }</p>
+                { detected(&app.text(&opened.detected)) }
                 { options::otherwise(app, opened, check) }
             </>
         },
     }
+}
+
+/// The format and the data type, and the warnings on the lines after them.
+fn detected(text: &str) -> Html {
+    let paragraph = |(index, line): (usize, &str)| {
+        html! { <p class={if index == 0 { "small muted" } else { "warning" }}>{ line.to_owned() }</p> }
+    };
+    text.lines().enumerate().map(paragraph).collect()
 }

@@ -36,6 +36,11 @@ pub fn options(app: &AppContext, check: &Check) -> Html {
         reading.initial = if typed.trim().is_empty() { None } else { value(&typed)? };
         Ok(())
     });
+    let infer = on(|reading, event| {
+        let is_checked = event.target_unchecked_into::<HtmlInputElement>().checked();
+        reading.initial = is_checked.then(|| Reading::INFER.to_owned());
+        Ok(())
+    });
     let nil = on(|reading, event| {
         reading.nil =
             if event.target_unchecked_into::<HtmlInputElement>().checked() { Nil::Unknown } else { Nil::Nothing };
@@ -58,6 +63,12 @@ pub fn options(app: &AppContext, check: &Check) -> Html {
                 <input type="checkbox" checked={reading.nil == Nil::Unknown} onchange={nil} />
                 { translate(Text::new("A read of nil means “unknown”, as in Knossos", "读到 nil 表示“未知”（同 Knossos）")) }
             </label>
+            if matches!(reading.specification, Specification::Register | Specification::KeyValue) {
+                <label>
+                    <input type="checkbox" checked={reading.infers_initial()} onchange={infer} />
+                    { translate(Text::new("Infer what each key started with", "推断每个 key 的初始值")) }
+                </label>
+            }
         </fieldset>
     }
 }
@@ -67,6 +78,10 @@ pub fn otherwise(app: &AppContext, opened: &Opened, check: &Check) -> Option<Htm
     let other = opened.otherwise.clone()?;
     let value = quoted(other.initial.as_deref());
     let sentence = match opened.otherwise_violated {
+        None if other.infers_initial() => Text::new(
+            "The history is linearizable if the keys already had the values that were first read.",
+            "如果各个 key 一开始就是最先读到的值，则满足线性一致性。",
+        ),
         None => say!(
             "The history is linearizable if the initial value was {value}.",
             "如果初始值是 {value}，则满足线性一致性。"

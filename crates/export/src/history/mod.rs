@@ -41,7 +41,7 @@ pub enum Source {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Opened {
     pub reading: Reading,
-    /// Its format, unless it came from a link, and its data type.
+    /// A line with its format and its data type, then one for each warning. A link has only a data type.
     pub detected: Text,
     /// See [`History::read_as`]. Empty for a link.
     pub read_as: Vec<String>,
@@ -133,7 +133,9 @@ pub fn open_with(
     Ok(Opened {
         detected: match is_gzip.map(|is_gzip| format(&history, is_gzip)) {
             Some(format) => {
-                say!("Format: {format}. Data type: {data_type}.", "格式：{format:#}。数据类型：{data_type:#}。")
+                let first =
+                    say!("Format: {format}. Data type: {data_type}.", "格式：{format:#}。数据类型：{data_type:#}。");
+                history.warnings().iter().fold(first, |all, warning| say!("{all}\n{warning}", "{all:#}\n{warning:#}"))
             }
             None => say!("Data type: {data_type}.", "数据类型：{data_type:#}。"),
         },

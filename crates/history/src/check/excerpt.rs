@@ -1,4 +1,4 @@
-//! The check of a register whose history starts in the middle, so that its initial value is unknown.
+//! The check of a register whose initial value is unknown: in an excerpt, or in a store that was not empty.
 
 use super::{KeyReport, Verdict};
 use crate::{Action, History, Object, Operation, Value};
@@ -59,6 +59,11 @@ fn candidates(object: &Object) -> Vec<Option<String>> {
             true => base.strip_prefix(' ').map(|elements| format!("[{elements}]")),
             false => Some((*base).to_owned()),
         }));
+    }
+
+    // A failed comparison may have seen a value that appears nowhere in the history.
+    if object.has(|action| action.unexpected().is_some()) {
+        candidates.push((1..).map(|length| "?".repeat(length)).find(|text| history.values.find(text).is_none()));
     }
     candidates
 }

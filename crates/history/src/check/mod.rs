@@ -61,7 +61,7 @@ pub enum Limit {
 
 /// An object with its verdict.
 pub struct KeyReport<'a> {
-    /// In an excerpt, it has the inferred initial value.
+    /// It has the inferred initial value, if that was unknown.
     pub object: Object<'a>,
     pub verdict: Verdict,
 }
@@ -102,14 +102,19 @@ impl<'a> Report<'a> {
 impl History {
     /// Checks all objects. On one thread, `progress` receives the number of configurations explored so far.
     pub fn check(&self, limits: &Limits, progress: &dyn Fn(u64)) -> Report<'_> {
-        self.check_from(self.initial, limits, progress)
+        self.check_from(&|_| self.initial, limits, progress)
     }
 
     /// Checks in rounds with growing budgets, so that a hard object cannot starve the others. Each round starts its
     /// searches again, so only the running ones take memory.
-    pub(crate) fn check_from(&self, initial: Value, limits: &Limits, progress: &dyn Fn(u64)) -> Report<'_> {
+    pub(crate) fn check_from(
+        &self,
+        initial: &dyn Fn(&Object) -> Value,
+        limits: &Limits,
+        progress: &dyn Fn(u64),
+    ) -> Report<'_> {
         let unchecked = |object| KeyReport {
-            object: Object { initial, ..object },
+            object: Object { initial: initial(&object), ..object },
             verdict: Verdict::Undecided(Limit::Configurations),
         };
         let mut keys: Vec<KeyReport> = self.objects().map(unchecked).collect();

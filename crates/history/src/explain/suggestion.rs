@@ -3,7 +3,8 @@
 //! A hint must not hide a bug. So there is none for a value that a write could have leaked, and none to ignore reads of
 //! nil, which is what a lost write looks like.
 
-use crate::{Action, History, Limits, Nil, Operation, Options, Reading, Report, Value};
+use crate::{Action, History, Limits, Nil, Object, Operation, Options, Reading, Report, Value};
+use faultline_check::IdMap;
 
 /// Another initial value, which explains the first violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,7 +18,8 @@ impl History {
     pub fn suggestion(&self, report: &Report, limits: &Limits) -> Option<Suggestion> {
         let (key, index) = report.violation()?;
         let violating = &key.object.operations[index];
-        let is_open = self.reading.specification.is_plain_register() && self.initial == Value::NIL && !self.is_excerpt;
+        let is_open =
+            self.reading.specification.is_plain_register() && self.initial == Value::NIL && !self.has_unknown_start();
         let value = violating.found().filter(|value| is_open && *value != Value::NIL)?;
         let is_source =
             |other: &Operation| other.action.written() == Some(value) || other.action == Action::Append(value);
@@ -31,7 +33,12 @@ impl History {
         {
             return None;
         }
-        let other = self.check_from(value, limits, &|_| {});
+        if self.has_leftover_values(limits) {
+            let reading = Reading { initial: Some(Reading::INFER.to_owned()), ..self.reading.clone() };
+            return Some(Suggestion { reading, violated_line: None });
+        }
+
+        let other = self.check_from(&|_| value, limits, &|_| {});
         let remaining = other.keys.first()?.violating();
         // A read of nil that was fine before refutes the new assumption.
         let helps = |it: &Operation| {
@@ -41,6 +48,24 @@ impl History {
             reading: Reading { initial: self.text(value).map(str::to_owned), ..self.reading.clone() },
             violated_line: remaining.map(|operation| self.line_number(operation.response)),
         })
+    }
+
+    /// Whether keys have different values that nobody wrote, and the history is linearizable if they started with them.
+    fn has_leftover_values(&self, limits: &Limits) -> bool {
+        let all = || self.operations.iter().chain(&self.failed);
+        if all().any(|operation| matches!(operation.action, Action::Append(_))) {
+            return false;
+        }
+
+        let written: IdMap<Value, ()> = all().filter_map(|it| Some((it.action.written()?, ()))).collect();
+        let leftover = |object: &Object| {
+            let mut found = object.operations.iter().filter_map(Operation::found);
+            found.find(|value| !written.contains_key(value)).unwrap_or(Value::NIL)
+        };
+        let mut leftovers = self.objects().map(|object| leftover(&object)).filter(|value| *value != Value::NIL);
+        let first = leftovers.next();
+        leftovers.any(|value| Some(value) != first)
+            && self.check_from(&leftover, limits, &|_| {}).is_linearizable() == Some(true)
     }
 
     /// Whether the first violation is a read of nil, the next read has the value again, and the history is linearizable

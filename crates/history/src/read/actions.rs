@@ -55,8 +55,13 @@ impl Shape {
         })
     }
 
-    /// The key and the action of an invocation.
-    pub fn invocation(self, function: Function, event: &Event, values: &mut Values) -> Result<(Value, Action), Text> {
+    /// The key, the action and the argument of an invocation.
+    pub fn invocation<'e, 'a>(
+        self,
+        function: Function,
+        event: &'e Event<'a>,
+        values: &mut Values,
+    ) -> Result<(Value, Action, &'e Edn<'a>), Text> {
         let (key, argument) = self.split(function, event)?;
         let mut intern = |value: &Edn| values.intern(value.text().as_deref());
         let action = match (function, self.specification) {
@@ -96,7 +101,7 @@ impl Shape {
             (Function::Enqueue, _) => Action::Enqueue(intern(argument)),
             (Function::Dequeue, _) => Action::Dequeue(Value::NIL),
         };
-        Ok((values.intern(key.text().as_deref()), action))
+        Ok((values.intern(key.text().as_deref()), action, argument))
     }
 
     /// Adds what a successful response reveals to an operation, and returns the response's value. `line` gives the line

@@ -7,9 +7,10 @@ use super::event::{Entry, Event, Function, Period};
 use super::mapping::{ABSENT, Mapping};
 use super::nemesis::Nemesis;
 use super::outcome::{self, Completion};
+use super::quoting::Quoting;
 use super::record::Field;
 use super::survey::Survey;
-use super::{Cause, Format, Layout, Problem, Syntax, line_number, steps};
+use super::{Cause, Format, Layout, Problem, Syntax, line_number, lost_key, steps};
 use crate::values::Values;
 use crate::{Action, History, Operation, Options, Reading, Span, Specification, Value};
 use faultline_check::IdMap;
@@ -52,6 +53,9 @@ pub(super) struct Builder<'a> {
     has_invocations: bool,
     /// The keys that a read returned a list for.
     lists: IdMap<Value, ()>,
+    quoting: Quoting,
+    /// The operations that did not find their keys, and are not checked as reads of nil.
+    misses: Vec<usize>,
 }
 
 impl<'a> Builder<'a> {
@@ -76,6 +80,8 @@ impl<'a> Builder<'a> {
             first_orphan: None,
             has_invocations: false,
             lists: IdMap::default(),
+            quoting: Quoting::default(),
+            misses: Vec::new(),
         }
     }
 
@@ -257,7 +263,8 @@ impl<'a> Builder<'a> {
     fn push(&mut self, process: Value, event: &Event, called: u32) -> Result<usize, Text> {
         let (function, _) =
             event.function.as_ref().ok_or(Text::new("the operation's name is missing", "缺少操作名"))?;
-        let (key, action) = self.shape.invocation(*function, event, &mut self.values)?;
+        let (key, action, argument) = self.shape.invocation(*function, event, &mut self.values)?;
+        self.quoting.note_argument(action, argument, event.span, &self.values);
         let invocation = event.span;
         let response = event.span;
         self.operations.push(Operation {
@@ -279,10 +286,17 @@ impl<'a> Builder<'a> {
         if completion != Completion::Info {
             operation.response = answer.span;
         }
+        let misses_key = match completion {
+            Completion::NotFound => matches!(operation.action, Action::CompareAndSet { .. }),
+            _ => completion == Completion::Fail && answer.signals.misses_key,
+        };
+        self.misses.extend(misses_key.then_some(index));
+
         match completion {
             Completion::Ok | Completion::True => {
                 let line = || line_number(self.text, call.span.start as usize);
                 let value = self.shape.respond(operation, (call, answer), &mut self.values, line)?;
+                self.quoting.note_result(operation.action, value, answer.span, &self.values);
                 if operation.action.is_read() && matches!(value, Edn::Sequence(_)) {
                     self.lists.insert(operation.key, ());
                 }
@@ -343,6 +357,13 @@ impl<'a> Builder<'a> {
     pub fn finish(mut self, syntax: Syntax, options: &Options) -> Result<History, Problem> {
         let specification = self.shape.specification;
         let given = options.initial.clone().map(|initial| initial.filter(|_| specification.has_initial_value()));
+        if given.as_ref().and_then(Option::as_deref) == Some(Reading::INFER) && !specification.is_plain_register() {
+            let why = Text::new(
+                "a counter's initial value cannot be inferred: give it as a number",
+                "无法推断计数器的初始值：请给出具体数值",
+            );
+            return Err(Problem { offset: 0, why, cause: Cause::Text });
+        }
         if let Some((span, process)) = self.first_orphan {
             let why = without_invocation(self.values.text(process).unwrap_or_default());
             if !self.has_invocations {
@@ -366,6 +387,13 @@ impl<'a> Builder<'a> {
         self.resolve_words(given.as_ref().and_then(Option::as_deref));
         let extends_list = |it: &Operation| matches!(it.action, Action::Append(_)) && self.lists.contains_key(&it.key);
         let appends_to_lists = self.operations.iter().any(extends_list);
+
+        // A number that is appended to a string is rightly read as a string.
+        let builds_strings =
+            !appends_to_lists && self.operations.iter().any(|it| matches!(it.action, Action::Append(_)));
+        let changed_type = self.quoting.warning(self.text).filter(|_| !builds_strings);
+        let misses = self.misses.iter().map(|index| self.operations[*index]).collect();
+
         let mut has_failed = self.has_failed.into_iter();
         let failed = self.operations.extract_if(.., |_| has_failed.next() == Some(true));
         let failed = failed.filter(|operation| !operation.action.is_read()).collect();
@@ -379,6 +407,7 @@ impl<'a> Builder<'a> {
             nil_reads: 0,
             skipped_lines: 0,
             is_excerpt: self.first_orphan.is_some(),
+            warnings: Vec::new(),
             text: String::new(),
             initial: Value::NIL,
             starts: IdMap::default(),
@@ -392,6 +421,7 @@ impl<'a> Builder<'a> {
         history.resolve_nil();
         history.set_initial(given);
         history.group();
+        history.warnings = lost_key::warning(&history, misses, self.text).into_iter().chain(changed_type).collect();
         if history.has_unknown_start() {
             history.infer_starts();
         }

@@ -164,7 +164,7 @@ pub(super) fn missing(field: Field, syntax: Syntax, survey: &Survey) -> Text {
 }
 
 fn signals(record: &mut Record, survey: &mut Survey) -> Result<Signals, Text> {
-    let mut signals = Signals::default();
+    let mut signals = Signals { misses_key: record.misses_key, ..Signals::default() };
     for status in [Field::Type, Field::Outcome].map(|field| record.take(field)).into_iter().flatten() {
         let Some(word) = status.text().filter(|word| !word.is_empty()) else { continue };
         let word = word.trim_start_matches(':');
@@ -256,6 +256,10 @@ fn event<'a>(mut record: Record<'a>, is_invocation: bool, survey: &mut Survey) -
         (Some(expected), new) if is_cas => Edn::Sequence(vec![expected, new.unwrap_or_default()]),
         (None, Some(new)) if is_cas && record.omits_expected && new.members().is_none() => {
             Edn::Sequence(vec![Edn::Nil, new])
+        }
+        // `[key old new]` stands for `[key [old new]]`.
+        (None, Some(Edn::Sequence(mut parts))) if is_cas && key.is_none() && parts.len() == 3 => {
+            Edn::Sequence(vec![parts.remove(0), Edn::Sequence(parts)])
         }
         (_, value) => value.unwrap_or_default(),
     };

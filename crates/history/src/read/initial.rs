@@ -1,6 +1,6 @@
 //! The last stage of reading: the meaning of nil, the initial value, and the order of the operations.
 
-use crate::{Action, History, Nil, Operation, Value};
+use crate::{Action, History, Nil, Operation, Reading, Value};
 
 impl History {
     /// Counts the reads of nil and applies their meaning. An empty list is nil too.
@@ -36,13 +36,16 @@ impl History {
             let is_written = self.operations.iter().chain(&self.failed).any(|it| it.action.written() == Some(empty));
             (is_found(empty) && !is_written && !is_found(Value::NIL) && !self.is_excerpt).then(String::new)
         };
+        let is_inferred = given.as_ref().and_then(Option::as_deref) == Some(Reading::INFER);
+        let is_missing_empty = is_inferred && starts_empty().is_some();
         let initial = given.unwrap_or_else(starts_empty).filter(|initial| !self.appends_to_lists || initial != "[]");
-        self.initial = self.values.intern(initial.as_deref());
+        self.initial = self.values.intern(initial.as_deref().filter(|_| !is_inferred));
         self.reading.initial = initial;
         // Such a store also returns it for a deleted key.
-        if self.text(self.initial) == Some("") && self.nil_reads == 0 {
+        if (is_missing_empty || self.text(self.initial) == Some("")) && self.nil_reads == 0 {
+            let empty = self.values.intern(Some(""));
             let deletes = self.operations.iter_mut().filter(|operation| operation.action == Action::Delete);
-            deletes.for_each(|operation| operation.action = Action::Write(self.initial));
+            deletes.for_each(|operation| operation.action = Action::Write(empty));
         }
     }
 

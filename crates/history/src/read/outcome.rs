@@ -32,6 +32,8 @@ pub struct Signals {
     pub applied: Option<bool>,
     pub found: Option<bool>,
     pub has_no_end: bool,
+    /// Whether a Jepsen error says that the key does not exist, which does not change the outcome.
+    pub misses_key: bool,
 }
 
 const OK: &str = "ok okay success successful succeeded done ack acked acknowledged completed complete committed stored \
@@ -87,7 +89,7 @@ pub fn completion<'e, 'a>(
     is_false_a_result: bool,
 ) -> Result<(Completion, Option<&'e Edn<'a>>), Text> {
     use Completion::*;
-    let Signals { status, is_not_ok, error, applied, found, has_no_end } = answer.signals;
+    let Signals { status, is_not_ok, error, applied, found, has_no_end, .. } = answer.signals;
     let stated = match (status, error) {
         (Some(Fail | Info), _) if answer.is_jepsen => status,
         (Some(Fail), _) if has_no_end => status,

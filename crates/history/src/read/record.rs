@@ -65,6 +65,8 @@ pub struct Record<'a> {
     pub span: Span,
     /// Whether it has Jepsen's `f` and `type`, which define its meaning whatever else it has.
     pub is_jepsen: bool,
+    /// Whether its Jepsen error says that the key does not exist.
+    pub misses_key: bool,
     /// Whether a result that it lacks stands for nil, as an empty cell does.
     pub omits_nil: bool,
     /// The same for the expected value of a compare-and-set.
@@ -74,7 +76,14 @@ pub struct Record<'a> {
 
 impl<'a> Record<'a> {
     pub fn new(span: Span) -> Record<'a> {
-        Record { span, is_jepsen: false, omits_nil: false, omits_expected: false, fields: Default::default() }
+        Record {
+            span,
+            is_jepsen: false,
+            misses_key: false,
+            omits_nil: false,
+            omits_expected: false,
+            fields: Default::default(),
+        }
     }
 
     pub fn get(&self, field: Field) -> Option<&Edn<'a>> {

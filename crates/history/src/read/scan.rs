@@ -2,6 +2,7 @@
 //! array or in a log.
 
 use super::edn::{Edn, Reader};
+use super::lost_key::is_missing_key;
 use super::names::Part;
 use super::record::{Field, Record};
 use super::{Item, Problem, Syntax, about, json, line_number, log};
@@ -220,6 +221,7 @@ impl<'a> Scanner<'a> {
             record.set(Field::Value, reader.next()?.unwrap_or_default());
         }
         self.after_error = is_nemesis || !reader.rest().trim().is_empty();
+        record.misses_key = !is_nemesis && reader.next().ok().flatten().is_some_and(|error| is_missing_key(&error));
         self.syntax.get_or_insert(if self.in_log { Syntax::Log } else { Syntax::Text });
         Ok(Item::Record(record))
     }

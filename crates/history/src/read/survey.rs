@@ -2,6 +2,7 @@
 
 use super::edn::Edn;
 use super::event::{Function, is_event_type};
+use super::lost_key::is_missing_key;
 use super::mapping::{ABSENT, IGNORE, Mapping};
 use super::names::{Part, is_descriptive};
 use super::outcome::Completion;
@@ -66,6 +67,8 @@ impl<'m> Survey<'m> {
             name.name() == Some("type") && matches!(value.name(), Some("invoke" | "ok" | "fail" | "info"))
         };
         record.is_jepsen = has("f") && entries.iter().any(is_typed);
+        record.misses_key = record.is_jepsen
+            && entries.iter().any(|(name, value)| name.name() == Some("error") && is_missing_key(value));
         self.latest.clear();
         self.records += 1;
         self.add(&mut record, entries, Part::Whole);

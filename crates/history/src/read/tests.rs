@@ -1,8 +1,9 @@
 mod harnesses;
+mod warnings;
 
 use super::*;
 use crate::testing::{Kind, Workload};
-use crate::{Fault, Limits, Nil};
+use crate::{Fault, Limits, Nil, Reading};
 
 const LIMITS: Limits = Limits { configurations: 1_000_000, bytes: 1 << 28, threads: 1, decides_all: false };
 
@@ -415,4 +416,31 @@ fn a_boxed_error_names_its_line() {
     let bad_line = BadLine { number: 3, why: Text::new("no operation", "没有操作") };
     let error: Box<dyn std::error::Error + Send + Sync> = bad_line.into();
     assert_eq!(error.to_string(), "line 3: no operation");
+}
+
+#[test]
+fn a_compare_and_set_may_list_its_key_with_its_values() {
+    let swap = "0 :invoke :write [x a]\n0 :ok :write [x a]\n0 :invoke :cas [x a b]\n0 :ok :cas [x a b]\n";
+    assert!(holds(&format!("{swap}0 :invoke :read [x nil]\n0 :ok :read [x b]")));
+    assert!(!holds(&format!("{swap}0 :invoke :read [x nil]\n0 :ok :read [x a]")));
+    assert!(holds(r#"{"op": "cas", "value": ["x", null, 1], "start": 1, "end": 2}"#));
+    assert!(!holds(r#"{"op": "cas", "value": ["x", 0, 1], "start": 1, "end": 2}"#));
+}
+
+#[test]
+fn each_key_has_one_inferred_initial_value() {
+    let options = Options { initial: Some(Some(Reading::INFER.to_owned())), ..Options::default() };
+    let used = "0 :invoke :read [x nil]\n0 :ok :read [x a]\n0 :invoke :read [y nil]\n0 :ok :read [y b]\n";
+    for (rest, line) in [
+        ("0 :invoke :read [z nil]\n0 :ok :read [z nil]", None),
+        ("0 :invoke :setnx [z 1]\n0 :ok :setnx [z false]", None),
+        ("0 :invoke :delete x\n0 :ok :delete x\n0 :invoke :read [x nil]\n0 :ok :read [x \"\"]", None),
+        ("0 :invoke :read [x nil]\n0 :ok :read [x b]", Some(6)),
+        ("0 :invoke :write [z 1]\n0 :ok :write [z 1]\n0 :invoke :read [z nil]\n0 :ok :read [z 2]", Some(8)),
+    ] {
+        assert_eq!(violation(&read_with(&format!("{used}{rest}"), &options)), line, "{rest}");
+    }
+
+    let counter = History::read("0 :invoke :incr 1\n0 :ok :incr 5".to_owned(), &options);
+    assert!(counter.is_err_and(|bad| bad.why.en.contains("cannot be inferred")));
 }
