@@ -15,7 +15,7 @@ const timeout = 120_000;
 let browser, server;
 let site = process.env.FAULTLINE_SITE;
 before(async () => {
-  browser = await launch();
+  browser = await launch({ reducedMotion: "reduce" });
   if (site) return;
   server = await serve();
   site = server.url;

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { address } from "./lib/laboratory.mjs";
-import { inLive, menuItem, node, nodesWith, phone, pointAt, tool, watchUntil } from "./lib/live.mjs";
+import { inLive, menuItem, node, nodesWith, phone, pointAt, tap, tool, watchUntil } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const visiting = (...given) => inLive(browser, site, ...given);
@@ -27,10 +27,10 @@ test("one click elects a new Raft leader, and the address replays the election",
 test("three taps queue two clients for a ZooKeeper lock and crash its holder", () =>
   visiting("1/zookeeper-lock-sandbox", async (page) => {
     for (const client of ["c2", "c3"]) {
-      await tool(page, "Queue a client").tap();
+      await tap(tool(page, "Queue a client"));
       await watchUntil(page, node(client, "Waiting"));
     }
-    await tool(page, "Crash the holder").tap();
+    await tap(tool(page, "Crash the holder"));
     await page.locator(node("c1", "Crashed")).waitFor();
 
     await watchUntil(page, node("c2", "Holder"));
@@ -47,10 +47,10 @@ test("one click adds a server to the ring, which takes a quarter of the keys", (
 
 test("three taps block two-phase commit", () =>
   visiting("1/2pc-sandbox", async (page) => {
-    await tool(page, "Place an order").tap();
+    await tap(tool(page, "Place an order"));
     await watchUntil(page, node("p1", "locked by order 1"));
     await pointAt(page.locator(node("c")), phone);
-    await menuItem(page, "Crash").tap();
+    await tap(menuItem(page, "Crash"));
 
     for (const database of ["p1", "p2"]) await watchUntil(page, node(database, "Blocked"));
     await watchUntil(page, ".live-status.is-unmet #explain");

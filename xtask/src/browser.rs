@@ -1,4 +1,4 @@
-//! What the browser tests need: Node with its packages, Chromium, and fonts for both languages.
+//! What the browser tests need: Node with its packages, the browsers, and fonts for both languages.
 
 use crate::files;
 use crate::process::{Outcome, command, find, output, root, run, say};
@@ -11,6 +11,8 @@ use std::process::Command;
 const NODE_MIN: (u32, u32) = (18, 19);
 const NODE_WITH_TIMEOUT: (u32, u32) = (20, 11);
 const TEST_TIME_MS_MAX: u32 = 1_200_000;
+/// What the blog tests need from conda-forge. Astro needs a newer Node than the other tests.
+const GENERATOR_PACKAGES: [&str; 3] = ["nodejs=24", "hugo=0.162", "mkdocs=1.6"];
 /// The headless shell comes first: it opens a new profile, as every test does, in half the time.
 const CHROMIUM_NAMES: [&str; 6] =
     ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "chrome"];
@@ -94,6 +96,13 @@ pub fn missing_packages() -> Vec<&'static str> {
     packages
 }
 
+/// Firefox's Debian package, unless `tests/browser/lib/firefox.mjs` will find the browser.
+pub fn missing_firefox() -> Option<&'static str> {
+    let is_found =
+        env::var_os("FAULTLINE_FIREFOX").is_some() || find("firefox").or_else(|| find("firefox-esr")).is_some();
+    (!is_found).then_some("firefox-esr")
+}
+
 fn node() -> Option<Node> {
     find("npm")?;
     let program = find("node")?;
@@ -121,7 +130,27 @@ pub fn install_node_packages() -> Outcome {
 
 /// Installs the site generators and the language server with which the npm package is tested.
 pub fn install_generators() -> Outcome {
+    install_generator_programs()?;
     install_locked(&folder().join("generators"))
+}
+
+/// The tests put these programs first on their PATH.
+fn install_generator_programs() -> Outcome {
+    let prefix = root().join(".tools/generators");
+    let installed = prefix.join(".installed-packages");
+    let wanted = GENERATOR_PACKAGES.join(" ");
+    if files::read_text(&installed).is_ok_and(|earlier| earlier == wanted) {
+        return Ok(());
+    }
+    let Some(micromamba) = find("micromamba") else {
+        say(&format!("There is no micromamba, so the blog tests need these on the PATH: {wanted}"));
+        return Ok(());
+    };
+
+    say(&format!("Installing {wanted} from conda-forge"));
+    let options = ["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"];
+    run(command(micromamba).args(options).arg(&prefix).args(GENERATOR_PACKAGES))?;
+    files::write(&installed, wanted)
 }
 
 /// Runs `npm ci` in a folder if its lock file has changed since the last install.

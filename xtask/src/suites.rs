@@ -71,7 +71,10 @@ pub const AREAS: &[Area] = &[
         name: "searches",
         tests: Tests::Browser(&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]),
     },
-    Area { name: "programs", tests: Tests::Browser(&["catalogue-programs", "databases", "editor", "programs"]) },
+    Area {
+        name: "programs",
+        tests: Tests::Browser(&["catalogue-programs", "databases", "editor", "editor-input", "programs"]),
+    },
     Area {
         name: "sharing",
         tests: Tests::Browser(&["embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
@@ -79,6 +82,7 @@ pub const AREAS: &[Area] = &[
     Area {
         name: "pages",
         tests: Tests::Browser(&[
+            "backup",
             "chapter-phone",
             "chapters",
             "front",
@@ -86,11 +90,13 @@ pub const AREAS: &[Area] = &[
             "interview",
             "manual",
             "pages",
+            "redeploy",
             "scroll",
         ]),
     },
     Area { name: "tools", tests: Tests::Browser(&["history", "shop"]) },
-    Area { name: "npm", tests: Tests::Browser(&["package", "package-plugins"]) },
+    Area { name: "npm", tests: Tests::Browser(&["package", "package-action", "package-blogs", "package-plugins"]) },
+    Area { name: "browsers", tests: Tests::Browser(&["firefox", "older-browsers"]) },
     Area { name: "benchmarks", tests: Tests::Measured },
 ];
 
@@ -114,6 +120,11 @@ pub fn files(folder: &str, names: &[&str]) -> Outcome<Vec<PathBuf>> {
 /// Whether one of these files tests the npm package.
 pub fn need_package(files: &[PathBuf]) -> bool {
     files.iter().filter_map(|file| file.file_name()).any(|name| name.to_string_lossy().starts_with("package"))
+}
+
+/// Whether one of these files runs in Firefox.
+pub fn need_firefox(files: &[PathBuf]) -> bool {
+    files.iter().any(|file| file.ends_with(format!("firefox{SUFFIX}")))
 }
 
 #[cfg(test)]

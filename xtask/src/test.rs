@@ -82,6 +82,9 @@ impl Selection {
         if self.modules.contains(&SLOW) {
             missing.extend(servers::missing_packages());
         }
+        if suites::need_firefox(&self.files) {
+            missing.extend(browser::missing_firefox());
+        }
         packages::install(&missing)?;
 
         // These need npm, which may only just have been installed.

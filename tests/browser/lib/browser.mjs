@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { chromium } from "playwright-core";
 import { isBenchmark } from "./benchmark.mjs";
 import { instantRenders } from "./clock.mjs";
+import { isFirefox, launchFirefox } from "./firefox.mjs";
 import { freshProfile, reusedProfile } from "./profiles.mjs";
 import { TIMEOUT_MS, trackWork } from "./wait.mjs";
 
@@ -19,8 +20,9 @@ function program() {
   return found;
 }
 
-/** Starts Chromium; one per test file is enough. Close it in `after`. */
-export function launch({ args = [] } = {}) {
+/** Starts Chromium or Firefox; one per test file is enough. Close it in `after`. */
+export function launch({ args = [], reducedMotion } = {}) {
+  if (isFirefox) return launchFirefox(reducedMotion);
   return chromium.launch({
     executablePath: program(),
     args: [
@@ -92,7 +94,7 @@ export async function open(browser, url, { origins = [], clock = instantRenders,
   listen("requestfailed", (request) => {
     // Leaving a page ends what it was still loading; that is nobody's mistake.
     const reason = request.failure()?.errorText;
-    if (reason !== "net::ERR_ABORTED") complaints.push(`A request failed (${reason}): ${request.url()}`);
+    if (!["net::ERR_ABORTED", "NS_BINDING_ABORTED"].includes(reason)) complaints.push(`A request failed (${reason}): ${request.url()}`);
   });
   listen("response", (response) => {
     if (response.status() >= 400) complaints.push(`${response.status()} for ${response.url()}`);

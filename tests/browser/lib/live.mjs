@@ -1,9 +1,14 @@
 // Playing in Live. The clock runs only while a test watches, so a slow machine cannot make a click miss its moment.
 
+import { isFirefox } from "./firefox.mjs";
 import { laboratory } from "./laboratory.mjs";
 import { FAST_FRAME_MS, paceFrames } from "./wait.mjs";
 
-export const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+// Over BiDi, Playwright's taps do nothing, so in Firefox the phone has a mouse.
+export const phone = { viewport: { width: 390, height: 844 }, hasTouch: !isFirefox, isMobile: true };
+
+/** @param {import("playwright-core").Locator} locator */
+export const tap = (locator) => (phone.hasTouch ? locator.tap() : locator.click());
 
 /** Runs `use` on a link as a new visitor, with the clock held. The page must log no error. */
 export async function inLive(browser, site, link, use, options = {}) {
