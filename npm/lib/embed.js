@@ -1,9 +1,8 @@
-// What both Markdown plugins do: make the embed of a block or a link, and copy the files that it loads (docs/npm.md).
+// What every plugin does: make the embed of a block or a link (docs/npm.md).
 
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { capture } from "./command.js";
+import { unescaped } from "./html.js";
+import { FOLDER, textOf } from "./site.js";
 
 /**
  * @typedef {object} Options
@@ -16,13 +15,8 @@ import { capture } from "./command.js";
 /** @typedef {{ type: "element", tagName: string, properties: Record<string, string>, children: Element[] }} Element A hast element. */
 /** @typedef {{ path?: string, source: string }} Document The Markdown that is being rendered, and the file that it is from. */
 
-/** Not `faultline`, which may hold the site archive. */
-const FOLDER = "faultline-embed";
-const MARKER = "generated.txt";
-const SITE = fileURLToPath(new URL("../site/", import.meta.url));
-
-/** @param {string} path */
-const textOf = (path) => (existsSync(path) ? readFileSync(path, "utf8") : undefined);
+/** What the command line says of a document whose fence it does not take for marked. */
+const UNMARKED = "faultline: there is no design in ";
 
 /**
  * @param {string} tagName
@@ -31,22 +25,6 @@ const textOf = (path) => (existsSync(path) ? readFileSync(path, "utf8") : undefi
  * @returns {Element}
  */
 const element = (tagName, properties, ...children) => ({ type: "element", tagName, properties, children });
-
-/** @param {string} publicDir */
-function copySite(publicDir) {
-  const folder = join(publicDir, FOLDER);
-  // The index names the other files by their hashes.
-  if (textOf(join(folder, "index.html")) === textOf(join(SITE, "index.html"))) return;
-  if (existsSync(folder) && !existsSync(join(folder, MARKER))) {
-    throw new Error(`faultline: ${folder} was not made by this plugin. Move it away, or set the option publicDir.`);
-  }
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, MARKER), "The Faultline plugin replaces this folder when it is updated.\n");
-  cpSync(SITE, folder, { recursive: true, filter: (path) => path !== join(SITE, "index.html") });
-  // Last, so that an interrupted copy is repeated.
-  cpSync(join(SITE, "index.html"), join(folder, "index.html"));
-}
 
 /**
  * How many lines of its file precede the source: generators remove the front matter.
@@ -58,9 +36,6 @@ function linesBefore({ path, source }) {
   return Math.max(linesUpTo(file) - linesUpTo(body), 0);
 }
 
-/** @param {string} text */
-const unescaped = (text) => text.replace(/&(lt|gt|quot|#39|apos|amp);/g, (_, name) => ({ lt: "<", gt: ">", quot: '"', amp: "&" })[/** @type {"lt"} */ (name)] ?? "'");
-
 /**
  * A link with this key, unless it has it already or there is no value.
  * @param {string} link
@@ -69,26 +44,16 @@ const unescaped = (text) => text.replace(/&(lt|gt|quot|#39|apos|amp);/g, (_, nam
  */
 const withDefault = (link, key, value) => (value && !new RegExp(`[?&]${key}=`).test(link) ? link.replace(/\?|$/, `?${key}=${value}&`).replace(/&$/, "") : link);
 
-/**
- * Whether a fence's info string may mark a design. The command line reads the rest of it.
- * @param {string} info
- */
-export function isDesign(info) {
-  const [language, ...words] = info.toLowerCase().split(/[\s{}]+/);
-  return ["python", "py"].includes(language) && words.some((word) => word.split("?")[0] === "faultline");
-}
-
 export class Embedder {
   #root;
   #lang;
 
   /** @param {Options} options */
-  constructor({ publicDir = "public", base = "/", site, lang }) {
+  constructor({ base = "/", site, lang, keepCode }) {
     if (lang && !["en", "zh"].includes(lang)) throw new Error(`faultline: the option lang is "en" or "zh", not ${JSON.stringify(lang)}.`);
-    // Now, because a generator may copy its public folder before it renders a page.
-    if (!site) copySite(publicDir);
     this.#root = `${(site ?? `${base.replace(/\/$/, "")}/${FOLDER}`).replace(/\/$/, "")}/`;
     this.#lang = lang;
+    this.keepsCode = keepCode !== false;
   }
 
   /** The URL of the script that defines the element. */
@@ -97,17 +62,22 @@ export class Embedder {
   }
 
   /**
+   * The embed of a marked block, or nothing for any other. The command line decides which it is, as it does for `explore`.
    * Throws if the block does not compile, or is marked `fails` and has no counterexample.
    * @param {{ info: string, code: string, line: number }} block `line` is that of its opening fence.
    * @param {Document} document
    */
   ofBlock({ info, code, line }, document) {
+    if (!/faultline/i.test(info)) return undefined;
+
     const name = /\.(mdx?|markdown)$/i.test(document.path ?? "") ? `${document.path}` : "document.md";
     const fence = "~".repeat(3 + Math.max(0, ...(code.match(/~+/g) ?? []).map((run) => run.length)));
     const text = `${"\n".repeat(linesBefore(document) + line - 1)}${fence}${info}\n${code.replace(/\n$/, "")}\n${fence}\n`;
+
     const embed = this.#of(name, new Map([[name, text]]));
-    if (typeof embed === "string") throw new Error(embed.trim());
-    return embed;
+    if (typeof embed !== "string") return embed;
+    if (embed.startsWith(UNMARKED)) return undefined;
+    throw new Error(embed.trim());
   }
 
   /**

@@ -1,79 +1,117 @@
-// The npm package's Markdown plugins, in real site generators.
+// The npm package's plugins, in each Markdown renderer. package-blogs.test.mjs builds whole blogs with them.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { launch, open } from "./lib/browser.mjs";
-import { execute, payments, project } from "./lib/package.mjs";
-import { serve } from "./lib/server.mjs";
+import { block, execute, post, project } from "./lib/package.mjs";
+import { dist, filesIn } from "./lib/server.mjs";
 
-const TITLE = "<img src=x onerror=alert(1)> {{ 6 * 7 }} & 'twice'?";
-const post = `${payments.replace("Does a retry charge the order twice?", TITLE)}
-<https://example.org/faultline/#1/2pc?seed=7&crash=c@12ms>
+const own = await project("renderers", {});
 
-A link [in a sentence](https://example.org/faultline/#1/2pc) stays, as does one to something else:
+const inAstro = (processor, from) => `import { ${processor} } from "${from}";
+  import faultline from "faultline/astro";
+  const processor = ${processor}();
+  faultline(options).hooks["astro:config:setup"]({ config: { base: "/", publicDir: new URL("public/", import.meta.url), markdown: { processor } } });
+  const renderer = await processor.createRenderer({ syntaxHighlight: false });
+  const render = async (text) => (await renderer.render(text)).code;`;
 
-[other](https://example.org/#1/nothing-of-ours)
-`;
+const inHexo = (renderer) => `import Hexo from "hexo";
+  import faultline from "faultline/hexo";
+  import { fileURLToPath } from "node:url";
+  const hexo = new Hexo(process.cwd(), { silent: true });
+  await hexo.init();
+  await hexo.loadPlugin(fileURLToPath(import.meta.resolve("${renderer}")));
+  faultline(hexo, options);
+  const render = async (content) => (await hexo.post.render(null, { content, engine: "md" })).content;`;
 
-const generators = {
-  astro: {
-    post: "src/pages/post.md",
-    built: "dist",
-    under: "/",
-    page: "post/",
-    files: { "astro.config.mjs": 'import faultline from "faultline/remark";\nexport default { markdown: { remarkPlugins: [faultline] } };\n' },
-  },
-  vitepress: {
-    post: "post.md",
-    built: ".vitepress/dist",
-    under: "/blog/",
-    page: "post.html",
-    files: {
-      ".vitepress/config.mjs": 'import faultline from "faultline/markdown-it";\nexport default { base: "/blog/", markdown: { config: (md) => md.use(faultline) } };\n',
-      "index.md": "[Read the post](post.md)\n",
-    },
-  },
+/** Scripts that define `render`, given `options`. */
+const renderers = {
+  "Astro with Sätteri": inAstro("satteri", "@astrojs/markdown-satteri"),
+  "Astro with remark": inAstro("unified", "@astrojs/markdown-remark"),
+  "Hexo with marked": inHexo("hexo-renderer-marked"),
+  "Hexo with markdown-it": inHexo("hexo-renderer-markdown-it"),
+  VitePress: `import { createMarkdownRenderer } from "vitepress";
+    import faultline from "faultline/markdown-it";
+    const md = await createMarkdownRenderer(".", { highlight: () => "", config: (md) => md.use(faultline, options) });
+    const render = async (text) => md.render(text);`,
 };
 
-let browser;
-before(async () => (browser = await launch()));
-after(() => browser?.close());
+/** The HTML of each text, or its error. */
+async function renderAll(renderer, texts, options = {}) {
+  const script = `const options = ${JSON.stringify(options)};
+    ${renderers[renderer]}
+    for (const text of ${JSON.stringify(texts)}) console.log(JSON.stringify(await render(text).catch(String)));`;
+  await own.write("render.js", script);
 
-for (const [name, { post: path, built, under, page: address, files }] of Object.entries(generators)) {
-  test(`${name}: blocks and a link become embeds with pictures, and a wrong block fails the build on its line`, async () => {
-    const blog = await project(name, { ...files, [path]: post, "public/favicon.ico": "" });
-    const build = await blog.tool(name, "build");
-    assert.equal(build.code, 0, build.output + build.complaint);
-    const site = await serve({ root: join(blog.folder, built), under, policy: null, files: { "/favicon.ico": "" } });
+  const { code, output, complaint } = await own.tool("node", "render.js");
+  assert.equal(code, 0, complaint);
+  return output.trim().split("\n").map((line) => JSON.parse(line));
+}
 
-    // A generator with a router must load the element's script after a navigation too.
-    const visit = await open(browser, site.url + (files["index.md"] ? "" : address), { reducedMotion: "reduce" });
-    const { page } = visit;
-    if (files["index.md"]) await page.getByRole("link", { name: "Read the post" }).click();
-    const first = page.locator("fault-line").first();
-    await first.scrollIntoViewIfNeeded();
-    await first.getByRole("button", { name: /^Play/ }).click();
-    const run = first.frameLocator("iframe");
-    await run.locator(".is-violated").first().waitFor();
-    await run.getByText(TITLE).first().waitFor();
-    assert.deepEqual([await page.locator("fault-line").count(), await page.locator("pre").count(), await page.locator("a[href*='example.org']").count()], [3, 2, 2]);
-    visit.assertQuiet();
-    await visit.close();
+const embedsIn = (html) => [...html.matchAll(/<fault-line src="[^#]*#([^"]*)/g)].map(([, link]) => link.replace(/&(amp|#38|#x26);/g, "&"));
+const nested = (first, others) => first + block("python faultline").trimEnd().replaceAll("\n", `\n${others}`) + "\n";
 
-    const scriptless = await browser.newPage({ javaScriptEnabled: false });
-    await scriptless.goto(site.url + address);
-    const pictures = await scriptless.locator("fault-line img").evaluateAll((all) => all.map(({ alt, naturalWidth }) => [alt, naturalWidth > 0]));
-    assert.ok(pictures.length === 3 && pictures.every(([, isDrawn]) => isDrawn) && pictures[0][0].includes(TITLE), `${pictures}`);
-    assert.ok(site.has(new URL(await scriptless.locator("fault-line a").last().getAttribute("href"), site.url).href));
-    await scriptless.close();
-    await site.close();
+const marked = [
+  "faultline",
+  "python3 faultline",
+  "python,faultline",
+  "python:faultline",
+  "python:line-numbers faultline",
+  "py{2} [a.py] Faultline",
+  "{ .python .faultline }",
+  "python {faultline=true}",
+  'python {class="wide faultline"}',
+  'python title="it fails here" faultline',
+].map(block);
+const contained = [nested("> ", "> "), nested("- ", "  "), nested("1. a\n   - b\n\n     ", "     ")];
+const unmarked = [
+  ...['python title="a faultline b"', "python [faultline]", "python title=faultline"].map(block),
+  `~~~~md\n${block("python faultline")}~~~~\n`,
+  `<!--\n${block("python faultline")}-->\n`,
+];
 
-    await blog.write(path, post.replace("=on", "=on fails"));
-    const { code, output, complaint } = await blog.tool(name, "build");
-    assert.ok(code !== 0 && (output + complaint).includes("post.md:40: the block is marked `fails`"), output + complaint);
+for (const renderer of Object.keys(renderers)) {
+  test(`${renderer}: every form of a marked fence gives the same embed, and no other fence gives one`, async () => {
+    const texts = [...marked, ...contained, ...unmarked];
+    const [usual, wrong, ...pages] = await renderAll(renderer, [block("python faultline"), `Text\n\n${block("rust faultline")}`, ...texts]);
+
+    assert.equal(embedsIn(usual).length, 1, usual);
+    assert.match(wrong, /document\.md:3: /);
+    for (const [index, text] of texts.entries()) {
+      const html = pages[index];
+      assert.doesNotMatch(html, /^Error|hexoPostRender/);
+      assert.deepEqual(embedsIn(html), unmarked.includes(text) ? [] : embedsIn(usual), text);
+      if (contained.includes(text)) assert.match(html, /<\/fault-line>[^]*<\/(li|blockquote)>/);
+    }
+  });
+
+  test(`${renderer}: the options apply`, async () => {
+    const [html] = await renderAll(renderer, [post], { site: "https://example.com/lab", lang: "zh", keepCode: false });
+
+    assert.equal(html.match(/<fault-line src="https:\/\/example.com\/lab\/index.html#1\/[\w-]+\?lang=zh/g)?.length, 3, html);
+    assert.doesNotMatch(html, /<pre/);
   });
 }
+
+test("an embed shows the steps, unless its link names a picture or a sandbox", async () => {
+  const links = ["1/2pc-all-yes", "1/2pc-all-yes?picture=live", "1/raft-sandbox"];
+  const pages = await renderAll("VitePress", links.map((link) => `<https://example.org/#${link}>`));
+
+  assert.deepEqual(pages.flatMap(embedsIn), ["1/2pc-all-yes?picture=steps", "1/2pc-all-yes?picture=live", "1/raft-sandbox"]);
+});
+
+test("neither the package's site nor the whole site has a Markdown file, which a generator would compile", async () => {
+  for (const site of [join(own.folder, "node_modules/faultline/site"), dist]) {
+    assert.deepEqual((await filesIn(site)).filter((file) => file.endsWith(".md")), []);
+  }
+});
+
+test("the README's npx command prints Faultline's help", async () => {
+  const [command] = /^npx .*--help$/m.exec(await readFile(join(own.folder, "node_modules/faultline/README.md"), "utf8"));
+
+  assert.equal((await own.tool("sh", "-c", command)).output, (await own.faultline(["--help"])).output);
+});
 
 test("plain markdown-it takes the options, and a folder that is not the plugin's own is left alone", async () => {
   const render = (options) => `import MarkdownIt from "markdown-it";

@@ -15,6 +15,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 const WORKER_FILES: [&str; 3] = ["worker.js", "worker_bg.wasm", WORKER_LOADER];
+const TUTORIALS: [&str; 2] = ["playground.md", "playground.zh.md"];
 /// Where `index.html` has the URL of the source code.
 const SOURCE_META: &str = "id=\"faultline-source\" content=";
 /// Says that the site has static pages.
@@ -36,6 +37,8 @@ pub fn trunk_hook() -> Outcome {
 }
 
 pub fn finish(staging: &Path, edition: Edition) -> Outcome {
+    rename_tutorials(staging)?;
+
     let worker = gather_worker(staging)?;
     if edition != Edition::Development {
         let page = || {
@@ -74,6 +77,12 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
 
 pub fn write_manual(site: &Path) -> Outcome {
     run(Program::Manual.command().arg(root()).arg(site).args(source::url()?))
+}
+
+/// A blog's generator would compile a `.md` file among its static files as a page, and Trunk cannot rename a copy.
+fn rename_tutorials(staging: &Path) -> Outcome {
+    let tutorials = TUTORIALS.map(|name| staging.join(name));
+    tutorials.iter().try_for_each(|file| files::rename(file, &file.with_extension("txt")))
 }
 
 /// The worker's files name each other by relative URLs, so they can move together.
