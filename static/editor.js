@@ -7,8 +7,10 @@
 
 import * as cm from "./vendor/codemirror.js";
 import { assistance } from "./editor/assistance.js";
+import { repairComposition } from "./editor/composition.js";
 import "./editor/help.js";
 import { decorate, marksField, readMarks, setMarks, wrapIndentation } from "./editor/marks.js";
+import { requestPersistence } from "./editor/persistence.js";
 import { element, language } from "./editor/reference.js";
 import { sheet } from "./editor/style.js";
 
@@ -25,6 +27,8 @@ const KEYS = [
   { text: ")", en: "Right parenthesis", zh: "右圆括号" },
   { text: "[", en: "Left bracket", zh: "左方括号" },
   { text: "]", en: "Right bracket", zh: "右方括号" },
+  { text: ".", en: "Full stop", zh: "英文句点" },
+  { text: ",", en: "Comma", zh: "英文逗号" },
   { text: ":", en: "Colon", zh: "冒号" },
   { text: '"', en: "Quotation mark", zh: "双引号" },
   { text: "=", en: "Equals sign", zh: "等号" },
@@ -61,9 +65,12 @@ const editing = [
   cm.bracketMatching(),
   assisting.of([]),
   cm.EditorView.domEventHandlers({
-    // The browser would carry the colour of the replaced text over in a style attribute, which the CSP forbids.
+    // The browser would carry the colour of replaced or split text over in a style attribute, which the CSP forbids.
     beforeinput({ inputType, data }, view) {
-      if (inputType !== "insertText" || data === null || view.state.selection.main.empty) return false;
+      if (inputType !== "insertText" || data === null) return false;
+      // A lone line break is a phone's Enter, which CodeMirror indents.
+      const hasLines = data.length > 1 && /[\r\n]/.test(data);
+      if (view.state.selection.main.empty && !hasLines) return false;
       view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
       return true;
     },
@@ -154,6 +161,7 @@ class Editor extends HTMLElement {
   constructor() {
     super();
     this.addEventListener("change", () => this.#load());
+    this.addEventListener("input", requestPersistence);
   }
 
   connectedCallback() {
@@ -198,7 +206,7 @@ class Editor extends HTMLElement {
       extensions: [
         extensions,
         this.dataset.wrap === "off" ? [] : wrapping,
-        readOnly ? viewing : editing,
+        readOnly ? viewing : [editing, repairComposition()],
         naming.of([]),
         cm.EditorView.updateListener.of((it) => it.docChanged && this.#store()),
       ],

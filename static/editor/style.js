@@ -71,7 +71,7 @@ sheet.replaceSync(`
 
 .keys { display: none; flex: none; overflow-x: auto; border-top: 1px solid var(--hair); background: var(--panel); }
 .keys button {
-  flex: 1 0 28px; height: 44px; padding: 0; border: 0; background: none; color: var(--ink); touch-action: manipulation;
+  flex: 1 0 24px; height: 44px; padding: 0; border: 0; background: none; color: var(--ink); touch-action: manipulation;
   font: 1.125rem ui-monospace, "SF Mono", Menlo, Consolas, monospace;
 }
 .keys button:active { background: var(--hair); }

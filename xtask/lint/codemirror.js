@@ -1,4 +1,7 @@
 // The entry module of static/vendor/codemirror.js: the parts of CodeMirror that static/editor.js and static/editor use.
+//
+// @codemirror/view 6.44.3 drops a line break outside the viewport when input adds several lines to the DOM. Run
+// tests/browser/editor-input.test.mjs before upgrading it.
 
 export { acceptCompletion, autocompletion } from "@codemirror/autocomplete";
 export {

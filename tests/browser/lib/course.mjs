@@ -11,12 +11,12 @@ export const phone = { viewport: { width: 390, height: 760 }, hasTouch: true, is
 /**
  * Runs `act` on a page of the site in an empty profile, and asserts that the page did not complain.
  * @param {string} path
- * @param {(page: import("playwright-core").Page) => Promise<unknown>} act
+ * @param {(page: import("playwright-core").Page, complaints: string[]) => Promise<unknown>} act
  */
 export async function studying(path, act, options = {}) {
   const visit = await open(browser, site.url + path, { reducedMotion: "reduce", warm: site.url, picture: null, ...options });
   try {
-    await act(visit.page);
+    await act(visit.page, visit.complaints);
     visit.assertQuiet();
   } finally {
     await visit.close();
