@@ -158,11 +158,46 @@
     return parts.filter(isNamed).flatMap(whole);
   }
 
+  let isReloading = false;
+  let hasUserText = false;
+  for (const type of ["input", "paste", "drop"]) addEventListener(type, () => (hasUserText = true), { capture: true });
+
+  /** After a file has failed to load: if a deployment has replaced it, reloads the page or offers to. */
+  async function recover(file, isEssential = true) {
+    if (!glue) return;
+    const index = await fetch(new URL(".", keeper), { cache: "no-cache" }).then((response) => response.text()).catch(() => "");
+    const hash = /-[0-9a-f]{8,}/.exec(file)?.[0] ?? "";
+    if (isReloading || !index.includes("faultline-module") || index.includes(hash)) return;
+
+    // A cache may serve the old page again, so one reload never leads to another.
+    const isFirstLoad = /navigate|back_forward/.test(performance.getEntriesByType("navigation")[0]?.type);
+    isReloading = isEssential && isFirstLoad && !hasUserText;
+    if (isReloading) return location.reload();
+    await parsed;
+    offerReload();
+  }
+
+  function offerReload() {
+    if (document.getElementById("updated")) return;
+    const [sentence, label] = /^zh/.test(root.lang)
+      ? ["Faultline 已更新。请先复制尚未保存的文本，再刷新页面。", "刷新"]
+      : ["Faultline has been updated. Copy any unsaved text, then reload.", "Reload"];
+    const button = Object.assign(document.createElement("button"), { className: "button", textContent: label, onclick: () => location.reload() });
+    const notice = Object.assign(document.createElement("p"), { id: "updated" });
+    notice.setAttribute("role", "alert");
+    notice.append(sentence, button);
+    document.getElementById("failure")?.remove();
+    // A modal dialog would cover it.
+    (document.querySelector("dialog[open]") ?? document.body).prepend(notice);
+  }
+
   let styles;
   /** Loads the style sheets that the front page does without; resolves once each has come or failed. */
   function styled() {
     const template = document.getElementById("later-styles");
-    const settled = (link) => new Promise((resolve) => (link.onload = link.onerror = resolve));
+    const settled = (link) => new Promise((resolve) => (link.onload = link.onerror = resolve)).then(({ type }) => {
+      if (type === "error") recover(link.getAttribute("href"));
+    });
     styles ??= Promise.all([...template.content.querySelectorAll("link")].map(settled));
     template?.replaceWith(template.content);
     return styles;
@@ -276,17 +311,20 @@
         // The browser may draw between the making of modules and what runs in them.
         await new Promise((resolve) => setTimeout(resolve));
       } catch {
+        recover(wasm);
         return false;
       }
       // All of the page has come: it is kept for times without a network; frames keep nothing.
       if (self === top && parts.length && needed === parts) keepers?.register(keeper).catch(() => {});
       return true;
     },
+    reportFailure: (file) => void recover(file, false),
     loadNow(number, rest) {
       styled();
       try {
         for (const part of whole(parts[number])) insist(part, rest);
       } catch (error) {
+        recover(wasm);
         throw Object.assign(new Error(error.message), { name: "MissingPart" });
       }
     },
@@ -295,7 +333,7 @@
 
   // Whatever goes wrong, the visitor reads a sentence and not an empty page.
   function fail(english, chinese, error) {
-    if (document.getElementById("failure")) return;
+    if (document.querySelector("#failure, #updated")) return;
     const sentence = document.createElement("p");
     sentence.id = "failure";
     sentence.setAttribute("role", "alert");
@@ -321,6 +359,7 @@
       .then(([page, module_or_path]) => page.default({ module_or_path }))
       .catch((error) => {
         console.error(error);
+        recover(wasm);
         fail(
           "Faultline could not start: it needs WebAssembly and all of its files.",
           "Faultline 无法启动：浏览器需要支持 WebAssembly，页面文件也要完整。",

@@ -36,15 +36,15 @@ async function keep() {
 addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(scope)) return;
-  if (request.mode !== "navigate") return event.respondWith(kept(request.url));
+  if (request.mode !== "navigate") return event.respondWith(kept(request.url, request.cache));
   event.respondWith(page(request));
   event.waitUntil(forget(event.resultingClientId));
 });
 
 /** A file of any version that is kept, else from the network; one that versions may differ in, the other way round. */
-async function kept(address) {
+async function kept(address, cache) {
   if (isHashed(address.slice(scope.length))) return (await caches.match(address, { ignoreVary: true })) ?? fetch(address);
-  return fetch(address).catch(async () => (await caches.match(address, { cacheName: own })) ?? Response.error());
+  return fetch(address, { cache }).catch(async () => (await caches.match(address, { cacheName: own })) ?? Response.error());
 }
 
 /** A page from the network; where there is none, what stands for it here. */

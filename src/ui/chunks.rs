@@ -25,6 +25,9 @@ extern "C" {
     /// Loads a chunk synchronously, or throws an error that `static/boot.js` displays.
     #[wasm_bindgen(js_namespace = faultlineParts, js_name = loadNow)]
     fn load_now(number: usize, exports: &JsValue);
+    /// Offers a reload if the site has been redeployed without this file.
+    #[wasm_bindgen(js_namespace = faultlineParts, js_name = reportFailure)]
+    pub fn report_failure(file: &str);
 }
 
 /// Loads the chunks that a URL fragment needs.

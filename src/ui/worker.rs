@@ -1,6 +1,6 @@
 //! A connection to one instance of the worker.
 
-use super::environment;
+use super::{chunks, environment};
 use faultline::worker::message::{Request, Response};
 use js_sys::{Array, Reflect, Uint8Array};
 use std::cell::RefCell;
@@ -21,10 +21,10 @@ impl Worker {
     /// Starts a worker, unless a sandbox or a policy forbids it. `fail` is called if it cannot be loaded, or dies.
     pub fn start(receive: Box<dyn Fn(Response, Uint8Array)>, fail: Box<dyn Fn()>) -> Option<Worker> {
         let meta = gloo::utils::document().query_selector("meta[name=faultline-worker]").ok()??;
+        let file = meta.get_attribute("content")?;
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker =
-            web_sys::Worker::new_with_options(&environment::file(&meta.get_attribute("content")?), &options).ok()?;
+        let worker = web_sys::Worker::new_with_options(&environment::file(&file), &options).ok()?;
         let queue = Rc::new(RefCell::new(Some(Vec::new())));
         let on_message = Closure::<dyn FnMut(MessageEvent)>::new({
             let worker = worker.clone();
@@ -47,6 +47,7 @@ impl Worker {
                 if is_missing_chunk(&event) {
                     queue.replace(Some(Vec::new()));
                 }
+                chunks::report_failure(&file);
                 fail();
             }
         });

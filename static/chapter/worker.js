@@ -1,12 +1,19 @@
 // Has the laboratory's worker carry out the orders that stand in the document (src/chapters/live.rs), one after the other.
 
-import { language, site } from "./page.js";
+import { followDeployment, isOutdated, workerUrl } from "./deployment.js";
+import { language } from "./page.js";
 
 const WORKING = { en: "Working on it…", zh: "正在计算…" };
 const FAILED = {
   en: "This could not be computed. Please check the connection and try again.",
   zh: "没能完成计算。请检查网络后重试。",
 };
+const OUTDATED = {
+  en: "Faultline has been updated since this page was opened. Reloading may help.",
+  zh: "打开本页之后，Faultline 已经更新，可以刷新页面再试。",
+};
+
+const failure = (headline) => ({ failed: true, headline, detail: isOutdated() ? OUTDATED : undefined });
 
 const CHAPTER_HEADER = Uint8Array.of(0);
 
@@ -17,14 +24,13 @@ let abort;
 /** The worker, once it has said that it is ready. */
 function start() {
   return new Promise((resolve, reject) => {
-    const file = document.querySelector("meta[name=faultline-worker]").content;
-    const worker = new Worker(new URL(file, site), { type: "module" });
+    const worker = new Worker(workerUrl(), { type: "module" });
     worker.onmessage = () => resolve(worker);
     worker.onerror = reject;
   });
 }
 
-async function carryOut(order, onReport, header) {
+async function carryOut(order, onReport, header, isRetry = false) {
   let worker;
   try {
     worker = await (started ??= start());
@@ -32,15 +38,17 @@ async function carryOut(order, onReport, header) {
       abort = worker.onerror = reject;
       worker.onmessage = ({ data }) => {
         const { outcome, refused, ...interim } = JSON.parse(new TextDecoder().decode(data[1]));
-        if (outcome || refused) resolve(outcome ?? { failed: true, headline: refused });
+        if (outcome || refused) resolve(outcome ?? failure(refused));
         else onReport?.(interim);
       };
       worker.postMessage([header, new TextEncoder().encode(JSON.stringify(order))]);
     });
-  } catch {
+  } catch (error) {
     worker?.terminate();
     started = undefined;
-    return { failed: true, headline: FAILED };
+    // A cancelled order has no error.
+    if (error && !isRetry && (await followDeployment())) return carryOut(order, onReport, header, true);
+    return failure(FAILED);
   }
 }
 
