@@ -7,14 +7,15 @@ const { chapter } = document.documentElement.dataset;
 const read = (key) => withStorage((storage) => storage.getItem(`faultline.${key}`)) ?? "";
 export const store = (key, value) => withStorage((storage) => storage.setItem(`faultline.${key}`, value));
 
-const place = new URLSearchParams(read(`chapter.${chapter}`));
+const placeIn = (id) => new URLSearchParams(read(`chapter.${id}`));
 
 /** What was remembered of this chapter under a key, as text; null if nothing was. */
-export const recall = (key) => place.get(key);
+export const recall = (key, id = chapter) => placeIn(id).get(key);
 
-export function remember(key, value) {
+export function remember(key, value, id = chapter) {
+  const place = placeIn(id);
   place.set(key, value);
-  store(`chapter.${chapter}`, place);
+  store(`chapter.${id}`, place);
 }
 
 /** Puts words at the end of the list that the front page reads (src/ui/page/visited.rs). */

@@ -55,13 +55,13 @@ export function guess(stage) {
   }
   function choose(option) {
     show(option);
-    remember("option", options.indexOf(option));
+    remember("option", option?.dataset.option ?? -1);
     go(option ? 1 : 0);
     (option ? stage.querySelector("[data-next]") : options[0]).focus({ preventScroll: true });
   }
   options.forEach((option) => (option.onclick = () => choose(option)));
   stage.querySelector("[data-again]").onclick = () => choose(undefined);
-  show(options[Number(recall("option") ?? -1)]);
+  show(options.find((option) => option.dataset.option === recall("option")));
 }
 
 /** The same run with the cure and without. Each opens on its deciding step, also when the reader comes back. */

@@ -1,10 +1,10 @@
-// <faultline-help data-page="tutorial|reference">: the help beside the playground's editor.
+// <faultline-help data-page="tutorial|reference|backup">: the help beside the playground's editor.
 
 import { element, fetched, language, reference, sentence } from "./reference.js";
 
 const WORDS = {
   open: { en: "Open in the editor", zh: "在编辑器中打开" },
-  failed: { en: "The help could not be loaded. Check your connection.", zh: "帮助内容加载失败，请检查网络连接。" },
+  failed: { en: "This panel could not be loaded. Check your connection.", zh: "加载失败，请检查网络连接。" },
 };
 
 async function referencePage() {
@@ -31,7 +31,7 @@ function open(text) {
 }
 
 async function tutorialPage() {
-  const file = language() === "zh" ? "../playground.zh.md" : "../playground.md";
+  const file = language() === "zh" ? "../playground.zh.txt" : "../playground.txt";
   const [{ marked }, markdown] = await Promise.all([import("../vendor/marked.js"), fetched(file).then((it) => it.text())]);
   // The file is the site's own, so its markup is trusted.
   const page = Object.assign(element("div", ""), { innerHTML: marked(markdown, { async: false }) });
@@ -48,6 +48,15 @@ async function tutorialPage() {
   }
   return page;
 }
+
+/** @param {HTMLElement} panel It dispatches `change` after an import. */
+async function backupPage(panel) {
+  const { backupForm } = await import("../study/backup-form.js");
+  return backupForm(() => panel.dispatchEvent(new Event("change", { bubbles: true })));
+}
+
+/** @type {Record<string, (panel: HTMLElement) => Promise<HTMLElement>>} */
+const PAGES = { tutorial: tutorialPage, reference: referencePage, backup: backupPage };
 
 class Help extends HTMLElement {
   static observedAttributes = ["data-page"];
@@ -70,7 +79,7 @@ class Help extends HTMLElement {
 
   async #show() {
     const request = ++this.#requests;
-    const loading = this.dataset.page === "tutorial" ? tutorialPage() : referencePage();
+    const loading = PAGES[this.dataset.page ?? "reference"](this);
     const page = await loading.catch(() => element("p", "warning", WORDS.failed[language()]));
     if (request !== this.#requests) return;
     this.replaceChildren(page);

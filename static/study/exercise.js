@@ -2,9 +2,10 @@
 
 import { isFramed, language } from "../chapter/page.js";
 import { element, sentence } from "../editor/reference.js";
+import { copy, onFile, say } from "./controls.js";
 import { mark, textArea, write } from "./editors.js";
 import { grade, noteEdit } from "./grading.js";
-import { compute, find, onFile, say, workerLanguage } from "./page.js";
+import { compute, find, workerLanguage } from "./page.js";
 import { recall, remember, replacing } from "./progress.js";
 
 /**
@@ -47,7 +48,7 @@ function showTask({ allowed, clock, given, solution, explanation }) {
   find("faultline-help").dataset.components = components.join(" ");
 
   const workloads = find("#workload", HTMLSelectElement);
-  workloads.append(...given.map((_, at) => new Option(say(`Workload ${at + 1} of ${given.length}`, `工作负载 ${at + 1} / ${given.length}`))));
+  workloads.append(...given.map((_, at) => new Option(say(`Workload ${at + 1} of ${given.length}`, `测试用例 ${at + 1} / ${given.length}`))));
   workloads.onchange = () => write("given-code", given[workloads.selectedIndex].trimEnd());
   workloads.oninput = () => mark("");
   write("given-code", given[0].trimEnd());
@@ -84,6 +85,7 @@ function keepAnswer({ key, title, starter, file }, link) {
   /** @param {Partial<import("./progress.js").Records["exercises"]>} changes */
   function save(changes) {
     find("#unsaved").hidden = remember("exercises", key, { ...changes, ...(link && { title, link }) });
+    find("#stored").hidden = !find("#unsaved").hidden;
     find("#earlier").hidden = record().earlier.length === 0;
   }
   /** @param {string} text */
@@ -144,10 +146,8 @@ function offerCopy(id, text) {
   };
   for (const type of ["input", "change"]) answer.addEventListener(type, () => (details.open = false));
   field.onfocus = () => field.select();
-  // Where the browser cannot copy, the text is at least selected.
   button.onclick = async () => {
-    field.select();
-    await navigator.clipboard?.writeText(field.value).then(() => (button.textContent = button.dataset.copied ?? ""), () => {});
+    if (await copy(field)) button.textContent = button.dataset.copied ?? "";
   };
 }
 

@@ -3,8 +3,9 @@
 import { address, scrollToTopOf } from "../chapter/page.js";
 import { cancel, tell } from "../chapter/worker.js";
 import { element, sentence } from "../editor/reference.js";
+import { say } from "./controls.js";
 import { mark, textArea } from "./editors.js";
-import { compute, find, say, workerLanguage } from "./page.js";
+import { compute, find, workerLanguage } from "./page.js";
 
 /** @typedef {{ link: string, workload: number, given_line: number, step: number, marks: Record<number, string> }} Counterexample */
 

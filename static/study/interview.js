@@ -2,24 +2,37 @@
 
 import { scrollToTopOf } from "../chapter/page.js";
 import { element } from "../editor/reference.js";
-import { find, findAll, say } from "./page.js";
-import { guessIn, recall, remember } from "./progress.js";
+import { backupForm } from "./backup-form.js";
+import { say } from "./controls.js";
+import { find, findAll } from "./page.js";
+import { guessIn, recall, remember, rememberGuess } from "./progress.js";
 
 const cards = findAll("[data-card]");
+/** The chapters' guesses are dealt only as mistakes. */
+const cardsAndGuesses = [...cards, ...findAll("[data-guess]")];
 const decks = find("#deck", HTMLSelectElement);
 /** The cards of this round, and the place of the one that is shown. @type {HTMLElement[]} */
 let round = [];
 let place = 0;
 
 /** @param {HTMLElement} card */
-const isKnown = (card) => recall("cards", card.dataset.card ?? "").known;
-const missedCards = () => cards.filter((card) => isKnown(card) === false);
+const idOf = ({ dataset }) => dataset.card ?? dataset.guess ?? "";
+
+/** @param {HTMLElement} card */
+function isKnown(card) {
+  if (!card.dataset.guess) return recall("cards", idOf(card)).known;
+  const option = guessIn(idOf(card));
+  return option < 0 ? undefined : option === Number(card.dataset.right);
+}
+
+const missedCards = () => cardsAndGuesses.filter((card) => isKnown(card) === false);
 /** @param {string} chapter */
 const cardsOf = (chapter) => cards.filter((card) => card.dataset.chapter === chapter);
 
 /** @param {HTMLElement} card */
 function asMistake(card) {
-  const [chapter, question, back] = card.children;
+  const [chapter, question] = card.children;
+  const back = card.children[card.children.length - 1];
   const title = `${chapter.textContent}${say(": ", "：")}${question.textContent}`;
   return element("details", "", element("summary", "", title), element("div", "", ...back.cloneNode(true).childNodes));
 }
@@ -32,28 +45,42 @@ function showProgress() {
     label.textContent = isBegun ? say(`${known} of ${own.length} known`, `已掌握 ${known} / ${own.length}`) : "";
     label.classList.toggle("held", known === own.length);
   }
-  const [missed, guesses] = [missedCards(), findAll("[data-guess]")];
-  for (const guess of guesses) guess.hidden = [-1, Number(guess.dataset.right)].includes(guessIn(guess.dataset.guess ?? ""));
-  const count = missed.length + guesses.filter((guess) => !guess.hidden).length;
+  const missed = missedCards();
+  const count = missed.length;
   find("#missed-cards").replaceChildren(...missed.map(asMistake));
   find("#mistake-count").textContent = count > 0 ? `${count}` : "";
   find("#no-mistakes").hidden = count > 0;
-  find("#practise").hidden = missed.length === 0;
+  find("#practise").hidden = count === 0;
 }
 
 /** @param {"question" | "answer"} side */
 function showCard(side) {
   const card = round.at(place);
-  for (const other of cards) other.hidden = other !== card;
+  // The history entry keeps the round, for a reader who reloads or comes back from a run.
+  history.replaceState(card ? { round: round.map(idOf), place, side } : null, "");
+  for (const other of cardsAndGuesses) other.hidden = other !== card;
   find("#cards").dataset.side = card ? side : "summary";
   find("#position").textContent = card ? `${place + 1} / ${round.length}` : "";
   const [summary, known] = [find("#summary"), round.filter(isKnown).length];
   summary.hidden = Boolean(card);
   summary.textContent =
-    round.length > 0 ? say(`You knew ${known} of ${round.length}.`, `${round.length} 道追问，答对了 ${known} 道。`) : say("No flashcard is marked as wrong.", "没有答错的闪卡。");
+    round.length > 0 ? say(`You knew ${known} of ${round.length}.`, `${round.length} 道题，答对了 ${known} 道。`) : say("You have no mistakes to practise.", "没有需要重练的错题。");
   find("#review").hidden = known === round.length;
   const focused = card?.querySelector(side === "question" ? "h2" : ".back") ?? summary;
   if (focused instanceof HTMLElement && document.activeElement !== decks) focused.focus({ preventScroll: true });
+}
+
+/** Continues this history entry's round, unless it has none or its cards have changed. Returns whether it did. */
+function resume() {
+  /** @type {{ round?: string[], place: number, side: "question" | "answer" } | null} */
+  const left = history.state;
+  const found = left?.round?.flatMap((id) => cardsAndGuesses.filter((card) => idOf(card) === id)) ?? [];
+  if (!left || found.length !== left.round?.length) return false;
+
+  round = found;
+  place = left.place;
+  showCard(left.side);
+  return true;
 }
 
 /** @param {string} deck A chapter's ID, `mistakes`, or nothing for all cards. */
@@ -66,12 +93,14 @@ function deal(deck) {
   place = 0;
   const next = findAll("#path > section").find((section) => section.previousElementSibling?.id === deck);
   Object.assign(find("#onward"), { href: `#${next?.id ?? "path"}`, textContent: next ? say("Next question", "下一题") : say("All questions", "全部题目") });
-  showCard("question");
+  if (!resume()) showCard("question");
 }
 
 /** @param {boolean} known */
 function answer(known) {
-  remember("cards", round[place].dataset.card ?? "", { known });
+  const card = round[place];
+  if (!card.dataset.guess) remember("cards", idOf(card), { known });
+  else if (known) rememberGuess(idOf(card), Number(card.dataset.right));
   place += 1;
   showProgress();
   showCard("question");
@@ -91,6 +120,7 @@ function route() {
   if (name) scrollToTopOf(findAll("#path > section").find(({ id }) => id === name) ?? find(".tabs"));
 }
 
+find("#backup").append(backupForm(showProgress));
 find("#reveal").onclick = () => showCard("answer");
 find("#missed").onclick = () => answer(false);
 find("#knew").onclick = () => answer(true);

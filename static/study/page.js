@@ -15,12 +15,6 @@ const COURSE_HEADER = Uint8Array.of(4);
 export const workerLanguage = language() === "zh" ? "SimplifiedChinese" : "English";
 
 /**
- * @param {string} en
- * @param {string} zh
- */
-export const say = (en, zh) => ({ en, zh })[language()];
-
-/**
  * An element that the page is known to have.
  * @template {HTMLElement} [T=HTMLElement]
  * @param {string} selector
@@ -43,20 +37,6 @@ export const findAll = (selector) => [...document.querySelectorAll(selector)].fi
  * @returns {Promise<any>}
  */
 export const compute = (order, onProgress) => ask(order, onProgress, COURSE_HEADER);
-
-/**
- * Calls `use` with each file that the reader chooses.
- * @param {HTMLInputElement} input
- * @param {(file: File) => unknown} use
- */
-export function onFile(input, use) {
-  input.onchange = () => {
-    const file = input.files?.[0];
-    // So that the same file can be chosen again once it has changed.
-    input.value = "";
-    if (file) use(file);
-  };
-}
 
 const otherLanguage = find(".bar [hreflang]", HTMLAnchorElement);
 otherLanguage.onclick = () => {

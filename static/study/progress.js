@@ -1,6 +1,8 @@
-// The reader's progress, in this browser and in a file (docs/course.md#progress). A frame stores nothing.
+// The reader's progress in this browser (docs/course.md#progress). A frame stores nothing.
 
+import * as chapters from "../chapter/memory.js";
 import { withStorage } from "../chapter/page.js";
+import { requestPersistence } from "../editor/persistence.js";
 
 /**
  * @typedef {object} Records
@@ -14,9 +16,8 @@ import { withStorage } from "../chapter/page.js";
 export const VERSION = 1;
 /** Each record has a key of its own, so that two tabs do not overwrite each other. */
 const PREFIX = `faultline.course.${VERSION}.`;
-const FORMAT = "faultline-progress";
 /** @type {Kind[]} */
-const KINDS = ["exercises", "puzzles", "cards"];
+export const KINDS = ["exercises", "puzzles", "cards"];
 
 /** @param {unknown} value */
 const text = (value) => (typeof value === "string" ? value : undefined);
@@ -77,17 +78,33 @@ export function remember(kind, id, changes) {
   const isStored = withStorage((storage) => (storage.setItem(key, record), true)) ?? false;
   if (isStored) unsaved.delete(key);
   else unsaved.set(key, record);
+  requestPersistence();
   return isStored;
+}
+
+/**
+ * Merges a record from a backup into the reader's own. Returns whether the browser has stored it.
+ * @template {Kind} K
+ * @param {K} kind
+ * @param {string} id
+ * @param {unknown} value
+ */
+export const mergeRecord = (kind, id, value) => remember(kind, id, MERGED[kind](recall(kind, id), VALID[kind](value)));
+
+/**
+ * The rest of each storage key that has this prefix.
+ * @param {string} prefix
+ */
+export function storedIds(prefix) {
+  const keys = new Set([...(withStorage(Object.keys) ?? []), ...unsaved.keys()]);
+  return [...keys].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)).sort();
 }
 
 /**
  * The IDs that have a record.
  * @param {Kind} kind
  */
-export function ids(kind) {
-  const [prefix, keys] = [`${PREFIX}${kind}.`, new Set([...(withStorage(Object.keys) ?? []), ...unsaved.keys()])];
-  return [...keys].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)).sort();
-}
+export const ids = (kind) => storedIds(`${PREFIX}${kind}.`);
 
 /**
  * The record with another answer. The one that it had becomes the last of the earlier ones.
@@ -100,38 +117,17 @@ export function replacing(record, answer) {
 }
 
 /**
- * The option that the reader has guessed in a chapter (static/chapter/memory.js), or -1.
+ * The option that the reader has guessed in a chapter, or -1.
  * @param {string} chapter
  */
-export const guessIn = (chapter) =>
-  Number(new URLSearchParams(withStorage((storage) => storage.getItem(`faultline.chapter.${chapter}`)) ?? "").get("option") ?? -1);
-
-export function exported() {
-  const records = KINDS.map((kind) => [kind, Object.fromEntries(ids(kind).map((id) => [id, recall(kind, id)]))]);
-  return JSON.stringify({ [FORMAT]: VERSION, ...Object.fromEntries(records) }, null, 2);
-}
+export const guessIn = (chapter) => Number(chapters.recall("option", chapter) ?? -1);
 
 /**
- * Merges a file into the progress.
- * @param {string} file
- * @returns {{ version?: unknown, records: number, stored: number }} A file that is not progress has no version.
+ * Returns whether the browser has stored the guess.
+ * @param {string} chapter
+ * @param {number} option
  */
-export function merge(file) {
-  const result = { version: undefined, records: 0, stored: 0 };
-  let parsed;
-  try {
-    parsed = JSON.parse(file);
-  } catch {
-    return result;
-  }
-  result.version = parsed?.[FORMAT];
-  /** @type {<K extends Kind>(kind: K, id: string, value: unknown) => boolean} */
-  const add = (kind, id, value) => remember(kind, id, MERGED[kind](recall(kind, id), VALID[kind](value)));
-  for (const kind of result.version === VERSION ? KINDS : []) {
-    for (const [id, value] of Object.entries(typeof parsed[kind] === "object" ? (parsed[kind] ?? {}) : {})) {
-      result.records += 1;
-      result.stored += Number(add(kind, id, value));
-    }
-  }
-  return result;
+export function rememberGuess(chapter, option) {
+  chapters.remember("option", option, chapter);
+  return guessIn(chapter) === option;
 }

@@ -2,7 +2,8 @@
 
 import { onceSeen, reveal } from "../chapter/page.js";
 import { tell } from "../chapter/worker.js";
-import { compute, find, say } from "./page.js";
+import { say } from "./controls.js";
+import { compute, find } from "./page.js";
 import { recall, remember } from "./progress.js";
 
 const { id = "", link: start = "", fewest, steps } = find("#puzzle").dataset;
@@ -19,11 +20,11 @@ async function check(link) {
   const outcome = await compute({ attempt: { link, fewest: Number(fewest) } });
   if (latest !== link) return;
   tell(status, outcome, outcome.solved ? "held" : "");
+  // On a phone the result and its advice are below the run.
+  if (document.activeElement === run) reveal(status);
   if (!outcome.solved) return;
   Object.assign(explanation, { hidden: false, open: true });
   if (isGivenAway) return;
-  // On a phone the result is below the run.
-  reveal(status);
   remember("puzzles", id, { faults: Math.min(outcome.solved, recall("puzzles", id).faults ?? Infinity) });
 }
 

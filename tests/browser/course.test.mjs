@@ -120,8 +120,8 @@ test("progress is merged from a file and exported again, and a bad file changes 
     // As version 1 stores it.
     await page.evaluate(() => localStorage.setItem("faultline.course.1.exercises.charge-once", '{"answer":"# local","earlier":[],"passed":false,"hints":2}'));
     for (const [text, message] of [
-      [VERSION_1.slice(0, -9), "is not a whole progress file"],
-      ["[]", "is not a whole progress file"],
+      [VERSION_1.slice(0, -9), "is not a whole backup"],
+      ["[]", "is not a whole backup"],
       [VERSION_1.replace(": 1,", ": 2,"), "has version 2"],
       [`\uFEFF${VERSION_1}`, "Records imported: 3"],
     ]) {
@@ -132,7 +132,7 @@ test("progress is merged from a file and exported again, and a bad file changes 
     await page.locator("#tally", { hasText: "2 of 36 done" }).waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#export").click()]);
     const merged = { answer: "# imported", earlier: ["# first try", "# local"], passed: true, hints: 2 };
-    assert.deepEqual(JSON.parse(await readFile(await download.path(), "utf8")), { ...JSON.parse(VERSION_1), exercises: { "charge-once": merged } });
+    assert.deepEqual(JSON.parse(await readFile(await download.path(), "utf8")), { ...JSON.parse(VERSION_1), exercises: { "charge-once": merged }, guesses: {}, drafts: {} });
   });
 });
 
@@ -155,7 +155,7 @@ test("on a phone in Chinese, nothing scrolls sideways, a failure is in Chinese a
     for (const path of ["course/zh/", "course/oversell/zh/", "interview/zh/", "interview/zh/#cards", "course/charge-once/zh/"]) {
       await page.goto(site.url + path);
       if (path.includes("charge")) {
-        assert.match(await graded(page), /未通过：工作负载 1 中“订单不会被重复扣款/);
+        assert.match(await graded(page), /未通过：测试用例 1 中“订单不会被重复扣款/);
         await page.frameLocator("#run iframe").getByText("订单不会被重复扣款").first().waitFor();
         const { y } = await page.locator("#result .headline").boundingBox();
         assert.ok(y >= 0 && y < phone.viewport.height / 2, `the result is at ${y}`);

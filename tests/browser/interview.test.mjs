@@ -3,6 +3,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { phone, studying } from "./lib/course.mjs";
+import { site } from "./lib/stage.mjs";
 
 test("the path leads from the front page to answers, flashcards and a list of mistakes that empties again", async () => {
   await studying("", async (page) => {
@@ -37,4 +38,46 @@ test("the path leads from the front page to answers, flashcards and a list of mi
     await page.getByRole("link", { name: "Questions", exact: true }).tap();
     await page.locator("#tcc .held", { hasText: "4 of 4 known" }).waitFor();
   }, phone);
+});
+
+test("a wrong guess is practised with the mistakes", async () => {
+  await studying("learn/2pc/", async (page) => {
+    await page.locator("#guess").getByRole("button", { name: "Roll back after a timeout" }).tap();
+    await page.goto(`${site.url}interview/#cards/mistakes`);
+    await page.locator("article:visible li", { hasText: "Roll back after a timeout" }).waitFor();
+    await page.locator("#reveal").tap();
+    await page.locator(".back:visible", { hasText: "The answer is “Block" }).waitFor();
+    await page.locator("#knew").tap();
+    await page.getByText("You knew 1 of 1.").waitFor();
+    await page.reload();
+    await page.getByText("You have no mistakes to practise.").waitFor();
+  }, phone);
+});
+
+test("a stored guess keeps its meaning, wherever its option is shown", async () => {
+  await studying("learn/2pc/", async (page) => {
+    for (const [option, words] of ["Roll back", "Commit", "Block"].entries()) {
+      await page.evaluate((option) => localStorage.setItem("faultline.chapter.2pc", `option=${option}`), option);
+      await page.reload();
+      assert.ok((await page.locator("[data-guess]").textContent()).startsWith(words), words);
+    }
+  }, phone);
+});
+
+test("a deck keeps its card while the reader watches the run", async () => {
+  for (const deck of ["cards/cap", "cards"]) {
+    await studying(`interview/#${deck}`, async (page) => {
+      for (const button of ["#reveal", "#knew", "#reveal", "#missed", "#reveal"]) await page.locator(button).tap();
+      const card = page.locator("article:visible");
+      const left = await card.innerText();
+      await card.getByRole("link").tap();
+      await page.waitForURL(/#1\//);
+      await page.goBack();
+      await page.locator("#position", { hasText: /^3 \// }).waitFor();
+      assert.equal(await card.innerText(), left);
+
+      await page.locator("#deck").selectOption("tcc");
+      await page.locator("#position", { hasText: /^1 \// }).waitFor();
+    }, phone);
+  }
 });

@@ -73,13 +73,16 @@ test("the fault menu describes a fault without giving its verdict away, and a cr
     await run.getByLabel("Duration").selectOption("forever");
     await run.getByRole("menuitem", { name: "Crash", exact: true }).tap();
     await page.getByText("api stays down").waitFor();
-  }, phone);
+    await idle(page.frames()[1]);
+    const { y, height } = await page.getByText("api stays down").boundingBox();
+    assert.ok(y >= 0 && y + height <= 664, `the advice is at ${y}`);
+  }, { ...phone, viewport: { width: 390, height: 664 } });
 });
 
 test("on the narrowest phone, the menu's common faults and then every card are in view", async () => {
   await studying("course/credit-twice/", async (page) => {
     const run = await tapLabel(page, /^put$/);
-    const items = ["Crash", "Crash, restart after 1 s", "Pause for 10 s", "Isolate (partition)", "More faults…"];
+    const items = ["Crash, restart after 1 s", "Crash", "Pause for 10 s", "Isolate (partition)", "More faults…"];
     assert.deepEqual(await run.getByRole("menuitem").allInnerTexts(), items);
     await run.locator(".when select").selectOption({ label: "just before it receives “add response” from db" });
     await run.locator(".said", { hasText: "Crash consumer just before it receives" }).waitFor();

@@ -1,6 +1,6 @@
 //! The interview path: chapters in an order for revision, their follow-up questions as flashcards, and the reader's mistakes.
 
-use crate::chapters::better_answer;
+use crate::chapters::{better_answer, shown_options};
 use crate::document::Document;
 use crate::edition::EDITIONS;
 use crate::failure::Failure;
@@ -14,17 +14,11 @@ use maud::{Markup, html};
 
 const INTRODUCTION: Text = Text::new(
     "Common interview questions, from CAP to Raft. Read the thirty-second answer, watch the failure in its chapter, then test yourself on the follow-up questions.",
-    "从 CAP 到 Raft 的高频面试题。先看三十秒的回答，再到章节里看故障是怎么发生的，最后用常见追问自测。",
+    "从 CAP 到 Raft 的高频面试题。先看三十秒的回答，再到专题里看故障是怎么发生的，最后用常见追问自测。",
 );
 
 fn chapters() -> impl Iterator<Item = &'static Chapter> {
     INTERVIEW_PATH.iter().filter_map(|id| CHAPTERS.iter().find(|chapter| chapter.id == *id))
-}
-
-/// Under which the reader's result is stored. A question that is reworded starts afresh.
-fn key(chapter: &Chapter, asked: &FollowUp) -> String {
-    let words = asked.question.en.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
-    format!("{}.{}", chapter.id, words.collect::<Vec<_>>().join("-").to_lowercase())
 }
 
 fn href(chapter: &Chapter, document: &Document) -> String {
@@ -46,6 +40,7 @@ pub(crate) fn files(shell: &Shell, base: Option<&str>) -> Result<Vec<(String, St
             div id="path" { @for (number, chapter) in (1..).zip(chapters()) { (question(number, chapter, &document)) } }
             (flashcards(&document))
             (mistakes(&document))
+            footer.scripted { details { summary { (edition.say("Back up your progress", "备份学习进度")) } div id="backup" {} } }
         };
         document.study_page([&INTERVIEW, &INTRODUCTION], "interview", (COURSE_FOLDER, &COURSE), &main)
     };
@@ -90,13 +85,14 @@ fn flashcards(document: &Document) -> Markup {
         section id="cards" hidden {
             header {
                 select.field id="deck" aria-label=(say("Deck", "闪卡范围")) {
-                    option value="" { (say("All chapters", "全部章节")) }
+                    option value="" { (say("All chapters", "全部专题")) }
                     option value="mistakes" { (say("Only my mistakes", "只看错题")) }
                     @for chapter in chapters() { option value=(chapter.id) { (document.edition.words(&chapter.name)) } }
                 }
                 span.small.muted id="position" role="status" {}
             }
             @for chapter in chapters() { @for asked in chapter.follow_ups { (flashcard(chapter, asked, document)) } }
+            @for chapter in CHAPTERS { (guess_card(chapter, document)) }
             p.narration id="summary" tabindex="-1" hidden {}
             p.tools.card-buttons {
                 button.button.first id="reveal" { (say("Show the answer", "看答案")) }
@@ -112,7 +108,7 @@ fn flashcards(document: &Document) -> Markup {
 fn flashcard(chapter: &Chapter, asked: &FollowUp, document: &Document) -> Markup {
     let edition = document.edition;
     html! {
-        article data-card=(key(chapter, asked)) data-chapter=(chapter.id) hidden {
+        article data-card=(chapter.card_key(asked)) data-chapter=(chapter.id) hidden {
             p.small.muted { (edition.words(&chapter.name)) }
             h2 tabindex="-1" { (edition.words(&asked.question)) }
             div.back tabindex="-1" {
@@ -123,7 +119,26 @@ fn flashcard(chapter: &Chapter, asked: &FollowUp, document: &Document) -> Markup
     }
 }
 
-/// The script lists the flashcards that the reader has missed, and shows the guesses that were wrong, from any chapter.
+/// A chapter's guess as a flashcard. It is dealt only among the mistakes.
+fn guess_card(chapter: &Chapter, document: &Document) -> Markup {
+    let edition = document.edition;
+    let guess = &chapter.guess;
+    let right = &guess.options[guess.right];
+    let because = &guess.because;
+    html! {
+        article data-guess=(chapter.id) data-right=(guess.right) hidden {
+            p.small.muted { (edition.words(&chapter.name)) }
+            h2 tabindex="-1" { (edition.words(&guess.question)) }
+            ul.bullets { @for (_, option) in shown_options(chapter) { li { (edition.words(option)) } } }
+            div.back tabindex="-1" {
+                p.prose { (edition.words(&say!("The answer is “{right}”. {because}", "正确答案是“{right:#}”。{because:#}"))) }
+                a.onward.small href={ (href(chapter, document)) "#guess" } { (edition.say("Watch the run", "查看运行过程")) }
+            }
+        }
+    }
+}
+
+/// The script lists the flashcards that the reader has missed, and the guesses that were wrong, from any chapter.
 fn mistakes(document: &Document) -> Markup {
     let edition = document.edition;
     html! {
@@ -131,24 +146,11 @@ fn mistakes(document: &Document) -> Markup {
             p.prose id="no-mistakes" {
                 (edition.say(
                     "Nothing yet. Flashcards that you get wrong, and wrong guesses in the chapters, are listed here until you get them right.",
-                    "还没有错题。没答对的闪卡和章节里猜错的题都会列在这里，直到你答对为止。",
+                    "还没有错题。没答对的闪卡和专题里猜错的题都会列在这里，直到你答对为止。",
                 ))
             }
-            p.tools { a.button.first id="practise" href="#cards/mistakes" { (edition.say("Practise these flashcards", "重练这些闪卡")) } }
+            p.tools { a.button.first id="practise" href="#cards/mistakes" { (edition.say("Practise these", "重练这些错题")) } }
             div id="missed-cards" {}
-            @for chapter in CHAPTERS {
-                @let name = &chapter.name;
-                @let guess = &chapter.guess;
-                @let right = &guess.options[guess.right];
-                @let because = &guess.because;
-                details data-guess=(chapter.id) data-right=(guess.right) hidden {
-                    summary { (edition.words(name)) (edition.say(": ", "：")) (edition.words(&guess.question)) }
-                    div {
-                        p.prose { (edition.words(&say!("The answer is “{right}”. {because}", "正确答案是“{right:#}”。{because:#}"))) }
-                        a.onward.small href={ (href(chapter, document)) "#guess" } { (edition.say("Guess again", "重新猜")) }
-                    }
-                }
-            }
         }
     }
 }
@@ -162,7 +164,7 @@ mod tests {
     fn every_chapter_of_the_path_exists_and_every_flashcard_has_its_own_key() {
         assert_eq!(chapters().map(|chapter| chapter.id).collect::<Vec<_>>(), INTERVIEW_PATH);
         let keys: Vec<String> =
-            chapters().flat_map(|chapter| chapter.follow_ups.iter().map(|asked| key(chapter, asked))).collect();
+            chapters().flat_map(|chapter| chapter.follow_ups.iter().map(|asked| chapter.card_key(asked))).collect();
         assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), keys.len());
     }
 }

@@ -8,12 +8,13 @@ use faultline::picture::flow::cards::{status, value_text};
 use faultline::say;
 use faultline::scenario::run::PropertyVerdict;
 use faultline::scenario::words::{Words, span};
+use faultline::sim::fault::Fault;
 use faultline::sim::trace::NodeId;
 use faultline::state::breaking::targets::injection_points;
 use faultline::state::breaking::verbs::{DURATIONS, Verb, durations, of_sweep, verbs};
 use faultline::state::player::Popover as Open;
 use faultline::state::selection::{Anchor, Sweep, Target};
-use faultline::state::{Action, verdict, words};
+use faultline::state::{Action, Change, verdict, words};
 use faultline::text::Text;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::RefCell;
@@ -57,6 +58,9 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
         Some(Open::Verbs(pointing)) => (pointing.anchor, for_targets(app, &menu_state, &pointing.targets)),
         Some(Open::Swept(sweep, anchor)) => (*anchor, for_sweep(app, sweep, *anchor)),
     };
+    if app.state.frame.is_puzzle {
+        prefer_restart(&mut offered);
+    }
     let has_more = fold(&mut offered, menu_state.shows_all);
     {
         // Unfolding changes the popover's height.
@@ -81,6 +85,18 @@ pub fn Popover(AppProps { app }: &AppProps) -> Html {
         });
     }
     menu(app, &menu_state, &root, head, (&offered, has_more))
+}
+
+/// Puts the crash with a restart before the permanent one, after which nothing more can go wrong at that node.
+fn prefer_restart(verbs: &mut [Verb]) {
+    let is_crash = |verb: &&mut Verb| match &verb.change {
+        Change::Add(faults) => matches!(faults.first(), Some(Fault::Crash { .. })),
+        _ => false,
+    };
+    let mut crashes = verbs.iter_mut().filter(is_crash);
+    if let (Some(permanent), Some(with_restart)) = (crashes.next(), crashes.next()) {
+        std::mem::swap(permanent, with_restart);
+    }
 }
 
 /// Puts the common faults of a long menu first, and drops the others unless all are shown. Returns whether it dropped any.

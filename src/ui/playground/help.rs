@@ -1,8 +1,9 @@
-//! The panel with the tutorial and the reference. `static/editor/help.js` fills it.
+//! The panel with the tutorial, the reference and the backup. `static/editor/help.js` fills it.
 
 use super::editor;
 use super::workspace::{Message, Workspace};
 use crate::ui::context::AppContext;
+use crate::ui::environment;
 use faultline::text::Text;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -11,6 +12,7 @@ use yew::prelude::*;
 pub enum HelpPage {
     Tutorial,
     Reference,
+    Backup,
 }
 
 impl HelpPage {
@@ -18,6 +20,7 @@ impl HelpPage {
         match self {
             HelpPage::Tutorial => "tutorial",
             HelpPage::Reference => "reference",
+            HelpPage::Backup => "backup",
         }
     }
 
@@ -25,6 +28,7 @@ impl HelpPage {
         match self {
             HelpPage::Tutorial => Text::new("Tutorial", "教程"),
             HelpPage::Reference => Text::new("Reference", "语言参考"),
+            HelpPage::Backup => Text::new("Backup", "备份"),
         }
     }
 }
@@ -39,7 +43,13 @@ pub fn buttons(shown: Option<HelpPage>, app: &AppContext, link: &Scope<Workspace
             </button>
         }
     };
-    html! { if editor::can_load() { { button(HelpPage::Tutorial) }{ button(HelpPage::Reference) } } }
+    html! {
+        if editor::can_load() {
+            { button(HelpPage::Tutorial) }
+            { button(HelpPage::Reference) }
+            if environment::storage().is_some() { { button(HelpPage::Backup) } }
+        }
+    }
 }
 
 pub fn panel(page: HelpPage, app: &AppContext, link: &Scope<Workspace>) -> Html {
@@ -51,7 +61,7 @@ pub fn panel(page: HelpPage, app: &AppContext, link: &Scope<Workspace>) -> Html 
                     { app.text(&Text::new("Close", "关闭")) }
                 </button>
             </div>
-            <faultline-help data-page={page.key()} tabindex="0" />
+            <faultline-help data-page={page.key()} tabindex="0" onchange={link.callback(|_| Message::Restored)} />
         </aside>
     }
 }

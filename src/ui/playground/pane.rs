@@ -94,7 +94,7 @@ fn programs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
                 { for EXAMPLES.iter().map(|example| option(example.file.to_owned(), title(example, app))) }
             </optgroup>
             if !workspace.drafts.is_empty() {
-                <optgroup label={app.text(&Text::new("Your drafts", "我的草稿"))}>
+                <optgroup label={app.text(&Text::new("Your drafts (the browser may clear them)", "我的草稿（可能被浏览器清除）"))}>
                     { for workspace.drafts.iter().map(|draft| option(draft.created.to_string(), draft.label())) }
                 </optgroup>
             }

@@ -69,6 +69,8 @@ pub enum Message {
     Choose(String),
     Open(Opened),
     Save,
+    /// A backup may have added drafts.
+    Restored,
     Undo,
     /// Switches between the tabs of a narrow screen.
     ShowProgram(bool),
@@ -329,6 +331,7 @@ impl Component for Workspace {
             }
             Message::Open(opened) => self.open(app, opened),
             Message::Save => file::save(self.document.name.as_deref().unwrap_or("program.py"), &self.document.text),
+            Message::Restored => self.drafts = drafts::all(),
             Message::Undo => {
                 self.undo(app);
                 editor::focus();

@@ -2,6 +2,7 @@
 //! picture; `static/chapter/` makes the document interactive.
 
 mod document;
+mod options;
 mod page;
 mod runs;
 mod searches;
@@ -23,6 +24,7 @@ use runs::Runs;
 use std::collections::BTreeMap;
 
 pub(crate) use document::better_answer;
+pub(crate) use options::shown_options;
 
 /// Whether one of the chapter's follow-up questions shows a thumbnail of the scenario.
 pub(crate) fn cites(chapter: &Chapter, listed: Listed) -> bool {

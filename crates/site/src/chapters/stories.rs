@@ -1,5 +1,6 @@
 //! The stages that narrate a run: the normal case, the guess and the fix.
 
+use super::options::shown_options;
 use super::page::{Page, StageText};
 use super::runs::Staged;
 use faultline_chapters::Step;
@@ -69,8 +70,8 @@ impl Page<'_> {
             div.undecided {
                 p.narration { (self.words(&guess.question)) }
                 ul.options {
-                    @for (index, option) in guess.options.iter().enumerate() {
-                        li { button.button data-verdict=(verdict(index)) { (self.words(option)) } }
+                    @for (index, option) in shown_options(self.chapter) {
+                        li { button.button data-option=(index) data-verdict=(verdict(index)) { (self.words(option)) } }
                     }
                 }
             }

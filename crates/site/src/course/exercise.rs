@@ -29,7 +29,7 @@ pub(super) fn page(
         @if let Some(chapter) = chapter {
             @let name = &chapter.name;
             a.onward id="chapter" href=(document.href(&format!("{CHAPTERS_FOLDER}/{}", chapter.id))) {
-                (edition.words(&say!("Read the chapter: {name}", "阅读相关章节：{name:#}")))
+                (edition.words(&say!("Read the chapter: {name}", "阅读相关专题：{name:#}")))
             }
         }
     };
@@ -77,7 +77,7 @@ fn workspace(shown: Option<&str>, origin: &Markup, document: &Document) -> Marku
         p.problem id="problem" role="alert" hidden {}
         noscript { p.problem { (say("Grading needs JavaScript, or the command line.", "判题需要 JavaScript，也可以使用命令行。")) } }
         div.workspace.scripted id="workspace" data-exercise=[shown] hidden[shown.is_none()] {
-            div { (answer(edition)) (help(edition)) }
+            div { (answer(document)) (help(edition)) }
             div {
                 section id="result" hidden {
                     progress max="100" aria-label=(say("Search progress", "搜索进度")) hidden {}
@@ -89,12 +89,12 @@ fn workspace(shown: Option<&str>, origin: &Markup, document: &Document) -> Marku
                 section id="given" {
                     header {
                         h2 { (say("Given code", "题目给定的代码")) }
-                        select.field id="workload" aria-label=(say("Workload", "工作负载")) {}
+                        select.field id="workload" aria-label=(say("Workload", "测试用例")) {}
                     }
                     p.small.muted {
                         (say(
                             "Read-only. It calls your class and checks the properties. Your answer must pass each workload (a set of test inputs).",
-                            "只读。它会调用你的类，并检查各条性质。你的答案必须通过每一个工作负载（即一组测试输入）。",
+                            "只读。它会调用你的类，并检查各条性质。你的答案必须通过每一个测试用例。",
                         ))
                     }
                     (editor("given-code", &say("Given code", "题目给定的代码"), true))
@@ -114,8 +114,8 @@ fn editor(id: &str, label: &str, is_read_only: bool) -> Markup {
     }
 }
 
-fn answer(edition: Edition) -> Markup {
-    let say = |en, zh| edition.say(en, zh);
+fn answer(document: &Document) -> Markup {
+    let say = |en, zh| document.edition.say(en, zh);
     html! {
         section id="answer" {
             header { h2 { (say("Your answer", "你的答案")) } span.held.small id="passed" hidden { (say("Passed before", "曾经通过")) } }
@@ -132,6 +132,10 @@ fn answer(edition: Edition) -> Markup {
                 button.button.first id="grade" data-stop=(say("Stop", "停止")) disabled { (say("Grade", "判题")) }
                 button.quiet id="reset" { (say("Reset to the starter", "恢复初始代码")) }
                 button.quiet id="earlier" hidden { (say("Restore an earlier answer", "找回之前的答案")) }
+            }
+            p.small.muted id="stored" hidden {
+                (say("Saved in this browser, which may clear it. ", "已保存在这个浏览器里，但可能被浏览器清除。"))
+                a href={ (document.href(SYLLABUS.0)) "#backup" } { (say("Back up", "去备份")) }
             }
         }
     }

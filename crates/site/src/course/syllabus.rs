@@ -62,18 +62,10 @@ fn footer(document: &Document) -> Markup {
     let say = |en, zh| document.edition.say(en, zh);
     html! {
         footer.scripted {
-            p.prose {
-                (say(
-                    "Your progress, answers and flashcards stay in this browser. Export them to keep a copy or to move to another device.",
-                    "你的进度、答案和闪卡记录只保存在这个浏览器里。可以导出为文件，用来备份或者换一台设备继续。",
-                ))
-            }
+            div id="backup" {}
             p.tools {
-                button.button id="export" { (say("Export progress", "导出进度")) }
-                label.button { input.unseen id="import" type="file" accept=".json"; (say("Import progress", "导入进度")) }
                 a href=(document.href(&folder_of(OWN))) { (say("For teachers: open your own exercise", "教师：打开自己出的题")) }
             }
-            p id="transfer" role="status" {}
         }
     }
 }

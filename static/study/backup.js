@@ -1,0 +1,81 @@
+// The backup's format (docs/course.md#backup): course progress, the chapters' guesses and the playground's drafts.
+
+import { withStorage } from "../chapter/page.js";
+import { KINDS, VERSION, guessIn, ids, mergeRecord, recall, rememberGuess, storedIds } from "./progress.js";
+
+/**
+ * @typedef {object} Section
+ * @property {() => [string, unknown][]} entries
+ * @property {(id: string, value: any) => boolean} add Returns whether the browser now has the record.
+ */
+
+const FORMAT = "faultline-progress";
+/** As in src/ui/playground/drafts.rs. */
+const DRAFT_PREFIX = "faultline.draft.";
+
+/** @returns {[string, { code: string, text: string }][]} */
+const drafts = () =>
+  storedIds(DRAFT_PREFIX).map((id) => {
+    const [code, ...lines] = (withStorage((storage) => storage.getItem(DRAFT_PREFIX + id)) ?? "").split("\n");
+    return [id, { code, text: lines.join("\n") }];
+  });
+
+/** A draft that has changed since the backup stays beside the restored one. @type {Section["add"]} */
+function addDraft(id, draft) {
+  if (!/^\d{1,15}$/.test(id) || typeof draft?.text !== "string" || typeof draft.code !== "string") return false;
+  const own = new Map(drafts());
+  if ([...own.values()].some(({ text }) => text === draft.text)) return true;
+
+  let created = Number(id);
+  while (own.has(`${created}`)) created += 1;
+  return withStorage((storage) => (storage.setItem(DRAFT_PREFIX + created, `${draft.code}\n${draft.text}`), true)) ?? false;
+}
+
+/**
+ * @param {import("./progress.js").Kind} kind
+ * @returns {Section}
+ */
+const records = (kind) => ({
+  entries: () => ids(kind).map((id) => [id, recall(kind, id)]),
+  add: (id, value) => mergeRecord(kind, id, value),
+});
+
+/** @type {Record<string, Section>} */
+const SECTIONS = {
+  ...Object.fromEntries(KINDS.map((kind) => [kind, records(kind)])),
+  guesses: {
+    entries: () => storedIds("faultline.chapter.").filter((id) => guessIn(id) >= 0).map((id) => [id, { option: guessIn(id) }]),
+    add: (id, guess) => Number.isSafeInteger(guess?.option) && guess.option >= 0 && rememberGuess(id, guess.option),
+  },
+  drafts: { entries: drafts, add: addDraft },
+};
+
+export function exported() {
+  const sections = Object.entries(SECTIONS).map(([name, { entries }]) => [name, Object.fromEntries(entries())]);
+  return JSON.stringify({ [FORMAT]: VERSION, ...Object.fromEntries(sections) });
+}
+
+/**
+ * Merges a backup into what this browser has.
+ * @param {string} text
+ * @returns {{ version?: unknown, records: number, stored: number }} A text that is not a backup has no version.
+ */
+export function merge(text) {
+  const result = { version: undefined, records: 0, stored: 0 };
+  let parsed;
+  try {
+    parsed = JSON.parse(text.trim());
+  } catch {
+    return result;
+  }
+  result.version = parsed?.[FORMAT];
+  if (result.version !== VERSION) return result;
+
+  for (const [name, { add }] of Object.entries(SECTIONS)) {
+    for (const [id, value] of Object.entries(typeof parsed[name] === "object" ? (parsed[name] ?? {}) : {})) {
+      result.records += 1;
+      result.stored += Number(add(id, value));
+    }
+  }
+  return result;
+}
