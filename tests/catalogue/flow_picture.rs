@@ -107,6 +107,18 @@ fn in_the_resting_frame_no_label_overlaps_or_is_cut_and_a_failure_has_its_note()
 }
 
 #[test]
+fn a_phone_labels_a_write_as_uncommitted_only_while_it_is() {
+    let picture = Picture::of("cache-beside-database-inside-transaction");
+    let (flow, _) = picture.flow_layout(PHONE, Language::SimplifiedChinese);
+    let extent = picture.layout(PHONE).cards;
+    let is_labelled = |event| cards::draw(&flow, extent, &picture.run.scene(event)).concat().contains(">未提交<");
+
+    let mut phases: Vec<bool> = (0..picture.run.len()).map(is_labelled).collect();
+    phases.dedup();
+    assert_eq!(phases, [false, true, false]);
+}
+
+#[test]
 fn every_node_has_a_name_and_a_status_and_shows_its_data() {
     for (listed, picture) in &*PICTURES {
         let id = listed.entry.id;
@@ -323,7 +335,7 @@ fn exported_svg_has_every_message_and_the_theme_colours() {
     assert_eq!(named, (0..picture.run.trace.messages.len()).collect::<Vec<_>>(), "each message once");
     let page = include_str!("../../static/faultline.css");
     for (name, light, dark) in TOKENS {
-        assert!(page.contains(&format!("--{name}: light-dark({light}, {dark});")), "{name}");
+        assert!(page.contains(&format!("--{name}: var(--light, {light}) var(--dark, {dark});")), "{name}");
     }
     assert_eq!(text.matches("<svg").count(), text.matches("</svg>").count());
     assert_eq!(text.matches("<g").count(), text.matches("</g>").count());

@@ -133,6 +133,16 @@ fn hashed_types_have_no_platform_dependent_integers() {
 }
 
 #[test]
+fn chinese_text_has_one_term_for_each_concept() {
+    for (path, text) in ["crates", "src", "static"].iter().flat_map(|folder| files(folder, &[".rs", ".toml", ".js"])) {
+        for (avoided, term) in [("章节", "专题"), ("本章", "本专题"), ("工作负载", "测试用例"), ("中继", "投递任务")]
+        {
+            assert!(!text.contains(avoided), "{path}: write {term} for {avoided}");
+        }
+    }
+}
+
+#[test]
 fn the_tests_evaluate_every_debug_assertion() {
     let manifest = fs::read_to_string(root().join("Cargo.toml")).expect("the manifest");
     let (_, overrides) = manifest.split_once("[profile.test.package]").expect("the test profile's overrides");

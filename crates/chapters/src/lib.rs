@@ -164,11 +164,24 @@ pub struct Attempt {
 /// A follow-up question.
 pub struct FollowUp {
     pub question: Text,
-    /// A popular answer that is imprecise, if there is one.
+    /// A common misconception, if there is one.
     pub often_heard: Option<Text>,
     pub better: Text,
     /// The scenario that shows it.
     pub run: &'static str,
+}
+
+impl Chapter {
+    /// The key under which a reader's result for this flashcard is stored. It is made of the English question, unless the
+    /// file pins it with `card`.
+    pub fn card_key(&self, asked: &FollowUp) -> String {
+        let question: &str = &asked.question.en;
+        let pinned = list::PINNED_CARDS.iter().find(|(chapter, text, _)| *chapter == self.id && *text == question);
+        let name = pinned.map_or(question, |(_, _, card)| *card);
+
+        let words = name.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+        format!("{}.{}", self.id, words.collect::<Vec<_>>().join("-").to_lowercase())
+    }
 }
 
 impl Search<'_> {

@@ -145,6 +145,48 @@ fn follow_ups_lead_to_scenarios_and_chapters_to_subjects() {
 }
 
 #[test]
+fn no_answer_cites_the_simulation() {
+    let english = ["the run ", "the run,", "the runs", "this run", "these runs", "this model", "simulat", " here"];
+    let chinese = ["模拟", "运行结果", "这次运行", "本例", "本模型", "这里"];
+
+    for Chapter { id, answer, follow_ups, .. } in CHAPTERS {
+        for text in follow_ups.iter().map(|asked| &asked.better).chain([answer]) {
+            let both = format!(" {} {}", text.en, text.zh).to_lowercase();
+            assert_eq!(english.iter().chain(&chinese).find(|phrase| both.contains(**phrase)), None, "{id}: {both}");
+        }
+    }
+}
+
+#[test]
+fn no_follow_up_question_continues_another() {
+    let openings = ["So ", "And ", "Then ", "What about ", "那", "它", "反过来", "同样"];
+
+    for FollowUp { question, .. } in CHAPTERS.iter().flat_map(|chapter| chapter.follow_ups) {
+        for text in [&question.en, &question.zh] {
+            assert!(!openings.iter().any(|opening| text.starts_with(*opening)), "{text}");
+            assert!(!text.ends_with("呢？") && !text.ends_with(" instead?"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn every_released_flashcard_keeps_its_key() {
+    for key in include_str!("released-cards.txt").lines() {
+        let (id, card) = key.split_once('.').expect("a chapter and a card");
+        let chapter = chapter(id);
+        let is_kept = chapter.follow_ups.iter().any(|asked| chapter.card_key(asked) == key);
+        assert!(is_kept, "{id}: add `card = {card:?}` to the follow-up that was reworded");
+    }
+}
+
+#[test]
+fn a_late_try_says_what_it_leaves_frozen() {
+    let run = run(chapter("tcc").guess.story.run);
+    let Verdict::Violated { why, .. } = ends(&run, "nothing-stays-reserved") else { panic!("it holds") };
+    assert_eq!(why.zh, "仍有 1 件库存被冻结，既未确认也未释放");
+}
+
+#[test]
 fn the_first_search_is_the_default_one_and_the_further_one_finds_something() {
     for Chapter { id, search, further, .. } in CHAPTERS {
         let request = Request::of(&asking(search.run, search.property, KNOWN).expect("a link"));

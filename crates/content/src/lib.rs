@@ -64,9 +64,13 @@ pub fn build_index() {
     });
 }
 
-/// Compiles `chapters.rs` from the content of the whole catalogue.
+/// Compiles `chapters.rs` and `pinned_cards.rs` from the content of the whole catalogue.
 pub fn build_chapters() {
-    report(|| emit("chapters.rs", &chapters::compile(&Tree::read(&dependency_folders())?)?));
+    report(|| {
+        let tree = Tree::read(&dependency_folders())?;
+        emit("chapters.rs", &chapters::compile(&tree)?)?;
+        emit("pinned_cards.rs", &chapters::pinned_cards(&tree)?)
+    });
 }
 
 fn report(build: impl FnOnce() -> Result<()>) {

@@ -98,7 +98,7 @@ impl Grader {
     /// It fails unless the exercise's solution serves every workload, so that no answer is blamed for the exercise.
     pub fn new(exercise: Exercise) -> Result<Grader, Text> {
         if exercise.workloads.is_empty() {
-            return Err(say!("it has no workloads", "题目没有任何工作负载"));
+            return Err(say!("it has no workloads", "题目没有任何测试用例"));
         }
         let served = Program::all(&exercise, &exercise.solution, Language::English, Text::clone)
             .and_then(|all| Program::serve_all(&all));
@@ -159,7 +159,7 @@ impl Cost {
         });
         say!(
             "Without faults, workload 1 takes {own}. The reference solution takes {reference}.",
-            "没有故障时，工作负载 1 需要 {own:#}；参考答案需要 {reference:#}。"
+            "没有故障时，测试用例 1 需要 {own:#}；参考答案需要 {reference:#}。"
         )
     }
 }
@@ -183,15 +183,15 @@ impl Grade {
                 let Failure { workload, title, .. } = &**failure;
                 match failure.is_progress {
                     true => {
-                        say!("“{title}” is not met in workload {workload}", "工作负载 {workload} 中“{title:#}”未达成")
+                        say!("“{title}” is not met in workload {workload}", "测试用例 {workload} 中“{title:#}”未达成")
                     }
                     false => {
-                        say!("“{title}” is violated in workload {workload}", "工作负载 {workload} 中“{title:#}”不成立")
+                        say!("“{title}” is violated in workload {workload}", "测试用例 {workload} 中“{title:#}”不成立")
                     }
                 }
             }
             Grade::Undecided { workload, why, .. } => {
-                say!("workload {workload}: {why}", "工作负载 {workload}：{why:#}")
+                say!("workload {workload}: {why}", "测试用例 {workload}：{why:#}")
             }
             Grade::Rejected(errors) => {
                 errors.first().map_or(Text::same(""), |Error { at: Location { line, .. }, message, .. }| {

@@ -156,7 +156,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
     let count = exercise.workloads.len();
     let grade = grader.grade_reporting(answer, &mut |workload, percent| {
         let sentence =
-            say!("Searching workload {workload} of {count}…", "正在搜索第 {workload} 个工作负载（共 {count} 个）…");
+            say!("Searching workload {workload} of {count}…", "正在搜索第 {workload} 个测试用例（共 {count} 个）…");
         report(Report::Progress { percent, sentence });
     });
     let summary = grade.summary();
@@ -165,7 +165,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
     match &grade {
         Grade::Passed { coverage, scope, cost } => {
             let covered = |(number, covered): (usize, &Text)| {
-                say!("Workload {number}: {covered}.", "工作负载 {number}：{covered:#}。")
+                say!("Workload {number}: {covered}.", "测试用例 {number}：{covered:#}。")
             };
             graded.headline = Text::new("Passed", "通过");
             graded.details = (1..)
@@ -195,7 +195,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
                 "Undecided: no violation was found, but this is not a pass",
                 "尚无结论：没有找到反例，但不算通过",
             );
-            graded.details = vec![say!("Workload {workload}: {why}", "工作负载 {workload}：{why:#}")];
+            graded.details = vec![say!("Workload {workload}: {why}", "测试用例 {workload}：{why:#}")];
         }
         Grade::Rejected(errors) => {
             graded.headline = Text::new("Your answer cannot run yet", "你的答案还无法运行");
@@ -210,7 +210,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
 fn constants(exercise: &Exercise, workload: usize) -> Text {
     let lines = exercise.workloads[workload - 1].lines().map(str::trim).filter(|line| !line.is_empty());
     let code = lines.map(|line| format!("`{line}`")).collect::<Vec<_>>().join(" ");
-    say!("Workload {workload} is {code}", "工作负载 {workload} 是 {code}")
+    say!("Workload {workload} is {code}", "测试用例 {workload} 是 {code}")
 }
 
 impl Counterexample {

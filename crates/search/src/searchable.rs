@@ -9,6 +9,6 @@ pub fn searchable(link: Link) -> Read<Link> {
     let Some(sandbox) = link.scenario.origin.filter(|_| link.scenario.values.is_sandbox()) else { return Ok(link) };
 
     let id = sandbox.protocol.id();
-    let what = Text::new("a sandbox has no workload to check", "沙盒没有可供检查的工作负载");
+    let what = Text::new("a sandbox has no workload to check", "沙盒没有可供检查的测试用例");
     Err(InputSlice::of(sandbox.entry.id).bad(what, say!("Use 1/{id} instead", "请改用 1/{id}")))
 }

@@ -110,6 +110,7 @@ fn a_chapter_is_written_alone_with_all_its_pictures() {
         assert_eq!(pictures.len(), 4, "one for each stage with a run");
         assert!(pictures.iter().all(|picture| built.read(&format!("{folder}{picture}")).starts_with("<svg ")));
         assert_eq!(page.matches("class=\"proof\"").count(), chapter.follow_ups.len());
+        assert!(page.contains("class=\"chapter-name small muted\">2PC"), "a phone's bar has no room for the name");
         assert!(page.contains("data-order=\"{&quot;"), "JSON in an attribute is escaped");
     }
 }

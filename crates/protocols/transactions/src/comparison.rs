@@ -54,7 +54,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
             title: Text::new("One order, no faults", "一个订单，没有故障"),
             note: Text::new(
                 "Each run lasts two seconds. The message table's relay polls once a second. RocketMQ's broker flushes twice a second under load (as here), and as rarely as every 10 s when idle. These intervals determine when the decision is durable everywhere. Polling continues after the order completes, so message counts cover the full two seconds. Seata AT's commit is complete once its coordinator records it; deleting the undo logs later adds only messages and fsyncs. It calls its services one after another, and its extra SQL takes no time here.",
-                "每次运行两秒。本地消息表的中继每秒轮询一次；RocketMQ 的 Broker 繁忙时每半秒刷盘一次（这里按繁忙计），空闲时最长间隔 10 s。这些间隔决定了各方多久才能全部落盘。订单完成后轮询仍会继续，因此消息数按完整的两秒统计。Seata AT 在协调者记录决定时即完成提交，之后删除 undo log 只计入消息数和刷盘次数；它依次调用各个服务，额外的 SQL 在这里不计耗时。",
+                "每次运行两秒。本地消息表的投递任务每秒轮询一次；RocketMQ 的 Broker 繁忙时每半秒刷盘一次（这里按繁忙计），空闲时最长间隔 10 s。这些间隔决定了各方多久才能全部落盘。订单完成后轮询仍会继续，因此消息数按完整的两秒统计。Seata AT 在协调者记录决定时即完成提交，之后删除 undo log 只计入消息数和刷盘次数；它依次调用各个服务，额外的 SQL 在这里不计耗时。",
             ),
             loads: &[Load::of(Text::same(""), ONE)],
             columns: &[
@@ -87,7 +87,7 @@ pub static TRANSACTIONS: Comparison = Comparison {
             title: Text::new("A one-minute outage at the worst moment", "在最不利的时刻宕机一分钟"),
             note: Text::new(
                 "Each protocol is tested with its worst-case crash: the coordinator mid-transaction, the relay before it publishes, the producer before it commits its half message, or the notification receiver.",
-                "每种方案都选取影响最大的宕机时机：协调者在事务中途宕机，中继在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
+                "每种方案都选取影响最大的宕机时机：协调者在事务中途宕机，投递任务在发送前宕机，生产者在提交半消息前宕机，或通知的接收方宕机。",
             ),
             loads: &[Load { name: Text::same(""), link: CRASHED, accident: Some(0) }],
             columns: &[

@@ -18,14 +18,14 @@ fn number(chapter: &Chapter) -> usize {
     numbered().find(|(_, subject)| subject.chapter().as_deref() == Some(chapter.id)).map_or(0, |(number, _)| number)
 }
 
-/// The answer to a follow-up question. It may reply to the common answer, which therefore comes first.
+/// The answer to a follow-up question. It may reply to a misconception, which therefore comes first.
 pub(crate) fn better_answer(asked: &FollowUp, edition: Edition) -> Markup {
     html! {
         @if let Some(heard) = &asked.often_heard {
             dl {
-                dt { (edition.say("Common answer", "常见回答")) }
+                dt { (edition.say("Common misconception", "常见误区")) }
                 dd.muted { (edition.words(heard)) }
-                dt { (edition.say("Better answer", "更好的回答")) }
+                dt { (edition.say("Correct answer", "正确回答")) }
                 dd { (edition.words(&asked.better)) }
             }
         } @else {
@@ -51,6 +51,7 @@ impl Page<'_> {
                 body {
                     (self.document.bar(&format!("{} {}", number(self.chapter), self.words(name)), &actions))
                     main.page.chapter {
+                        p.chapter-name.small.muted { (self.words(name)) }
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
                         (self.playable_link().unwrap_or_default())
@@ -167,14 +168,14 @@ impl Page<'_> {
                     @if let Some(next) = next {
                         span { b { (number(next)) " " (self.words(&next.name)) } br; (self.words(&next.question)) }
                         a.button.first href={ (up) (CHAPTERS_FOLDER) "/" (next.id) "/" (self.edition.under) } {
-                            (self.say("Next chapter", "下一章"))
+                            (self.say("Next chapter", "下一个专题"))
                         }
                     } @else {
-                        a.button.first href=(up) { (self.say("All chapters", "全部章节")) }
+                        a.button.first href=(up) { (self.say("All chapters", "全部专题")) }
                     }
                 }
                 details.scripted id="embed" {
-                    summary { (self.say("Embed this chapter", "嵌入本章")) }
+                    summary { (self.say("Embed this chapter", "嵌入本专题")) }
                     select.field aria-label=(self.say("Section to embed", "嵌入范围")) {
                         option value="" { (self.say("The whole chapter", "整章")) }
                     }

@@ -60,6 +60,10 @@ impl Fields<'_> {
     /// The same with each label above its value, centred.
     pub fn stack(&self, text: &mut String, mut row: Area, count: usize) {
         for (index, field) in self.fields.iter().enumerate().take(count) {
+            // Below another value, the label of an empty field would read as that value's status: "80, pending".
+            if index > 0 && matches!(field.value, FieldValue::Absent) {
+                continue;
+            }
             let label = field.label.in_language(self.language);
             Style::KEY_ABOVE.write(text, (row.x + row.width / 2.0, row.y + 10.5), label, row.width);
             self.value(text, index, Area { y: row.y + 14.0, height: 17.0, ..row }, Style::VALUE_BELOW);

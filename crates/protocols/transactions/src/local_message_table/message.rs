@@ -24,10 +24,10 @@ pub enum Message {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Named)]
 pub enum Table {
     /// A relay polls the outbox for pending rows.
-    #[request("poll", "轮询", "中继轮询消息表中待发送的记录。")]
+    #[request("poll", "轮询", "投递任务轮询消息表中待发送的记录。")]
     Poll,
     /// A relay tails the binlog and receives each row as it commits.
-    #[request("capture", "CDC 订阅", "中继订阅 binlog，每行记录一提交就能收到。")]
+    #[request("capture", "CDC 订阅", "投递任务订阅 binlog，每行记录一提交就能收到。")]
     Capture,
     /// Pending outbox rows.
     #[word("rows", "待发送记录", "消息表中待发送的行。")]

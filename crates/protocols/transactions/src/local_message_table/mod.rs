@@ -96,10 +96,10 @@ impl Definition for LocalMessageTable {
         let mut nodes = vec![
             node::<Client<Message>>("cl", Text::new("Client", "客户端"), Position::Initiator, fsync, &client),
             node::<Sender>("a", Text::new("Stock", "库存服务"), Position::Service(1), fsync, settings),
-            node::<Relay>("r1", Text::new("Relay", "中继"), Position::Decider, fsync, settings),
+            node::<Relay>("r1", Text::new("Relay", "投递任务"), Position::Decider, fsync, settings),
         ];
         if settings.relays > 1 {
-            let title = Text::new("Relay", "中继");
+            let title = Text::new("Relay", "投递任务");
             nodes.push(node::<Relay>("r2", title, Position::Service(3), fsync, settings));
         }
         if settings.broker_node().is_some() {

@@ -282,7 +282,7 @@ impl Narrator<'_> {
             ),
             Record::Row(Change::Again { transaction, .. }) => say!(
                 "The outbox row of order {transaction:#} is reset to pending, so a relay will pick it up again",
-                "订单 {transaction:#} 的消息重新标记为待发送，等待中继投递"
+                "订单 {transaction:#} 的消息重新标记为待发送，等待投递任务发送"
             ),
             Record::Row(_) => return None,
         })

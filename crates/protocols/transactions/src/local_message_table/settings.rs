@@ -28,27 +28,27 @@ settings! {
             .named("Transport", "传输方式")
             .help(
                 "Whether messages go through a broker, or the relay calls the receiver directly. With direct calls, messages are stored only in the outbox.",
-                "消息经由消息队列转发，还是由中继直接调用接收方。直接调用时，只有发送方的消息表保存着消息。",
+                "消息经由消息队列转发，还是由投递任务直接调用接收方。直接调用时，只有发送方的消息表保存着消息。",
             )
             .source(
                 "eBay's design uses a message queue (Pritchett 2008); an outbox also works with direct calls",
                 "eBay 最初的方案使用消息队列（Pritchett 2008）；消息表也可以配合直接调用",
             ),
         relaying: Relaying = choice("relaying")
-            .named("Relay mode", "中继方式")
+            .named("Relay mode", "消息发现方式")
             .help(
                 "How a relay finds new rows: by polling the outbox, or by tailing the binlog (change data capture, \
                  CDC).",
-                "中继如何发现新消息：定时轮询消息表，或者订阅 binlog（变更数据捕获，CDC）。",
+                "投递任务如何发现新消息：定时轮询消息表，或者订阅 binlog（变更数据捕获，CDC）。",
             )
             .source(
                 "microservices.io: polling publisher, transaction log tailing; Debezium: outbox event router",
                 "microservices.io：轮询发布、事务日志跟踪；Debezium：outbox event router",
             ),
         relays: u8 = number("relays", 1..=RELAYS_MAX as u32, 1)
-            .named("Relays", "中继数量")
-            .help("The number of relays that read the outbox.", "有几个中继读取消息表。")
-            .source("one relay preserves message order; two relays tolerate a crash", "单个中继能保证消息顺序，两个中继可避免单点故障"),
+            .named("Relays", "投递任务数量")
+            .help("The number of relays that read the outbox.", "有几个投递任务读取消息表。")
+            .source("one relay preserves message order; two relays tolerate a crash", "单个投递任务能保证消息顺序，两个投递任务可避免单点故障"),
         locks_rows: bool = unless("row-locks", const { &[
             word("skip-locked", "skip locked", "跳过已锁的行"),
             word("none", "none", "不加锁"),
@@ -56,19 +56,19 @@ settings! {
             .named("Row locks", "行锁")
             .help(
                 "Whether a relay locks the rows it reads, so that other relays skip them (FOR UPDATE SKIP LOCKED).",
-                "中继是否锁定读取的行，让其他中继跳过（FOR UPDATE SKIP LOCKED）。",
+                "投递任务是否锁定读取的行，让其他投递任务跳过（FOR UPDATE SKIP LOCKED）。",
             )
             .cited("MySQL 8, PostgreSQL 9.5: SELECT … FOR UPDATE SKIP LOCKED"),
         poll_interval: Span = time("poll-interval", Span::millis(10)..=DURATION_MAX, Span::seconds(1))
             .named("Poll interval", "轮询间隔")
-            .help("How often a relay polls the outbox.", "中继每隔多久查询一次消息表。")
+            .help("How often a relay polls the outbox.", "投递任务每隔多久查询一次消息表。")
             .source(
                 "no standard default: such jobs usually run every 1 to 5 s",
                 "没有统一的默认值：这类定时任务通常每 1～5 秒执行一次",
             ),
         batch: u32 = number("batch", 1..=10_000, 100)
             .named("Batch size", "每批行数")
-            .help("The maximum number of rows per poll.", "中继一次最多取多少行。")
+            .help("The maximum number of rows per poll.", "投递任务一次最多取多少行。")
             .source("a common LIMIT for such a query", "这类查询常用的 LIMIT 值"),
         callback: bool = on("callback")
             .named("Callback", "回执")
@@ -91,7 +91,7 @@ settings! {
             .named("Publish timeout", "发送超时")
             .help(
                 "How long a relay waits for the broker's acknowledgement before resending.",
-                "中继等待消息队列确认的时长，超时则重发。",
+                "投递任务等待消息队列确认的时长，超时则重发。",
             )
             .source("RocketMQ producer: sendMsgTimeout, 3 s", "RocketMQ 生产者：sendMsgTimeout，3 s"),
         redeliver: Span = shared::REDELIVER,

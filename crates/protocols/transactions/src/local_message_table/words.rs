@@ -5,7 +5,7 @@ use faultline_protocol::prelude::*;
 
 pub const SUMMARY: Text = Text::new(
     "The sender writes each message to an outbox table in the same local transaction as its business data. A relay publishes the rows to a broker and then marks them as sent, so delivery is at-least-once. A dedup table makes the receiver idempotent. If the receiver rejects an order, the sender is not rolled back.",
-    "发送方在同一个本地事务里写业务数据和消息表。中继把消息发到消息队列，成功后再标记，所以消息至少投递一次：不会丢，\
+    "发送方在同一个本地事务里写业务数据和消息表。投递任务把消息发到消息队列，成功后再标记，所以消息至少投递一次：不会丢，\
      但可能重复。接收方靠去重表保证幂等。如果接收方在业务上拒绝，发送方已提交的部分无法回滚。",
 );
 
@@ -16,7 +16,7 @@ pub static MODELLED: &[Text] = &[
     ),
     Text::new(
         "Polling relays (with or without row locks) and CDC relays; row IDs assigned before commit.",
-        "中继支持轮询（可加行锁）和订阅 binlog（CDC）；自增 ID 在提交之前分配。",
+        "投递任务支持轮询（可加行锁）和订阅 binlog（CDC）；自增 ID 在提交之前分配。",
     ),
     Text::new(
         "A broker with a durable log, redelivery and per-key ordering; or direct calls with callbacks and rescans.",

@@ -2,7 +2,8 @@
 
 use super::ledger::imbalance_yuan;
 use super::service_rows::{Levels, Operation, Posting, Written};
-use super::{Probe, service_amount, service_name};
+use super::{Probe, service_amount, service_name, service_number};
+use crate::components::business::Business;
 use crate::components::database::{RowNumber, Transaction};
 use crate::components::orders::Unanswered;
 use faultline_protocol::prelude::*;
@@ -334,17 +335,23 @@ impl<P: Probe> Watch<P> for NothingReserved {
         }
         match self.rows.first() {
             None => MonitorOutput::Met,
-            Some(((node, _), Levels { frozen, pending, .. })) => {
-                let here = service_name::<P>(view, *node);
-                let held = service_amount::<P>(view, *node, if *frozen != 0 { *frozen } else { *pending });
-                MonitorOutput::Pending(say!(
-                    "{here} still has {held} reserved for an incomplete order",
-                    "{}服务仍为未完成的订单预留 {held}",
-                    here.zh
-                ))
+            Some(((node, _), levels)) => {
+                MonitorOutput::Pending(still_reserved(service_number::<P>(view, *node), *levels))
             }
         }
     }
+}
+
+/// Describes a row's open reservations. Their orders may still be running, so it does not say how they ended.
+fn still_reserved(service: u8, Levels { frozen, pending, .. }: Levels) -> Text {
+    let here = Business::name(service);
+    let unit = &Business::unit(service).zh;
+    let held = Business::amount(service, if frozen != 0 { frozen } else { pending });
+    let chinese = match frozen {
+        0 => format!("{}服务仍有 {pending} {unit}待入账，既未确认也未取消", here.zh),
+        _ => format!("仍有 {frozen} {unit}{}被冻结，既未确认也未释放", Business::column(service).zh),
+    };
+    say!("{here} still has {held} reserved, neither confirmed nor cancelled", "{chinese}")
 }
 
 /// By how many yuan goods and money disagree.
