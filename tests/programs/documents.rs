@@ -65,7 +65,7 @@ fn errors_and_violations_name_the_lines_of_the_document_however_it_was_saved() {
     let long = folder.write("long.md", "\n".repeat(70_000) + &unmarked());
     assert!(streams(&["explore", "--github", &long]).1.contains(&format!(",line={},", 70_000 + RETURN)));
 
-    let hidden = folder.write("c.md", "Text\n\n<details>\n```python faultline\n```\n");
+    let hidden = folder.write("c.md", "Text\n\n<details>\n<p>```python faultline\n```\n");
     assert!(streams(&["explore", "--github", &hidden]).1.contains("c.md,line=4,"));
 
     let nested = folder
@@ -97,6 +97,62 @@ fn folders_are_searched_without_their_ordinary_python_and_finding_nothing_is_an_
     assert!(code == BAD_INPUT && err.contains("there is no design in"), "{err}");
     let (code, _, err) = streams(&["explore", &root, "--faults", "crash"]);
     assert!(code == BAD_INPUT && err.contains("need the default search"), "{err}");
+}
+
+#[test]
+fn a_violation_in_a_tab_fails_whatever_its_title_says() {
+    let folder = Folder::new("tabs");
+    let titled = PAYMENTS.replace("fails=charged-once", "title=\"why it fails today\"");
+    let file = folder.write("a.md", format!("=== \"Model\"\n{titled}").replace('\n', "\n    "));
+    let (code, out, _) = streams(&["explore", "--github", &file]);
+    assert!(code == UNEXPECTED && out.contains(&format!("a.md,line={},", RETURN + 1)), "{out}");
+}
+
+#[test]
+fn every_report_names_the_examples_that_are_not_checked() {
+    let folder = Folder::new("quoted");
+    let file = folder.write("a.md", format!("~~~md\n```python faultline\n```\n~~~\n{PAYMENTS}"));
+    let [markdown, junit] = ["summary.md", "junit.xml"].map(|name| folder.write(name, ""));
+    let (code, out, _) = streams(&["explore", &file, "--require-complete", "--markdown", &markdown, "--junit", &junit]);
+    assert!(code == FINE && out.ends_with("1 without a violation. Not checked: 1 quoted example.\n"), "{out}");
+
+    let [markdown, junit] = [markdown, junit].map(|path| fs::read_to_string(path).unwrap());
+    for report in [out, markdown, junit, streams(&["explore", "--json", &file]).2] {
+        assert!(report.contains("a.md:2 is quoted as an example"), "{report}");
+    }
+}
+
+#[test]
+fn only_a_file_with_a_design_can_fail_a_folder() {
+    const GBK: &[u8] = b"# \xd6\xd0\xce\xc4\n";
+    let folder = Folder::new("unrelated");
+    let root = folder.0.display().to_string();
+    folder.write("a.md", PAYMENTS);
+    folder.write("gbk.py", GBK);
+    folder.write("gbk.md", GBK);
+    folder.write("inline.py", "@always_inline\ndef f(): pass\n");
+    folder.write("retry.py", "from retries import (\n    eventually,\n)\n@eventually(3)\ndef f(): pass\n");
+    let large = folder.write("large.md", vec![0; (16 << 20) + 1]);
+    #[cfg(unix)]
+    std::os::unix::fs::symlink("absent", folder.0.join("dangling.md")).unwrap();
+    assert_eq!(outcomes(&[&root, "--require-complete"]).0, FINE);
+
+    let (code, _, err) = streams(&["explore", &large]);
+    assert!(code == BAD_INPUT && err.contains("limit of 16 MiB"), "{err}");
+
+    folder.write("a.md", PAYMENTS.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+    folder.write("gbk.py", [GBK, b"@always\n"].concat());
+    folder.write("gbk.md", [GBK, PAYMENTS.as_bytes()].concat());
+    folder.write("large.md", [&vec![0; 16 << 20], PAYMENTS.as_bytes()].concat());
+    assert_eq!(outcomes(&[&root]), (BAD_INPUT, vec!["invalid".to_owned(); 4]));
+}
+
+#[test]
+fn errors_beyond_the_ten_that_github_shows_are_counted() {
+    let folder = Folder::new("annotations");
+    let (_, out, err) = streams(&["explore", "--github", &folder.write("a.md", "```js faultline\n```\n".repeat(12))]);
+    assert_eq!((out.matches("::error ").count(), err.lines().count()), (10, 12));
+    assert!(out.contains("::notice title=Faultline::GitHub shows 10 of 12 errors."), "{out}");
 }
 
 #[test]

@@ -17,10 +17,13 @@ pub(super) fn read(file: &str) -> Result<String, String> {
 }
 
 pub(super) fn bytes(file: &str) -> Result<Vec<u8>, String> {
+    at_most(file, BYTES_MAX as u32)?
+        .ok_or_else(|| format!("{} cannot be read: it is larger than {BYTES_MAX} bytes", display_name(file)))
+}
+
+/// `None` for a larger file, whose rest is not read.
+pub(super) fn at_most(file: &str, bytes_max: u32) -> Result<Option<Vec<u8>>, String> {
     let name = display_name(file);
-    let bytes = host::read(file, BYTES_MAX as u32 + 1).map_err(|error| format!("{name} cannot be read: {error}"))?;
-    if bytes.len() as u64 > BYTES_MAX {
-        return Err(format!("{name} cannot be read: it is larger than {BYTES_MAX} bytes"));
-    }
-    Ok(bytes)
+    let bytes = host::read(file, bytes_max + 1).map_err(|error| format!("{name} cannot be read: {error}"))?;
+    Ok((bytes.len() <= bytes_max as usize).then_some(bytes))
 }

@@ -1,6 +1,7 @@
 //! Searches one design, and places its results on the lines of its file.
 
-use super::find::{Design, Expected, Program};
+use super::find::{Design, Program};
+use super::mark::Expected;
 use crate::default_search::{Searched, request};
 use crate::explore::Options;
 use crate::program::{diagnostic, link_of_code};
@@ -12,6 +13,9 @@ use faultline_scenario::program::{Error, NO_ERRORS, code_of, marks};
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
+
+/// In an annotation, the rest of the message is the link.
+pub(super) const BEFORE_LINK: &str = "\nCounterexample: ";
 
 /// From the best to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,7 +92,9 @@ impl Outcome {
 impl Expected {
     /// The violation that is expected, if the search has found it. A run-time error is expected only by its name.
     pub fn found<'a>(&self, verdicts: &'a Verdicts) -> Option<&'a Row> {
-        let Expected::Violation(wanted) = self else { return None };
+        let Expected::Violation(wanted) = self else {
+            return None;
+        };
         let is_wanted = |row: &Row| wanted.as_ref().map_or(row.property != NO_ERRORS, |id| *id == row.property);
         verdicts.rows.iter().find(|row| row.counterexample.is_some() && is_wanted(row))
     }
@@ -268,7 +274,7 @@ impl Checked {
                     let run = row
                         .counterexample
                         .as_ref()
-                        .map(|found| format!("\n{}\nCounterexample: {}\n", found.why, found.link));
+                        .map(|found| format!("\n{}{BEFORE_LINK}{}\n", found.why, found.link));
                     let line = opened.line_of(row).unwrap_or(first_line);
                     add(true, line, format!("“{title}”: {detail}{}", run.unwrap_or_default()));
                 }

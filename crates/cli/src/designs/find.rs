@@ -1,15 +1,20 @@
 //! Finds the designs that the arguments name: in Markdown files, in `.py` files and in folders.
 
+use super::document::{Block, blocks};
+use super::mark::{Expected, Mark};
 use crate::program::is_program;
 use crate::{host, input};
+use faultline_export::encoding::decoded;
 use faultline_scenario::catalogue::Catalogue;
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
+use faultline_search::verdicts::NOT_CHECKED;
+use std::fmt;
 
 const DOCUMENT_SUFFIXES: [&str; 3] = [".md", ".mdx", ".markdown"];
+const FILE_MIB_MAX: u32 = 16;
 /// They hold other people's documents, or copies.
 const SKIPPED_FOLDERS: [&str; 2] = ["node_modules", "target"];
 /// In a folder, a `.py` file without a property is taken to be ordinary Python.
-const PROPERTIES: [&str; 3] = ["@always", "@eventually", "@sometimes"];
+const PROPERTIES: [&str; 3] = ["always", "eventually", "sometimes"];
 
 /// Something to search.
 #[derive(Debug, PartialEq)]
@@ -38,12 +43,31 @@ pub(super) struct Program {
     pub expected: Expected,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(super) enum Expected {
-    #[default]
-    NoViolation,
-    /// Of the property with this ID, or of any that the program defines.
-    Violation(Option<String>),
+/// Something that may be a design, and is reported instead of searched.
+pub(super) struct Skipped {
+    pub reason: Reason,
+    /// Its place, and why.
+    pub message: String,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Reason {
+    Example,
+    CommentedOut,
+    OtherPython,
+    Unreadable,
+}
+
+#[derive(Default)]
+pub(super) struct Found {
+    pub designs: Vec<Design>,
+    pub skipped: Vec<Skipped>,
+}
+
+impl fmt::Display for Skipped {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        write!(formatter, "{NOT_CHECKED}: {}.", self.message)
+    }
 }
 
 pub(crate) fn is_document(file: &str) -> bool {
@@ -57,158 +81,132 @@ pub(super) fn is_folder(argument: &str, catalogue: Catalogue) -> bool {
         && !matches!(host::entries(argument), Ok(None))
 }
 
-pub(super) fn designs(argument: &str, catalogue: Catalogue) -> Vec<Design> {
-    let (file, query) = argument.split_once('?').unwrap_or((argument, ""));
-    if is_folder(argument, catalogue) {
-        in_folder(argument)
-    } else if is_document(argument) {
-        in_file(argument, "")
-    } else if is_program(file) {
-        in_file(file, query)
-    } else {
-        vec![Design::Link(argument.to_owned())]
-    }
-}
-
-fn in_folder(folder: &str) -> Vec<Design> {
-    let entries = match host::entries(folder) {
-        Ok(entries) => entries.unwrap_or_default(),
-        Err(why) => return vec![Design::Unreadable { file: folder.to_owned(), line: 0, why }],
-    };
-    let has_property = |design: &Design| match design {
-        Design::Program(program) => program.source.lines().any(|line| PROPERTIES.iter().any(|it| line.starts_with(it))),
-        _ => true,
-    };
-    let inside = |entry: host::Entry| match entry.is_folder {
-        true if SKIPPED_FOLDERS.contains(&&*entry.name) => Vec::new(),
-        true => in_folder(&entry.path),
-        false if is_document(&entry.name) => in_file(&entry.path, ""),
-        false if is_program(&entry.name) => in_file(&entry.path, "").into_iter().filter(has_property).collect(),
-        false => Vec::new(),
-    };
-    entries.into_iter().flat_map(inside).collect()
-}
-
-fn in_file(file: &str, query: &str) -> Vec<Design> {
-    match input::read(file) {
-        Err(why) => vec![Design::Unreadable { file: file.to_owned(), line: 0, why }],
-        Ok(text) if is_document(file) => {
-            let Blocks { programs, unparsed } = blocks(file, &text);
-            let unparsed = unparsed.into_iter().map(|line| {
-                let why = "Markdown reads this block as HTML or as indented text; put a blank line before it, and remove its indentation";
-                Design::Unreadable { file: file.to_owned(), line, why: format!("{file}:{line}: {why}") }
-            });
-            programs.into_iter().map(Design::Program).chain(unparsed).collect()
-        }
-        Ok(source) => vec![Design::Program(Program {
-            file: file.to_owned(),
-            source,
-            query: query.to_owned(),
-            ..Program::default()
-        })],
-    }
-}
-
-/// A block without its place and its source, if its info string marks it. Other words belong to site generators.
-fn marked(info: &str) -> Option<Program> {
-    let mut words = info.split(|letter: char| letter.is_whitespace() || "{}".contains(letter));
-    let is_python = words.next().is_some_and(|language| ["python", "py"].contains(&&*language.to_ascii_lowercase()));
-    let mut program = Program::default();
-    let mut is_marked = false;
-    for word in words {
-        let (word, query) = word.split_once('?').unwrap_or((word, ""));
-        match word.split_once('=').unwrap_or((word, "")) {
-            (mark, "") if mark.eq_ignore_ascii_case("faultline") => {
-                is_marked = true;
-                program.query = query.to_owned();
+impl Found {
+    pub fn add(&mut self, argument: &str, catalogue: Catalogue) {
+        let (file, query) = argument.split_once('?').unwrap_or((argument, ""));
+        if is_folder(argument, catalogue) {
+            if let Err(why) = self.add_folder(argument) {
+                self.refuse(argument, 0, why);
             }
-            ("fails", "") => program.expected = Expected::Violation(None),
-            ("fails", id) => {
-                program.expected = Expected::Violation(Some(id.trim_matches(['"', '\'']).replace('_', "-")))
-            }
-            _ => {}
+        } else if is_document(argument) {
+            self.add_file(argument, "", read(argument));
+        } else if is_program(file) {
+            self.add_file(file, query, read(file));
+        } else {
+            self.designs.push(Design::Link(argument.to_owned()));
         }
     }
-    (is_python && is_marked).then_some(program)
-}
 
-/// The marked blocks of a document.
-#[derive(Default)]
-struct Blocks {
-    programs: Vec<Program>,
-    /// The lines of the marked fences that Markdown does not take for fences, outside comments. Skipping them would be a
-    /// false pass.
-    unparsed: Vec<usize>,
-}
-
-fn is_marked_fence(line: &str) -> bool {
-    let line = line.trim_start();
-    line.starts_with(['`', '~']) && marked(line.trim_start_matches(['`', '~'])).is_some()
-}
-
-fn blocks(file: &str, text: &str) -> Blocks {
-    // Blocks come in the order of the text, so each line break is counted once.
-    let mut line = 1;
-    let mut counted = 0;
-    let mut line_at = |offset: usize| {
-        line += text[counted..offset].matches('\n').count();
-        counted = offset;
-        line
-    };
-
-    let mut found = Blocks::default();
-    let mut open = None;
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        match (event, &mut open) {
-            (Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))), _) => {
-                let fence = line_at(range.start);
-                let indentation = text[..range.start].chars().rev().take_while(|letter| *letter != '\n').count();
-                open = marked(&info).map(|block| Program { file: file.to_owned(), fence, indentation, ..block });
+    fn add_folder(&mut self, folder: &str) -> Result<(), String> {
+        for entry in host::entries(folder)?.unwrap_or_default() {
+            let added = match entry.is_folder {
+                true if !SKIPPED_FOLDERS.contains(&&*entry.name) => self.add_folder(&entry.path),
+                false if is_document(&entry.name) || is_program(&entry.name) => self.add_if_related(&entry.path),
+                _ => Ok(()),
+            };
+            if let Err(why) = added {
+                self.skip(Reason::Unreadable, why);
             }
-            (Event::Text(code), Some(block)) => block.source += &code,
-            (Event::End(TagEnd::CodeBlock), _) => found.programs.extend(open.take()),
-            (Event::Start(Tag::HtmlBlock | Tag::CodeBlock(CodeBlockKind::Indented)), _)
-                if !text[range.clone()].trim_start().starts_with("<!--") =>
-            {
-                let lines = (line_at(range.start)..).zip(text[range].lines());
-                found.unparsed.extend(lines.filter(|(_, text)| is_marked_fence(text)).map(|(line, _)| line));
-            }
-            _ => {}
         }
-    }
-    found
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_marked_block_that_is_not_parsed_as_one_is_noticed() {
-        let text =
-            "<details>\n```python faultline\na\n```\n\n<!--\n```python faultline\n-->\n\n    ```py faultline\n    b\n";
-        assert_eq!(blocks("a.md", text).unparsed, [2, 10]);
+        Ok(())
     }
 
-    #[test]
-    fn marked_blocks_are_found_in_lists_and_quotes_but_not_in_other_blocks() {
-        let text = "```python\nplain\n```\n\n1. A list\n   ```py faultline?lease=3s fails title=\"a\"\n   if a:\n\n       b\n   ```\n\n\
-            > ~~~Python{2} fails=no_loss faultline\n> c\n> ~~~\n\n````md\n```python faultline\nshown\n```\n````\n\n```python faultline\nopen";
-        let found: Vec<_> = blocks("a.md", text)
-            .programs
-            .into_iter()
-            .map(|it| (it.fence, it.indentation, it.source, it.query, it.expected))
-            .collect();
-        let block = |fence, indentation, source: &str, query: &str, expected| {
-            (fence, indentation, source.to_owned(), query.to_owned(), expected)
+    /// In a folder, a file's encoding or size is an error only if the file has a design.
+    fn add_if_related(&mut self, file: &str) -> Result<(), String> {
+        let exact = read(file);
+        let text = match &exact {
+            Ok(text) => text,
+            Err(_) => &approximate(input::bytes(file)?),
         };
-        assert_eq!(
-            found,
-            [
-                block(6, 3, "if a:\n\n    b\n", "lease=3s", Expected::Violation(None)),
-                block(12, 2, "c\n", "", Expected::Violation(Some("no-loss".to_owned()))),
-                block(22, 0, "open", "", Expected::NoViolation),
-            ]
-        );
+
+        if is_document(file) {
+            let blocks = blocks(text);
+            let has_design = blocks.iter().any(|(_, block)| matches!(block, Block::Design { .. } | Block::Invalid(_)));
+            match exact {
+                Err(why) if has_design => self.refuse(file, 0, why),
+                _ => self.add_blocks(file, blocks),
+            }
+            return Ok(());
+        }
+
+        let used: Vec<&str> = PROPERTIES.into_iter().filter(|name| uses_decorator(text, name)).collect();
+        if used.iter().any(|name| text.contains("(Node)") || !has_own(text, name)) {
+            self.add_file(file, "", exact);
+        } else if let Some(name) = used.first() {
+            self.skip(Reason::OtherPython, format!("{file} defines or imports its own @{name}"));
+        }
+        Ok(())
     }
+
+    fn add_file(&mut self, file: &str, query: &str, text: Result<String, String>) {
+        match text {
+            Err(why) => self.refuse(file, 0, why),
+            Ok(text) if is_document(file) => self.add_blocks(file, blocks(&text)),
+            Ok(source) => {
+                let program = Program { file: file.to_owned(), source, query: query.to_owned(), ..Program::default() };
+                self.designs.push(Design::Program(program));
+            }
+        }
+    }
+
+    fn add_blocks(&mut self, file: &str, blocks: Vec<(usize, Block)>) {
+        for (fence, block) in blocks {
+            match block {
+                Block::Design { mark: Mark { query, expected }, indentation, source } => {
+                    let program = Program { file: file.to_owned(), fence, indentation, source, query, expected };
+                    self.designs.push(Design::Program(program));
+                }
+                Block::Example => self.skip(Reason::Example, format!("{file}:{fence} is quoted as an example")),
+                Block::CommentedOut => self.skip(Reason::CommentedOut, format!("{file}:{fence} is commented out")),
+                Block::Invalid(why) => self.refuse(file, fence, format!("{file}:{fence}: {why}")),
+            }
+        }
+    }
+
+    fn refuse(&mut self, file: &str, line: usize, why: String) {
+        self.designs.push(Design::Unreadable { file: file.to_owned(), line, why });
+    }
+
+    fn skip(&mut self, reason: Reason, message: String) {
+        self.skipped.push(Skipped { reason, message });
+    }
+}
+
+fn read(file: &str) -> Result<String, String> {
+    let name = input::display_name(file);
+    let bytes = input::at_most(file, FILE_MIB_MAX << 20)?.ok_or_else(|| {
+        format!("{name} is larger than the limit of {FILE_MIB_MAX} MiB; move its designs to a smaller file")
+    })?;
+    let text = decoded(bytes).map_err(|why| format!("{name}{why}"))?;
+    // In Markdown, a carriage return ends a line even among other line endings.
+    Ok(if is_document(file) { text.replace('\r', "\n") } else { text })
+}
+
+/// The ASCII characters of a text in any common encoding, which are enough to recognise a design.
+fn approximate(mut bytes: Vec<u8>) -> String {
+    bytes.retain(|byte| byte.is_ascii() && *byte != 0);
+    decoded(bytes).unwrap_or_default()
+}
+
+fn identifiers(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|letter: char| !letter.is_alphanumeric() && !"_.".contains(letter)).filter(|word| !word.is_empty())
+}
+
+fn uses_decorator(source: &str, name: &str) -> bool {
+    source.lines().filter_map(|line| identifiers(line.strip_prefix('@')?).next()).any(|used| used == name)
+}
+
+/// Whether a Python file defines this name, or imports it from another library.
+fn has_own(source: &str, name: &str) -> bool {
+    let mut is_import = false;
+    source.lines().any(|line| {
+        let code = line.split('#').next().unwrap_or_default();
+        let subject = identifiers(code).nth(1);
+        // An indented line continues an import's list of names.
+        if !line.starts_with([' ', '\t']) {
+            let is_from = code.starts_with("from ") && identifiers(code).nth(2) == Some("import");
+            is_import = is_from && subject != Some("faultline");
+        }
+        is_import && identifiers(code).any(|word| word == name) || code.starts_with("def ") && subject == Some(name)
+    })
 }

@@ -1,7 +1,11 @@
 //! `faultline explore` on design documents, folders and several files, and `faultline link` on a document (`docs/ci.md`).
 
 mod check;
+mod document;
+mod fence;
 mod find;
+mod github;
+mod mark;
 mod reports;
 
 use super::default_search::{Searched, default_request};
@@ -11,8 +15,10 @@ use super::{FINE, Failure, UNEXPECTED, host};
 use check::{Checked, Outcome};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
-use find::{Design, Expected};
-use reports::{Results, github_annotations, without_workflow_commands};
+use find::{Design, Found};
+use github::without_workflow_commands;
+use mark::Expected;
+use reports::Results;
 use std::io::Write;
 
 pub(super) use find::is_document;
@@ -39,15 +45,20 @@ pub(super) fn are_asked_for(arguments: &ArgMatches, catalogue: Catalogue) -> boo
 }
 
 /// Finding nothing is an error, so that a mistyped mark or path cannot pass.
-fn designs_in(named: &[&str], catalogue: Catalogue) -> Result<Vec<Design>, Failure> {
-    let designs: Vec<Design> = named.iter().flat_map(|argument| find::designs(argument, catalogue)).collect();
-    if designs.is_empty() {
+fn designs_in(named: &[&str], catalogue: Catalogue) -> Result<Found, Failure> {
+    let mut found = Found::default();
+    for argument in named {
+        found.add(argument, catalogue);
+    }
+
+    if found.designs.is_empty() {
+        let skipped: String = found.skipped.iter().map(|skipped| format!("\n{skipped}")).collect();
         let place = if let [one] = named { format!("“{one}”") } else { "these files".to_owned() };
         return Err(Failure::Input(format!(
-            "there is no design in {place}; start a fenced block with ```python faultline"
+            "there is no design in {place}; start a fenced block with ```python faultline{skipped}"
         )));
     }
-    Ok(designs)
+    Ok(found)
 }
 
 pub(super) fn explore(
@@ -62,12 +73,16 @@ pub(super) fn explore(
             "documents, folders, several designs and reports need the default search; leave out --faults, --at-most, --by and --from".to_owned(),
         ));
     }
+
     let is_github = arguments.get_flag("github");
-    let mut results = Results { all: Vec::new(), requires_complete: options.requirement.requires_complete() };
-    for design in designs_in(&arguments.texts("scenario"), catalogue)? {
+    let printable = |text: &str| {
+        if is_github { without_workflow_commands(text) } else { text.to_owned() }
+    };
+    let Found { designs, skipped } = designs_in(&arguments.texts("scenario"), catalogue)?;
+    let mut results = Results { all: Vec::new(), skipped, requires_complete: options.requirement.requires_complete() };
+    for design in designs {
         let checked = Checked::of(&design, options, arguments.text("base"), catalogue);
         let Checked { place, title, outcome, summary, text, json, .. } = &checked;
-        let printable = |text: &str| if is_github { without_workflow_commands(text) } else { text.to_owned() };
         match outcome {
             Outcome::Invalid => write!(err, "{}", printable(text))?,
             _ if options.json => {}
@@ -78,18 +93,25 @@ pub(super) fn explore(
         }
         if options.json {
             writeln!(out, "{json}")?;
-        } else if is_github {
-            write!(out, "{}", github_annotations(&checked))?;
         }
         // The next search may take a while.
         out.flush()?;
         results.all.push(checked);
     }
-    if !options.json {
-        writeln!(out, "{}.", results.tally())?;
+
+    if is_github {
+        write!(out, "{}", github::annotations(&results))?;
     }
+    let skipped: String = results.skipped.iter().map(|skipped| format!("{skipped}\n")).collect();
+    if options.json {
+        write!(err, "{skipped}")?;
+    } else {
+        writeln!(out, "{}{}.", printable(&skipped), results.tally())?;
+    }
+
     if let Some(file) = arguments.text("markdown") {
-        host::write(file, results.markdown().as_bytes())?;
+        let bytes_max = if is_github { github::SUMMARY_BYTES_MAX } else { usize::MAX };
+        host::write(file, results.markdown(bytes_max).as_bytes())?;
     }
     if let Some(file) = arguments.text("junit") {
         host::write(file, results.junit().as_bytes())?;
@@ -104,7 +126,7 @@ pub(super) fn links(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<i32, Failure> {
-    for design in designs_in(&[document], catalogue)? {
+    for design in designs_in(&[document], catalogue)?.designs {
         let program = match design {
             Design::Program(program) => program,
             Design::Unreadable { why, .. } | Design::Link(why) => return Err(Failure::Input(why)),

@@ -1,6 +1,7 @@
 //! The results of several designs, for the places where reviews happen. A design's own text stays text in each format.
 
-use super::check::{Annotation, Checked, Outcome};
+use super::check::{Checked, Outcome};
+use super::find::{Reason, Skipped};
 use crate::FINE;
 use faultline_search::Verdict;
 use faultline_search::verdicts::{BEYOND, NOT_CHECKED, Row};
@@ -9,6 +10,7 @@ use maud::{PreEscaped, html};
 
 pub(super) struct Results {
     pub all: Vec<Checked>,
+    pub skipped: Vec<Skipped>,
     pub requires_complete: bool,
 }
 
@@ -25,7 +27,7 @@ impl Results {
             .map_or(FINE, |worst| worst.exit_code(self.requires_complete))
     }
 
-    /// "3 designs: 2 without a violation, 1 violated".
+    /// "3 designs: 2 without a violation, 1 violated. Not checked: 1 quoted example".
     pub fn tally(&self) -> String {
         let words = [
             (Outcome::Invalid, "invalid"),
@@ -38,15 +40,48 @@ impl Results {
         let count = |outcome| self.all.iter().filter(|checked| checked.outcome == outcome).count();
         let parts = words.into_iter().filter(|(outcome, _)| count(*outcome) > 0);
         let parts: Vec<String> = parts.map(|(outcome, words)| format!("{} {words}", count(outcome))).collect();
-        format!("{}: {}", counted(self.all.len() as u64, "design"), parts.join(", "))
+        let designs = format!("{}: {}", counted(self.all.len() as u64, "design"), parts.join(", "));
+
+        let nouns = [
+            (Reason::Example, "quoted example"),
+            (Reason::CommentedOut, "commented-out block"),
+            (Reason::OtherPython, "ordinary Python file"),
+            (Reason::Unreadable, "unreadable path"),
+        ];
+        let count = |reason| self.skipped.iter().filter(|skipped| skipped.reason == reason).count() as u64;
+        let parts = nouns.into_iter().filter(|(reason, _)| count(*reason) > 0);
+        let parts: Vec<String> = parts.map(|(reason, noun)| counted(count(reason), noun)).collect();
+        if parts.is_empty() { designs } else { format!("{designs}. {NOT_CHECKED}: {}", parts.join(", ")) }
     }
 
-    /// The worst results come first.
-    pub fn markdown(&self) -> String {
+    /// The worst results come first. One that does not fit is left out whole, so that no link is cut.
+    pub fn markdown(&self, bytes_max: usize) -> String {
         let mut sorted: Vec<&Checked> = self.all.iter().collect();
         sorted.sort_by_key(|checked| std::cmp::Reverse(checked.outcome));
-        let sections: String = sorted.into_iter().map(markdown_section).collect();
-        format!("## Faultline\n\n{}.\n{sections}", self.tally())
+        let skipped = self.skipped.iter().enumerate().map(|(index, skipped)| {
+            let heading = if index == 0 { format!("\n### {NOT_CHECKED}\n\n") } else { String::new() };
+            format!("{heading}- {}\n", escaped(&skipped.message))
+        });
+
+        let notice = |count| {
+            format!("\nTo fit GitHub's limit, this summary leaves out {}. See the log.\n", counted(count, "result"))
+        };
+        let mut head = format!("## Faultline\n\n{}.\n", self.tally());
+        let room = bytes_max.saturating_sub(head.len() + notice(u64::MAX).len());
+        let mut body = String::new();
+        let mut left_out = 0;
+        for result in sorted.into_iter().map(markdown_section).chain(skipped) {
+            if body.len() + result.len() <= room {
+                body += &result;
+            } else {
+                left_out += 1;
+            }
+        }
+
+        if left_out > 0 {
+            head += &notice(left_out);
+        }
+        head + &body
     }
 
     /// One test case for each design.
@@ -72,6 +107,9 @@ impl Results {
                             }
                         }
                     }
+                    @if !self.skipped.is_empty() {
+                        system-out { @for skipped in &self.skipped { (skipped.to_string()) "\n" } }
+                    }
                     "\n"
                 }
             }
@@ -88,10 +126,32 @@ impl Results {
 fn escaped(text: &str) -> String {
     let escape = |letter: char| match letter {
         _ if letter.is_control() => " ".to_owned(),
-        '\\' | '`' | '*' | '_' | '[' | ']' | '<' | '>' | '|' | '~' | '&' | '#' | '!' | '$' => format!("\\{letter}"),
+        '\\' | '`' | '*' | '_' | '[' | ']' | '<' | '>' | '|' | '~' | '&' | '#' | '!' | '$' => {
+            format!("\\{letter}")
+        }
         _ => letter.to_string(),
     };
-    text.chars().map(escape).collect()
+    let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"@:/.#_+-?=&%".contains(letter);
+
+    let mut markdown = String::new();
+    for mut piece in text.split_inclusive(ends_word) {
+        let word = piece.trim_end_matches(ends_word).trim_end_matches(['.', '?']);
+        if is_rewritten(word) {
+            markdown.extend(["`", word, "`"]);
+            piece = &piece[word.len()..];
+        }
+        markdown.extend(piece.chars().map(escape));
+    }
+    markdown
+}
+
+/// Whether GitHub may make a link, a mention or an emoji of a word. A backslash does not stop that, but inline code does.
+fn is_rewritten(word: &str) -> bool {
+    let word = word.to_ascii_lowercase();
+    let is_issue = |sign: &str| word.split(sign).skip(1).any(|rest| rest.starts_with(|it: char| it.is_ascii_digit()));
+    ["@", "://", "www."].iter().any(|sign| word.contains(sign))
+        || word.matches(':').count() > 1
+        || ["#", "gh-"].into_iter().any(is_issue)
 }
 
 /// Without a site to open it on, a link is printed for `faultline run`.
@@ -154,24 +214,27 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, steps, t
     lines.join("\n") + "\n"
 }
 
-/// The workflow commands that GitHub Actions shows on the lines of a pull request.
-pub(super) fn github_annotations(checked: &Checked) -> String {
-    let data = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
-    let property = |text: &str| data(text).replace(':', "%3A").replace(',', "%2C");
-    let command = |Annotation { is_error, line, message }: &Annotation| {
-        let level = if *is_error { "error" } else { "warning" };
-        let place = checked
-            .file
-            .as_ref()
-            .map(|file| format!("file={},line={line},", property(file.replace('\\', "/").trim_start_matches("./"))));
-        format!("::{level} {}title=Faultline::{}\n", place.unwrap_or_default(), data(message.trim_end()))
-    };
-    checked.annotations.iter().map(command).collect()
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
 
-/// A text in which GitHub Actions finds no workflow command.
-pub(super) fn without_workflow_commands(text: &str) -> String {
-    let line =
-        |line: &str| if line.trim_start().starts_with("::") { line.replacen("::", ": :", 1) } else { line.to_owned() };
-    text.split_inclusive(['\n', '\r']).map(line).collect::<String>().replace("##[", "## [")
+    #[test]
+    fn what_github_would_link_or_replace_is_code() {
+        for (text, expected) in [
+            ("Ask @ann, or a@b.org.", "Ask `@ann`, or `a@b.org`."),
+            ("见https://a.org/b_c|d (www.a.org)", r"见`https://a.org/b_c`\|d (`www.a.org`)"),
+            ("Done :+1: in #12 and GH-3", "Done `:+1:` in `#12` and `GH-3`"),
+            ("a_b.md:9 is false: *x*", r"a\_b.md:9 is false: \*x\*"),
+        ] {
+            assert_eq!(escaped(text), expected);
+        }
+    }
+
+    #[test]
+    fn a_long_summary_leaves_out_whole_results_and_counts_them() {
+        let skipped = (0..10).map(|_| Skipped { reason: Reason::Example, message: "Z".repeat(1000) }).collect();
+        let summary = Results { all: Vec::new(), skipped, requires_complete: false }.markdown(3500);
+        assert!(summary.len() <= 3500 && summary.contains("leaves out 7 results"), "{summary}");
+        assert_eq!(summary.matches('Z').count(), 3000);
+    }
 }
