@@ -1,8 +1,8 @@
 //! Evaluation of properties, which read every node's fields and change nothing.
 
-use crate::bytecode::{Class, Module, Op, PropertyKind, Symbol};
+use crate::bytecode::{Class, Module, Op, Property, PropertyKind, Symbol};
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
-use crate::runtime::heap::Heap;
+use crate::runtime::heap::{Heap, UsedTime};
 use crate::runtime::machine::{Host, Stop, Trap};
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::thread::Thread;
@@ -69,9 +69,19 @@ impl Module {
     /// too short. Only `Op::Field` reads a field, and its name is static. Functions are not values, and a method call
     /// counts for every class with that method, except components, whose methods a property cannot call.
     pub fn observed_fields(&self) -> Vec<Symbol> {
-        let mut unvisited: Vec<u16> = self.properties.iter().map(|property| property.function).collect();
+        self.properties.iter().flat_map(|property| self.fields_read_by(property)).collect()
+    }
+
+    /// The same for one property.
+    pub fn fields_read_by(&self, property: &Property) -> Vec<Symbol> {
+        let code = self.reachable_code(vec![property.function], &self.classes);
+        code.into_iter().filter_map(|op| if let Op::Field(name) = op { Some(name) } else { None }).collect()
+    }
+
+    /// The code of these functions, and of the functions and the methods of `classes` that they may call.
+    fn reachable_code(&self, mut unvisited: Vec<u16>, classes: &[Class]) -> Vec<Op> {
         let mut is_visited = vec![false; self.functions.len()];
-        let mut fields = Vec::new();
+        let mut code = Vec::new();
 
         while let Some(function) = unvisited.pop().map(usize::from) {
             if std::mem::replace(&mut is_visited[function], true) {
@@ -79,22 +89,46 @@ impl Module {
             }
             for instruction in &self.functions[function].code {
                 match instruction.op {
-                    Op::Field(name) => fields.push(name),
                     Op::Call(callee, _) => unvisited.push(callee),
                     Op::Method(name, _) => {
-                        let classes = self.classes.iter().filter(|class| class.component.is_none());
+                        let classes = classes.iter().filter(|class| class.component.is_none());
                         unvisited.extend(classes.filter_map(|class| class.method(name)));
                     }
                     _ => {}
                 }
+                code.push(instruction.op);
             }
         }
 
-        fields
+        code
     }
 }
 
 impl System {
+    /// Whether a node may call `unique()`.
+    pub fn may_take_ids(&self, node: u8) -> bool {
+        self.code_of(node).iter().any(|op| matches!(op, Op::Builtin(name, _) if self.module.name(*name) == "unique"))
+    }
+
+    /// Whether a node may call `wait_until`.
+    pub fn may_wait_until(&self, node: u8) -> bool {
+        self.code_of(node).iter().any(|op| matches!(op, Op::Park))
+    }
+
+    /// Whether `main` is the only task that a node can have.
+    pub fn has_only_main(&self, node: u8) -> bool {
+        let class = self.class(node);
+        let [(main, _)] = class.methods[..] else { return false };
+        let mut code = self.module.functions.iter().flat_map(|function| &function.code);
+        self.module.name(main) == "main"
+            && class.actions.is_empty()
+            && !code.any(|it| matches!(it.op, Op::Method(name, _) if name == main))
+    }
+
+    fn code_of(&self, node: u8) -> Vec<Op> {
+        self.module.reachable_code(self.class(node).methods.iter().map(|(_, function)| *function).collect(), &[])
+    }
+
     /// The values of those of a node's fields that have one of these names. `None` if they are too large to pack.
     pub fn packed_fields(&self, node: u8, snapshot: Snapshot, names: &[Symbol]) -> Option<Packed> {
         let mut heap = self.heap(crate::limits::STEPS);
@@ -110,6 +144,16 @@ impl System {
         snapshot: &dyn Fn(u8) -> Snapshot<'s>,
         run_steps: &mut u32,
     ) -> Result<(), Failure> {
+        self.evaluate_untimed(index, snapshot, run_steps).map(drop)
+    }
+
+    /// The same. If the property is true, this tells whether that depends on a clock reading.
+    pub fn evaluate_untimed<'s>(
+        &self,
+        index: usize,
+        snapshot: &dyn Fn(u8) -> Snapshot<'s>,
+        run_steps: &mut u32,
+    ) -> Result<Option<UsedTime>, Failure> {
         let property = &self.module.properties[index];
         let mut code = self.module.functions[usize::from(property.function)].code.iter().rev();
         let last_line = code.find_map(|it| if let Op::Line(line) = it.op { Some(line) } else { None });
@@ -121,13 +165,14 @@ impl System {
         let stop = machine.run(&mut thread, &mut observer, entered.err().map(Err));
 
         let heap = &machine.heap;
+        let used_time = heap.used_time.get();
         *run_steps -= heap.steps_spent();
         if let Stop::Returned(value) = stop {
             self.probes.properties[index].observe(heap, &observer.read, value);
         }
 
         let message = match stop {
-            Stop::Returned(value) if heap.truth(value) => return Ok(()),
+            Stop::Returned(value) if heap.truth(value) => return Ok(used_time),
             // Nothing shows why a state has not been reached yet.
             Stop::Returned(_) if property.kind == PropertyKind::Sometimes => {
                 return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false });

@@ -22,5 +22,7 @@ mod warnings;
 
 pub use compiled::TITLE;
 pub use faultline_lang::{Error, Location};
+pub use node::{Instance, ProgramNode};
+pub use payload::Item;
 pub use program::{ID, Program, compile, errors};
 pub use properties::NO_ERRORS;

@@ -144,7 +144,7 @@ impl Turn<'_> {
 
     fn serve(
         &mut self,
-        heap: &Heap,
+        heap: &mut Heap,
         method: Symbol,
         arguments: Vec<Value>,
         from: u8,
@@ -182,7 +182,7 @@ impl Turn<'_> {
                     return database::serve(self, machine, request);
                 }
                 return self
-                    .serve(&machine.heap, message.method, arguments, from, *call)
+                    .serve(&mut machine.heap, message.method, arguments, from, *call)
                     .map_err(between_tasks(machine));
             }
             Body::SwitchMaster { old } => {

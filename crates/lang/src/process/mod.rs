@@ -8,12 +8,14 @@ mod database;
 mod message;
 mod queue;
 mod turn;
+mod untimed;
 
 pub use message::{Body, Call, Message};
 
 use crate::bytecode::Symbol;
 use crate::error::Error;
 use crate::limits;
+use crate::runtime::heap::UsedTime;
 use crate::runtime::pack::Packed;
 use crate::system::System;
 use database::Server;
@@ -95,13 +97,13 @@ pub struct Quorum {
     responses: Vec<(u8, Packed)>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TimerKind {
     Timeout,
     Sleep,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Timer {
     pub kind: TimerKind,
     pub slot: u8,
@@ -132,6 +134,7 @@ pub struct Report {
     /// Whether no task was waiting for this event.
     pub is_ignored: bool,
     pub reads_clock: bool,
+    pub used_time: Option<UsedTime>,
     /// Whether it has discarded a message because of [`Process::retries_max`].
     pub has_folded_retry: bool,
     /// The durations that it computed, in microseconds.

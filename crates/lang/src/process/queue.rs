@@ -10,6 +10,7 @@ const MESSAGES: usize = 0;
 const TO: usize = 1;
 const PUBLISHED: usize = 3;
 const HEADERS: usize = 4;
+const DEAD_LETTERS: usize = 5;
 
 impl Turn<'_> {
     /// Returns false if the queue holds `most` equal messages with this key already. Otherwise it makes the next message number the
@@ -18,7 +19,7 @@ impl Turn<'_> {
     /// Discarding is a bound, and is not sound. Equal messages are taken for retries even if they are deliberate or
     /// have different delays. The checker can therefore miss a violation that needs more than `most` of them, or find
     /// one that only the discarded message causes. `Report::has_folded_retry` tells it when that is possible.
-    pub(super) fn admits(&mut self, heap: &Heap, message: Value, key: Value, most: usize) -> Outcome<bool> {
+    pub(super) fn admits(&mut self, heap: &mut Heap, message: Value, key: Value, most: usize) -> Outcome<bool> {
         let (entries, _) = heap.contents(self.fields[MESSAGES]).as_chunks();
         let mut equal = 0;
         let headers = heap.contents(self.fields[HEADERS]);
@@ -40,6 +41,9 @@ impl Turn<'_> {
             published += consumers;
         }
         self.fields[PUBLISHED] = Value::Int(published);
+
+        // Only a property can read these.
+        heap.items_mut(self.fields[DEAD_LETTERS])?.clear();
         Ok(true)
     }
 }

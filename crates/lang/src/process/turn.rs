@@ -83,7 +83,7 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         process.is_at_limit = machine.heap.has_reached_limit();
     }
 
-    Report { durations: machine.heap.durations, ..report }
+    Report { used_time: machine.heap.used_time.get(), durations: machine.heap.durations, ..report }
 }
 
 impl Turn<'_> {
@@ -372,7 +372,10 @@ impl Turn<'_> {
         let separator = arguments.take(&self.system.module, "sep");
         let separator = if let Value::Str(separator) = separator { heap.text(separator) } else { " " };
         if self.report.printed.len() < PRINTED_MAX {
+            // The program cannot read what it prints.
+            let used_time = heap.used_time.get();
             let words: Vec<String> = arguments.positional.iter().map(|value| heap.shown(*value)).collect();
+            heap.used_time.set(used_time);
             self.report.printed.push(crate::excerpt(&words.join(separator), PRINTED_LENGTH_MAX));
         }
     }

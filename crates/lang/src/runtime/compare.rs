@@ -39,6 +39,7 @@ impl Heap<'_> {
         self.spend(1)?;
         let left = self.plain(left);
         let right = self.plain(right);
+        self.use_times(left, right);
         if left == right {
             return Ok(true);
         }
@@ -103,6 +104,7 @@ impl Heap<'_> {
             return pair;
         };
         self.has_used_epoch.set(true);
+        self.use_times(pair[0], pair[1]);
         [one, other].map(Value::Duration)
     }
 
@@ -120,6 +122,7 @@ impl Heap<'_> {
         }
 
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
+            self.use_times(left, right);
             return Ok(rank(left).cmp(&rank(right)));
         };
         if kind != other_kind {

@@ -70,7 +70,10 @@ impl Formatter<'_> {
             Value::None => self.text += "None",
             Value::Bool(flag) => self.text += if flag { "True" } else { "False" },
             Value::Int(number) => self.text += &number.to_string(),
-            Value::Duration(micros) | Value::Time(micros) => self.text += &duration(micros),
+            Value::Duration(micros) | Value::Time(micros) => {
+                heap.use_times(value, value);
+                self.text += &duration(micros);
+            }
             Value::Str(slice) if style == Style::Repr || (style == Style::Shown && slice.length == 0) => {
                 self.quoted(heap.text(slice))
             }

@@ -26,6 +26,17 @@ pub struct Heap<'a> {
     pub durations: Vec<u64>,
     /// Whether a time has been taken for the duration since the clock's epoch.
     pub has_used_epoch: Cell<bool>,
+    /// The line of the latest statement.
+    pub line: u16,
+    pub used_time: Cell<Option<UsedTime>>,
+}
+
+/// The latest clock reading that was compared, subtracted or formatted. Code without one behaves the same at any time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub struct UsedTime {
+    pub micros: i64,
+    pub line: u16,
 }
 
 impl<'a> Heap<'a> {
@@ -42,7 +53,20 @@ impl<'a> Heap<'a> {
             runs_own_task: false,
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
+            line: 0,
+            used_time: Cell::new(None),
         }
+    }
+
+    /// Notes that a result depends on these two values, if one is a time and the other a time or a duration.
+    #[inline]
+    pub fn use_times(&self, one: Value, other: Value) {
+        let micros = match (one, other) {
+            (Value::Time(one), Value::Time(other)) => one.max(other),
+            (Value::Time(micros), Value::Duration(_)) | (Value::Duration(_), Value::Time(micros)) => micros,
+            _ => return,
+        };
+        self.used_time.set(self.used_time.get().max(Some(UsedTime { micros, line: self.line })));
     }
 
     /// The error for a limit of the interpreter, as opposed to a mistake in the program.

@@ -201,7 +201,10 @@ impl<'a> Machine<'a> {
             |thread: &mut Thread, site: u16| Arguments::pop(&module.sites[usize::from(site)], &mut thread.stack);
 
         match op {
-            Op::Line(line) => host.line(line),
+            Op::Line(line) => {
+                self.heap.line = line;
+                host.line(line);
+            }
             Op::Pop => drop(thread.pop()),
             Op::Store(local) => thread.stack[base + usize::from(local)] = thread.pop(),
             Op::StoreGlobal(global) => self.globals.to_mut()[usize::from(global)] = thread.pop(),

@@ -33,6 +33,9 @@ impl Heap<'_> {
             operands = self.since_epoch(operands);
         }
         let [left, right] = operands;
+        if let (Time(_), Time(_)) = (left, right) {
+            self.use_times(left, right);
+        }
 
         // Numbers, durations and times share integer arithmetic, and differ only in the type of the result.
         let (wrap, one, other): (fn(i64) -> Value, _, _) = match (operator, left, right, left.int(), right.int()) {

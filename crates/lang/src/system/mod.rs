@@ -64,9 +64,10 @@ pub struct NodeSpec {
     /// If it is a `Database`.
     pub schema: Option<Arc<Schema>>,
     /// Where it is created.
-    pub(crate) at: Location,
+    pub at: Location,
     class: usize,
-    group: Range<u8>,
+    /// The nodes that the same `many(…)` has created, or only itself.
+    pub group: Range<u8>,
     initial: Packed,
 }
 
@@ -266,6 +267,11 @@ impl System {
         if let Some(is_reached) = self.reached.get(usize::from(line)).filter(|it| !it.load(Ordering::Relaxed)) {
             is_reached.store(true, Ordering::Relaxed);
         }
+    }
+
+    /// Counts the lines that another instance of this program has reached.
+    pub fn reach_as(&self, other: &System) {
+        (0..self.reached.len() as u16).filter(|line| other.has_reached(*line)).for_each(|line| self.reach(line));
     }
 
     pub(crate) fn has_reached(&self, line: u16) -> bool {

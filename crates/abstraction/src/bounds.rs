@@ -1,0 +1,190 @@
+//! What retries and restarts can pile up without limit. A proof bounds these, and names each bound that a run exceeds.
+
+use faultline_lang::{Body, Component, Process, Symbol, System};
+use faultline_program::{Item, ProgramNode};
+use faultline_sim::fault::Fault;
+use faultline_sim::node::Node;
+use faultline_sim::recorder::Recorder;
+use faultline_sim::trace::{Message, MessageIndex, NodeId, Step, StepKind};
+use faultline_text::{Text, say};
+use std::sync::Arc;
+
+const MARGIN_MAX: u32 = 8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Resource {
+    /// The unfinished tasks of a method on one node.
+    Tasks(Symbol),
+    /// The messages that this `Queue` holds.
+    Messages(u8),
+    /// One client's requests that this component has not executed yet.
+    Backlog(u8),
+    /// The rest count for all nodes together.
+    UniqueIds,
+    Crashes,
+    Actions,
+    /// The nodes that need any margin for the first three.
+    RetryingNodes,
+}
+
+/// Each bound is a margin above what the run without faults needs.
+#[derive(Clone)]
+pub struct Bounds {
+    usual: Vec<(Resource, u32)>,
+    pub(crate) margin: u32,
+    /// Whether only one node at a time may use the margin.
+    pub(crate) is_exclusive: bool,
+    /// Whether restarts and actions are bounded too. That is needed if each of them creates new data.
+    pub limits_workload: bool,
+}
+
+/// Measures a timed run.
+#[derive(Default)]
+pub struct Meter {
+    peaks: Vec<(Resource, u32)>,
+    workload: Vec<(Resource, u32)>,
+    /// What each node uses now.
+    current: Vec<(u8, Resource, u32)>,
+    /// The requests on connections, each with its sender and its receiver.
+    queued: Vec<(MessageIndex, NodeId, NodeId)>,
+}
+
+impl Bounds {
+    pub(crate) fn above(meter: Meter, faults: u8, free_actions: u8) -> Bounds {
+        let mut usual = meter.peaks;
+        usual.push((Resource::Crashes, faults.saturating_sub(1).into()));
+        usual.push((Resource::Actions, free_actions.saturating_sub(1).into()));
+        Bounds { usual, margin: 1, is_exclusive: true, limits_workload: false }
+    }
+
+    /// Whether a run is within the bounds now.
+    pub fn contain(&self, meter: &Meter) -> bool {
+        let margins = meter.current.iter().map(|(node, resource, amount)| (node, self.margin_for(*resource, *amount)));
+        let retrying = margins.fold(0, |nodes, (node, margin)| nodes | u16::from(margin > 0) << node);
+        let totals = meter.workload.iter().filter(|_| self.limits_workload);
+        self.allow_retrying(retrying)
+            && meter.peaks.iter().chain(totals).all(|(it, amount)| self.margin_for(*it, *amount) <= self.margin)
+    }
+
+    pub(crate) fn allow_retrying(&self, nodes: u16) -> bool {
+        !self.is_exclusive || nodes.count_ones() <= 1
+    }
+
+    /// Moves on to the next wider bounds. Returns false if there are none.
+    pub(crate) fn widen(&mut self, exceeded: &[Resource]) -> bool {
+        self.is_exclusive = false;
+        if !exceeded.contains(&Resource::RetryingNodes) {
+            self.margin *= 2;
+        }
+        !exceeded.is_empty() && self.margin <= MARGIN_MAX
+    }
+
+    /// The least margin that allows this amount.
+    pub(crate) fn margin_for(&self, resource: Resource, amount: u32) -> u32 {
+        amount.saturating_sub(self.usual(resource))
+    }
+
+    /// The runs that exceed a bound, as a plural noun.
+    pub(crate) fn exception(&self, resource: Resource, system: &System) -> Text {
+        let most = self.usual(resource) + self.margin;
+        let name = match resource {
+            Resource::Tasks(method) => system.module.name(method),
+            Resource::Messages(node) | Resource::Backlog(node) => &system.names[usize::from(node)],
+            _ => "",
+        };
+        match resource {
+            Resource::Tasks(_) => {
+                say!("over {most} concurrent {name}() calls on a node", "单个节点上并发超过 {most} 个的 {name}() 调用")
+            }
+            Resource::Messages(_) => say!("over {most} messages in {name}", "{name} 中积压超过 {most} 条的消息"),
+            Resource::Backlog(_) => say!(
+                "over {most} requests queued on a connection to {name}",
+                "{name} 单个连接上积压超过 {most} 个的请求"
+            ),
+            Resource::UniqueIds => say!("over {most} unique() calls", "超过 {most} 次的 unique() 调用"),
+            Resource::Crashes => say!("over {most} crashes", "超过 {most} 次的宕机"),
+            Resource::RetryingNodes => Text::new("backlogs of several nodes at once", "多个节点同时积压的情况"),
+            Resource::Actions => say!("over {most} actions", "超过 {most} 个的动作"),
+        }
+    }
+
+    fn usual(&self, resource: Resource) -> u32 {
+        self.usual.iter().find(|(own, _)| *own == resource).map_or(0, |(_, amount)| *amount).max(1)
+    }
+}
+
+/// Reports what is in use at a node, and by which node. `senders` has the sender of each request on its connections.
+pub(crate) fn measure(
+    system: &System,
+    node: u8,
+    process: &Process,
+    senders: &[u8],
+    report: &mut dyn FnMut(u8, Resource, u32),
+) {
+    let tasks = process.tasks();
+    let component = system.component(node);
+    match component {
+        Some(Component::Queue) => report(node, Resource::Messages(node), tasks.len() as u32),
+        Some(_) => {}
+        None => {
+            for task in tasks {
+                report(
+                    node,
+                    Resource::Tasks(task.method),
+                    tasks.iter().filter(|it| it.method == task.method).count() as u32,
+                );
+            }
+        }
+    }
+
+    let blocked = || tasks.iter().filter(|_| component == Some(Component::Database)).filter_map(|task| task.sender());
+    let clients = || senders.iter().copied().chain(blocked());
+    for client in clients() {
+        report(client, Resource::Backlog(node), clients().filter(|it| *it == client).count() as u32);
+    }
+}
+
+impl Meter {
+    /// For a run with these faults.
+    pub fn of(faults: &[Fault]) -> Meter {
+        let count = |is: fn(&&Fault) -> bool| faults.iter().filter(is).count() as u32;
+        let crashes = count(|it| matches!(it, Fault::Crash { .. } | Fault::PowerLoss { .. }));
+        let actions = count(|it| matches!(it, Fault::Intervention { .. }));
+        Meter { workload: vec![(Resource::Crashes, crashes), (Resource::Actions, actions)], ..Meter::default() }
+    }
+
+    fn note(&mut self, resource: Resource, amount: u32) {
+        match self.peaks.iter_mut().find(|(own, _)| *own == resource) {
+            Some((_, peak)) => *peak = amount.max(*peak),
+            None => self.peaks.push((resource, amount)),
+        }
+    }
+}
+
+impl Recorder for Meter {
+    fn message(&mut self, index: MessageIndex, message: Message) {
+        let is_request = Item::message(&*message.payload).is_some_and(|it| matches!(it.body, Body::Request { .. }));
+        if message.connected && is_request {
+            self.queued.push((index, message.name.from, message.name.to));
+        }
+    }
+
+    fn step(&mut self, step: Step, nodes: &[Arc<dyn Node>]) {
+        if let StepKind::Deliver(message) | StepKind::Lose(message, _) = step.kind {
+            self.queued.retain(|(index, ..)| *index != message);
+        }
+
+        let mut unique_ids = 0;
+        self.current.clear();
+        for node in nodes.iter().filter_map(|node| ProgramNode::of(&**node)) {
+            let senders: Vec<u8> =
+                self.queued.iter().filter(|(.., to)| to.0 == node.me).map(|(_, from, _)| from.0).collect();
+            measure(node.system(), node.me, &node.process, &senders, &mut |owner, resource, amount| {
+                self.current.push((owner, resource, amount));
+                self.note(resource, amount);
+            });
+            unique_ids += node.process.unique_ids();
+        }
+        self.note(Resource::UniqueIds, unique_ids);
+    }
+}

@@ -1,0 +1,78 @@
+//! Clocks stand still. That is sound as long as a program only stores and sends its readings.
+//!
+//! Redis's clock is far behind the others, which tells the deadlines of its keys from the program's own timestamps. A key
+//! expires by having its deadline moved to the present.
+
+use crate::design::Design;
+use faultline_database::{Action, Assignment, Column, Datum, Engine, Event, OnConflict, Query, Schema, Statement};
+use faultline_lang::{Body, Component, Message, Report};
+
+pub const REDIS_NOW: i64 = 0;
+const PROGRAM_NOW: i64 = 1 << 60;
+
+pub fn now(design: &Design, node: u8) -> i64 {
+    if design.is(node, Component::Redis) { REDIS_NOW } else { PROGRAM_NOW }
+}
+
+pub fn is_deadline(micros: i64) -> bool {
+    micros < PROGRAM_NOW / 2
+}
+
+/// The line at which an event has depended on the time, if it has. `message` is the one that it handled.
+pub fn dependence(design: &Design, node: u8, message: Option<&Message>, report: &Report) -> Option<u16> {
+    let system = &design.system;
+    let spec = &system.nodes[usize::from(node)];
+    let depends = match (spec.component, &spec.schema) {
+        (None, _) => return report.used_time.map(|used| used.line),
+        (Some(Component::Redis), _) => {
+            let reads_ttl = message.is_some_and(|message| system.module.name(message.method) == "pttl");
+            reads_ttl || report.used_time.is_some_and(|used| !is_deadline(used.micros))
+        }
+        (_, Some(schema)) => report.statements.events.iter().any(|event| match event {
+            Event::Started(_, Statement::Query(query)) => system.module.reads_clock && compares_times(schema, query),
+            _ => false,
+        }),
+        _ => report.used_time.is_some(),
+    };
+
+    depends.then_some(match message {
+        Some(Message { body: Body::Request { line: line @ 1.., .. }, .. }) => *line,
+        _ => spec.at.line,
+    })
+}
+
+/// A database compares the values in conditions, keys and indexes. InnoDB also checks whether an update changes its row.
+fn compares_times(schema: &Schema, query: &Query) -> bool {
+    let secondary = &schema.tables[query.table].indexes()[1..];
+    let is_indexed = |name: &Datum| secondary.iter().any(|index| index.columns.contains(&Column::Named(name.clone())));
+    let indexes_time = |row: &Datum| match row {
+        Datum::Columns(columns) => {
+            columns.iter().any(|(name, it)| has_time(name) || (has_time(it) && is_indexed(name)))
+        }
+        _ => has_time(row) && !secondary.is_empty(),
+    };
+    let assigns_time = |assignment: &Assignment| match assignment {
+        Assignment::Replace(row) | Assignment::Merge(row) if schema.engine != Engine::InnoDb => indexes_time(row),
+        Assignment::Replace(value) | Assignment::Merge(value) | Assignment::Add(_, value) => has_time(value),
+    };
+
+    let (row, assignments) = match &query.action {
+        Action::Insert(row, OnConflict::Update(assignments)) => (Some(row), &assignments[..]),
+        Action::Insert(row, _) => (Some(row), &[][..]),
+        Action::Update(assignments) => (None, &assignments[..]),
+        Action::Select { .. } | Action::Delete => (None, &[][..]),
+    };
+    query.conditions.iter().any(|condition| has_time(&condition.value))
+        || row.is_some_and(|row| has_time(&row.key) || indexes_time(&row.value))
+        || assignments.iter().any(assigns_time)
+}
+
+/// A duration counts too, because it can be compared with a stored time.
+fn has_time(datum: &Datum) -> bool {
+    match datum {
+        Datum::Time(_) | Datum::Duration(_) => true,
+        Datum::Columns(columns) => columns.iter().any(|(name, value)| has_time(name) || has_time(value)),
+        Datum::Opaque(opaque) => opaque.parts.iter().any(has_time),
+        _ => false,
+    }
+}

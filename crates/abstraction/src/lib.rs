@@ -1,0 +1,27 @@
+//! Proves a program's invariants for any number of faults (`docs/search-algorithms.md`).
+//!
+//! The abstraction runs the program's real handlers in a network without time. A datagram stays deliverable once it is sent,
+//! which covers loss, duplication, delay and partitions. Timeouts, expiries, crashes and broken connections happen at any
+//! step, and nothing counts them. It therefore reaches every state of the simulator, and some that no timed run has.
+//!
+//! A state has one interned *site* for each node: its *local* state and its incoming messages. Each layer memoises its
+//! transitions, so few of them run a handler. The search is that of [`faultline_check`].
+
+mod bounds;
+mod clocks;
+mod design;
+mod local;
+mod message;
+mod model;
+mod moves;
+mod obstacle;
+mod prover;
+mod replay;
+mod site;
+mod space;
+mod subsumption;
+mod table;
+
+pub use bounds::{Bounds, Meter};
+pub use design::{Design, Reduction};
+pub use prover::{Budget, Proof, Prover, Suspect};

@@ -1,0 +1,239 @@
+//! The steps that one node can take.
+
+use crate::clocks;
+use crate::design::Reduction;
+use crate::local::{Input, LocalId};
+use crate::message::{Calls, MessageId};
+use crate::obstacle::Obstacle;
+use crate::site::{Contents, SiteId, Sites};
+use faultline_lang::{Call, Component, Task, Timer, TimerKind, Wait};
+use smallvec::{SmallVec, smallvec};
+use std::sync::Arc;
+
+/// A large group has too many subsets of responses. All nodes together must stay below the checker's limit on actions.
+const MOVES_MAX: usize = 4_000;
+
+pub type Inputs = SmallVec<[Input; 2]>;
+
+pub struct Move {
+    /// They happen in this order, with nothing in between.
+    pub inputs: Inputs,
+    pub site: SiteId,
+    pub ended: Calls,
+    pub sends: SmallVec<[MessageId; 4]>,
+}
+
+impl Move {
+    pub fn is_crash(&self) -> bool {
+        self.inputs[0] == Input::Crash
+    }
+
+    pub fn is_action(&self) -> bool {
+        matches!(self.inputs[0], Input::Action(_))
+    }
+
+    fn outcome(&self) -> (SiteId, Calls, &[MessageId], bool, bool) {
+        (self.site, self.ended, &self.sends, self.is_crash(), self.is_action())
+    }
+}
+
+impl Sites {
+    /// Ordinary events come before timeouts and faults, so that a violation's path has few of those.
+    pub fn moves(&mut self, id: SiteId) -> Arc<[Move]> {
+        if let Some(known) = &self.table[id].moves {
+            return known.clone();
+        }
+
+        let contents = self.table[id].contents.clone();
+        let mut moves: Vec<Move> = Vec::new();
+        for inputs in self.choices(&contents) {
+            let next = self.perform(id, inputs);
+            let is_idle = next.site == id && next.ended.numbers == 0 && !next.is_crash() && self.is_eager(id, &next);
+            if !is_idle && moves.iter().all(|known| known.outcome() != next.outcome()) {
+                moves.push(next);
+            }
+        }
+        self.table[id].moves.insert(moves.into()).clone()
+    }
+
+    /// Sending these at once loses no behaviour: the node stays as it is, and a datagram need not be delivered.
+    pub fn answers(&mut self, id: SiteId) -> Arc<[(Input, MessageId)]> {
+        if let Some(known) = &self.table[id].answers {
+            return known.clone();
+        }
+
+        let Contents { local, datagrams, .. } = &self.table[id].contents;
+        let locals = &mut self.locals;
+        let requests = datagrams.iter().copied().filter(|it| !locals.messages[*it].is_response());
+        let timers = locals.states[*local].process.tasks().iter().filter_map(Task::timer);
+        let causes =
+            requests.map(Input::Deliver).chain(timers.filter(|it| it.kind == TimerKind::Sleep).map(Input::Fire));
+        let causes: Vec<Input> = causes.filter(|_| locals.design.uses(Reduction::Answers)).collect();
+
+        let mut answers = Vec::new();
+        for cause in causes {
+            let reaction = locals.react(*local, cause);
+            let sends = || reaction.sends.iter().copied().filter(|it| !locals.messages[*it].is_late_response());
+            if reaction.local == *local && reaction.ended == 0 && sends().all(|it| !locals.messages[it].is_ordered) {
+                answers.extend(sends().map(|message| (cause, message)));
+            }
+        }
+        self.table[id].answers.insert(answers.into()).clone()
+    }
+
+    pub fn perform(&mut self, id: SiteId, mut inputs: Inputs) -> Move {
+        let mut contents = self.table[id].contents.clone();
+        let mut ended = Calls { caller: self.locals.states[contents.local].node, numbers: 0 };
+        let mut sends = SmallVec::new();
+
+        if self.locals.design.role(ended.caller).is_client {
+            let last = inputs.iter().fold(contents.local, |local, input| self.locals.react(local, *input).local);
+            inputs.extend(self.needless_sleep(last));
+        }
+
+        for input in &inputs {
+            let reaction = self.locals.react(contents.local, *input);
+            contents.local = reaction.local;
+            ended.numbers |= reaction.ended;
+            sends.extend(reaction.sends.into_iter().filter(|it| !self.locals.messages[*it].is_late_response()));
+
+            match input {
+                Input::Crash => contents = Contents { datagrams: contents.datagrams, ..Contents::of(contents.local) },
+                Input::Disconnect(client) => contents.resets &= !(1 << client),
+                Input::Deliver(message) | Input::Lose(message) => {
+                    if let Some(first) = contents.queued.iter().position(|queued| queued == message) {
+                        contents.queued.remove(first);
+                    }
+                }
+                _ => {}
+            }
+        }
+
+        contents.datagrams.retain(|it| self.locals.messages.after(*it, ended).is_some());
+        let site = if contents == self.table[id].contents { id } else { self.intern(contents) };
+        Move { inputs, site, ended, sends }
+    }
+
+    /// Whether a node that is down may as well start at once. It can, if it then looks as it does now, or as it did `before`
+    /// its crash: nothing forces it to act after its start, or before a later crash.
+    pub fn starts_at_once(&mut self, down: LocalId, before: LocalId) -> bool {
+        let up = self.locals.react(down, Input::Start).local;
+        let [before, down, up] = [before, down, up].map(|local| &self.locals.states[local]);
+        let design = &self.locals.design;
+
+        let is_invisible = down.view == up.view || (before.is_up() && down.view == before.view);
+        design.uses(Reduction::Restarts) && is_invisible && !design.role(down.node).can_skip_ids
+    }
+
+    /// The end of a client's sleep, if that does nothing but send datagrams. Those can wait in its place.
+    fn needless_sleep(&mut self, local: LocalId) -> Option<Input> {
+        let input = self.locals.timer_of_client(local).filter(|it| it.kind == TimerKind::Sleep).map(Input::Fire)?;
+        let reaction = self.locals.react(local, input);
+        let [before, after] = [local, reaction.local].map(|it| &self.locals.states[it]);
+
+        let is_invisible = before.view == after.view && before.disk == after.disk;
+        let takes_id = before.process.unique_ids() != after.process.unique_ids();
+        let has_ordered = reaction.sends.iter().any(|it| self.locals.messages[*it].is_ordered);
+        (is_invisible && !takes_id && !has_ordered).then_some(input)
+    }
+
+    /// Whether all that a move sends is among the site's answers, and so has been sent already.
+    fn is_eager(&mut self, id: SiteId, next: &Move) -> bool {
+        let answers = self.answers(id);
+        next.sends.iter().all(|sent| answers.iter().any(|(_, answer)| answer == sent))
+    }
+
+    fn choices(&mut self, contents: &Contents) -> Vec<Inputs> {
+        let local = &self.locals.states[contents.local];
+        let node = local.node;
+        let role = self.locals.design.role(node);
+        let can_crash = role.can_crash;
+        if !local.is_up() {
+            let inputs = [Input::Start].into_iter().chain(role.can_skip_ids.then_some(Input::SkipId));
+            let losses = contents.queued.iter().copied().map(Input::Lose);
+            return inputs.chain(losses).map(|input| smallvec![input]).collect();
+        }
+
+        let requests = contents.datagrams.iter().copied().filter(|it| !self.locals.messages[*it].is_response());
+        let actions = role.actions.iter().map(|action| Input::Action(action.0));
+        let mut choices: Vec<Inputs> = requests.map(Input::Deliver).chain(actions).map(|it| smallvec![it]).collect();
+
+        for task in local.process.tasks().to_vec() {
+            self.wake(contents, &task, &mut choices);
+        }
+        if self.locals.design.system.component(node).is_some() {
+            self.locals.design.nodes().for_each(|client| self.serve(contents, client, &mut choices));
+        }
+        if can_crash {
+            let down = self.locals.react(contents.local, Input::Crash).local;
+            let start = self.starts_at_once(down, contents.local).then_some(Input::Start);
+            choices.push([Input::Crash].into_iter().chain(start).collect());
+        }
+        choices
+    }
+
+    /// The ways in which a task's wait can end.
+    fn wake(&mut self, contents: &Contents, task: &Task, choices: &mut Vec<Inputs>) {
+        let Some(timer) = task.timer() else { return };
+        let local = &self.locals.states[contents.local];
+        let design = &self.locals.design;
+
+        if design.is(local.node, Component::Redis) {
+            let deadlines = (0..).zip(local.process.stored_times()).filter(|(_, time)| clocks::is_deadline(**time));
+            return choices.extend(deadlines.map(|(index, _)| smallvec![Input::Expire(index, timer)]));
+        }
+        let Wait::Response { number, from, .. } = task.wait else { return choices.push(smallvec![Input::Fire(timer)]) };
+
+        let call = Call { caller: local.node, number };
+        let is_response = |id: &MessageId| self.locals.messages[*id].message.responds_to() == Some(call);
+        let responses: Vec<MessageId> = contents.datagrams.iter().copied().filter(is_response).collect();
+
+        // The node's own response can complete a quorum in the middle of another event.
+        if design.uses(Reduction::Quorums) && from >> local.node & 1 == 0 {
+            self.gather(contents.local, timer, &responses, Inputs::new(), choices);
+        } else {
+            choices
+                .extend(responses.into_iter().map(Input::Deliver).chain([Input::Fire(timer)]).map(|it| smallvec![it]));
+        }
+    }
+
+    /// Every set of responses that completes a call, and every smaller one with the timeout. The program learns neither their
+    /// order nor when they arrived.
+    fn gather(
+        &mut self,
+        local: LocalId,
+        timer: Timer,
+        responses: &[MessageId],
+        taken: Inputs,
+        choices: &mut Vec<Inputs>,
+    ) {
+        if choices.len() > MOVES_MAX {
+            self.locals.obstacle.get_or_insert(Obstacle::Size);
+            return;
+        }
+
+        let followed_by = |input| taken.iter().copied().chain([input]).collect::<Inputs>();
+        for (index, input) in responses.iter().copied().map(Input::Deliver).enumerate() {
+            let reaction = self.locals.react(local, input);
+            if reaction.ended != 0 {
+                choices.push(followed_by(input));
+            } else if reaction.local != local {
+                self.gather(reaction.local, timer, &responses[index + 1..], followed_by(input), choices);
+            }
+        }
+        choices.push(followed_by(Input::Fire(timer)));
+    }
+
+    /// A component executes a client's next request, or their connection breaks. Repeated breaks lose any prefix.
+    fn serve(&self, contents: &Contents, client: u8, choices: &mut Vec<Inputs>) {
+        let next = contents.queued.iter().copied().find(|it| self.locals.messages[*it].from == client);
+        let database = self.locals.states[contents.local].process.database();
+        let is_reset = contents.resets >> client & 1 == 1;
+
+        choices.extend(next.filter(|_| !is_reset).map(|request| smallvec![Input::Deliver(request)]));
+        choices.extend(next.map(|request| smallvec![Input::Lose(request), Input::Disconnect(client)]));
+        if is_reset || database.is_some_and(|it| it.transactions().any(|it| faultline_lang::client(it) == client)) {
+            choices.push(smallvec![Input::Disconnect(client)]);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! Why there is no proof, at a line, and what to change.
+
+use crate::local::{Input, LocalId, Locals};
+use faultline_lang::{Body, Component, Packed, Symbol};
+use faultline_text::{Text, say};
+
+/// A field that takes this many values in one run is reported as growing.
+const VALUES_MIN: usize = 8;
+/// How many of each node's latest states are traced back, and how far.
+const SAMPLES: usize = 8;
+const ANCESTORS_MAX: usize = 200;
+
+#[derive(Clone, Copy)]
+pub enum Obstacle {
+    /// This line depends on the value of a clock reading.
+    Clock(u16),
+    /// The states outgrow the budget, or a limit of the interpreter.
+    Size,
+}
+
+pub struct Growth {
+    field: Symbol,
+    values: usize,
+    /// The event that last changed it.
+    change: (LocalId, Input),
+}
+
+impl Obstacle {
+    pub fn explained(self, locals: &Locals) -> Text {
+        match self {
+            Obstacle::Clock(line) => say!(
+                "line {line} depends on the value of a clock. Let a timeout, a TTL or a version number decide instead.",
+                "第 {line} 行依赖时钟的读数。可改用超时、TTL 或版本号来判断。"
+            ),
+            Obstacle::Size => growth(locals).map_or_else(|| largest(locals), |growth| growth.explained(locals)),
+        }
+    }
+}
+
+/// The field with the most values in one run, if it has many.
+pub fn growth(locals: &Locals) -> Option<Growth> {
+    let states = locals.states.values();
+    let mut fastest: Option<Growth> = None;
+    // What a queue holds has a bound.
+    for node in locals.design.nodes().filter(|node| !locals.design.is(*node, Component::Queue)) {
+        let latest = (0..states.len() as LocalId).rev().filter(|id| locals.states[*id].node == node).take(SAMPLES);
+        let fields = &locals.design.system.nodes[usize::from(node)].fields;
+        let all = latest.flat_map(|id| fields.iter().filter_map(move |field| Growth::up_to(locals, id, field.name)));
+        fastest = all.chain(fastest).max_by_key(|growth| growth.values);
+    }
+    fastest.filter(|growth| growth.values >= VALUES_MIN)
+}
+
+impl Growth {
+    fn up_to(locals: &Locals, last: LocalId, field: Symbol) -> Option<Growth> {
+        let value_in = |id: LocalId| {
+            let local = &locals.states[id];
+            locals.design.system.packed_fields(local.node, local.snapshot(), &[field])
+        };
+
+        let mut values: Vec<Packed> = vec![value_in(last)?];
+        let mut change = None;
+        let events = std::iter::successors(locals.states[last].origin, |(id, _)| locals.states[*id].origin);
+        for (before, input) in events.take(ANCESTORS_MAX) {
+            let value = value_in(before)?;
+            if !values.contains(&value) {
+                values.push(value);
+                change = change.or(Some((before, input)).filter(|_| input != Input::Crash));
+            }
+        }
+        Some(Growth { field, values: values.len(), change: change? })
+    }
+
+    fn explained(&self, locals: &Locals) -> Text {
+        let system = &locals.design.system;
+        let (before, input) = self.change;
+        let node = usize::from(locals.states[before].node);
+        let field = system.module.name(self.field);
+
+        let own = format!("self.{field}");
+        let lines = locals.run(before, input).1.lines;
+        let assignment = lines.iter().copied().find(|line| system.module.line(*line).trim_start().starts_with(&own));
+        let line = assignment.or(line_of(locals, self.change)).unwrap_or(system.nodes[node].at.line);
+
+        let name = format!("{}.{field}", system.names[node]);
+        let values = self.values;
+        say!(
+            "{name} keeps changing on line {line}, with {values} values in one run. If retries or restarts make it grow, cap it or make the update idempotent.",
+            "{name} 在第 {line} 行不断变化，一次运行中就有 {values} 个不同的值。如果是重试或重启使它增长，请设置上限，或把更新改为幂等。"
+        )
+    }
+}
+
+/// The line at which an event resumes the program, or from which a component was called.
+fn line_of(locals: &Locals, (local, input): (LocalId, Input)) -> Option<u16> {
+    locals.run(local, input).1.lines.first().copied().or(match input {
+        Input::Deliver(message) => match locals.messages[message].message.body {
+            Body::Request { line: line @ 1.., .. } => Some(line),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+/// Names the node or the group that multiplies the states most.
+fn largest(locals: &Locals) -> Text {
+    let system = &locals.design.system;
+    let spec = |node: u8| &system.nodes[usize::from(node)];
+    let count = |node: u8| locals.states.values().iter().filter(|local| local.node == node).count() as u64;
+    let own = locals.design.nodes().filter(|node| system.component(*node).is_none());
+    let node = own.max_by_key(|node| spec(*node).group.clone().map(count).fold(1, u64::saturating_mul)).unwrap_or(0);
+
+    let line = spec(node).at.line;
+    let class = system.class_name(node);
+    match spec(node).group.len() {
+        1 => say!(
+            "there are too many states, and the {class} on line {line} has the most. Give it fewer requests, cap its loops and counters, or search longer.",
+            "状态太多，其中第 {line} 行的 {class} 状态最多。请减少它处理的请求、给循环和计数器设置上限，或延长搜索。"
+        ),
+        size => say!(
+            "there are too many states, and the {size} {class} nodes on line {line} have the most. Use fewer of them or fewer requests, or search longer.",
+            "状态太多，其中第 {line} 行的 {size} 个 {class} 节点状态最多。请减少节点或请求的数量，或延长搜索。"
+        ),
+    }
+}

@@ -1,0 +1,227 @@
+//! The passes of a proof: which bounds each has, and what its result means.
+
+use crate::bounds::Bounds;
+use crate::design::Design;
+use crate::model::Pass;
+use crate::obstacle::{self, Obstacle};
+use crate::replay;
+use crate::space::{Space, State};
+use faultline_check::search::{Options, Outcome, Report, Search};
+use faultline_lang::{PropertyKind, Snapshot, limits};
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Instant;
+use faultline_text::Text;
+use std::sync::{Arc, Mutex};
+
+/// Bounds are widened while one part in this many of the budget has not been used.
+const REFINEMENT_SHARE: u64 = 8;
+/// After one part in this many of the budget, it looks for a field that keeps growing.
+const GROWTH_SHARE: u64 = 16;
+
+pub struct Prover {
+    pass: Pass,
+    search: Option<Search<'static, Pass>>,
+    budget: Budget,
+    proof: Option<Proof>,
+    obstacle: Option<Text>,
+}
+
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Budget {
+    /// Of all passes, in memoised transitions.
+    pub work: u64,
+    pub states: u64,
+    pub memory_bytes: u64,
+}
+
+impl Budget {
+    pub fn of(work: u64) -> Budget {
+        Budget { work, states: u64::MAX, memory_bytes: u64::MAX }
+    }
+}
+
+/// Some invariants hold in every run, apart from the exceptions.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Proof {
+    /// One bit for each, by its position among the protocol's properties.
+    pub properties: u32,
+    pub states: u64,
+    pub transitions: u64,
+    pub depth: u32,
+    pub memory_bytes: u64,
+    /// The runs that exceed a bound, as plural nouns.
+    pub exceptions: Vec<Text>,
+    pub bounds: Bounds,
+}
+
+/// A violation in the abstraction. It counts only if a timed run reproduces it.
+#[non_exhaustive]
+pub struct Suspect {
+    /// As in [`Proof`].
+    pub properties: u32,
+    /// They steer a timed run towards it, by `end`.
+    pub faults: Vec<Fault>,
+    pub end: Instant,
+    /// The line of the last wait that ended by itself.
+    pub wait: Option<u16>,
+}
+
+impl Prover {
+    /// `properties` are invariants or `no-errors`, as in [`Proof`].
+    pub fn new(design: Design, properties: u32, budget: Budget) -> Prover {
+        let pass = Pass { space: Arc::new(Mutex::new(Space::new(design))), open: properties };
+        let mut prover = Prover { pass, search: None, budget, proof: None, obstacle: None };
+        prover.begin();
+        prover
+    }
+
+    pub fn is_done(&self) -> bool {
+        self.search.is_none()
+    }
+
+    pub fn work(&self) -> u64 {
+        self.pass.space().sites.locals.work
+    }
+
+    /// The states of the current pass.
+    pub fn states(&self) -> u64 {
+        self.search.as_ref().map_or(0, |search| search.progress().distinct)
+    }
+
+    /// The proof with the widest bounds so far.
+    pub fn proof(&self) -> Option<&Proof> {
+        self.proof.as_ref()
+    }
+
+    /// Why the invariants that no suspect violates have no proof. It continues a sentence after a colon.
+    pub fn obstacle(&self) -> Option<&Text> {
+        self.obstacle.as_ref()
+    }
+
+    /// Calls `visit` with the nodes of each state that the invariants have seen.
+    pub fn visit_views(&self, visit: &mut dyn FnMut(&[Snapshot])) {
+        let space = self.pass.space();
+        for view in space.views.values() {
+            visit(&view.locals.iter().map(|id| space.sites.locals.states[*id].snapshot()).collect::<Vec<_>>());
+        }
+    }
+
+    /// Expands one batch of states. After a suspect, it goes on with the other invariants.
+    pub fn advance(&mut self) -> Option<Suspect> {
+        let mut search = self.search.take()?;
+        let work_before = self.work();
+        let has_more = search.advance();
+        let is_at_checkpoint = (work_before..self.work()).contains(&(self.budget.work / GROWTH_SHARE));
+
+        let obstacle = self.pass.space().sites.locals.obstacle;
+        match (obstacle, has_more) {
+            (None, true) if is_at_checkpoint && self.proof.is_none() && self.has_growth() => self.limit_workload(),
+            (Some(obstacle), _) => self.give_up(obstacle),
+            (None, true) if self.work() >= self.pass_work_max() => self.give_up(Obstacle::Size),
+            (None, true) => self.search = Some(search),
+            (None, false) => return self.conclude(search),
+        }
+        None
+    }
+
+    fn has_growth(&self) -> bool {
+        obstacle::growth(&self.pass.space().sites.locals).is_some()
+    }
+
+    /// A counter may grow only with restarts or actions.
+    fn limit_workload(&mut self) {
+        self.pass.space().sites.locals.design.bounds.limits_workload = true;
+        self.begin();
+    }
+
+    fn pass_work_max(&self) -> u64 {
+        if self.proof.is_some() { self.budget.work / REFINEMENT_SHARE } else { self.budget.work }
+    }
+
+    fn begin(&mut self) {
+        self.pass.space().reset();
+        let states_max = self.budget.states.min(Options::STATES_MAX.into()) as u32;
+        let options = Options { states_max, memory_bytes_max: self.budget.memory_bytes, ..Options::default() };
+        self.search = Some(Search::shared(Arc::new(self.pass.clone()), options));
+    }
+
+    fn give_up(&mut self, obstacle: Obstacle) {
+        if self.proof.is_none() {
+            self.obstacle = Some(obstacle.explained(&self.pass.space().sites.locals));
+        }
+    }
+
+    fn conclude(&mut self, search: Search<'static, Pass>) -> Option<Suspect> {
+        self.pass.space().covers.is_active = false;
+        let report = search.report();
+        if let Some(path) = report.findings[0].outcome.path() {
+            let states: Vec<State> = path.steps.iter().map(|(_, state)| *state).collect();
+            return Some(self.refute(&states, path.last()));
+        }
+
+        match report.findings[0].outcome {
+            Outcome::Holds => self.prove(&report),
+            _ => self.give_up(Obstacle::Size),
+        }
+        None
+    }
+
+    /// A violation also withdraws a proof with narrower bounds.
+    fn refute(&mut self, path: &[State], last: &State) -> Suspect {
+        let mut space = self.pass.space();
+        let violated = space.violated(last) & self.pass.open;
+        let steps = space.steps(path).unwrap_or_default();
+        let suspect = replay::suspect(&mut space.sites.locals, steps, violated);
+        let no_errors = 1 << space.design().system.module.properties.len();
+        drop(space);
+
+        self.pass.open &= !violated;
+        if let Some(proof) = &mut self.proof {
+            proof.properties &= !violated;
+        }
+        if self.pass.open & !no_errors != 0 {
+            self.begin();
+        }
+        suspect
+    }
+
+    fn prove(&mut self, report: &Report<State>) {
+        self.share_coverage();
+
+        let mut space = self.pass.space();
+        let Design { bounds, system, .. } = space.design();
+        let exceptions: Vec<Text> = space.exceeded.iter().map(|resource| bounds.exception(*resource, system)).collect();
+        self.proof = Some(Proof {
+            properties: self.pass.open,
+            states: report.distinct,
+            transitions: report.generated,
+            depth: report.depth,
+            memory_bytes: report.memory_bytes,
+            exceptions,
+            bounds: bounds.clone(),
+        });
+        let Space { sites, exceeded, .. } = &mut *space;
+        let can_widen = sites.locals.design.bounds.widen(exceeded);
+        drop(space);
+
+        if can_widen && 2 * self.work() < self.pass_work_max() {
+            self.begin();
+        }
+    }
+
+    /// A proof saves timed runs, so the warnings about unreached lines and idle properties must learn what it has covered.
+    fn share_coverage(&self) {
+        let instance = self.pass.space().design().instance.clone();
+        let system = &instance.system;
+        system.reach_as(&self.pass.space().design().system);
+
+        self.visit_views(&mut |nodes| {
+            let properties = system.module.properties.iter().enumerate();
+            for (index, _) in properties.filter(|(_, property)| property.kind == PropertyKind::Always) {
+                drop(system.evaluate(index, &|node| nodes[usize::from(node)], &mut { limits::STEPS }));
+            }
+        });
+    }
+}

@@ -1,0 +1,225 @@
+//! From a path of the abstraction to the faults of a timed run.
+//!
+//! Only the order of each node's own events matters, so every event happens as early as it can. A message that would come too
+//! early is delayed, and a node whose timer would fire too early is paused. The caller checks the result and shrinks it.
+
+use crate::local::{Input, LocalId, Locals};
+use crate::message::{Calls, MessageId};
+use crate::prover::Suspect;
+use crate::space::Step;
+use faultline_lang::Timer;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::name::MessageName;
+use faultline_sim::payload::Subject;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::NodeId;
+
+/// The least time between two events of a node.
+const GAP: Span = Span::micros(20);
+
+struct Flight {
+    /// `None` once it can have no effect.
+    message: Option<MessageId>,
+    name: MessageName,
+    sent: Instant,
+    arrives: Instant,
+    deliveries: u8,
+    is_connected: bool,
+}
+
+struct Node {
+    local: LocalId,
+    /// Its latest event.
+    acted: Option<Instant>,
+    synced: Instant,
+    timers: Vec<(Timer, Instant)>,
+}
+
+struct Schedule<'a> {
+    locals: &'a mut Locals,
+    nodes: Vec<Node>,
+    flights: Vec<Flight>,
+    faults: Vec<Fault>,
+    wait: Option<u16>,
+}
+
+pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspect {
+    let all = locals.design.nodes();
+    let node = |node| Node { local: locals.initial(node), acted: None, synced: Instant::START, timers: Vec::new() };
+    let nodes = all.clone().map(node).collect();
+
+    let mut schedule = Schedule { locals, nodes, flights: Vec::new(), faults: Vec::new(), wait: None };
+    for step in without_unused_answers(steps) {
+        schedule.follow(step.node, step.input);
+    }
+
+    let end = schedule.latest();
+    all.for_each(|node| schedule.hold_timers(node, end));
+    schedule.hold_messages(end);
+    Suspect { properties, faults: schedule.faults, end, wait: schedule.wait }
+}
+
+fn without_unused_answers(mut steps: Vec<Step>) -> Vec<Step> {
+    let mut used = Vec::new();
+    steps.reverse();
+    steps.retain(|step| {
+        let is_needed = step.answer.is_none_or(|answer| used.contains(&answer));
+        used.retain(|message| Some(*message) != step.answer);
+        if let (Input::Deliver(message), true) = (step.input, is_needed) {
+            used.push(message);
+        }
+        is_needed
+    });
+    steps.reverse();
+    steps
+}
+
+impl Schedule<'_> {
+    fn follow(&mut self, node: u8, input: Input) {
+        let Node { local, acted, timers, .. } = &self.nodes[usize::from(node)];
+        let ready = acted.map_or(Instant::START, |acted| acted + GAP + GAP);
+        let id = NodeId(node);
+
+        let at = match input {
+            Input::Start if acted.is_none() => ready,
+            Input::Start => self.inject(ready, |place| Fault::Restart { node: id, place }),
+            Input::Crash => self.inject(self.latest(), |place| Fault::Crash { node: id, place }),
+            Input::Action(action) => {
+                let actions = &self.locals.design.instance.actions;
+                let key = actions.iter().find(|(own, _)| own.0 == action).map_or("", |(_, key)| *key);
+                self.inject(ready, |place| Fault::Intervention { node: id, place, key, arguments: Vec::new() })
+            }
+            Input::Deliver(message) => self.deliver(message, ready).unwrap_or(ready),
+            Input::Fire(timer) | Input::Expire(_, timer) => {
+                let task = self.locals.states[*local].process.task_of(timer);
+                self.wait = task.map(|task| task.line).filter(|line| *line > 0).or(self.wait);
+                timers.iter().find(|(own, _)| *own == timer).map_or(ready, |(_, due)| ready.max(*due))
+            }
+            Input::Lose(message) => return self.lose(message),
+            Input::Disconnect(_) | Input::SkipId | Input::Abandon(_) => return self.update(node, input),
+        };
+
+        self.hold_timers(node, at);
+        self.act(node, input, at);
+    }
+
+    fn inject(&mut self, at: Instant, fault: impl Fn(InjectionPoint) -> Fault) -> Instant {
+        self.faults.push(fault(InjectionPoint::At(at)));
+        at
+    }
+
+    /// When everything so far has happened and could have arrived.
+    fn latest(&self) -> Instant {
+        let ends = self.nodes.iter().flat_map(|node| node.acted.into_iter().chain([node.synced]));
+        ends.fold(Instant::START, Instant::max) + self.locals.design.topology.base_latency + GAP
+    }
+
+    fn deliver(&mut self, message: MessageId, ready: Instant) -> Option<Instant> {
+        let copies = self.flights.iter_mut().filter(|flight| flight.message == Some(message));
+        let flight = copies.min_by_key(|flight| flight.deliveries)?;
+        let at = flight.arrives.max(ready);
+        let wait = at.since(flight.arrives);
+
+        match flight.deliveries {
+            0 if wait > Span::ZERO => self.faults.push(Fault::Delay { message: flight.name, by: wait }),
+            1 => self.faults.push(Fault::Duplicate { message: flight.name, after: wait }),
+            _ => {}
+        }
+        flight.arrives = at;
+        flight.deliveries = flight.deliveries.saturating_add(1);
+        Some(at)
+    }
+
+    /// A connection breaks if a partition outlasts its timeout.
+    fn lose(&mut self, message: MessageId) {
+        let Some(flight) = self.flights.iter_mut().find(|it| it.message == Some(message) && it.deliveries == 0) else {
+            return;
+        };
+        let lasting = flight.arrives.since(flight.sent) + self.locals.design.topology.connection_timeout + GAP;
+        let groups = vec![vec![flight.name.from], vec![flight.name.to]];
+
+        self.faults.push(Fault::Partition { groups, one_way: false, at: flight.sent + GAP, lasting: Some(lasting) });
+        flight.message = None;
+    }
+
+    /// Pauses a node from its latest event on, if one of its timers would fire before `until`.
+    fn hold_timers(&mut self, node: u8, until: Instant) {
+        let Node { acted, synced, timers, .. } = &self.nodes[usize::from(node)];
+        let from = acted.unwrap_or(Instant::START).max(*synced) + GAP;
+        if from < until && timers.iter().any(|(_, due)| *due < until) {
+            let place = InjectionPoint::At(from);
+            self.faults.push(Fault::Pause { node: NodeId(node), place, lasting: until.since(from) });
+        }
+    }
+
+    fn hold_messages(&mut self, end: Instant) {
+        for flight in self.flights.iter().filter(|flight| flight.deliveries == 0 && flight.arrives < end) {
+            self.faults.push(match flight.is_connected {
+                true => Fault::Delay { message: flight.name, by: end.since(flight.sent) },
+                false => Fault::Drop { message: flight.name },
+            });
+        }
+    }
+
+    fn update(&mut self, node: u8, input: Input) {
+        let local = &mut self.nodes[usize::from(node)].local;
+        *local = self.locals.react(*local, input).local;
+    }
+
+    fn act(&mut self, id: u8, input: Input, at: Instant) {
+        let node = &mut self.nodes[usize::from(id)];
+        let reaction = self.locals.react(node.local, input);
+        let after = &self.locals.states[reaction.local];
+
+        let (_, report) = self.locals.run(node.local, input);
+        for (timer, micros) in report.timers {
+            node.timers.retain(|(other, _)| *other != timer);
+            node.timers.extend(micros.map(|micros| (timer, at + Span::micros(micros))));
+        }
+        node.timers.retain(|(timer, _)| after.process.task_of(*timer).is_some());
+
+        let writes = after.disk != self.locals.states[node.local].disk;
+        if writes || (node.synced > at && !reaction.sends.is_empty()) {
+            node.synced = at + self.locals.design.topology.nodes[usize::from(id)].fsync.sample(0);
+        }
+        node.local = reaction.local;
+        node.acted = Some(at);
+
+        let sent = node.synced.max(at);
+        self.end_calls(Calls { caller: id, numbers: reaction.ended }, at);
+        reaction.sends.into_iter().for_each(|message| self.send(message, sent));
+    }
+
+    /// A response on a connection must come too late, but not so late that it holds up the next one.
+    fn end_calls(&mut self, ended: Calls, at: Instant) {
+        for index in 0..self.flights.len() {
+            let Flight { message: Some(message), is_connected, deliveries, .. } = self.flights[index] else { continue };
+            let after = self.locals.messages.after(message, ended);
+            if after.is_none() && is_connected && deliveries == 0 {
+                self.deliver(message, at + GAP);
+            }
+            self.flights[index].message = after;
+        }
+
+        for other in self.locals.design.nodes().filter(|other| *other != ended.caller) {
+            self.update(other, Input::Abandon(ended));
+        }
+    }
+
+    fn send(&mut self, message: MessageId, sent: Instant) {
+        let design = &self.locals.design;
+        let envelope = &self.locals.messages[message];
+        let [from, to] = [envelope.from, envelope.to].map(NodeId);
+        let kind = design.instance.kinds.get(&envelope.message);
+        let earlier = self.flights.iter().filter(|it| (it.name.from, it.name.to, it.name.kind) == (from, to, kind));
+
+        self.flights.push(Flight {
+            message: Some(message),
+            name: MessageName { to, kind, subject: Subject::NONE, from, ordinal: earlier.count() as u32 + 1 },
+            sent,
+            arrives: sent + design.topology.base_latency,
+            deliveries: 0,
+            is_connected: envelope.is_ordered || (envelope.is_response() && design.system.component(from.0).is_some()),
+        });
+    }
+}
