@@ -1,5 +1,6 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
+mod abstraction;
 mod assumptions;
 mod broken;
 #[path = "../support/command.rs"]

@@ -130,6 +130,7 @@ pub(super) fn add_to_json(verdicts: &Verdicts, object: &mut Value) {
             "verdict": row.verdict.word(),
             "detail": json::text(&row.detail),
             "verified_faults": row.verified_faults,
+            "any_faults": row.any_faults,
             "complete": row.is_complete,
             "threshold": row.threshold.as_ref().map(json::text),
             "link": row.counterexample.as_ref().map(|found| &found.link),

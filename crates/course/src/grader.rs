@@ -367,7 +367,7 @@ impl<'a> Program<'a> {
         // A `@sometimes` property is verified once it is reached.
         let checked =
             verdicts.rows.iter().filter(|row| row.verdict != Verdict::Verified || row.verified_faults.is_some());
-        match checked.min_by_key(|row| row.verified_faults) {
+        match checked.min_by_key(|row| (row.verified_faults, row.any_faults)) {
             Some(weakest) if weakest.verified_faults >= proof => Ok(weakest.clone()),
             _ => Err(self.undecided(say!(
                 "the model checker could not finish its proof; look for a value that grows with every retry, or for needless concurrency",

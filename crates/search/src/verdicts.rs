@@ -31,6 +31,9 @@ pub struct Row {
     pub threshold: Option<Text>,
     /// The most faults with which the model checker has verified it.
     pub verified_faults: Option<u8>,
+    /// Whether it is verified for any number of faults. `verified_faults` is then the assumed number.
+    #[serde(default)]
+    pub any_faults: bool,
     /// What its proof leaves out, in parentheses that follow the word "verified". Empty if there is nothing, or no proof.
     pub exceptions: Text,
     /// Whether the search did all that it planned for this property.
@@ -107,6 +110,7 @@ impl Row {
             counterexample: None,
             threshold: None,
             verified_faults: None,
+            any_faults: false,
             exceptions: Text::NONE,
             is_complete,
         }
@@ -130,6 +134,17 @@ impl Row {
         let states = counted(states, "state");
         let detail = say!("verified{exceptions}: {states}", "已验证{}：{number} 个状态", exceptions.zh);
         Row { exceptions, ..Row::verified(property, detail) }
+    }
+
+    pub(crate) fn proved_for_any_faults(property: &Property, exceptions: Text, states: u64) -> Row {
+        let number = grouped(states);
+        let states = counted(states, "state");
+        let detail = say!(
+            "verified for any number of faults{exceptions}: {states}",
+            "任意次故障下均已验证{}：{number} 个状态",
+            exceptions.zh
+        );
+        Row { exceptions, any_faults: true, ..Row::verified(property, detail) }
     }
 
     pub(crate) fn no_violation(property: &Property, detail: Text, is_complete: bool) -> Row {
@@ -247,10 +262,19 @@ impl Verdicts {
         }
     }
 
+    /// The verified row that covers the fewest runs. A summary quotes its exceptions.
+    pub(crate) fn weakest_proof(&self) -> Option<&Row> {
+        let proofs = self.rows.iter().filter(|row| row.verdict == Verdict::Verified && row.verified_faults.is_some());
+        proofs.min_by_key(|row| (row.any_faults, row.exceptions == Text::NONE))
+    }
+
     fn proof_headline(&self) -> Text {
-        let exceptions = self.rows.iter().map(|row| &row.exceptions).find(|it| **it != Text::NONE);
-        let exceptions = exceptions.cloned().unwrap_or(Text::NONE);
-        say!("Verified under the assumptions{exceptions}", "在假设范围内已验证{}", exceptions.zh)
+        let weakest = self.weakest_proof();
+        let exceptions = weakest.map_or(Text::NONE, |row| row.exceptions.clone());
+        match weakest.is_some_and(|row| row.any_faults) {
+            true => say!("Verified for any number of faults{exceptions}", "任意次故障下均已验证{}", exceptions.zh),
+            false => say!("Verified under the assumptions{exceptions}", "在假设范围内已验证{}", exceptions.zh),
+        }
     }
 
     /// Whether every property was checked as far as planned.

@@ -11,8 +11,8 @@ use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::{Breach, breach};
 use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::window::plain;
-use faultline_sim::fault::Fault;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::fault::{FAULTS_MAX, Fault};
+use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::trace::Ending;
 use faultline_text::Text;
 
@@ -29,6 +29,8 @@ pub(super) struct Finding {
     pub beyond: Option<(Found, Breach)>,
     /// How long the faults of that one must last.
     pub beyond_threshold: Option<Text>,
+    /// One that only has more faults than assumed.
+    pub with_more_faults: Option<Found>,
     /// For a liveness property: the fewest faults of a run that ended with it pending, which neither proves nor refutes it.
     pub pending_with: Option<u8>,
     /// The faults of the first such run.
@@ -130,6 +132,28 @@ impl Findings {
                 finding.pending_example = added.to_vec();
             }
         }
+    }
+
+    /// Tries the faults that the abstraction suggests. Returns whether they violate the property, and break no assumption
+    /// but that on their number.
+    pub fn replay(&mut self, setup: &Setup, scope: Scope, index: usize, faults: &[Fault], at: Instant) -> bool {
+        let fits = faults.len() <= FAULTS_MAX && at.as_micros() < TIME_MAX_MICROS / 2;
+        let shrunk =
+            |faults: &[Fault]| trial(setup, scope, at, false).minimised(faults.to_vec(), setup.properties[index]);
+        let found = fits.then(|| shrunk(faults)).flatten().filter(|found| setup.space.is_chosen(&found.added));
+        let Some(found) = found else { return false };
+
+        match setup.breach_of(&found) {
+            None => self.accept(setup, scope, index, found),
+            Some(Breach::TooManyFaults(_)) => self.0[index].with_more_faults = Some(found),
+            Some(breach) => {
+                if setup.looks_beyond && self.0[index].beyond.is_none() {
+                    self.exclude(setup, scope, index, found, breach);
+                }
+                return self.0[index].counterexample.is_some();
+            }
+        }
+        true
     }
 
     fn confirm(

@@ -177,13 +177,20 @@ impl Search {
         let is_verified = |(row, property): (&Row, &&Property)| {
             row.verdict == Verdict::Verified || property.kind == PropertyKind::Sometimes
         };
-        let proof = self.proof(0).filter(|_| verdicts.rows.iter().zip(&self.setup.properties).all(is_verified))?;
-        let exclusions = self.exclusions(proof);
-        Some(say!(
-            "Verified{exclusions}: no run inside the assumptions violates a property.",
-            "已验证{}：在假设范围内，没有任何运行违反性质。",
-            exclusions.zh
-        ))
+        let is_verified = verdicts.rows.iter().zip(&self.setup.properties).all(is_verified);
+        let Row { exceptions, any_faults, .. } = verdicts.weakest_proof().filter(|_| is_verified)?;
+        Some(match any_faults {
+            true => say!(
+                "Verified for any number of faults{exceptions}: no run violates a property.",
+                "任意次故障下均已验证{}：没有任何运行违反性质。",
+                exceptions.zh
+            ),
+            false => say!(
+                "Verified{exceptions}: no run inside the assumptions violates a property.",
+                "已验证{}：在假设范围内，没有任何运行违反性质。",
+                exceptions.zh
+            ),
+        })
     }
 
     fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
@@ -191,7 +198,7 @@ impl Search {
         let runs_zh = grouped(self.runs);
         if self.status == Status::Searching {
             let running = self.statistics().filter(|checker| checker.end.is_none());
-            return match running.map(|checker| grouped(checker.states)) {
+            return match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
                 Some(states) => {
                     say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
                 }

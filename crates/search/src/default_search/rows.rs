@@ -44,7 +44,7 @@ impl crate::Search for Search {
             status => warnings(scenario, status != Status::Found),
         };
         let mut verdicts = Verdicts::warned(scenario, self.rows(), warnings);
-        verdicts.beyond = beyond.collect();
+        verdicts.beyond = beyond.chain(self.findings.0.iter().filter_map(|it| self.with_more_faults(it))).collect();
         verdicts.assumptions = Some(stated(&self.setup.space.assumptions, scenario, topology));
 
         if self.status != Status::Found {
@@ -71,23 +71,35 @@ impl Search {
 
         let proof = self.proof(index);
         let is_finished = self.status != Status::Found && self.is_finished();
-        let verified_faults = proof.map(|proof| proof.faults);
+        let any_faults = self.any_faults_proof(index);
+        let verified_faults = any_faults.map(|_| self.setup.space.budget.in_all()).or(proof.map(|proof| proof.faults));
         let obstacle = self.obstacle(index, finding, verified_faults);
         if property.kind == PropertyKind::Sometimes {
             let is_finished = is_finished && obstacle.is_none() && self.truncation().is_none();
             return Row::reachable(&self.setup.scenario, property, finding.is_reached, is_finished);
         }
 
-        let row = match (obstacle, proof) {
-            (Some(why), _) => Row::not_checked(property, &why),
-            (None, Some(proof))
-                if proof.faults == self.setup.space.budget.in_all() && !self.setup.space.is_restricted =>
-            {
-                Row::proved(property, self.exclusions(proof), proof.states)
+        let space = &self.setup.space;
+        let row = match (obstacle, any_faults, proof) {
+            (Some(why), ..) => Row::not_checked(property, &why),
+            (_, Some(proof), _) => {
+                Row::proved_for_any_faults(property, self.exclusions(proof.exceptions.clone()), proof.states)
             }
-            (None, _) => Row::no_violation(property, self.extent(property, proof), is_finished),
+            (.., Some(proof)) if proof.faults == space.budget.in_all() && !space.is_restricted => {
+                Row::proved(property, self.exclusions(proof.exclusions()), proof.states)
+            }
+            _ => Row::no_violation(property, self.extent(property, proof), is_finished),
         };
         Row { verified_faults, ..row }
+    }
+
+    fn with_more_faults(&self, finding: &Finding) -> Option<Beyond> {
+        let found = finding.with_more_faults.as_ref().filter(|_| finding.counterexample.is_none())?;
+        let title = &found.property.title;
+        let count = self.setup.space.count(&found.added);
+        let faults = counted(count.into(), "fault");
+        let sentence = say!("“{title}” is violated with {faults}.", "发生 {count} 个故障时，“{title:#}”可能不成立。");
+        Some(Beyond { sentence, counterexample: Counterexample::of(found) })
     }
 
     /// Why finding no violation of a property says nothing. A proof makes up for the runs with as many faults.
@@ -121,7 +133,7 @@ impl Search {
         let Some(proof @ Proof { faults, states, .. }) = proof else {
             return say!("no violation in {runs}", "{number}，未发现反例");
         };
-        let exclusions = self.exclusions(proof);
+        let exclusions = self.exclusions(proof.exclusions());
         let zh = &exclusions.zh;
         if faults == most {
             let number = grouped(states);
@@ -145,8 +157,7 @@ impl Search {
     }
 
     /// What a proof leaves out, in parentheses that follow the word "verified".
-    pub(super) fn exclusions(&self, proof: Proof) -> Text {
-        let gaps = proof.exclusions();
+    fn exclusions(&self, gaps: Vec<Text>) -> Text {
         let gaps = (!gaps.is_empty()).then(|| Text::list(gaps)).map(|gaps| say!("except for {gaps}", "不含{gaps:#}"));
         let has_database = self.setup.scenario.protocol.source().is_some_and(|source| source.has_database());
         let statements = has_database.then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
@@ -205,7 +216,8 @@ impl Search {
             .then(|| say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。"));
         let Some(checker) = &self.checker else { return Vec::from_iter(partition) };
 
-        let has_proof = checker.results().iter().any(|conclusion| conclusion.proof.is_some());
+        let has_proof =
+            (0..self.findings.0.len()).any(|it| self.proof(it).is_some() || self.any_faults_proof(it).is_some());
         let limit = match checker.statistics().end {
             Some(End::Limit(limit)) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),
             Some(End::Memory) => {
@@ -213,7 +225,9 @@ impl Search {
             }
             _ => None,
         };
-        [has_proof.then(|| self.workload()), checker.gap(), limit, partition].into_iter().flatten().collect()
+        let gaps = [checker.gap(), limit].into_iter().flatten().filter(|_| !self.is_verified());
+        let reason = self.any_faults.note().filter(|_| !self.has_counterexample());
+        has_proof.then(|| self.workload()).into_iter().chain(reason).chain(gaps).chain(partition).collect()
     }
 
     /// The nodes and the settings that a proof is about. Times are left out, since they rarely shape the workload.

@@ -1,4 +1,4 @@
-//! How the default search divides its budget among the plan, the sampler, random walks and the model checker.
+//! How the default search divides its budget among the plan, the sampler, random walks and the two proofs.
 
 use super::planner::Section;
 use super::search::{Search, Walker};
@@ -24,6 +24,7 @@ pub(super) enum Work {
     Run(Section),
     Sample,
     Walk,
+    Prove,
     Check,
 }
 
@@ -59,6 +60,9 @@ impl Search {
         }
         if samples < self.samples_min() {
             return Some(Work::Sample);
+        }
+        if self.any_faults.is_pending() {
+            return Some(Work::Prove);
         }
         if self.wants_check() && !((has_singles || has_pairs) && self.checker_yields()) {
             return Some(Work::Check);
@@ -135,7 +139,7 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.spent.walks) * STEP_COST + self.checker_work()
+        (self.steps() + self.spent.walks) * STEP_COST + self.any_faults.work + self.checker_work()
     }
 
     /// How much of the budget is used, in percent. A search may end before it has used all of it.
@@ -143,6 +147,8 @@ impl Search {
         let plan = self.plan_max().saturating_mul(STEP_COST);
         let plan_and_proof = if self.is_checkable { plan.max(self.options.checker.work_max) } else { plan };
         let others = (self.request.steps_max / SAMPLES_SHARE).saturating_add(self.walks_max).saturating_mul(STEP_COST);
-        (self.work().saturating_mul(100) / plan_and_proof.saturating_add(others).max(1)).min(100) as u8
+        (self.work().saturating_mul(100)
+            / plan_and_proof.saturating_add(others).saturating_add(self.any_faults.work_max).max(1))
+        .min(100) as u8
     }
 }

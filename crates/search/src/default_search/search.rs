@@ -1,5 +1,6 @@
 //! The search loop, which runs what the schedule asks for.
 
+use super::any_faults::AnyFaults;
 use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::findings::{Finding, Findings};
@@ -61,6 +62,7 @@ pub struct Search {
     pub(super) untriggered: Option<Text>,
     /// The runs inside the assumptions that a limit has cut short.
     pub(super) truncated: Option<Truncated>,
+    pub(super) any_faults: AnyFaults,
     /// Once it has begun.
     pub(super) checker: Option<Checker>,
     /// Whether the model checker applies.
@@ -133,10 +135,13 @@ impl Search {
         findings.note_pending(&setup, &[], &base);
 
         let walks_max = if is_initial { walks_max(&setup, request, &base) } else { 0 };
+        let is_checkable = is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0;
+        let is_provable = is_checkable && options.faults.is_none();
         let mut search = Search {
+            any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
-            is_checkable: is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0,
+            is_checkable,
             sampler: Sampler::new(&setup, &base, &sources, scope, setup.scenario.seed),
             planner: Planner::new(&setup, &base, sources, scope),
             setup,
@@ -178,6 +183,13 @@ impl Search {
         crate::Search::verdicts(&self)
     }
 
+    /// Draws and runs one sample, whatever has been found. It is public so that tests can compare runs with a proof's states.
+    #[doc(hidden)]
+    pub fn next_sample(&mut self) -> &[Fault] {
+        self.sample();
+        &self.latest
+    }
+
     /// The scenario that is searched, with a window long enough for its own faults.
     pub fn scenario(&self) -> &Scenario {
         &self.setup.scenario
@@ -207,9 +219,20 @@ impl Search {
         &self.latest
     }
 
-    /// How far the model checker has got, if it has begun.
+    /// How far the model checker has got, if it has begun. If a proof for any number of faults has left it nothing to
+    /// do, the figures are that proof's.
     pub fn statistics(&self) -> Option<Statistics> {
-        self.checker.as_ref().map(Checker::statistics)
+        let own = self.checker.as_ref()?.statistics();
+        Some(match self.any_faults_proof(0).filter(|_| own.states == 0) {
+            Some(it) => Statistics {
+                states: it.states,
+                transitions: it.transitions,
+                depth: it.depth,
+                memory_bytes: it.memory_bytes,
+                ..own
+            },
+            None => own,
+        })
     }
 
     /// Advances by about this many steps, and at least one run. Returns whether the search is over.
@@ -220,6 +243,9 @@ impl Search {
                 Some(Work::Run(section)) => self.try_next(section),
                 Some(Work::Sample) => self.sample(),
                 Some(Work::Walk) => self.walk(),
+                Some(Work::Prove) => {
+                    self.any_faults.advance(&self.setup, self.planner.scope, &mut self.findings, self.options.checker)
+                }
                 Some(Work::Check) => self.check(),
                 None => self.stop(),
             }
@@ -232,7 +258,10 @@ impl Search {
     pub fn stop(&mut self) {
         if self.status == Status::Searching {
             self.checker.iter_mut().filter(|checker| !checker.is_done()).for_each(|checker| checker.stop(End::Stopped));
-            self.status = if self.is_finished() { Status::Complete } else { Status::Incomplete };
+            self.status = Status::Incomplete;
+            if self.is_finished() {
+                self.status = Status::Complete;
+            }
         }
     }
 
@@ -362,7 +391,7 @@ impl Search {
     }
 
     fn begin_walks(&mut self) {
-        let all = self.setup.properties.iter().zip(self.findings.unsettled());
+        let all = self.setup.properties.iter().zip(self.open());
         let open = all.filter(|(it, is_open)| *is_open && it.kind != PropertyKind::Sometimes);
         let open: Vec<_> = open.map(|(it, _)| *it).collect();
 
@@ -385,9 +414,7 @@ impl Search {
             // An interleaving is only for a protocol that claims to tolerate any. A timed run must count its faults.
             match setup.space.breach(&found.added).filter(|_| !found.is_order_only()) {
                 None => self.findings.accept(setup, self.planner.scope, index, found),
-                Some(breach @ Breach::TooManyFaults(_)) if self.findings.0[index].beyond.is_none() => {
-                    self.findings.exclude(setup, self.planner.scope, index, found, breach)
-                }
+                Some(Breach::TooManyFaults(_)) => drop(self.findings.0[index].with_more_faults.get_or_insert(found)),
                 Some(_) => {}
             }
         }
@@ -400,10 +427,11 @@ impl Search {
     fn check(&mut self) {
         let Setup { scenario, properties, space, .. } = &self.setup;
         let is_spent = self.is_checker_spent();
-        let checker = self.checker.get_or_insert_with(|| {
-            Checker::new(scenario, properties, self.findings.unsettled(), space.clone(), self.options.checker)
-        });
-        if is_spent {
+        let open = self.open();
+        let checker = self
+            .checker
+            .get_or_insert_with(|| Checker::new(scenario, properties, open, space.clone(), self.options.checker));
+        if is_spent && !checker.is_done() {
             return checker.stop(End::Work);
         }
 
@@ -423,11 +451,28 @@ impl Search {
         self.checker.as_ref()?.results()[index].proof
     }
 
+    /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
+    pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
+        let Finding { counterexample, with_more_faults, .. } = &self.findings.0[index];
+        let proof = self
+            .any_faults
+            .proof(&self.setup, index)
+            .filter(|_| counterexample.is_none() && with_more_faults.is_none());
+        proof.filter(|proof| proof.exceptions.is_empty() || self.status != Status::Searching)
+    }
+
+    /// Which properties are neither settled nor verified for any number of faults.
+    fn open(&self) -> Vec<bool> {
+        (0..)
+            .zip(self.findings.unsettled())
+            .map(|(index, is_open)| is_open && self.any_faults_proof(index).is_none())
+            .collect()
+    }
+
     /// Whether every property is settled, or verified for all faults inside the assumptions.
     pub(super) fn is_verified(&self) -> bool {
         let is_proved = |index| self.proof(index).is_some_and(|proof| proof.faults == self.setup.space.budget.in_all());
-        self.checker.is_some()
-            && (0..).zip(self.findings.unsettled()).all(|(index, is_open)| !is_open || is_proved(index))
+        self.checker.is_some() && (0..).zip(self.open()).all(|(index, is_open)| !is_open || is_proved(index))
     }
 
     /// Whether all that was planned inside the assumptions is done.

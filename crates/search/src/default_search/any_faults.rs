@@ -1,0 +1,118 @@
+//! The stage that proves a program's invariants for any number of faults, and replays what its abstraction violates.
+
+use super::execution::Setup;
+use super::findings::Findings;
+use super::planner::Scope;
+use crate::checker::Limits;
+use faultline_abstraction::{Budget, Design, Proof, Prover, Suspect};
+use faultline_check::{Property, PropertyKind};
+use faultline_scenario::program::NO_ERRORS;
+use faultline_sim::time::Instant;
+use faultline_text::{Text, say};
+
+/// Its budget, in its own transitions, for two steps of the timed runs' budget.
+const WORK_PER_TWO_STEPS: u64 = 3;
+/// A smaller budget would not repay the setup.
+const STEPS_MIN: u64 = 1_000;
+
+#[derive(Default)]
+pub(super) struct AnyFaults {
+    /// Zero if the stage does not apply.
+    pub work_max: u64,
+    pub work: u64,
+    is_done: bool,
+    prover: Option<Prover>,
+    proof: Option<Proof>,
+    /// Why an invariant has no proof.
+    reason: Option<Text>,
+}
+
+impl AnyFaults {
+    pub fn new(setup: &Setup, steps_max: u64) -> AnyFaults {
+        let applies = setup.is_program() && steps_max >= STEPS_MIN;
+        AnyFaults {
+            work_max: if applies { (steps_max / 2).saturating_mul(WORK_PER_TWO_STEPS) } else { 0 },
+            ..AnyFaults::default()
+        }
+    }
+
+    pub fn is_pending(&self) -> bool {
+        self.work_max > 0 && !self.is_done
+    }
+
+    /// The states so far, while it runs.
+    pub fn states(&self) -> Option<u64> {
+        self.prover.as_ref().map(Prover::states)
+    }
+
+    pub fn proof(&self, setup: &Setup, index: usize) -> Option<&Proof> {
+        self.proof.as_ref().filter(|proof| proof.properties & bit(setup, setup.properties[index]) != 0)
+    }
+
+    pub fn note(&self) -> Option<Text> {
+        let reason = self.reason.as_ref()?;
+        Some(say!("No proof for any number of faults: {reason}", "未能证明任意次故障下都成立：{}", reason.zh))
+    }
+
+    pub fn advance(&mut self, setup: &Setup, scope: Scope, findings: &mut Findings, limits: Limits) {
+        let Some(prover) = &mut self.prover else {
+            self.prover = self.begin(setup, findings, limits);
+            self.is_done = self.prover.is_none();
+            return;
+        };
+
+        let suspect = prover.advance();
+        self.work = prover.work();
+        if let Some(prover) = self.prover.take_if(|prover| prover.is_done()) {
+            self.is_done = true;
+            self.proof = prover.proof().cloned();
+            self.reason = self.reason.take().or(prover.obstacle().cloned());
+        }
+        if let Some(suspect) = suspect {
+            self.replay(setup, scope, findings, &suspect);
+        }
+    }
+
+    fn begin(&self, setup: &Setup, findings: &Findings, limits: Limits) -> Option<Prover> {
+        let open = setup.properties.iter().zip(findings.unsettled());
+        let open: Vec<_> = open.filter(|(it, is_open)| *is_open && it.kind == PropertyKind::Always).collect();
+        if open.iter().all(|(property, _)| property.id == NO_ERRORS) {
+            return None;
+        }
+
+        let Setup { topology, space, scenario, .. } = setup;
+        let design = Design::of(topology, &space.assumptions, space.free_actions, Instant::START + scenario.until)?;
+        let properties = open.iter().fold(0, |bits, (property, _)| bits | bit(setup, property));
+        let mut budget = Budget::of(self.work_max);
+        budget.states = limits.states_max;
+        budget.memory_bytes = limits.memory_bytes_max;
+        Some(Prover::new(design, properties, budget))
+    }
+
+    fn replay(&mut self, setup: &Setup, scope: Scope, findings: &mut Findings, suspect: &Suspect) {
+        let violated = setup.properties.iter().enumerate().filter(|(_, it)| suspect.properties & bit(setup, it) != 0);
+        for (index, property) in violated {
+            if !findings.replay(setup, scope, index, &suspect.faults, suspect.end) {
+                self.reason.get_or_insert_with(|| unconfirmed(property, suspect));
+            }
+        }
+    }
+}
+
+/// The abstraction numbers properties in the order of the source.
+fn bit(setup: &Setup, property: &Property) -> u32 {
+    setup.scenario.protocol.properties().iter().position(|it| it.id == property.id).map_or(0, |position| 1 << position)
+}
+
+fn unconfirmed(Property { title, .. }: &Property, suspect: &Suspect) -> Text {
+    match suspect.wait {
+        Some(line) => say!(
+            "“{title}” may rely on timing, such as that of line {line}. A fencing token or a version check works without it.",
+            "“{title:#}”可能依赖时序，例如第 {line} 行的等待时长。fencing token 或版本号校验不依赖时序。"
+        ),
+        None => say!(
+            "“{title}” may be violated if messages are reordered or duplicated without limit. Make the handlers idempotent, and let them reject stale requests.",
+            "消息可以任意乱序或重复时，“{title:#}”可能不成立。请把处理函数改为幂等，并拒绝过期的请求。"
+        ),
+    }
+}

@@ -1,0 +1,176 @@
+//! The abstraction reaches every state that the simulator does, and its reductions change nothing that an invariant sees.
+
+use super::*;
+use crate::broken::{Broken, HELD_OUT, TUNING};
+use crate::soundness::generated;
+use faultline::check::PropertyKind;
+use faultline::scenario::Scenario;
+use faultline::scenario::assumed::{self, Assumed, in_force};
+use faultline::scenario::assumptions::free_actions;
+use faultline::sim::driver::{Driver, Limits};
+use faultline::sim::time::{Instant, Span};
+use faultline_abstraction::{Budget, Design, Meter, Proof, Prover, Reduction};
+use faultline_lang::{Call, Identity, Snapshot, System};
+use faultline_program::ProgramNode;
+use std::collections::BTreeSet;
+
+/// The fields that invariants read, without the values of timestamps.
+#[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct View(Vec<Vec<u8>>);
+
+impl Identity for View {
+    fn bytes(&mut self, bytes: &[u8]) {
+        self.0.push(bytes.to_vec());
+    }
+    fn number(&mut self, _: u64) {}
+    fn time(&mut self, _: i64) {}
+    fn call(&mut self, _: Call) {}
+}
+
+impl View {
+    fn of(system: &System, nodes: &[Snapshot]) -> View {
+        let invariants = system.module.properties.iter().filter(|it| it.kind == faultline_lang::PropertyKind::Always);
+        let fields: Vec<_> = invariants.flat_map(|it| system.module.fields_read_by(it)).collect();
+
+        let mut view = View::default();
+        for (node, snapshot) in (0..).zip(nodes) {
+            system.packed_fields(node, *snapshot, &fields).expect("small fields").identify(&mut view);
+        }
+        view
+    }
+}
+
+fn prover(scenario: &Scenario, properties: u32, work: u64, without: Option<Reduction>) -> Prover {
+    let topology = scenario.protocol.topology(&scenario.values);
+    let actions = free_actions(scenario, &topology).unwrap_or(0);
+    let design = Design::of(&topology, &in_force(scenario, &topology), actions, Instant::START + scenario.until);
+    Prover::new(without.into_iter().fold(design.expect("a program"), Design::without), properties, Budget::of(work))
+}
+
+/// The first pass that finishes, and the views so far. It checks nothing, so it also covers a broken design.
+fn explored(scenario: &Scenario, work: u64, without: Option<Reduction>) -> (Option<Proof>, BTreeSet<View>) {
+    let mut prover = prover(scenario, 0, work, without);
+    while !prover.is_done() && prover.proof().is_none() {
+        prover.advance();
+    }
+
+    let topology = scenario.protocol.topology(&scenario.values);
+    let system = ProgramNode::of(&*topology.nodes[0].node).expect("a program").system();
+    let mut views = BTreeSet::new();
+    prover.visit_views(&mut |nodes| drop(views.insert(View::of(system, nodes))));
+    (prover.proof().cloned(), views)
+}
+
+/// Follows sampled runs with up to six faults, for as long as they are within the proof's bounds.
+fn assert_reaches_the_samples(
+    name: &str,
+    scenario: &Scenario,
+    proof: Option<&Proof>,
+    views: &BTreeSet<View>,
+    runs: u32,
+) {
+    let scenario = Scenario { assumed: assumed::with(scenario, Assumed::Faults(6)), ..scenario.clone() };
+    let request =
+        Request { properties: vec![program::NO_ERRORS.to_owned()], ..Request::of(&Link::of(scenario.clone())) };
+    let mut sampler = Search::new(&request, KNOWN).expect("a search");
+    let topology = scenario.protocol.topology(&scenario.values);
+    let bounds = proof.filter(|proof| !proof.exceptions.is_empty()).map(|proof| &proof.bounds);
+
+    for _ in 0..runs {
+        let faults = sampler.next_sample();
+        let limits = Limits { events_max: 400, ..Limits::default() };
+        let mut driver = Driver::new(&topology, scenario.seed, faults, Instant::START + Span::seconds(7_200), limits)
+            .without_digest();
+        let mut meter = Meter::of(faults);
+        let mut events = 0;
+
+        while driver.advance(&mut meter).is_none() && bounds.is_none_or(|bounds| bounds.contain(&meter)) {
+            let nodes: Vec<_> = driver.nodes().iter().filter_map(|node| ProgramNode::of(&**node)).collect();
+            if std::mem::replace(&mut events, driver.events()) != events {
+                let view = View::of(nodes[0].system(), &nodes.iter().map(|node| node.snapshot()).collect::<Vec<_>>());
+                let shown = || nodes.iter().map(|node| node.shown().to_vec()).collect::<Vec<_>>();
+                assert!(views.contains(&view), "{name} misses {:?} at {:?} with {faults:#?}", shown(), driver.now());
+            }
+        }
+    }
+}
+
+/// Returns whether the abstraction is small enough to tell.
+pub(super) fn assert_is_sound(name: &str, link: &Link, work: u64, runs: u32) -> bool {
+    let (Some(proof), views) = explored(&link.scenario, work, None) else { return false };
+    assert_reaches_the_samples(name, &link.scenario, Some(&proof), &views, runs);
+    true
+}
+
+/// Returns the reductions that save states.
+pub(super) fn assert_reductions_are_exact(name: &str, link: &Link, work: u64) -> Vec<Reduction> {
+    let (Some(reduced), expected) = explored(&link.scenario, work, None) else { return Vec::new() };
+    let saves = |reduction: &Reduction| {
+        let (proof, views) = explored(&link.scenario, 4 * work, Some(*reduction));
+        let Some(proof) = proof.filter(|it| ![it, &reduced].iter().any(|it| it.bounds.limits_workload)) else {
+            return false;
+        };
+        assert!(views == expected, "{name} without {reduction:?}: {} views, not {}", views.len(), expected.len());
+        proof.states > reduced.states
+    };
+    Reduction::ALL.iter().copied().filter(saves).collect()
+}
+
+/// With every switch on, and with its liveness properties as invariants, so that the abstraction sees their fields.
+fn fixed(source: &str) -> Link {
+    link_of(&source.replace("param(False)", "param(True)").replace("@eventually", "@always"), "")
+}
+
+#[test]
+fn it_reaches_the_sampled_states_of_small_examples() {
+    for file in ["cache.py", "commit.py", "oversell.py", "quorum.py"] {
+        assert!(assert_is_sound(file, &link_of(source_of(file), ""), 1_000_000, 100), "{file}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow"]
+    fn it_reaches_the_sampled_states_of_every_example() {
+        for example in EXAMPLES {
+            // An unfinished search has only fewer states.
+            let scenario = fixed(example.source).scenario;
+            let (proof, views) = explored(&scenario, 1_500_000, None);
+            assert_reaches_the_samples(example.file, &scenario, proof.as_ref(), &views, 500);
+        }
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn it_reaches_the_sampled_states_of_generated_programs_and_of_the_corpus() {
+        let sources = (0..40).map(generated).chain(Broken::all(TUNING).into_iter().map(|broken| broken.source));
+        let checked = sources.filter(|source| assert_is_sound(source, &fixed(source), 100_000, 200));
+        assert!(checked.count() >= 40);
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn each_reduction_saves_states_and_changes_no_view() {
+        let examples = EXAMPLES.iter().map(|example| example.source.to_owned());
+        let sources = examples.chain((0..12).map(generated)).chain(Broken::all(TUNING).into_iter().map(|it| it.source));
+        let saving: Vec<_> = sources.flat_map(|it| assert_reductions_are_exact(&it, &fixed(&it), 30_000)).collect();
+        Reduction::ALL.iter().for_each(|reduction| assert!(saving.contains(reduction), "{reduction:?}"));
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn it_proves_no_program_of_the_broken_corpus() {
+        for Broken { file, source, .. } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
+            let scenario = link_of(&source, "").scenario;
+            if scenario.protocol.properties()[0].kind == PropertyKind::Always {
+                let mut prover = prover(&scenario, 1, 3_000_000, None);
+                while !prover.is_done() {
+                    prover.advance();
+                }
+                assert!(prover.proof().is_none_or(|proof| proof.properties == 0), "{file}");
+            }
+        }
+    }
+}
