@@ -127,6 +127,11 @@ pub fn need_firefox(files: &[PathBuf]) -> bool {
     files.iter().any(|file| file.ends_with(format!("firefox{SUFFIX}")))
 }
 
+/// Whether one of these files runs the SPIN model checker.
+pub fn need_spin(files: &[PathBuf]) -> bool {
+    files.iter().any(|file| file.ends_with(format!("spin{SUFFIX}")))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

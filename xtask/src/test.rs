@@ -1,7 +1,7 @@
 //! `cargo xtask test` and `cargo xtask bench`. `docs/testing.md` describes the tiers.
 
 use crate::bundle::{self, Edition};
-use crate::process::{Outcome, both, cargo, processors, root, run, run_observed, say, target};
+use crate::process::{Outcome, both, cargo, find, processors, root, run, run_observed, say, target};
 use crate::server::Server;
 use crate::suites::{self, JOURNEYS, MEASURED, SMOKE, Tests};
 use crate::tally::{Skips, Tally};
@@ -84,6 +84,9 @@ impl Selection {
         }
         if suites::need_firefox(&self.files) {
             missing.extend(browser::missing_firefox());
+        }
+        if suites::need_spin(&self.files) && find("spin").is_none() {
+            missing.push("spin");
         }
         packages::install(&missing)?;
 
