@@ -199,7 +199,7 @@ mod slow {
 mod release {
     use super::*;
 
-    /// The scenarios whose violation the search does not rediscover. `docs/searches.md` lists them.
+    /// The scenarios whose violation the search does not rediscover. `docs/search-algorithms.md` lists them.
     const MISSES: &[&str] = &[
         "tcc-mistake-delete-on-duplicate",
         "redis-lock-flush-all",
@@ -269,7 +269,7 @@ mod release {
         }
         assert!(count > 50);
         assert_eq!(missed, MISSED_MISTAKES);
-        assert!(missed.iter().all(|key| include_str!("../../docs/searches.md").contains(key)));
+        assert!(missed.iter().all(|key| include_str!("../../docs/search-algorithms.md").contains(key)));
     }
 
     #[test]
@@ -280,7 +280,7 @@ mod release {
         let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
         let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();
         assert_eq!(missed, MISSES);
-        let documented = include_str!("../../docs/searches.md");
-        assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/searches.md lacks a miss");
+        let documented = include_str!("../../docs/search-algorithms.md");
+        assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/search-algorithms.md lacks a miss");
     }
 }
