@@ -22,6 +22,7 @@ mod runs;
 mod sampling;
 mod searches;
 mod soundness;
+mod ttl;
 mod verdicts;
 mod views;
 mod warnings;

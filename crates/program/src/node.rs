@@ -124,6 +124,16 @@ impl ProgramNode {
         past.changes(self.system(), self.me).get(index).filter(|changes| !changes.is_empty())
     }
 
+    /// Visits the clock readings in every copy of its memory and of its disk.
+    pub fn visit_times(&mut self, mut visit: impl FnMut(&mut i64)) {
+        for memory in self.process.memory_mut().into_iter().chain(&mut self.visible).chain(&mut self.syncing) {
+            memory.times_mut().iter_mut().for_each(&mut visit);
+        }
+        for fields in [&mut self.disk, &mut self.written].into_iter().chain(&mut self.unsynced) {
+            fields.times_mut().iter_mut().for_each(&mut visit);
+        }
+    }
+
     fn is_observed(&self) -> bool {
         self.system().nodes[usize::from(self.me)].fields.iter().any(|it| self.instance.observed.contains(&it.name))
     }

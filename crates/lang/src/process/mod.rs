@@ -7,6 +7,7 @@ mod calls;
 mod database;
 mod message;
 mod queue;
+mod times;
 mod turn;
 mod untimed;
 

@@ -9,6 +9,7 @@ use super::space::{Time, contains};
 use super::state::State;
 use super::tables::{Event, Extent, MessageId, Output, ReactionId, Stimulus};
 use super::timing::Key;
+use super::ttl;
 use faultline_sim::node::Visibility;
 use faultline_sim::rules::{Delivery, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
@@ -57,6 +58,7 @@ impl<'a> Change<'a> {
                 self.state.timing.missed.push(deadline);
             }
             Move::Apply(action, effects) => self.apply_action(action, effects)?,
+            Move::Lapse(node, slot) => self.lapse(node, slot)?,
             Move::Lose(message) => self.lose_doomed(message),
             Move::Inject(injection) => self.inject(injection)?,
             Move::Recover(hold) => self.recover(hold)?,
@@ -94,6 +96,23 @@ impl<'a> Change<'a> {
         if let (Some(span), Time::Sampled(_)) = (span, &space.time) {
             state.now = state.now + span;
         }
+
+        // A TTL that may last any time does not count down.
+        let jumped = state.drifting & space.jumping;
+        let is_unbounded = |(_, it): &(_, Deadline)| matches!(it, Deadline::Ttl(node, _) if contains(jumped, *node));
+        for (_, deadline) in state.timing.deadlines().filter(is_unbounded).collect::<SmallVec<[_; 4]>>() {
+            state.timing.remove(Key::Deadline(deadline), zones);
+            state.timing.insert(Key::Deadline(deadline), (0, ttl::UNBOUNDED.as_micros() as i64), zones);
+        }
+    }
+
+    fn lapse(&mut self, node: NodeId, slot: u8) -> Option<()> {
+        if contains(self.state.sweeping_late, node) {
+            let assumptions = &self.model.space.faults.assumptions;
+            let lateness = assumptions.pause_max.map(|pause| pause.times(assumptions.faults.into()));
+            self.set_within(Deadline::Sweep(node), lateness.unwrap_or(ttl::UNBOUNDED));
+        }
+        self.react(node, Event::Lapse(slot), Extent::UpToFsync, 0)
     }
 
     fn apply_action(&mut self, action: Action, effects: Option<u8>) -> Option<()> {
@@ -132,6 +151,16 @@ impl<'a> Change<'a> {
                 self.remove(Key::Deadline(deadline));
                 (node, Event::Fire(timer))
             }
+            Action::Expire(deadline @ Deadline::Sweep(node)) => {
+                self.remove(Key::Deadline(deadline));
+                // A command may have removed the last key with a TTL.
+                if ttl::watcher(&*self.model.tables.local(self.state.locals[node.index()]).local.node).is_none() {
+                    return Some(());
+                }
+                (node, Event::Sweep)
+            }
+            // It lapses instead, which is no step of its node.
+            Action::Expire(Deadline::Ttl(..)) => return None,
             Action::Expire(Deadline::Break { from, to }) => {
                 self.break_connection(from, to);
                 return Some(());
@@ -166,6 +195,17 @@ impl<'a> Change<'a> {
         }
         seen.burst = seen.burst.max(ended);
 
+        // Without a disk, Redis sets its timer after it has responded.
+        let next = tables.local(reaction.next);
+        if next.local.ttls.unwrap_or(0) == 0 {
+            state.sweeping_late &= !(1 << node.0);
+        } else if reaction.interrupted.is_some()
+            && next.visibility != Visibility::Nothing
+            && !next.local.node.has_disk()
+        {
+            state.sweeping_late |= 1 << node.0;
+        }
+
         let abandoned = reaction.abandoned;
         let outputs = reaction.outputs.len();
         state.locals[node.index()] = reaction.next;
@@ -180,12 +220,10 @@ impl<'a> Change<'a> {
                 Output::Write(ref record) => {
                     self.model.ordinals.iter_mut().for_each(|ordinals| *ordinals.count(node, None, &**record) += 1)
                 }
-                Output::Set(timer, after) => {
-                    let clocks = self.model.space.faults.assumptions.clocks;
-                    let error = if contains(self.state.drifting, node) { clocks.drift_max_ppm() } else { 0 };
-                    self.set(Key::Deadline(Deadline::Timer(node, timer)), after, error);
-                }
+                Output::Set(timer, after) => self.set_on_clock(node, Deadline::Timer(node, timer), after),
                 Output::Cancel(timer) => self.remove(Key::Deadline(Deadline::Timer(node, timer))),
+                Output::SetTtl(slot, ttl) => self.set_on_clock(node, Deadline::Ttl(node, slot), ttl),
+                Output::CancelTtl(slot) => self.remove(Key::Deadline(Deadline::Ttl(node, slot))),
             }
         }
         Some(())
@@ -302,7 +340,8 @@ impl<'a> Change<'a> {
         self.release(Hold::Paused(node));
         self.hold(Hold::Down(node), None);
         self.state.starting &= !(1 << node.0);
-        self.state.timing.remove_deadlines(|deadline| deadline.node() == Some(node), &mut self.model.zones);
+        let is_lost = |deadline: Deadline| deadline.node() == Some(node) && !matches!(deadline, Deadline::Ttl(..));
+        self.state.timing.remove_deadlines(is_lost, &mut self.model.zones);
         self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
         self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
 
@@ -465,6 +504,20 @@ impl<'a> Change<'a> {
                     || holds.contains(&Hold::Down(flight.to))
             });
         }
+    }
+
+    fn set_on_clock(&mut self, node: NodeId, deadline: Deadline, after: Span) {
+        let space = &self.model.space;
+        match contains(self.state.drifting, node) {
+            true if contains(space.jumping, node) => self.set_within(deadline, ttl::UNBOUNDED),
+            true => self.set(Key::Deadline(deadline), after, space.faults.assumptions.clocks.drift_max_ppm()),
+            false => self.set(Key::Deadline(deadline), after, 0),
+        }
+    }
+
+    fn set_within(&mut self, deadline: Deadline, longest: Span) {
+        self.remove(Key::Deadline(deadline));
+        self.state.timing.insert(Key::Deadline(deadline), (0, longest.as_micros() as i64), &mut self.model.zones);
     }
 
     /// Sets a variable on a clock whose rate is off by up to this many parts per million.

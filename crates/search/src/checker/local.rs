@@ -3,8 +3,10 @@
 //! It shares the simulator's [`rules`] for fsyncs and crashes. A call is numbered by the task that waits for it, and all calls that no
 //! task waits for are alike, so that a retry loop returns to an earlier state.
 
+use super::ttl::{self, Keys, Slots};
 use faultline_check::state_space::CustomFaultCall;
 use faultline_sim::calls::CallId;
+use faultline_sim::clock::WallTime;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::Node;
 use faultline_sim::payload::Payload;
@@ -31,6 +33,8 @@ pub(super) struct Local {
     /// The number of records since the latest fsync began.
     uncovered: usize,
     pub last_record: Option<Arc<dyn Payload>>,
+    /// Those that are running, if it is a Redis whose TTLs are [deadlines](ttl).
+    pub ttls: Option<Slots>,
 }
 
 #[derive(Clone)]
@@ -51,6 +55,8 @@ pub(super) enum Input<'a> {
         is_connected: bool,
     },
     Fire(&'a dyn Payload),
+    Lapse(u8),
+    Sweep,
     Sync,
     Disconnect(NodeId),
     Custom(&'a CustomFaultCall),
@@ -87,11 +93,12 @@ impl Item {
 pub(super) struct Turn {
     pub local: Local,
     pub steps: Vec<LocalStep>,
+    pub ttl_use: ttl::Use,
     now: Now,
 }
 
 impl Local {
-    pub fn new(node: Arc<dyn Node>) -> Local {
+    pub fn new(node: Arc<dyn Node>, has_ttl_deadlines: bool) -> Local {
         let mut local = Local {
             node,
             pending: VecDeque::new(),
@@ -99,6 +106,7 @@ impl Local {
             timers: Vec::new(),
             uncovered: 0,
             last_record: None,
+            ttls: has_ttl_deadlines.then_some(0),
         };
         local.renumber_calls(&mut |call| call.number);
         local
@@ -130,6 +138,7 @@ impl Local {
 
     pub fn hash_into(&self, hasher: &mut Hasher) {
         self.node.hash_into(hasher);
+        hasher.bytes(self.ttls.as_slice());
         hash_effects(self.pending.iter(), hasher);
         hasher.number(self.uncovered as u64).number(self.syncs.len() as u64).number(self.timers.len() as u64);
         self.syncs.iter().for_each(|sync| hash_effects(sync.rest.iter(), hasher.number(sync.covered as u64)));
@@ -139,6 +148,10 @@ impl Local {
     /// The records that a monitor can still be shown.
     pub fn records(&self) -> impl Iterator<Item = &Arc<dyn Payload>> {
         self.last_record.iter().chain(self.syncs.iter().map(|sync| &sync.last))
+    }
+
+    fn keys(&mut self) -> Option<Keys<'_>> {
+        Some(Keys { node: &mut self.node, pending: &mut self.pending, slots: self.ttls.as_mut()? })
     }
 
     /// The position of the timer with this one's kind and subject, or else where it belongs.
@@ -158,7 +171,8 @@ fn hash_effects<'a>(effects: impl ExactSizeIterator<Item = &'a Effect>, hasher: 
 
 impl Turn {
     pub fn new(local: Local, now: Now) -> Turn {
-        Turn { local, steps: Vec::new(), now }
+        let wall = if local.ttls.is_some() { WallTime::from_micros(ttl::NOW_MICROS) } else { now.wall };
+        Turn { local, steps: Vec::new(), ttl_use: ttl::Use::Kept, now: Now { wall, ..now } }
     }
 
     /// Runs the handler and queues its effects. Returns `None` if the event is impossible or has no effect.
@@ -178,6 +192,15 @@ impl Turn {
             }
             Input::Fire(timer) => {
                 let timer = local.timers.remove(local.find_timer(timer).ok()?);
+                local.node_mut().fire(now, &*timer, &mut effects);
+                (StepKind::Fire(0), Item::local(timer))
+            }
+            Input::Lapse(slot) => {
+                local.keys()?.lapse(slot);
+                (StepKind::Strike(0), None)
+            }
+            Input::Sweep => {
+                let timer = ttl::watcher(&*local.node)?;
                 local.node_mut().fire(now, &*timer, &mut effects);
                 (StepKind::Fire(0), Item::local(timer))
             }
@@ -206,6 +229,13 @@ impl Turn {
         };
 
         self.local.pending.extend(effects);
+        if let Some(mut keys) = self.local.keys() {
+            let ttl_use = keys.update(item.as_ref().map(|item| &*item.payload));
+            // The fsyncs that follow a command are part of its turn.
+            if self.steps.is_empty() {
+                self.ttl_use = ttl_use;
+            }
+        }
         self.record(kind, item);
         Some(())
     }

@@ -1,8 +1,8 @@
 //! The timed model checker: every interleaving and every fault timing inside the assumptions.
 //!
 //! It searches breadth-first, without faults and then with one more at a time. Timers fire in the order of their deadlines,
-//! which a [zone](zone) tracks for every instant at which a fault can end. A design that reads clocks is searched at sampled
-//! instants instead, which finds counterexamples but proves nothing.
+//! which a [zone](zone) tracks for every instant at which a fault can end. A [TTL](ttl) is such a deadline. A design that reads
+//! clocks otherwise is searched at sampled instants instead, which finds counterexamples but proves nothing.
 //!
 //! A [state] refers to interned nodes and messages, whose [reactions](tables) are memoised. The checker therefore has its own
 //! representation of the network and of faults, in [change], and shares the simulator's [rules](faultline_sim::rules).
@@ -33,6 +33,7 @@ mod steering;
 mod tables;
 mod timing;
 mod transitions;
+mod ttl;
 mod zone;
 
 pub(crate) use proof::Proof;
@@ -66,6 +67,8 @@ const GROWTH: u64 = 50;
 const RETRIES_MAX: u8 = 16;
 /// Once every property is proved, raising that bound may go on until one part in this many of the budget is used.
 const REFINEMENT_SHARE: u64 = 16;
+/// A design with TTLs may use one part in this many of the budget without faults, before time is sampled up to a horizon.
+const ENDLESS_SHARE: u64 = 64;
 /// Longer paths are not replayed.
 const PATH_MAX: usize = 4_000;
 
@@ -135,7 +138,9 @@ pub(crate) struct Checker {
     /// Whether a state in which a liveness property is pending can be covered by one with more timings. That is much
     /// cheaper, but can make a countdown look like a cycle.
     covers_pending: bool,
-    /// Whether the bound on retries has been raised since this level began.
+    /// See [`Checker::give_up_deadlines`].
+    has_given_up_deadlines: bool,
+    /// Whether the bound on retries or the representation of time has changed since this level began.
     is_outdated: bool,
     level: Level,
     /// Empty between steps.
@@ -181,6 +186,7 @@ impl Checker {
             has_busy_loop: false,
             lacks_cuts: false,
             covers_pending: true,
+            has_given_up_deadlines: false,
             is_outdated: false,
             level: Level::default(),
             transitions: Vec::new(),
@@ -226,10 +232,17 @@ impl Checker {
 
     /// Why a finished search of the states proves nothing, if it does not.
     pub fn gap(&self) -> Option<Text> {
+        if self.has_given_up_deadlines {
+            return Some(Text::new(
+                "The model checker could not cover every timing of the TTLs, so it sampled the lengths of faults, which is no proof.",
+                "模型检查未能覆盖 TTL 的所有时序，改为对故障时长抽样，抽样结果不构成证明。",
+            ));
+        }
+
         if self.model.seen.reads_clock {
             return Some(Text::new(
-                "The design reads a clock (now() or a TTL), so the lengths of faults are sampled and the result is no proof.",
-                "该设计会读取时钟（now() 或 TTL），故障时长只能抽样，因此结果不构成证明。",
+                "The design reads a clock (now(), or a TTL that is read, replicated or one of many), so the lengths of faults are sampled and the result is no proof.",
+                "该设计会读取时钟（调用 now()，或 TTL 被读取、被复制、数量过多），故障时长只能抽样，因此结果不构成证明。",
             ));
         }
 
@@ -336,6 +349,11 @@ impl Checker {
 
         let mut is_stale = false;
         if state.monitors.has_findings {
+            // Nothing replays a state that is reached, and no single jump may lead to this one.
+            let has_jumped = state.drifting & self.model.space.jumping != 0;
+            if has_jumped && state.monitors.watch.reached().any(|index| self.open[index]) && self.give_up_deadlines() {
+                return true;
+            }
             for index in state.monitors.watch.reached() {
                 self.results[index].is_reached = true;
                 self.open[index] = false;
@@ -381,11 +399,13 @@ impl Checker {
     }
 
     /// A search that cannot end in a proof uses an eighth of its budget. So does that of a protocol in Rust, whose workload
-    /// is too large for a proof with faults. One that is about to end in a proof may exceed its budget.
+    /// is too large for a proof with faults, and that of a design with TTLs, which often is. One that is about to end in a
+    /// proof may exceed its budget.
     fn work_max(&self) -> u64 {
         match self.can_prove() && self.model.space.is_program() {
             _ if self.is_refining => self.limits.work_max / REFINEMENT_SHARE,
             true if self.is_converging() => self.limits.work_max.saturating_mul(2),
+            true if self.model.seen.expiring != 0 => self.limits.work_max / 8,
             true => self.limits.work_max,
             false => self.limits.work_max / 8,
         }
@@ -398,7 +418,10 @@ impl Checker {
         self.statistics.memory_bytes = self.statistics.memory_bytes.max(bytes);
         self.statistics.work = self.statistics.transitions + self.model.work();
 
-        if self.statistics.work >= self.work_max() {
+        let seems_endless = self.level.faults == 0 && self.statistics.work >= self.limits.work_max / ENDLESS_SHARE;
+        if seems_endless && self.model.space.faults.budget.in_all() > 0 && self.give_up_deadlines() {
+            self.begin(0);
+        } else if self.statistics.work >= self.work_max() {
             self.stop(End::Work);
         } else if states >= self.limits.states_max {
             self.stop(End::States);
@@ -478,6 +501,18 @@ impl Checker {
         true
     }
 
+    /// Samples time from now on, and returns true, if TTLs are deadlines so far. The search must then start again.
+    ///
+    /// Deadlines allow more than the simulator does after a clock jump, and have no horizon. Sampled time can still find a
+    /// counterexample where they fail.
+    fn give_up_deadlines(&mut self) -> bool {
+        let Model { space, seen, .. } = &mut self.model;
+        let has_deadlines = seen.expiring != 0 && matches!(space.time, Time::Symbolic);
+        seen.reads_clock |= has_deadlines;
+        self.has_given_up_deadlines |= has_deadlines;
+        has_deadlines
+    }
+
     /// Replays a violation. Returns whether the search must start again, as it must if the property is no longer checked.
     fn confirm(&mut self, index: usize, path: Vec<u32>, ending: Ending) -> bool {
         if !self.open[index] || self.is_outdated {
@@ -497,8 +532,8 @@ impl Checker {
         });
         let found = found.flatten();
 
-        // The path may only have lost a message that it took for a retry.
-        if found.is_none() && has_folded && self.raise_retries() {
+        // The path may only have lost a message that it took for a retry, or have an impossible expiry.
+        if found.is_none() && ((has_folded && self.raise_retries()) || self.give_up_deadlines()) {
             self.is_outdated = true;
             return true;
         }

@@ -3,10 +3,11 @@
 use super::local::Local;
 use super::monitors::{Monitors, Observer};
 use super::moves::{InFlight, Injection};
-use super::space::{Observations, Space};
+use super::space::{Observations, Space, Time};
 use super::state::State;
 use super::tables::Tables;
 use super::timing::Zones;
+use super::ttl;
 use crate::budget::Remaining;
 use crate::watch::Watch;
 use faultline_check::{IdMap, Property};
@@ -72,7 +73,12 @@ impl Model {
     /// The state in which every node is about to start.
     pub fn initial(&mut self, properties: &[&'static Property], faults: u8) -> State {
         let specs = self.space.nodes().zip(&self.space.topology.nodes);
-        let locals = specs.map(|(node, spec)| self.tables.intern_local(node, Local::new(spec.node.clone()))).collect();
+        let may_have_ttls = self.space.is_program() && matches!(self.space.time, Time::Symbolic);
+        let locals = specs.map(|(node, spec)| {
+            self.tables.intern_local(node, Local::new(spec.node.clone(), may_have_ttls && ttl::applies_to(&*spec.node)))
+        });
+        let locals = locals.collect();
+
         let monitors = Monitors::new(Watch::new(properties).branch(&self.observer.open), 0);
         State::new(
             locals,

@@ -1,6 +1,6 @@
 //! The moves of which the model checker's transitions consist.
 
-use super::space::Space;
+use super::space::{Space, clock_jump, contains};
 use super::tables::TimerId;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
@@ -17,6 +17,8 @@ pub(super) enum Move {
     Apply(Action, Option<u8>),
     /// A deadline passes while its node is paused.
     Miss(Deadline),
+    /// The TTL in this slot of a Redis runs out.
+    Lapse(NodeId, u8),
     /// A datagram is lost to a crash or a partition just before that ends.
     Lose(InFlight),
     Inject(Injection),
@@ -54,6 +56,10 @@ pub(super) type DeadlineSet = u32;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Deadline {
     Timer(NodeId, TimerId),
+    /// By its slot. It goes on while its Redis is paused or down.
+    Ttl(NodeId, u8),
+    /// A Redis removes its expired keys.
+    Sweep(NodeId),
     /// The node gives up on a connection whose other end has crashed without a reset.
     Disconnect {
         node: NodeId,
@@ -85,6 +91,7 @@ pub(super) enum Injection {
     /// fault interrupts it.
     Custom(u16, Option<u8>),
     /// Each of the node's timers may be as early or as late as the largest drift makes it.
+    /// If it is a Redis whose clock may jump, each of its TTLs may last any time, which covers jumps and drift.
     Drift(NodeId),
 }
 
@@ -112,7 +119,10 @@ impl Action {
 impl Deadline {
     pub fn node(self) -> Option<NodeId> {
         match self {
-            Deadline::Timer(node, _) | Deadline::Disconnect { node, .. } => Some(node),
+            Deadline::Timer(node, _)
+            | Deadline::Ttl(node, _)
+            | Deadline::Sweep(node)
+            | Deadline::Disconnect { node, .. } => Some(node),
             Deadline::Break { .. } => None,
         }
     }
@@ -120,7 +130,8 @@ impl Deadline {
     pub fn bit(self) -> DeadlineSet {
         match self {
             Deadline::Timer(node, timer) => 1 << ((u32::from(node.0) + 5 * timer) % (DeadlineSet::BITS - 1)),
-            Deadline::Disconnect { .. } | Deadline::Break { .. } => 1 << (DeadlineSet::BITS - 1),
+            Deadline::Ttl(node, slot) => 1 << (DeadlineSet::BITS - 2 - (u32::from(node.0) + u32::from(slot)) % 8),
+            Deadline::Sweep(_) | Deadline::Disconnect { .. } | Deadline::Break { .. } => 1 << (DeadlineSet::BITS - 1),
         }
     }
 
@@ -130,6 +141,8 @@ impl Deadline {
             Deadline::Timer(node, timer) => (0, node, timer),
             Deadline::Disconnect { node, peer } => (1, node, peer.0.into()),
             Deadline::Break { from, to } => (2, from, to.0.into()),
+            Deadline::Ttl(node, slot) => (3, node, slot.into()),
+            Deadline::Sweep(node) => (4, node, 0),
         };
         u64::from(rest) << 16 | u64::from(node.0) << 8 | tag
     }
@@ -168,6 +181,7 @@ impl Injection {
                 let own = &space.custom_faults[usize::from(index)];
                 Fault::Intervention { node: own.node, place, key: own.key, arguments: own.arguments.clone() }
             }
+            Injection::Drift(node) if contains(space.jumping, node) => clock_jump(node),
             Injection::Drift(node) => {
                 Fault::ClockRate { node, place, error_ppm: space.faults.assumptions.clocks.drift_max_ppm() }
             }

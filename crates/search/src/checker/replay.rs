@@ -9,6 +9,7 @@ use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::state::State;
 use super::steering::steered;
 use super::timing::Key;
+use super::ttl;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
 use faultline_check::Property;
@@ -184,7 +185,7 @@ impl<'a> ScriptWriter<'a> {
         self.mark(latest);
         for (number, step) in (1..).zip(moves.iter().copied()) {
             let count = self.script.cues.len();
-            if matches!((step, moves.get(number as usize)), (Move::Reach(_), Some(Move::Apply(..)))) {
+            if matches!((step, moves.get(number as usize)), (Move::Reach(_) | Move::Lapse(..), Some(Move::Apply(..)))) {
                 self.script.cues.push(Cue::Instant);
             }
             self.follow(step)?;
@@ -263,7 +264,8 @@ impl<'a> ScriptWriter<'a> {
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
         match step {
-            Move::Reach(_) | Move::Miss(_) | Move::Apply(Action::Arrive(_), _) => {}
+            Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) => {}
+            Move::Apply(Action::Arrive(_) | Action::Expire(Deadline::Ttl(..)), _) => {}
             Move::Apply(Action::Start(node), _) => cues.push(Cue::Start(node)),
             Move::Wait(_) => {
                 let doomed = state.network.in_flight().filter(|(_, flight)| state.is_doomed(space, flight));
@@ -283,6 +285,12 @@ impl<'a> ScriptWriter<'a> {
                 let kind = tables.timer(timer).kind();
                 let subject = tables.timer(timer).subject();
                 cues.push(Cue::Event(Scheduled::Fires { node, kind, subject }));
+            }
+            Move::Apply(Action::Expire(Deadline::Sweep(node)), _) => {
+                let timer = ttl::watcher(&*tables.local(state.locals[node.index()]).local.node);
+                cues.extend(
+                    timer.map(|it| Cue::Event(Scheduled::Fires { node, kind: it.kind(), subject: it.subject() })),
+                );
             }
             Move::Apply(Action::Expire(Deadline::Break { from, to }), _) => {
                 cues.push(Cue::Event(Scheduled::Breaks { one: from.min(to), other: from.max(to) }))

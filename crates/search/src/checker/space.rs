@@ -1,18 +1,21 @@
 //! What all states of a model check share: the nodes, the faults on offer, and how time is represented.
 
-use super::local::{Item, LocalStep};
+use super::local::{Item, Turn};
+use super::ttl;
 use crate::fault_space::FaultSpace;
 use crate::model_check::every_custom_fault;
 use faultline_check::state_space::CustomFaultCall;
 use faultline_scenario::Scenario;
+use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::network::NodeSet;
 use faultline_sim::partitions::{self, ALL_SHAPES_NODES_MAX, Sides};
 use faultline_sim::payload::Tone;
 use faultline_sim::random::Distribution;
 use faultline_sim::rules;
-use faultline_sim::time::Span;
+use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::Text;
@@ -23,6 +26,11 @@ const RETRIES_MIN: u8 = 2;
 
 pub(super) fn contains(set: NodeSet, node: NodeId) -> bool {
     set >> node.0 & 1 == 1
+}
+
+/// A clock jump without its time and its size.
+pub(super) fn clock_jump(node: NodeId) -> Fault {
+    Fault::ClockJump { node, place: InjectionPoint::At(Instant::START), by_micros: 0 }
 }
 
 pub(super) struct Space {
@@ -45,6 +53,8 @@ pub(super) struct Space {
     pub custom_faults: Vec<CustomFaultCall>,
     /// The nodes whose clock drift can matter.
     pub drifting: NodeSet,
+    /// Those among them that have TTLs, and whose clocks may also jump.
+    pub jumping: NodeSet,
     is_program: bool,
 }
 
@@ -68,10 +78,13 @@ pub(super) struct Observations {
     pub links: Links,
     /// The nodes that have had a timer while time passed.
     pub waiting: NodeSet,
+    /// The nodes that have had a TTL as a deadline.
+    pub expiring: NodeSet,
     /// The nodes that have written to their disks.
     pub writing: NodeSet,
     /// The longest chain of messages and fsyncs, in microseconds of the simulator.
     pub burst: u32,
+    /// Whether it reads a clock in a way that deadlines do not cover.
     pub reads_clock: bool,
     pub durations: Durations,
     /// The shortest positive timer, or time between two fixed deadlines of a run without faults.
@@ -130,9 +143,15 @@ impl Cut {
 
 impl Observations {
     /// Takes in the steps of a node. Returns whether it has read a clock.
-    pub fn learn(&mut self, node: NodeId, steps: &[LocalStep]) -> bool {
+    pub fn learn(&mut self, node: NodeId, turn: &Turn) -> bool {
+        if let ttl::Use::Started(_, ttl) = turn.ttl_use {
+            self.expiring |= 1 << node.0;
+            self.note_wait(ttl);
+        }
+
+        let needs_clock = turn.local.ttls.is_none() || matches!(turn.ttl_use, ttl::Use::NeedsClock);
         let mut reads_clock = false;
-        for step in steps {
+        for step in &turn.steps {
             match (step.kind, &step.item) {
                 (StepKind::Send(_), Some(Item { payload, peer: Some((to, _)), .. })) => {
                     self.links.add(node, *to, payload.tone() == Tone::Request)
@@ -144,7 +163,7 @@ impl Observations {
                 }
                 (kind, _) if kind.is_event() => {
                     let time_use = step.node.time_use();
-                    reads_clock |= time_use.reads_clock;
+                    reads_clock |= time_use.reads_clock && needs_clock;
                     time_use.durations.iter().for_each(|micros| self.durations.insert(Span::micros(*micros)));
                     self.has_folded_retries |= step.node.has_folded_retry();
                     self.limit = self.limit.take().or_else(|| step.node.limit().cloned());
@@ -186,6 +205,7 @@ impl Space {
             cuts: Vec::new(),
             custom_faults,
             drifting: 0,
+            jumping: 0,
         }
     }
 
@@ -214,9 +234,16 @@ impl Space {
         }
         // Without clock readings, drift only moves timers. It costs a fault, so the searches with fewer faults have
         // already shown which nodes wait.
-        self.drifting = if seen.reads_clock { 0 } else { seen.waiting };
+        self.drifting = if seen.reads_clock { 0 } else { seen.waiting | seen.expiring };
+        let jumping =
+            self.nodes().filter(|node| contains(self.drifting & seen.expiring, *node) && self.may_jump(*node));
+        self.jumping = jumping.fold(0, |set, node| set | 1 << node.0);
         self.links = seen.links.clone();
         self.cuts = if faults > 0 { self.distinct_cuts() } else { Vec::new() };
+    }
+
+    fn may_jump(&self, node: NodeId) -> bool {
+        self.faults.has_kind(FaultKind::ClockJump) && breach(&self.faults.assumptions, &clock_jump(node)).is_none()
     }
 
     /// Partitions that block the same observed links have the same runs, and the search starts again when it sees a new

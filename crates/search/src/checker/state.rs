@@ -40,6 +40,8 @@ pub(super) struct State {
     /// The nodes that are up and have not started.
     pub starting: NodeSet,
     pub drifting: NodeSet,
+    /// The Redis nodes in which a property may see expired keys, because a pause has delayed the timer of their sweep.
+    pub sweeping_late: NodeSet,
     /// Whether a fault has just ended, so that another one can end at the same instant.
     pub is_recovering: bool,
     /// No part of its identity: it only turns a reduction off.
@@ -80,6 +82,7 @@ impl State {
             synced: 0,
             now: Instant::START,
             drifting: 0,
+            sweeping_late: 0,
             is_recovering: false,
             has_duplicated: false,
         }
@@ -97,6 +100,7 @@ impl State {
             self.timing.hash(),
             self.starting,
             self.drifting,
+            self.sweeping_late,
             self.monitors.identity,
             model.scarce_kinds(self.budget) ^ u64::from(self.actions_left) << 1 ^ u64::from(self.is_recovering),
         ];

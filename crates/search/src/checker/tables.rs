@@ -4,6 +4,7 @@
 
 use super::local::{ABANDONED, Input, Item, Local, LocalStep, Turn, renumbered};
 use super::space::{Observations, Space};
+use super::ttl;
 use faultline_check::IdMap;
 use faultline_sim::bookkeeping;
 use faultline_sim::calls::CallId;
@@ -31,6 +32,8 @@ pub(super) enum Event {
     Start,
     Receive(MessageId),
     Fire(TimerId),
+    Lapse(u8),
+    Sweep,
     Sync,
     Disconnect(NodeId),
     /// By its index among the space's custom faults.
@@ -79,6 +82,8 @@ pub(super) enum Output {
     Write(Arc<dyn Payload>),
     Set(TimerId, Span),
     Cancel(TimerId),
+    SetTtl(u8, Span),
+    CancelTtl(u8),
 }
 
 pub(super) struct LocalEntry {
@@ -207,7 +212,8 @@ impl Tables {
             });
 
             let visibility = local.node.visibility();
-            let identity = timeless_hash(|hasher| local.hash_into(hasher));
+            let feed = |hasher: &mut Hasher| local.hash_into(hasher);
+            let identity = if local.ttls.is_some() { Some(hash_at(Instant::START, feed)) } else { timeless_hash(feed) };
             let stores_messages = local.node_mut().fold_retries(u8::MAX);
             self.locals.push(LocalEntry { local, me, visibility, stores_messages, identity, served });
             id
@@ -286,7 +292,7 @@ impl Tables {
         let mut reads_clock = !space.is_program();
         let id = self.reactions.len() as ReactionId;
         let reaction = self.run(stimulus, now, space).map(|(turn, interrupted)| {
-            reads_clock |= seen.learn(self.local(stimulus.local).me, &turn.steps);
+            reads_clock |= seen.learn(self.local(stimulus.local).me, &turn);
             self.reaction_of(stimulus.local, turn, interrupted)
         });
         self.reactions.extend(reaction);
@@ -306,6 +312,8 @@ impl Tables {
                 Input::Receive { from: *from, payload, is_connected: *is_connected }
             }
             Event::Fire(id) => Input::Fire(self.timer(id)),
+            Event::Lapse(slot) => Input::Lapse(slot),
+            Event::Sweep => Input::Sweep,
             Event::Sync => Input::Sync,
             Event::Disconnect(peer) => Input::Disconnect(peer),
             Event::Custom(index) => Input::Custom(&space.custom_faults[usize::from(index)]),
@@ -320,6 +328,10 @@ impl Tables {
         turn.local.node_mut().fold_retries(stimulus.retries_max);
         turn.handle(input)?;
 
+        // The node may be paused in the middle of its effects.
+        if let Event::Lapse(_) = stimulus.event {
+            return Some((turn, None));
+        }
         if let Extent::Partly(effects) = stimulus.extent {
             return turn.perform(effects.into()).map(|interrupted| (turn, Some(interrupted)));
         }
@@ -333,7 +345,7 @@ impl Tables {
     fn reaction_of(
         &mut self,
         before: LocalId,
-        Turn { mut local, steps, .. }: Turn,
+        Turn { mut local, steps, ttl_use, .. }: Turn,
         interrupted: Option<Effect>,
     ) -> Reaction {
         let LocalEntry { me, visibility, .. } = self.local(before);
@@ -352,6 +364,10 @@ impl Tables {
         };
         local.renumber_calls(number_of);
 
+        let freed = self.local(before).local.ttls.unwrap_or(0) & !local.ttls.unwrap_or(0);
+        let started = if let ttl::Use::Started(slot, ttl) = ttl_use { Some(Output::SetTtl(slot, ttl)) } else { None };
+        let ttls = ttl::members(freed).map(Output::CancelTtl).chain(started);
+
         let mut output = |LocalStep { kind, item, .. }: &LocalStep| {
             let Item { payload, peer, after } = item.as_ref()?;
             Some(match (kind, *peer) {
@@ -364,7 +380,7 @@ impl Tables {
                 _ => return None,
             })
         };
-        let outputs: Box<[Output]> = steps.iter().filter_map(&mut output).collect();
+        let outputs: Box<[Output]> = steps.iter().filter_map(&mut output).chain(ttls).collect();
         let effects = outputs.iter().filter(|output| matches!(output, Output::Send(_) | Output::Write(_))).count();
         let syncs = steps[1..].iter().filter(|step| matches!(step.kind, StepKind::Durable(_))).count() as u8;
 

@@ -169,10 +169,10 @@ impl Timing {
         Some(())
     }
 
-    /// Without the zone. The other deadlines follow from the nodes and the faults.
+    /// Without the zone. Timers follow from the nodes, and the ends of faults from the faults.
     pub fn hash(&self) -> u64 {
-        let of_connections = self.deadlines().map(|(_, it)| it).filter(|it| !matches!(it, Deadline::Timer(..)));
+        let others = self.deadlines().map(|(_, it)| it).filter(|it| !matches!(it, Deadline::Timer(..)));
         let counts = (self.keys.len() as u64) << 32 | self.missed.len() as u64;
-        hash_of(of_connections.chain(self.missed.iter().copied()).map(Deadline::code).chain([counts]))
+        hash_of(others.chain(self.missed.iter().copied()).map(Deadline::code).chain([counts]))
     }
 }

@@ -258,7 +258,14 @@ impl Expansion<'_> {
         let state = self.state;
         let action = Action::Expire(deadline);
         let Some(node) = deadline.node() else { return self.apply(before, action) };
-        if state.is_paused(node) {
+        if let Deadline::Ttl(_, slot) = deadline {
+            let lapse = joined(before, &[Move::Lapse(node, slot)]);
+            if state.is_down(node) || contains(state.sweeping_late, node) {
+                self.add(lapse);
+            } else {
+                self.expire(&lapse, Deadline::Sweep(node));
+            }
+        } else if state.is_paused(node) {
             self.add(joined(before, &[Move::Miss(deadline)]));
         } else if state.timing.missed.iter().all(|missed| missed.node() != Some(node)) {
             self.apply(before, action);
