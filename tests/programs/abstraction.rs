@@ -57,7 +57,7 @@ fn explored(scenario: &Scenario, work: u64, without: Option<Reduction>) -> (Opti
     let topology = scenario.protocol.topology(&scenario.values);
     let system = ProgramNode::of(&*topology.nodes[0].node).expect("a program").system();
     let mut views = BTreeSet::new();
-    prover.visit_views(&mut |nodes| drop(views.insert(View::of(system, nodes))));
+    prover.visit_views(&mut |nodes| views.extend([View::of(system, nodes)]));
     (prover.proof().cloned(), views)
 }
 
@@ -96,19 +96,22 @@ fn assert_reaches_the_samples(
 }
 
 /// Returns whether the abstraction is small enough to tell.
-pub(super) fn assert_is_sound(name: &str, link: &Link, work: u64, runs: u32) -> bool {
+fn assert_is_sound(name: &str, link: &Link, work: u64, runs: u32) -> bool {
     let (Some(proof), views) = explored(&link.scenario, work, None) else { return false };
     assert_reaches_the_samples(name, &link.scenario, Some(&proof), &views, runs);
     true
 }
 
 /// Returns the reductions that save states.
-pub(super) fn assert_reductions_are_exact(name: &str, link: &Link, work: u64) -> Vec<Reduction> {
-    let (Some(reduced), expected) = explored(&link.scenario, work, None) else { return Vec::new() };
+fn assert_reductions_are_exact(name: &str, link: &Link, work: u64) -> Vec<Reduction> {
+    let (reduced, expected) = explored(&link.scenario, work, None);
+    let Some(reduced) = reduced.filter(|proof| !proof.bounds.limits_workload) else { return Vec::new() };
     let saves = |reduction: &Reduction| {
         let (proof, views) = explored(&link.scenario, 4 * work, Some(*reduction));
-        let Some(proof) = proof.filter(|it| ![it, &reduced].iter().any(|it| it.bounds.limits_workload)) else {
-            return false;
+        // Some designs have no end of states without it.
+        let Some(proof) = proof.filter(|proof| !proof.bounds.limits_workload) else {
+            assert!(views.is_subset(&expected), "{name} has more views without {reduction:?}");
+            return true;
         };
         assert!(views == expected, "{name} without {reduction:?}: {} views, not {}", views.len(), expected.len());
         proof.states > reduced.states
@@ -125,6 +128,44 @@ fn fixed(source: &str) -> Link {
 fn it_reaches_the_sampled_states_of_small_examples() {
     for file in ["cache.py", "commit.py", "oversell.py", "quorum.py"] {
         assert!(assert_is_sound(file, &link_of(source_of(file), ""), 1_000_000, 100), "{file}");
+    }
+}
+
+/// The programs in `abstraction/`. Each exercises one part of the semantics.
+fn cases() -> Vec<String> {
+    let folder =
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/programs/abstraction")).expect("a folder");
+    folder.map(|file| std::fs::read_to_string(file.expect("a file").path()).expect("text")).collect()
+}
+
+#[test]
+fn it_reaches_the_sampled_states_of_each_part_of_the_semantics() {
+    for source in cases() {
+        assert!(assert_is_sound(&source, &link_of(&source, ""), 300_000, 300), "{source}");
+    }
+}
+
+/// Whether the abstraction alone proves the first property.
+fn proves(source: &str, work: u64) -> bool {
+    let mut prover = prover(&link_of(source, "").scenario, 1, work, None);
+    while !prover.is_done() {
+        prover.advance();
+    }
+    prover.proof().is_some_and(|proof| proof.properties != 0)
+}
+
+#[test]
+fn it_proves_nothing_that_a_rare_run_violates() {
+    let undone_start = "fsync=10ms&do=client@0ms:stall-disk&do=replica@1ms:failover&power=client@30ms&restart=client@40ms\
+                        &do=client@41ms:resume-disk&cut=primary/replica@0ms+1s";
+    for (file, witness) in [
+        ("unsent-command.py", "pause=writer@before:set:redis+50ms&crash=redis@10ms&restart=redis@20ms"),
+        ("costly-restart.py", "crash=server@20ms"),
+        ("undone-start.py", undone_start),
+        ("zero-ttl.py", "jump=replica@0ms-1s"),
+    ] {
+        assert_eq!(violated(&run_of(&design(file), witness)), ["holds"], "{file}");
+        assert!(!proves(&design(file), 1_000_000), "{file}");
     }
 }
 
@@ -154,7 +195,10 @@ mod slow {
     #[ignore = "slow"]
     fn each_reduction_saves_states_and_changes_no_view() {
         let examples = EXAMPLES.iter().map(|example| example.source.to_owned());
-        let sources = examples.chain((0..12).map(generated)).chain(Broken::all(TUNING).into_iter().map(|it| it.source));
+        let sources = examples
+            .chain(cases())
+            .chain((0..12).map(generated))
+            .chain(Broken::all(TUNING).into_iter().map(|it| it.source));
         let saving: Vec<_> = sources.flat_map(|it| assert_reductions_are_exact(&it, &fixed(&it), 30_000)).collect();
         Reduction::ALL.iter().for_each(|reduction| assert!(saving.contains(reduction), "{reduction:?}"));
     }
@@ -163,14 +207,8 @@ mod slow {
     #[ignore = "slow"]
     fn it_proves_no_program_of_the_broken_corpus() {
         for Broken { file, source, .. } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
-            let scenario = link_of(&source, "").scenario;
-            if scenario.protocol.properties()[0].kind == PropertyKind::Always {
-                let mut prover = prover(&scenario, 1, 3_000_000, None);
-                while !prover.is_done() {
-                    prover.advance();
-                }
-                assert!(prover.proof().is_none_or(|proof| proof.properties == 0), "{file}");
-            }
+            let is_invariant = link_of(&source, "").scenario.protocol.properties()[0].kind == PropertyKind::Always;
+            assert!(!(is_invariant && proves(&source, 3_000_000)), "{file}");
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Programs in the playground's language, run as ordinary protocols.
 
 mod abstraction;
+mod any_faults;
 mod assumptions;
 mod broken;
 #[path = "../support/command.rs"]

@@ -26,7 +26,11 @@ pub fn dependence(design: &Design, node: u8, message: Option<&Message>, report: 
         (None, _) => return report.used_time.map(|used| used.line),
         (Some(Component::Redis), _) => {
             let reads_ttl = message.is_some_and(|message| system.module.name(message.method) == "pttl");
-            reads_ttl || report.used_time.is_some_and(|used| !is_deadline(used.micros))
+            // A replica whose clock is behind would keep a key that is sent after its deadline.
+            let sends_expired = report.sends.iter().any(|(_, sent)| {
+                matches!(&sent.body, Body::Request { arguments, .. } if arguments.times().iter().any(|it| *it <= REDIS_NOW))
+            });
+            reads_ttl || sends_expired || report.used_time.is_some_and(|used| !is_deadline(used.micros))
         }
         (_, Some(schema)) => report.statements.events.iter().any(|event| match event {
             Event::Started(_, Statement::Query(query)) => system.module.reads_clock && compares_times(schema, query),

@@ -31,6 +31,8 @@ pub(crate) struct Role {
     pub can_crash: bool,
     /// Whether a power loss can undo a handler that has called `unique()`.
     pub can_skip_ids: bool,
+    /// Whether it can undo a start after which the node has learnt of a failover.
+    pub can_reroute: bool,
     /// Whether it only runs `main`, so that nothing changes it while it waits.
     pub is_client: bool,
     /// Whether the age of its tasks can matter.
@@ -117,7 +119,9 @@ impl Role {
         let spec = &instance.system.nodes[usize::from(node)];
         let can_crash = assumptions.reliable.iter().chain(&assumptions.clients).all(|it| *it != NodeId(node));
         let allowed = instance.actions.iter().filter(|(_, key)| !assumptions.excluded.contains(key));
+        let has_replica = instance.system.nodes.iter().any(|it| it.component.is_some() && !it.actions.is_empty());
         Role {
+            can_reroute: can_crash && spec.has_disk() && spec.component.is_none() && has_replica,
             can_crash,
             can_skip_ids: can_crash && spec.has_disk() && instance.system.may_take_ids(node),
             is_client: instance.system.has_only_main(node),

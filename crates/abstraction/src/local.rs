@@ -1,7 +1,8 @@
 //! A node's own state, and its memoised reactions. Only this module runs handlers.
 //!
 //! A handler and its fsync are one step. In the simulator, neither a property nor another node learns of a handler before
-//! its fsync completes, and a power loss before that leaves what a crash before the handler would, except for used IDs.
+//! its fsync completes, and a power loss before that leaves what a crash before the handler would, except that used IDs
+//! stay used and a Redis failover stays known.
 
 use crate::clocks;
 use crate::design::{Design, Reduction};
@@ -14,15 +15,19 @@ use smallvec::SmallVec;
 
 pub type LocalId = u32;
 
-/// Running a handler costs about as much as this many memoised transitions, and one more for this many bytes of state.
+/// Running a handler costs about as much as this many memoised transitions, and one more for this many bytes of state
+/// or steps of the interpreter.
 const HANDLER_WORK: u64 = 12;
 const BYTES_PER_WORK: usize = 12;
+pub const STEPS_PER_WORK: u32 = 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
     Start,
     Crash,
     SkipId,
+    /// A node starts and learns of a failover, and a power loss undoes the start.
+    Reroute(MessageId),
     Deliver(MessageId),
     Fire(Timer),
     /// The key with this one of Redis's stored times expires, as its timer fires.
@@ -64,7 +69,8 @@ pub struct Locals {
     reactions: IdMap<(LocalId, Input), Reaction>,
     /// In memoised transitions.
     pub work: u64,
-    /// Once there is one, no search of these states is a proof.
+    pub work_max: u64,
+    /// Once there is one, no search of these states is a proof, and nothing new is computed.
     pub obstacle: Option<Obstacle>,
 }
 
@@ -87,6 +93,7 @@ impl Locals {
             views: Table::default(),
             reactions: IdMap::default(),
             work: 0,
+            work_max: u64::MAX,
             obstacle: None,
         }
     }
@@ -106,6 +113,9 @@ impl Locals {
     pub fn react(&mut self, id: LocalId, input: Input) -> Reaction {
         if let Some(known) = self.reactions.get(&(id, input)) {
             return known.clone();
+        }
+        if self.obstacle.is_some() {
+            return Reaction { local: id, ended: 0, sends: SmallVec::new() };
         }
 
         let (mut process, report) = self.run(id, input);
@@ -143,24 +153,45 @@ impl Locals {
 
     pub fn run(&self, id: LocalId, input: Input) -> (Process, Report) {
         let Local { node, process, disk, .. } = &self.states[id];
+        let system = &self.design.system;
+        let now = clocks::now(&self.design, *node);
+        let arrival =
+            |id: MessageId| Event::Message { from: self.messages[id].from, message: &self.messages[id].message };
+
         let mut process = process.clone();
         match input {
             Input::Crash => process.crash(),
             Input::SkipId => process.skip_unique_id(),
-            Input::Expire(time, _) => process.set_stored_time(time.into(), clocks::REDIS_NOW),
+            Input::Expire(index, _) => {
+                process.memory_mut().into_iter().for_each(|it| it.times_mut()[usize::from(index)] = clocks::REDIS_NOW);
+            }
+            Input::Reroute(announcement) => {
+                process.handle(system, Event::Start { disk }, now);
+                process.handle(system, arrival(announcement), now);
+                process.crash();
+            }
             _ => {}
         }
 
         let event = match input {
             Input::Start => Event::Start { disk },
-            Input::Deliver(it) => Event::Message { from: self.messages[it].from, message: &self.messages[it].message },
+            Input::Deliver(it) => arrival(it),
             Input::Fire(timer) | Input::Expire(_, timer) => Event::Timer(timer),
             Input::Action(action) => Event::Action(Symbol(action)),
             Input::Disconnect(client) => Event::Disconnected(client),
-            Input::Crash | Input::SkipId | Input::Lose(_) | Input::Abandon(_) => return (process, Report::default()),
+            Input::Crash | Input::SkipId | Input::Reroute(_) | Input::Lose(_) | Input::Abandon(_) => {
+                return (process, Report::default());
+            }
         };
-        let report = process.handle(&self.design.system, event, clocks::now(&self.design, *node));
+        let report = process.handle(system, event, now);
         (process, report)
+    }
+
+    pub fn spend(&mut self, work: u64) {
+        self.work += work;
+        if self.work > self.work_max {
+            self.obstacle.get_or_insert(Obstacle::Size);
+        }
     }
 
     /// An estimate. It is the same on every platform, so that a search ends at the same state.
@@ -173,12 +204,12 @@ impl Locals {
     fn note_obstacle(&mut self, id: LocalId, input: Input, process: &Process, report: &Report) {
         let message = if let Input::Deliver(message) = input { Some(&self.messages[message].message) } else { None };
         let clock = clocks::dependence(&self.design, self.states[id].node, message, report).map(Obstacle::Clock);
-        let limit = process.error().filter(|_| process.is_at_limit()).map(|_| Obstacle::Size);
+        let limit = process.error().filter(|_| process.is_at_limit()).map(|_| Obstacle::Limit(id, input));
         self.obstacle = self.obstacle.or(clock).or(limit);
     }
 
     fn intern(&mut self, node: u8, mut process: Process, disk: Packed, origin: Option<(LocalId, Input)>) -> LocalId {
-        process.forget_age(&self.design.system);
+        let steps = process.forget_age(&self.design.system);
         if self.design.uses(Reduction::TaskOrder) && !self.design.role(node).has_ordered_tasks {
             process.sort_tasks(&self.design.system);
         }
@@ -193,7 +224,7 @@ impl Locals {
         encoding.0.push(node);
         process.identify(&mut encoding);
         disk.identify(&mut encoding);
-        self.work += HANDLER_WORK + (encoding.0.len() / BYTES_PER_WORK) as u64;
+        self.spend(HANDLER_WORK + (encoding.0.len() / BYTES_PER_WORK) as u64 + u64::from(steps / STEPS_PER_WORK));
         if let Some(id) = self.states.find(&encoding) {
             return id;
         }

@@ -1,17 +1,18 @@
 //! The steps that one node can take.
 
+use crate::bounds::{Resource, measure};
 use crate::clocks;
-use crate::design::Reduction;
-use crate::local::{Input, LocalId};
+use crate::design::{Design, Reduction};
+use crate::local::{Input, Local, LocalId};
 use crate::message::{Calls, MessageId};
 use crate::obstacle::Obstacle;
 use crate::site::{Contents, SiteId, Sites};
-use faultline_lang::{Call, Component, Task, Timer, TimerKind, Wait};
+use faultline_lang::{Body, Call, Component, Task, Timer, TimerKind, Wait};
 use smallvec::{SmallVec, smallvec};
 use std::sync::Arc;
 
 /// A large group has too many subsets of responses. All nodes together must stay below the checker's limit on actions.
-const MOVES_MAX: usize = 4_000;
+const MOVES_MAX: usize = 2_000;
 
 pub type Inputs = SmallVec<[Input; 2]>;
 
@@ -98,7 +99,8 @@ impl Sites {
             sends.extend(reaction.sends.into_iter().filter(|it| !self.locals.messages[*it].is_late_response()));
 
             match input {
-                Input::Crash => contents = Contents { datagrams: contents.datagrams, ..Contents::of(contents.local) },
+                // A queued request may not have left its client yet, so it can outlast the crash.
+                Input::Crash => contents.resets = 0,
                 Input::Disconnect(client) => contents.resets &= !(1 << client),
                 Input::Deliver(message) | Input::Lose(message) => {
                     if let Some(first) = contents.queued.iter().position(|queued| queued == message) {
@@ -115,14 +117,36 @@ impl Sites {
     }
 
     /// Whether a node that is down may as well start at once. It can, if it then looks as it does now, or as it did `before`
-    /// its crash: nothing forces it to act after its start, or before a later crash.
+    /// its crash: nothing forces it to act after its start, or before a later crash. Neither may use up a bound, though.
     pub fn starts_at_once(&mut self, down: LocalId, before: LocalId) -> bool {
-        let up = self.locals.react(down, Input::Start).local;
-        let [before, down, up] = [before, down, up].map(|local| &self.locals.states[local]);
+        let start = self.locals.react(down, Input::Start);
+        let [before, down, up] = [before, down, start.local].map(|local| &self.locals.states[local]);
         let design = &self.locals.design;
+        let role = design.role(down.node);
 
-        let is_invisible = down.view == up.view || (before.is_up() && down.view == before.view);
-        design.uses(Reduction::Restarts) && is_invisible && !design.role(down.node).can_skip_ids
+        let requests =
+            || start.sends.iter().map(|id| &self.locals.messages[*id]).filter(|it| it.is_ordered).map(|it| it.to);
+        let is_backlog =
+            |to| design.bounds.margin_for(Resource::Backlog(to), requests().filter(|it| *it == to).count() as u32) > 0;
+        let is_free = self.has_usual_tasks(up)
+            && !requests().any(is_backlog)
+            && up.process.unique_ids() == down.process.unique_ids();
+
+        let can_start_early = down.view == up.view && is_free;
+        let can_crash_late = before.is_up() && down.view == before.view && self.has_usual_tasks(before);
+        design.uses(Reduction::Restarts)
+            && (can_start_early || can_crash_late)
+            && !role.can_skip_ids
+            && !role.can_reroute
+    }
+
+    fn has_usual_tasks(&self, local: &Local) -> bool {
+        let Design { system, bounds, .. } = &self.locals.design;
+        let mut is_usual = true;
+        measure(system, local.node, &local.process, &[], &mut |_, resource, amount| {
+            is_usual &= bounds.margin_for(resource, amount) == 0 && !matches!(resource, Resource::Backlog(_));
+        });
+        is_usual
     }
 
     /// The end of a client's sleep, if that does nothing but send datagrams. Those can wait in its place.
@@ -151,7 +175,10 @@ impl Sites {
         if !local.is_up() {
             let inputs = [Input::Start].into_iter().chain(role.can_skip_ids.then_some(Input::SkipId));
             let losses = contents.queued.iter().copied().map(Input::Lose);
-            return inputs.chain(losses).map(|input| smallvec![input]).collect();
+            let is_failover =
+                |it: &MessageId| matches!(self.locals.messages[*it].message.body, Body::SwitchMaster { .. });
+            let failovers = contents.datagrams.iter().copied().filter(|it| role.can_reroute && is_failover(it));
+            return inputs.chain(losses).chain(failovers.map(Input::Reroute)).map(|input| smallvec![input]).collect();
         }
 
         let requests = contents.datagrams.iter().copied().filter(|it| !self.locals.messages[*it].is_response());
@@ -208,7 +235,8 @@ impl Sites {
         choices: &mut Vec<Inputs>,
     ) {
         if choices.len() > MOVES_MAX {
-            self.locals.obstacle.get_or_insert(Obstacle::Size);
+            let line = self.locals.states[local].process.task_of(timer).map_or(0, |task| task.line);
+            self.locals.obstacle.get_or_insert(Obstacle::Responses(line));
             return;
         }
 

@@ -1,7 +1,9 @@
 //! Why there is no proof, at a line, and what to change.
 
 use crate::local::{Input, LocalId, Locals};
-use faultline_lang::{Body, Component, Packed, Symbol};
+use crate::message::MessageId;
+use crate::site::DATAGRAMS_MAX;
+use faultline_lang::{Body, Component, Error, Location, Packed, Symbol};
 use faultline_text::{Text, say};
 
 /// A field that takes this many values in one run is reported as growing.
@@ -14,8 +16,14 @@ const ANCESTORS_MAX: usize = 200;
 pub enum Obstacle {
     /// This line depends on the value of a clock reading.
     Clock(u16),
-    /// The states outgrow the budget, or a limit of the interpreter.
+    /// The states outgrow the budget.
     Size,
+    /// This event reaches a limit of the interpreter.
+    Limit(LocalId, Input),
+    /// This message is one too many for its receiver.
+    Datagrams(MessageId),
+    /// The call on this line can end with too many different sets of responses.
+    Responses(u16),
 }
 
 pub struct Growth {
@@ -31,6 +39,28 @@ impl Obstacle {
             Obstacle::Clock(line) => say!(
                 "line {line} depends on the value of a clock. Let a timeout, a TTL or a version number decide instead.",
                 "第 {line} 行依赖时钟的读数。可改用超时、TTL 或版本号来判断。"
+            ),
+            Obstacle::Limit(local, input) => locals.run(local, input).0.error().map_or(Text::NONE, |error| {
+                let Error { at: Location { line, .. }, message, .. } = error;
+                say!(
+                    "line {line} can reach a limit of the simulator. {message}",
+                    "第 {line} 行可能达到模拟器的上限。{}",
+                    message.zh
+                )
+            }),
+            Obstacle::Datagrams(latest) => {
+                let system = &locals.design.system;
+                let receiver = usize::from(locals.messages[latest].to);
+                let name = &system.names[receiver];
+                let line = line_of_request(locals, latest).unwrap_or(system.nodes[receiver].at.line);
+                say!(
+                    "{name} can get over {DATAGRAMS_MAX} different messages (line {line}). Send fewer, or cap the values that they carry.",
+                    "{name} 可能收到超过 {DATAGRAMS_MAX} 条不同的消息（第 {line} 行）。请减少消息，或给消息中的值设置上限。"
+                )
+            }
+            Obstacle::Responses(line) => say!(
+                "the call on line {line} can end with too many different sets of responses. Use a smaller group.",
+                "第 {line} 行的调用可能得到的响应组合太多。请缩小节点组。"
             ),
             Obstacle::Size => growth(locals).map_or_else(|| largest(locals), |growth| growth.explained(locals)),
         }
@@ -94,12 +124,13 @@ impl Growth {
 /// The line at which an event resumes the program, or from which a component was called.
 fn line_of(locals: &Locals, (local, input): (LocalId, Input)) -> Option<u16> {
     locals.run(local, input).1.lines.first().copied().or(match input {
-        Input::Deliver(message) => match locals.messages[message].message.body {
-            Body::Request { line: line @ 1.., .. } => Some(line),
-            _ => None,
-        },
+        Input::Deliver(message) => line_of_request(locals, message),
         _ => None,
     })
+}
+
+pub fn line_of_request(locals: &Locals, id: MessageId) -> Option<u16> {
+    if let Body::Request { line: line @ 1.., .. } = locals.messages[id].message.body { Some(line) } else { None }
 }
 
 /// Names the node or the group that multiplies the states most.

@@ -64,7 +64,7 @@ pub struct Suspect {
     /// They steer a timed run towards it, by `end`.
     pub faults: Vec<Fault>,
     pub end: Instant,
-    /// The line of the last wait that ended by itself.
+    /// The line of the last wait or TTL that ran out.
     pub wait: Option<u16>,
 }
 
@@ -116,12 +116,14 @@ impl Prover {
         let is_at_checkpoint = (work_before..self.work()).contains(&(self.budget.work / GROWTH_SHARE));
 
         let obstacle = self.pass.space().sites.locals.obstacle;
-        match (obstacle, has_more) {
-            (None, true) if is_at_checkpoint && self.proof.is_none() && self.has_growth() => self.limit_workload(),
-            (Some(obstacle), _) => self.give_up(obstacle),
-            (None, true) if self.work() >= self.pass_work_max() => self.give_up(Obstacle::Size),
-            (None, true) => self.search = Some(search),
-            (None, false) => return self.conclude(search),
+        match obstacle {
+            Some(obstacle) => {
+                self.proof.take_if(|_| search.has_broken());
+                self.give_up(obstacle);
+            }
+            None if !has_more => return self.conclude(search),
+            None if is_at_checkpoint && self.proof.is_none() && self.has_growth() => self.limit_workload(),
+            None => self.search = Some(search),
         }
         None
     }
@@ -141,7 +143,7 @@ impl Prover {
     }
 
     fn begin(&mut self) {
-        self.pass.space().reset();
+        self.pass.space().reset(self.pass_work_max());
         let states_max = self.budget.states.min(Options::STATES_MAX.into()) as u32;
         let options = Options { states_max, memory_bytes_max: self.budget.memory_bytes, ..Options::default() };
         self.search = Some(Search::shared(Arc::new(self.pass.clone()), options));
@@ -154,7 +156,7 @@ impl Prover {
     }
 
     fn conclude(&mut self, search: Search<'static, Pass>) -> Option<Suspect> {
-        self.pass.space().covers.is_active = false;
+        self.pass.space().finish();
         let report = search.report();
         if let Some(path) = report.findings[0].outcome.path() {
             let states: Vec<State> = path.steps.iter().map(|(_, state)| *state).collect();

@@ -3,13 +3,15 @@
 //! Only the order of each node's own events matters, so every event happens as early as it can. A message that would come too
 //! early is delayed, and a node whose timer would fire too early is paused. The caller checks the result and shrinks it.
 
-use crate::local::{Input, LocalId, Locals};
+use crate::clocks::is_deadline;
+use crate::local::{Input, Local, LocalId, Locals};
 use crate::message::{Calls, MessageId};
+use crate::obstacle::line_of_request;
 use crate::prover::Suspect;
 use crate::space::Step;
 use faultline_lang::Timer;
 use faultline_sim::fault::{Fault, InjectionPoint};
-use faultline_sim::name::MessageName;
+use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
@@ -32,6 +34,7 @@ struct Node {
     /// Its latest event.
     acted: Option<Instant>,
     synced: Instant,
+    crashed: Instant,
     timers: Vec<(Timer, Instant)>,
 }
 
@@ -41,14 +44,22 @@ struct Schedule<'a> {
     flights: Vec<Flight>,
     faults: Vec<Fault>,
     wait: Option<u16>,
+    /// The line of the latest command that has added a TTL.
+    ttl: Option<u16>,
 }
 
 pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspect {
     let all = locals.design.nodes();
-    let node = |node| Node { local: locals.initial(node), acted: None, synced: Instant::START, timers: Vec::new() };
+    let node = |node| Node {
+        local: locals.initial(node),
+        acted: None,
+        synced: Instant::START,
+        crashed: Instant::START,
+        timers: Vec::new(),
+    };
     let nodes = all.clone().map(node).collect();
 
-    let mut schedule = Schedule { locals, nodes, flights: Vec::new(), faults: Vec::new(), wait: None };
+    let mut schedule = Schedule { locals, nodes, flights: Vec::new(), faults: Vec::new(), wait: None, ttl: None };
     for step in without_unused_answers(steps) {
         schedule.follow(step.node, step.input);
     }
@@ -82,7 +93,7 @@ impl Schedule<'_> {
 
         let at = match input {
             Input::Start if acted.is_none() => ready,
-            Input::Start => self.inject(ready, |place| Fault::Restart { node: id, place }),
+            Input::Start => self.inject(self.latest(), |place| Fault::Restart { node: id, place }),
             Input::Crash => self.inject(self.latest(), |place| Fault::Crash { node: id, place }),
             Input::Action(action) => {
                 let actions = &self.locals.design.instance.actions;
@@ -92,11 +103,14 @@ impl Schedule<'_> {
             Input::Deliver(message) => self.deliver(message, ready).unwrap_or(ready),
             Input::Fire(timer) | Input::Expire(_, timer) => {
                 let task = self.locals.states[*local].process.task_of(timer);
-                self.wait = task.map(|task| task.line).filter(|line| *line > 0).or(self.wait);
+                let line = if let Input::Expire(..) = input { self.ttl } else { task.map(|task| task.line) };
+                self.wait = line.filter(|line| *line > 0).or(self.wait);
                 timers.iter().find(|(own, _)| *own == timer).map_or(ready, |(_, due)| ready.max(*due))
             }
             Input::Lose(message) => return self.lose(message),
-            Input::Disconnect(_) | Input::SkipId | Input::Abandon(_) => return self.update(node, input),
+            Input::Disconnect(_) | Input::SkipId | Input::Reroute(_) | Input::Abandon(_) => {
+                return self.update(node, input);
+            }
         };
 
         self.hold_timers(node, at);
@@ -120,7 +134,14 @@ impl Schedule<'_> {
         let at = flight.arrives.max(ready);
         let wait = at.since(flight.arrives);
 
+        // A request outlasts its receiver's crash only if its sender is paused before it leaves.
+        let is_unsent =
+            self.locals.messages[message].is_ordered && flight.sent < self.nodes[flight.name.to.index()].crashed;
         match flight.deliveries {
+            0 if is_unsent => {
+                let place = InjectionPoint::Before(Anchor::Sends(flight.name));
+                self.faults.push(Fault::Pause { node: flight.name.from, place, lasting: wait });
+            }
             0 if wait > Span::ZERO => self.faults.push(Fault::Delay { message: flight.name, by: wait }),
             1 => self.faults.push(Fault::Duplicate { message: flight.name, after: wait }),
             _ => {}
@@ -178,12 +199,23 @@ impl Schedule<'_> {
         }
         node.timers.retain(|(timer, _)| after.process.task_of(*timer).is_some());
 
-        let writes = after.disk != self.locals.states[node.local].disk;
+        let before = &self.locals.states[node.local];
+        let deadlines = |local: &Local| local.process.stored_times().iter().filter(|it| is_deadline(**it)).count();
+        if let Input::Deliver(command) = input
+            && deadlines(after) > deadlines(before)
+        {
+            self.ttl = line_of_request(self.locals, command).or(self.ttl);
+        }
+
+        let writes = after.disk != before.disk;
         if writes || (node.synced > at && !reaction.sends.is_empty()) {
             node.synced = at + self.locals.design.topology.nodes[usize::from(id)].fsync.sample(0);
         }
         node.local = reaction.local;
         node.acted = Some(at);
+        if input == Input::Crash {
+            node.crashed = at;
+        }
 
         let sent = node.synced.max(at);
         self.end_calls(Calls { caller: id, numbers: reaction.ended }, at);

@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub type SiteId = u32;
 
 /// More distinct datagrams for one node mean that the program keeps creating new ones.
-const DATAGRAMS_MAX: usize = 200;
+pub const DATAGRAMS_MAX: usize = 200;
 /// Interning a site costs about as much as this many memoised transitions.
 const SITE_WORK: u64 = 2;
 
@@ -81,6 +81,9 @@ impl Sites {
         if let Some(known) = self.effects.get(&(id, effect)) {
             return *known;
         }
+        if self.locals.obstacle.is_some() {
+            return id;
+        }
 
         let mut contents = self.table[id].contents.clone();
         match effect {
@@ -98,12 +101,12 @@ impl Sites {
         let Contents { local, datagrams, queued, resets } = &contents;
         let header = [*local, u32::from(*resets) << 16 | datagrams.len() as u32];
         let encoding = Encoding::of_ids(header.iter().chain(datagrams).chain(queued).copied());
-        self.locals.work += SITE_WORK;
+        self.locals.spend(SITE_WORK);
         if let Some(id) = self.table.find(&encoding) {
             return id;
         }
-        if datagrams.len() > DATAGRAMS_MAX {
-            self.locals.obstacle.get_or_insert(Obstacle::Size);
+        if let Some(latest) = datagrams.get(DATAGRAMS_MAX) {
+            self.locals.obstacle.get_or_insert(Obstacle::Datagrams(*latest));
         }
 
         let Locals { design, states, messages, .. } = &self.locals;

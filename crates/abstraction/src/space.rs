@@ -2,7 +2,7 @@
 
 use crate::bounds::Resource;
 use crate::design::Design;
-use crate::local::{Input, LocalId, Locals};
+use crate::local::{Input, LocalId, Locals, STEPS_PER_WORK};
 use crate::message::MessageId;
 use crate::moves::Move;
 use crate::obstacle::Obstacle;
@@ -13,9 +13,8 @@ use faultline_lang::{PropertyKind, limits};
 use faultline_sim::fingerprint::mix;
 use smallvec::smallvec;
 
-/// Evaluating an invariant costs about as much as this many memoised transitions, and one more for this many of its steps.
+/// Evaluating an invariant costs about as much as this many memoised transitions, apart from its steps.
 const EVALUATION_WORK: u64 = 10;
-const STEPS_PER_WORK: u32 = 10;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct State {
@@ -76,9 +75,16 @@ impl Space {
     }
 
     /// Starts a pass.
-    pub fn reset(&mut self) {
+    pub fn reset(&mut self, work_max: u64) {
+        self.sites.locals.work_max = work_max;
         self.exceeded.clear();
         self.covers.reset(&self.sites);
+    }
+
+    /// Ends a pass, so that its paths can be followed again.
+    pub fn finish(&mut self) {
+        self.sites.locals.work_max = u64::MAX;
+        self.covers.is_active = false;
     }
 
     pub fn initial(&mut self) -> State {
@@ -169,7 +175,7 @@ impl Space {
     fn apply(&mut self, state: &State, node: u8, next: &Move) -> State {
         let mut state = *state;
         state.sites[usize::from(node)] = next.site;
-        self.sites.locals.work += 1;
+        self.sites.locals.spend(1);
         if let Some(log) = &mut self.log {
             log.extend(next.inputs.iter().map(|input| Step { node, input: *input, answer: None }));
         }

@@ -15,6 +15,8 @@ use smallvec::SmallVec;
 
 /// A state is compared with this many others of its core.
 const RIVALS_MAX: usize = 32;
+/// That costs about as much as this many memoised transitions.
+const COMPARISON_WORK: u64 = 2;
 
 #[derive(Default)]
 pub struct Covers {
@@ -69,7 +71,7 @@ impl Covers {
             *site = split.core;
             signature |= split.signature;
         }
-        sites.locals.work += 2;
+        sites.locals.spend(COMPARISON_WORK);
 
         let Covers { splits, known, rivals, states, .. } = self;
         let rivals = rivals.entry(core.fingerprint()).or_default();

@@ -85,7 +85,7 @@ pub(super) fn command() -> Command {
         .after_help(help::notes(
             &format!(
                 "The default search is the page's: every kind of fault inside the assumptions, against all properties. Planned\n\
-                 and random faults come first, then the model checker. Each property is violated (✗), verified (✓), without a violation found (○)\n\
+                 and random faults come first, then the proofs. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
                  In a Markdown file, it searches each fenced block marked `python faultline`. A block that is also marked `fails`\n\

@@ -66,6 +66,7 @@ pub struct Verdicts {
 pub const ASSUMPTIONS: Text = Text::new("Assumptions", "假设");
 pub const NOT_MODELLED: Text = Text::new("Not modelled", "未建模");
 pub const NOT_CHECKED: Text = Text::new("Not checked", "未检查");
+pub(crate) const ANY_FAULTS: Text = Text::new("verified for any number of faults", "任意次故障下均已验证");
 pub const BEYOND: Text = Text::new("Beyond its assumptions", "超出假设的情况");
 
 impl Verdict {
@@ -139,11 +140,7 @@ impl Row {
     pub(crate) fn proved_for_any_faults(property: &Property, exceptions: Text, states: u64) -> Row {
         let number = grouped(states);
         let states = counted(states, "state");
-        let detail = say!(
-            "verified for any number of faults{exceptions}: {states}",
-            "任意次故障下均已验证{}：{number} 个状态",
-            exceptions.zh
-        );
+        let detail = say!("{ANY_FAULTS}{exceptions}: {states}", "{ANY_FAULTS:#}{}：{number} 个状态", exceptions.zh);
         Row { exceptions, any_faults: true, ..Row::verified(property, detail) }
     }
 

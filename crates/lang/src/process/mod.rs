@@ -7,7 +7,6 @@ mod calls;
 mod database;
 mod message;
 mod queue;
-mod times;
 mod turn;
 mod untimed;
 

@@ -23,7 +23,7 @@ impl Turn<'_> {
         let (entries, _) = heap.contents(self.fields[MESSAGES]).as_chunks();
         let mut equal = 0;
         let headers = heap.contents(self.fields[HEADERS]);
-        for [number, waiting] in entries {
+        for [number, waiting] in entries.iter().filter(|_| entries.len() >= most) {
             let own_key =
                 heap.position(headers, 2, *number)?.map_or(Value::None, |at| heap.contents(headers[at + 1])[0]);
             equal += usize::from(heap.equal(*waiting, message, 0)? && heap.equal(own_key, key, 0)?);

@@ -234,6 +234,7 @@ impl Turn<'_> {
         let is_parked = matches!(std::mem::replace(&mut task.wait, Wait::Ready), Wait::Condition);
         let method = task.method;
         let line = task.line;
+        machine.heap.line = line;
         self.current = index;
         self.condition = is_parked.then_some(Condition { timeout: None });
 

@@ -1,17 +1,17 @@
-//! What a search without time needs of a process, beyond its events.
+//! What a search that keeps time itself needs of a process, beyond its events.
 
-use super::{Call, Process, Task, Timer};
+use super::{Call, Memory, Process, Task, Timer};
 use crate::library::Component;
 use crate::limits;
-use crate::runtime::pack::{Destination, Packer, Unpacker};
+use crate::runtime::pack::{Destination, Packed, Packer, Unpacker};
 use crate::runtime::thread::Thread;
 use crate::system::System;
 
 impl Process {
-    /// Forgets how long it has run, which the program cannot tell.
-    pub fn forget_age(&mut self, system: &System) {
-        self.steps_left = limits::STEPS;
+    /// Forgets how long it has run, which the program cannot tell. Returns its steps since the last call.
+    pub fn forget_age(&mut self, system: &System) -> u32 {
         self.has_started |= system.component(self.me) != Some(Component::Redis);
+        limits::STEPS.saturating_sub(std::mem::replace(&mut self.steps_left, limits::STEPS))
     }
 
     /// Orders its tasks by slot. Their age matters only to `wait_until` and to a `Database`.
@@ -53,11 +53,25 @@ impl Process {
         self.memory.as_ref().map_or(&[], |memory| memory.fields().1)
     }
 
-    /// Replaces one of [`Process::stored_times`].
-    pub fn set_stored_time(&mut self, index: usize, micros: i64) {
-        if let Some(time) = self.memory.as_mut().and_then(|memory| memory.packed.times.get_mut(index)) {
-            *time = micros;
-        }
+    pub fn memory_mut(&mut self) -> Option<&mut Memory> {
+        self.memory.as_mut()
+    }
+}
+
+impl Memory {
+    /// The clock readings of the fields, followed by those of the tasks' variables.
+    pub fn times_mut(&mut self) -> &mut [i64] {
+        self.packed.times_mut()
+    }
+}
+
+impl Packed {
+    pub fn times(&self) -> &[i64] {
+        &self.times
+    }
+
+    pub fn times_mut(&mut self) -> &mut [i64] {
+        &mut self.times
     }
 }
 

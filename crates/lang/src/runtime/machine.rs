@@ -259,6 +259,7 @@ impl<'a> Machine<'a> {
                 thread.frames.pop();
                 thread.stack.truncate(base);
                 thread.stack.push(value);
+                heap.line = thread.location(module).line;
             }
             Op::Call(function, site) => {
                 let values = arguments(thread, site).bind(module, &module.functions[usize::from(function)])?;

@@ -14,6 +14,7 @@ use faultline_text::{Text, say};
 const WORK_PER_TWO_STEPS: u64 = 3;
 /// A smaller budget would not repay the setup.
 const STEPS_MIN: u64 = 1_000;
+const BEGINNING_SHARE: u64 = 64;
 
 #[derive(Default)]
 pub(super) struct AnyFaults {
@@ -22,6 +23,8 @@ pub(super) struct AnyFaults {
     pub work: u64,
     is_done: bool,
     prover: Option<Prover>,
+    /// It is replayed after the sampler has had its turn, whose counterexamples are simpler.
+    suspect: Option<Suspect>,
     proof: Option<Proof>,
     /// Why an invariant has no proof.
     reason: Option<Text>,
@@ -37,7 +40,12 @@ impl AnyFaults {
     }
 
     pub fn is_pending(&self) -> bool {
-        self.work_max > 0 && !self.is_done
+        (self.work_max > 0 && !self.is_done) || self.suspect.is_some()
+    }
+
+    /// Whether it has done so little that it may go before the sampler. Small proofs end within this time.
+    pub fn is_beginning(&self) -> bool {
+        self.is_pending() && self.suspect.is_none() && self.work < self.work_max / BEGINNING_SHARE
     }
 
     /// The states so far, while it runs.
@@ -55,21 +63,21 @@ impl AnyFaults {
     }
 
     pub fn advance(&mut self, setup: &Setup, scope: Scope, findings: &mut Findings, limits: Limits) {
+        if let Some(suspect) = self.suspect.take() {
+            return self.replay(setup, scope, findings, &suspect);
+        }
         let Some(prover) = &mut self.prover else {
             self.prover = self.begin(setup, findings, limits);
             self.is_done = self.prover.is_none();
             return;
         };
 
-        let suspect = prover.advance();
+        self.suspect = prover.advance();
         self.work = prover.work();
         if let Some(prover) = self.prover.take_if(|prover| prover.is_done()) {
             self.is_done = true;
             self.proof = prover.proof().cloned();
             self.reason = self.reason.take().or(prover.obstacle().cloned());
-        }
-        if let Some(suspect) = suspect {
-            self.replay(setup, scope, findings, &suspect);
         }
     }
 
@@ -111,8 +119,8 @@ fn unconfirmed(Property { title, .. }: &Property, suspect: &Suspect) -> Text {
             "“{title:#}”可能依赖时序，例如第 {line} 行的等待时长。fencing token 或版本号校验不依赖时序。"
         ),
         None => say!(
-            "“{title}” may be violated if messages are reordered or duplicated without limit. Make the handlers idempotent, and let them reject stale requests.",
-            "消息可以任意乱序或重复时，“{title:#}”可能不成立。请把处理函数改为幂等，并拒绝过期的请求。"
+            "“{title}” may be violated by some order of messages and restarts, although no run has shown that. Check that handlers are idempotent and reject stale requests.",
+            "在消息和重启的某种顺序下，“{title:#}”可能不成立，但尚未在运行中复现。请检查处理函数是否幂等、是否拒绝过期的请求。"
         ),
     }
 }

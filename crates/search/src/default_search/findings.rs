@@ -45,6 +45,13 @@ pub(super) struct Finding {
 pub(super) struct Findings(pub Vec<Finding>);
 
 impl Finding {
+    /// Whether a run violates it with faults of the assumed kinds, however many.
+    pub fn is_refuted(&self) -> bool {
+        self.counterexample.is_some()
+            || self.with_more_faults.is_some()
+            || matches!(self.beyond, Some((_, Breach::TooManyFaults(_))))
+    }
+
     /// Whether the scenario violates it without a further fault.
     pub fn is_violated_already(&self) -> bool {
         self.counterexample.as_ref().is_some_and(|found| found.added.is_empty() && !found.is_order_only())

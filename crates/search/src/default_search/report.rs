@@ -4,7 +4,7 @@ use super::coverage::Coverage;
 use super::search::Search;
 use crate::Search as _;
 use crate::fault_injection::{Counterexample, Found};
-use crate::verdicts::{Row, Verdict, Verdicts};
+use crate::verdicts::{ANY_FAULTS, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::words::{Words, instant};
 use faultline_sim::sorted::sort_by_key;
@@ -228,6 +228,15 @@ impl Search {
         let from = self.planner.scope.from.map(instant);
         let after = from.map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
         let negative = what.map_or(Text::NONE, |what| match self.status {
+            _ if verdicts.rows[0].any_faults => {
+                let exceptions = &verdicts.rows[0].exceptions;
+                say!(
+                    "“{headline}” is {ANY_FAULTS}{exceptions}. ",
+                    "“{}”在{ANY_FAULTS:#}{}。",
+                    headline.zh,
+                    exceptions.zh
+                )
+            }
             Status::Complete if !is_already && !verdicts.rows[0].is_complete => say!(
                 "Incomplete: no {what} in {runs}{after}. ",
                 "搜索未完成：{}运行 {runs_zh} 次，没有发现{}。",

@@ -9,7 +9,7 @@ use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::{Parameter, Value};
-use faultline_scenario::assumptions::stated;
+use faultline_scenario::assumptions::{Breach, stated};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::warnings;
 use faultline_sim::fault::Fault;
@@ -94,7 +94,9 @@ impl Search {
     }
 
     fn with_more_faults(&self, finding: &Finding) -> Option<Beyond> {
-        let found = finding.with_more_faults.as_ref().filter(|_| finding.counterexample.is_none())?;
+        let is_listed =
+            finding.counterexample.is_some() || matches!(finding.beyond, Some((_, Breach::TooManyFaults(_))));
+        let found = finding.with_more_faults.as_ref().filter(|_| !is_listed)?;
         let title = &found.property.title;
         let count = self.setup.space.count(&found.added);
         let faults = counted(count.into(), "fault");

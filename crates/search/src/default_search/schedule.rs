@@ -58,6 +58,9 @@ impl Search {
         if has_singles && singles < quarter {
             return Some(Work::Run(Section::Singles));
         }
+        if samples >= self.samples_first() && self.any_faults.is_beginning() {
+            return Some(Work::Prove);
+        }
         if samples < self.samples_min() {
             return Some(Work::Sample);
         }
@@ -126,8 +129,13 @@ impl Search {
     }
 
     /// The sampler's share of every search, even of one that ends in a proof.
+    fn samples_first(&self) -> u64 {
+        self.request.steps_max / 64
+    }
+
+    /// Its share unless a proof without exceptions leaves it nothing to find.
     fn samples_min(&self) -> u64 {
-        self.request.steps_max / 8
+        if self.open().contains(&true) { self.request.steps_max / 8 } else { self.samples_first() }
     }
 
     /// The plan covers single faults well, so the sampler gets more only where faults and actions combine.

@@ -453,16 +453,12 @@ impl Search {
 
     /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
     pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
-        let Finding { counterexample, with_more_faults, .. } = &self.findings.0[index];
-        let proof = self
-            .any_faults
-            .proof(&self.setup, index)
-            .filter(|_| counterexample.is_none() && with_more_faults.is_none());
+        let proof = self.any_faults.proof(&self.setup, index).filter(|_| !self.findings.0[index].is_refuted());
         proof.filter(|proof| proof.exceptions.is_empty() || self.status != Status::Searching)
     }
 
     /// Which properties are neither settled nor verified for any number of faults.
-    fn open(&self) -> Vec<bool> {
+    pub(super) fn open(&self) -> Vec<bool> {
         (0..)
             .zip(self.findings.unsettled())
             .map(|(index, is_open)| is_open && self.any_faults_proof(index).is_none())

@@ -2,6 +2,7 @@
 
 use super::axis::{Dimension, Point};
 use crate::default_search::ExplainedCounterexample;
+use crate::verdicts::ANY_FAULTS;
 use faultline_check::Property;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
@@ -154,10 +155,13 @@ impl Grid {
             ),
         };
 
-        // A cell has room for one word, so this is where the proof with the most exceptions names them.
+        // A cell has room for one word, so this is where the proof with the fewest faults and the most exceptions names them.
         let proofs =
             self.cells.iter().map(|cell| &cell.outcome).filter(|outcome| matches!(outcome, Outcome::Verified(_)));
-        let line = match proofs.map(Outcome::sentence).max_by_key(|detail| detail.en.len()) {
+        let line = match proofs
+            .map(Outcome::sentence)
+            .max_by_key(|detail| (!detail.en.contains(&*ANY_FAULTS.en), detail.en.len()))
+        {
             Some(detail) => say!("{line} The weakest proof: {detail}.", "{}其中最弱的证明：{}。", line.zh, detail.zh),
             None => line,
         };

@@ -1,0 +1,99 @@
+//! Proofs for any number of faults in the default search: their verdicts, their bounds, and why a design has none.
+
+use super::*;
+
+const STEPS: u64 = 100_000;
+
+fn reason(source: &str) -> String {
+    let verdicts = verdicts_of(source, "", STEPS);
+    assert!(!verdicts.rows[0].any_faults);
+    let note = verdicts.notes.iter().find_map(|note| note.en.strip_prefix("No proof for any number of faults: "));
+    note.unwrap_or_else(|| panic!("{verdicts:#?}")).to_owned()
+}
+
+const COUNTER: &str = "\
+class Client(Node):
+    def main(self):
+        server.hit()
+class Server(Node):
+    hits = durable(0)
+    def hit(self):
+        self.hits += 1
+client, server = Client(), Server()
+@always
+def counted():
+    return server.hits >= 0
+";
+
+const STARTS: &str = "\
+class Server(Node):
+    starts = durable(0)
+    def main(self):
+        self.starts += 1
+server = Server()
+@always
+def few():
+    return server.starts <= 3
+";
+
+#[test]
+fn an_invariant_is_verified_for_any_number_of_faults_and_liveness_is_not() {
+    let verdicts = verdicts_of(source_of("commit.py"), "", STEPS);
+    let row = verdicts.row("agreement").expect("a row");
+    assert!(row.any_faults && row.detail.en.starts_with("verified for any number of faults: "), "{}", row.detail);
+    assert!(!verdicts.row("nobody-in-doubt").expect("a row").any_faults);
+}
+
+#[test]
+fn a_timestamp_costs_the_proof_only_if_it_is_compared() {
+    let source = design("clock-poller.py");
+    assert!(verdicts_of(&source, "compares=off", STEPS).rows[0].any_faults);
+    assert!(reason(&source).starts_with("line 10 depends on the value of a clock"));
+}
+
+#[test]
+fn a_counter_that_duplicates_increase_is_named_at_its_line() {
+    let reason = reason(COUNTER);
+    assert!(reason.starts_with("server.hits keeps changing on line 7"), "{reason}");
+    assert!(verdicts_of(&rewritten(COUNTER, "+= 1", "= 1"), "", STEPS).rows[0].any_faults);
+}
+
+#[test]
+fn a_group_that_is_too_large_is_named_at_its_line() {
+    let reason = reason(&rewritten(source_of("paxos.py"), "param(False)", "param(True)"));
+    assert!(reason.contains("the 3 Acceptor nodes on line 39"), "{reason}");
+}
+
+#[test]
+fn a_violation_with_three_faults_is_beyond_the_assumptions() {
+    let verdicts = verdicts_of(STARTS, "", STEPS);
+    assert!(headline(&verdicts) == Verdict::Verified && !verdicts.rows[0].any_faults);
+    assert_eq!(verdicts.beyond[0].sentence.en, "“few” is violated with 3 faults.");
+}
+
+#[test]
+fn a_proof_states_its_bound_on_crashes() {
+    let verdicts = verdicts_of(&rewritten(STARTS, "<= 3", ">= 0"), "", STEPS);
+    let detail = &verdicts.rows[0].detail.en;
+    assert!(detail.starts_with("verified for any number of faults (except for over 9 crashes)"), "{detail}");
+}
+
+#[test]
+fn a_false_alarm_leaves_a_design_that_relies_on_timing_to_the_timed_checker() {
+    let source = "\
+class Worker(Node):
+    is_working = False
+    def main(self):
+        sleep(seconds(10 * self.number))
+        self.is_working = True
+        sleep(seconds(1))
+        self.is_working = False
+workers = many(Worker, 2)
+assume(reliable=[workers])
+@always
+def exclusive():
+    return not all(worker.is_working for worker in workers)
+";
+    assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Verified);
+    assert!(reason(source).contains("may rely on timing, such as that of line 4"));
+}
