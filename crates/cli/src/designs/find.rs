@@ -196,17 +196,40 @@ fn uses_decorator(source: &str, name: &str) -> bool {
     source.lines().filter_map(|line| identifiers(line.strip_prefix('@')?).next()).any(|used| used == name)
 }
 
-/// Whether a Python file defines this name, or imports it from another library.
+/// Whether a Python file defines this name, or may import it from another library.
 fn has_own(source: &str, name: &str) -> bool {
     let mut is_import = false;
     source.lines().any(|line| {
         let code = line.split('#').next().unwrap_or_default();
-        let subject = identifiers(code).nth(1);
-        // An indented line continues an import's list of names.
-        if !line.starts_with([' ', '\t']) {
-            let is_from = code.starts_with("from ") && identifiers(code).nth(2) == Some("import");
-            is_import = is_from && subject != Some("faultline");
-        }
-        is_import && identifiers(code).any(|word| word == name) || code.starts_with("def ") && subject == Some(name)
+        let words: Vec<&str> = identifiers(code).collect();
+        is_import = match words[..] {
+            ["from", library, "import", ..] => library != "faultline",
+            // An indented line continues an import's list of names.
+            _ => is_import && line.starts_with([' ', '\t']),
+        };
+
+        let is_imported = is_import && (words.contains(&name) || code.trim_end().ends_with('*'));
+        let is_defined = (code.starts_with("def ") || code.starts_with("class ")) && words.get(1) == Some(&name);
+        let is_assigned = code.split_once('=').is_some_and(|(target, _)| target.trim_end() == name);
+        is_imported || is_defined || is_assigned
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ordinary_python_may_have_a_decorator_with_the_name_of_a_property() {
+        for (source, expected) in [
+            ("from myhdl import *", true),
+            ("try:\n    from retries import always", true),
+            ("always = retries.forever()", true),
+            ("class always: pass", true),
+            ("from faultline import *", false),
+            ("from enum import Enum\n@always", false),
+        ] {
+            assert_eq!(has_own(source, "always"), expected, "{source}");
+        }
+    }
 }

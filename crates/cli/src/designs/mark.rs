@@ -2,6 +2,7 @@
 
 const MARK: &str = "faultline";
 const PYTHON: [&str; 6] = ["python", "python3", "py", "py3", "ipython", "ipython3"];
+const SHELLS: [&str; 6] = ["bash", "console", "powershell", "sh", "shell", "zsh"];
 /// Attributes whose value is a list of further words.
 const LISTS: [&str; 3] = ["class", "classname", "tags"];
 /// Options of site generators that could be mistaken for the words of a title.
@@ -72,7 +73,7 @@ fn words(info: &str) -> Option<Vec<Word<'_>>> {
     let mut is_query = false;
     let mut letters = info.char_indices();
     while let Some((at, letter)) = letters.next() {
-        let starts_value = at == start || info[..at].ends_with('=');
+        let starts_value = at == start || info[..at].ends_with(['=', ':']);
         match (letter, closers.last()) {
             ('\\', Some(_)) => _ = letters.next(),
             (_, Some(closer)) if letter == *closer => _ = closers.pop(),
@@ -121,12 +122,14 @@ pub(super) fn is_language(name: &str) -> bool {
 
 /// Whether the next word continues a title without quotes, which Hexo allows. One word in lower case may be an option.
 fn ends_in_title(words: &[Word]) -> bool {
-    match words {
-        [.., before, last] if last.is_prose() => {
-            before.is_prose() || !last.text.bytes().all(|byte| byte.is_ascii_lowercase())
-        }
-        _ => false,
-    }
+    let mut prose = words.iter().rev().take_while(|word| !word.is_mark()).filter(|word| word.is_prose());
+    let last = prose.next();
+    prose.next().is_some() || last.is_some_and(|word| !word.text.bytes().all(|byte| byte.is_ascii_lowercase()))
+}
+
+/// Such as `bash Install faultline`.
+fn is_titled_command(words: &[Word]) -> bool {
+    matches!(words, [language, rest @ ..] if SHELLS.contains(&language.name.as_str()) && rest.iter().any(Word::is_prose))
 }
 
 /// `None` if the block is not marked, and an error if its mark is unclear.
@@ -140,10 +143,15 @@ pub(super) fn read(info: &str) -> Option<Result<Mark, &'static str>> {
     let Some(words) = words(&info) else {
         return Some(Err("a quotation mark or a bracket on this fence is not closed; close it"));
     };
+    if is_titled_command(&words) {
+        return None;
+    }
     if words.iter().any(Word::is_mark) {
         return Some(mark_of(&words));
     }
-    let is_mistyped = words.iter().any(Word::is_python) && words.iter().any(Word::resembles_mark);
+
+    let is_joined = words.first().is_some_and(|first| first.name.contains("py") || first.name.contains("fails"));
+    let is_mistyped = (is_joined || words.iter().any(Word::is_python)) && words.iter().any(Word::resembles_mark);
     is_mistyped.then_some(Err("`faultline` must be a word of its own; write `python faultline`"))
 }
 
@@ -190,6 +198,7 @@ mod tests {
             r#"python faultline title="why it fails today""#,
             r#"python title="a \" fails \" b" faultline"#,
             "python faultline title='a fails b' \"c fails d\" title={`e fails f`} “g fails h” title=fails",
+            r#"python faultline title:"why it fails today""#,
             "python faultline Why It Fails",
         ] {
             assert_eq!(read(info), Some(Ok(Mark::default())), "{info}");
@@ -213,7 +222,13 @@ mod tests {
 
     #[test]
     fn a_title_is_no_mark() {
-        for info in ["py title=\"a faultline b\"", "py [faultline]", "py title=faultline", "py:faultline.py"] {
+        for info in [
+            "py title=\"a faultline b\"",
+            "py [faultline]",
+            "py title=faultline",
+            "py:faultline.py",
+            "bash Install faultline",
+        ] {
             assert_eq!(read(info), None, "{info}");
         }
     }
@@ -222,12 +237,19 @@ mod tests {
     fn an_unclear_mark_is_an_error() {
         for (info, why) in [
             ("pyhton faultline", "is not Python"),
+            ("sh faultline", "is not Python"),
+            ("faultline-python", "a word of its own"),
+            ("faultline:fails", "a word of its own"),
+            ("python，faultline", "a word of its own"),
             ("python-faultline", "a word of its own"),
             ("python faultline:fails", "a word of its own"),
             ("{.python.faultline}", "a word of its own"),
             ("python title=\"a faultline", "is not closed"),
             ("python faultline ?a=1", "no spaces"),
             ("python faultline why it fails today", "part of a title"),
+            ("python faultline Why read-repair fails", "part of a title"),
+            ("python faultline why the copy fails", "part of a title"),
+            ("python faultline Example 2: fails", "part of a title"),
             ("python faultline Retry fails", "part of a title"),
             ("python faultline title=it fails", "part of a title"),
         ] {
