@@ -75,7 +75,7 @@ fn a_violation_with_three_faults_is_beyond_the_assumptions() {
 fn a_proof_states_its_bound_on_crashes() {
     let verdicts = verdicts_of(&rewritten(STARTS, "<= 3", ">= 0"), "", STEPS);
     let detail = &verdicts.rows[0].detail.en;
-    assert!(detail.starts_with("verified for any number of faults (except for over 9 crashes)"), "{detail}");
+    assert!(detail.starts_with("verified for any number of faults (except for over 2 crashes)"), "{detail}");
 }
 
 #[test]

@@ -58,8 +58,8 @@ fn a_pass_explains_only_the_words_that_it_uses() {
     let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&exercise.solution) else { panic!("no pass") };
     assert!(matches!(&scope[..], [_, verified] if verified.en.contains("is a proof")), "{scope:?}");
 
-    // The timed model checker proves nothing about a design that reads a clock.
-    let answer = exercise.solution.replace("redis.delete_if", "print(now())\n        redis.delete_if");
+    // The timed model checker proves nothing about a design that reads a TTL.
+    let answer = exercise.solution.replace("redis.delete_if", "redis.pttl(\"lock\")\n        redis.delete_if");
     let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&answer) else { panic!("no pass") };
     let [assumed, sampled, partitions] = &scope[..] else { panic!("{scope:?}") };
     // This Redis has no replica to fail over to.

@@ -23,8 +23,8 @@ pub const LATER: usize = 1;
 const LANGUAGE: usize = 2;
 const FIXED_CHUNKS: [&str; 3] = ["linked", "later", "language"];
 
-/// The only crate that calls the compiler and the VM.
-const PROGRAM_CRATE: &str = "faultline_program";
+/// The compiler and the VM, and the crates that run them.
+const PROGRAM_CRATES: [&str; 3] = ["faultline_lang", "faultline_program", "faultline_abstraction"];
 
 /// A shared chunk with fewer instructions is not worth a request, nor its entry in every page.
 const SHARED_INSTRUCTIONS_MIN: u64 = 4_000;
@@ -205,7 +205,7 @@ impl Users {
             features: features.into_iter().map(feature_needs).collect(),
             every_protocol,
             protocols: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
-            without_programs: graph.main_module(|name| names::is_in(name, PROGRAM_CRATE)),
+            without_programs: graph.main_module(|name| PROGRAM_CRATES.iter().any(|it| names::is_in(name, it))),
         }
     }
 
