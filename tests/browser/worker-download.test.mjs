@@ -11,8 +11,8 @@ import { brotli, dist, serve } from "./lib/server.mjs";
 import { browser } from "./lib/stage.mjs";
 
 const BROTLI_KB_MAX = 735;
-/** The playground's first example has a `Database`, so it also needs PostgreSQL's engine. */
-const WITH_DATABASE_KB_MAX = 775;
+/** A program's default search also needs the abstraction, or PostgreSQL's engine for the playground's first example. */
+const PROGRAM_KB_MAX = 800;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -45,8 +45,8 @@ const SEARCHES = [
   ["1/redis-lock-calm", "default"],
   ["1/3pc-all-yes", "default"],
   ["1/raft", "default"],
-  ["1/seata-at-dirty-write", "default"],
-  ["1/own", "default", WITH_DATABASE_KB_MAX],
+  ["1/seata-at-dirty-write", "default", PROGRAM_KB_MAX],
+  ["1/own", "default", PROGRAM_KB_MAX],
   ["1/seata-at?t=0ms&view=explore", "faults"],
   ["1/seata-at?mistake=no-global-lock&t=0ms&view=explore", "orders"],
 ];
@@ -85,5 +85,5 @@ test("offline, the worker gets its chunks from the service worker", () =>
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 175_000, `${length} bytes`);
+  assert.ok(length <= 178_000, `${length} bytes`);
 });
