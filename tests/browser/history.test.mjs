@@ -68,7 +68,7 @@ test("on a phone the search leads there, and another first value is offered and 
   await says(page, /^满足线性一致/);
   await page.locator(".judged-history select").selectOption("✓ 8");
   await page.locator(".told-first", { hasText: "key 8" }).waitFor();
-  await page.getByLabel("初始值").tap();
+  await page.getByLabel("初始值", { exact: true }).tap();
   await page.keyboard.type("5\n");
   await says(page, "不满足线性一致");
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "it scrolls sideways");

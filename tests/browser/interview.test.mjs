@@ -71,7 +71,7 @@ test("a deck keeps its card while the reader watches the run", async () => {
       const card = page.locator("article:visible");
       const left = await card.innerText();
       await card.getByRole("link").tap();
-      await page.waitForURL(/#1\//);
+      await page.locator("#flow").waitFor();
       await page.goBack();
       await page.locator("#position", { hasText: /^3 \// }).waitFor();
       assert.equal(await card.innerText(), left);
