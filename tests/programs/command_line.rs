@@ -142,7 +142,7 @@ fn first_drafts_that_are_pasted_or_do_arithmetic_with_the_clock_get_their_verdic
 #[test]
 fn require_proof_fails_a_design_that_is_only_sampled() {
     let code = |file: &str, command: &str| run(file, design(file).as_bytes(), command).0;
-    let sampled = "explore FILE?assume.faults=1 --steps 40000";
+    let sampled = "explore FILE?compares=on&assume.faults=1 --steps 40000";
     assert_eq!(code("clock-poller.py", &format!("{sampled} --require-complete")), 0);
     assert_eq!(code("clock-poller.py", &format!("{sampled} --require-proof")), 3);
     assert_eq!(code("identical-events.py", "explore FILE --steps 40000 --require-proof"), 0);

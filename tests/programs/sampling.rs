@@ -52,7 +52,10 @@ fn a_longer_search_tries_more_runs_although_its_plan_has_finished() {
         search.run();
         search.report()
     };
-    let request = Request { steps_max: 40_000, ..Request::of(&link_of(&design("clock-poller.py"), "assume.faults=1")) };
+    let request = Request {
+        steps_max: 40_000,
+        ..Request::of(&link_of(&design("clock-poller.py"), "compares=on&assume.faults=1"))
+    };
     let first = report(&request);
     assert!(first.is_complete() && first.can_go_further, "{}", first.summary);
     assert!(report(&request.longer()).runs > first.runs);
