@@ -100,7 +100,8 @@ impl AnyFaults {
     fn replay(&mut self, setup: &Setup, scope: Scope, findings: &mut Findings, suspect: &Suspect) {
         let violated = setup.properties.iter().enumerate().filter(|(_, it)| suspect.properties & bit(setup, it) != 0);
         for (index, property) in violated {
-            if !findings.replay(setup, scope, index, &suspect.faults, suspect.end) {
+            let is_open = findings.0[index].counterexample.is_none();
+            if is_open && !findings.replay(setup, scope, index, &suspect.faults, suspect.end) {
                 self.reason.get_or_insert_with(|| unconfirmed(property, suspect));
             }
         }
