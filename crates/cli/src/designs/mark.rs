@@ -120,11 +120,9 @@ pub(super) fn is_language(name: &str) -> bool {
     word.is_python() || word.is_mark()
 }
 
-/// Whether the next word continues a title without quotes, which Hexo allows. One word in lower case may be an option.
+/// Whether the next word continues a title without quotes, which Hexo allows.
 fn ends_in_title(words: &[Word]) -> bool {
-    let mut prose = words.iter().rev().take_while(|word| !word.is_mark()).filter(|word| word.is_prose());
-    let last = prose.next();
-    prose.next().is_some() || last.is_some_and(|word| !word.text.bytes().all(|byte| byte.is_ascii_lowercase()))
+    words.iter().rev().take_while(|word| !word.is_mark()).any(Word::is_prose)
 }
 
 /// Such as `bash Install faultline`.
@@ -209,7 +207,7 @@ mod tests {
     fn a_mark_carries_a_query_and_the_expected_violation() {
         for (info, query, property) in [
             ("py faultline?a=1,2&amp;b=3 fails", "a=1,2&b=3", None),
-            ("python faultline showLineNumbers copy other fails", "", None),
+            ("python faultline showLineNumbers copy fails", "", None),
             ("Python{2} fails=no_loss faultline", "", Some("no-loss")),
             ("{ .python .faultline .fails }", "", None),
             ("python {faultline=true fails=true}", "", None),
@@ -250,6 +248,7 @@ mod tests {
             ("python faultline Why read-repair fails", "part of a title"),
             ("python faultline why the copy fails", "part of a title"),
             ("python faultline Example 2: fails", "part of a title"),
+            ("python faultline retry fails", "part of a title"),
             ("python faultline Retry fails", "part of a title"),
             ("python faultline title=it fails", "part of a title"),
         ] {
