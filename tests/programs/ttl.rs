@@ -134,7 +134,36 @@ def is_gone():
     return not (client.is_overdue and 'k' in redis.data)
 ";
     assert_verdict(source, Verdict::Violated);
-    assert_verdict(&rewritten(source, "Redis()", "Redis(persist=True)"), Verdict::Verified);
+    assert_ne!(verified_faults(&rewritten(source, "Redis()", "Redis(persist=True)"), ""), Some(1));
+}
+
+#[test]
+fn a_pause_after_a_sweep_delays_the_next_one() {
+    let source = "
+class Client(Node):
+    is_answered = False
+    is_overdue = False
+    def main(self):
+        redis.set('k', 1, px=seconds(10))
+        redis.set('other', 1, px=seconds(2))
+        sleep(seconds(3))
+        self.ask(wait=False)
+        sleep(seconds(3))
+        if not self.is_answered:
+            sleep(ms(300))
+            if self.is_answered:
+                sleep(seconds(6))
+                self.is_overdue = True
+    def ask(self):
+        redis.get('x', timeout=seconds(20))
+        self.is_answered = True
+client, redis = Client(), Redis(persist=True)
+assume(faults=1, reliable=[client], clocks='synchronized')
+@always
+def is_gone():
+    return not (client.is_overdue and 'k' in redis.data)
+";
+    assert_ne!(verified_faults(source, ""), Some(1));
 }
 
 #[test]
@@ -157,6 +186,45 @@ def done():
 ";
     assert_verdict(source, Verdict::Verified);
     assert_verdict(&rewritten(source, ", px=seconds(10)", ""), Verdict::Violated);
+}
+
+#[test]
+fn a_pause_after_the_last_send_delays_a_timer() {
+    let source = "
+class Holder(Node):
+    is_holding = False
+    def main(self):
+        if not peer.admit():
+            return
+        self.is_holding = True
+        peer.begin(wait=False)
+        sleep(seconds(10))
+        self.is_holding = False
+    def ask(self):
+        return self.is_holding
+class Peer(Node):
+    is_early = True
+    is_stale = False
+    def main(self):
+        sleep(seconds(1))
+        self.is_early = False
+    def admit(self):
+        return self.is_early
+    def begin(self):
+        if self.is_early:
+            sleep(seconds(12))
+            if holder.ask():
+                sleep(ms(2400))
+                if holder.ask():
+                    sleep(ms(300))
+                    self.is_stale = not holder.ask()
+holder, peer = Holder(), Peer()
+assume(faults=1, reliable=[peer], clocks='synchronized')
+@always
+def released():
+    return not peer.is_stale
+";
+    assert_ne!(verified_faults(source, ""), Some(1));
 }
 
 #[test]

@@ -195,15 +195,9 @@ impl<'a> Change<'a> {
         }
         seen.burst = seen.burst.max(ended);
 
-        // Without a disk, Redis sets its timer after it has responded.
         let next = tables.local(reaction.next);
         if next.local.ttls.unwrap_or(0) == 0 {
             state.sweeping_late &= !(1 << node.0);
-        } else if reaction.interrupted.is_some()
-            && next.visibility != Visibility::Nothing
-            && !next.local.node.has_disk()
-        {
-            state.sweeping_late |= 1 << node.0;
         }
 
         let abandoned = reaction.abandoned;
@@ -282,6 +276,11 @@ impl<'a> Change<'a> {
             Injection::Crash(node) => self.crash(node, None)?,
             Injection::PowerLoss(node, kept) => self.crash(node, Some(kept))?,
             Injection::Pause(node) => {
+                // It may have begun after Redis's latest handler read the clock, and before that set the sweep's timer.
+                let entry = self.model.tables.local(self.state.locals[node.index()]);
+                if entry.local.ttls.unwrap_or(0) != 0 && entry.visibility != Visibility::Nothing {
+                    self.state.sweeping_late |= 1 << node.0;
+                }
                 self.hold(Hold::Paused(node), self.model.space.faults.assumptions.pause_max);
                 self.show(node, StepKind::Strike(0), None);
             }

@@ -241,9 +241,12 @@ impl Turn {
     }
 
     /// Applies the queued effects, and stops before the send or write that follows this many. Returns that one.
+    /// After the last of them, it stops before a timer is set.
     pub fn perform(&mut self, mut effects_max: usize) -> Option<Effect> {
         while let Some(effect) = self.local.pending.pop_front() {
-            if matches!(effect, Effect::Send { .. } | Effect::Write { .. }) {
+            let is_counted = |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::Write { .. });
+            let is_trailing = matches!(effect, Effect::Set { .. }) && !self.local.pending.iter().any(is_counted);
+            if is_counted(&effect) || is_trailing {
                 if effects_max == 0 {
                     self.local.pending.push_front(effect.clone());
                     return Some(effect);

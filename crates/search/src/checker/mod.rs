@@ -349,9 +349,12 @@ impl Checker {
 
         let mut is_stale = false;
         if state.monitors.has_findings {
-            // Nothing replays a state that is reached, and no single jump may lead to this one.
-            let has_jumped = state.drifting & self.model.space.jumping != 0;
-            if has_jumped && state.monitors.watch.reached().any(|index| self.open[index]) && self.give_up_deadlines() {
+            // Nothing replays a state that is reached, and no single jump or pause may lead to this one.
+            let is_approximate = state.drifting & self.model.space.jumping != 0 || state.sweeping_late != 0;
+            if is_approximate
+                && state.monitors.watch.reached().any(|index| self.open[index])
+                && self.give_up_deadlines()
+            {
                 return true;
             }
             for index in state.monitors.watch.reached() {

@@ -8,6 +8,7 @@ use super::model::{Model, Ordinals};
 use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::state::State;
 use super::steering::steered;
+use super::tables::Output;
 use super::timing::Key;
 use super::ttl;
 use crate::counterexample::{Found, Trial};
@@ -162,8 +163,8 @@ struct ScriptWriter<'a> {
     holds: Vec<(Hold, usize)>,
     /// The same for the duplicates that arrive in the instant of their original.
     copies: Vec<(MessageName, usize)>,
-    /// The effect before which the latest action was interrupted.
-    interrupted: Option<Anchor>,
+    /// Where the latest action was interrupted.
+    interrupted: Option<InjectionPoint>,
 }
 
 impl<'a> ScriptWriter<'a> {
@@ -242,7 +243,22 @@ impl<'a> ScriptWriter<'a> {
             let reaction = self.model.tables.reaction(reaction);
             self.script.cues.extend((0..reaction.syncs).map(|_| Cue::Event(Scheduled::Syncs(node))));
             let effect = reaction.interrupted.as_ref().zip(self.model.ordinals.as_mut());
-            self.interrupted = effect.and_then(|(effect, ordinals)| anchor(node, effect, ordinals));
+            self.interrupted = effect.and_then(|(effect, ordinals)| {
+                if let Some(anchor) = anchor(node, effect, ordinals) {
+                    return Some(InjectionPoint::Before(anchor));
+                }
+
+                // Setting a timer has no name, but the send before it has.
+                let sent = |it: &Output| if let Output::Send(message) = it { Some(*message) } else { None };
+                let last = self.model.tables.message(reaction.outputs.iter().rev().find_map(sent)?);
+                Some(InjectionPoint::After(Anchor::Sends(MessageName {
+                    from: node,
+                    to: last.to,
+                    kind: last.payload.kind(),
+                    subject: last.payload.subject(),
+                    ordinal: u32::from(*ordinals.count(node, Some(last.to), &*last.payload)),
+                })))
+            });
         }
 
         // A new connection timeout means that a message has run into a partition.
@@ -297,7 +313,7 @@ impl<'a> ScriptWriter<'a> {
             }
             Move::Inject(injection) => {
                 let fault = injection.fault(space, name);
-                let anchored = self.interrupted.and_then(|anchor| fault.at_point(InjectionPoint::Before(anchor)));
+                let anchored = self.interrupted.and_then(|point| fault.at_point(point));
                 if anchored.is_none() && fault.injection_point().is_some() && !matches!(injection, Injection::Drift(_))
                 {
                     cues.push(Cue::Begin(faults.len(), Span::ZERO));

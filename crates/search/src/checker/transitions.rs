@@ -14,7 +14,7 @@ use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::reduction::{Isolated, isolated_nodes};
 use super::space::{Time, contains};
 use super::state::{Actions, State};
-use super::tables::ReactionId;
+use super::tables::{Output, ReactionId};
 use super::zone::NOW;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Span;
@@ -238,6 +238,15 @@ impl Expansion<'_> {
             let partly = partly(effects);
             self.inject(&partly, Injection::Pause(node), &[]);
             self.crash_after(&partly, node);
+        }
+
+        // A pause after the last send delays the timers that follow it, but not the message.
+        let reaction = self.model.tables.reaction(reaction);
+        let mut trailing =
+            reaction.outputs.iter().rev().take_while(|it| !matches!(it, Output::Send(_) | Output::Write(_)));
+        let effects = reaction.effects;
+        if effects > 0 && trailing.any(|it| matches!(it, Output::Set(..))) {
+            self.inject(&partly(effects), Injection::Pause(node), &[]);
         }
     }
 
