@@ -1,7 +1,7 @@
 //! The grader against answers whose grades are known from reading them.
 
 use crate::puzzle::Attempt;
-use crate::{Exercise, Grade, Grader, TRACKS, listed};
+use crate::{Exercise, Grade, Grader, Listed, TRACKS, listed};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_search::default_search::{Options, Request, Search};
@@ -195,69 +195,52 @@ fn a_puzzle_is_not_solved_by_a_fault_that_its_design_excludes_and_needless_fault
     assert_eq!(attempt("pause=api@50s+1s").headline.en, "Solved with 2 faults. It can be done with 1");
 }
 
+/// Grades the solutions, starters and other answers that are selected by their expected grade.
+fn assert_grades<'a>(exercises: impl Iterator<Item = &'a Listed>, is_selected: fn(&str) -> bool) {
+    let mut wrong = Vec::new();
+    for listed in exercises {
+        let exercise = listed.exercise();
+        let grader = grader(listed.exercise());
+        let path = format!("{}/answers/{}.py", env!("CARGO_MANIFEST_DIR"), listed.id);
+        let file = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+        let others: Vec<(&str, &str)> = file.split(MARK).filter_map(|part| part.split_once('\n')).collect();
+        assert!(others.iter().any(|(expected, _)| *expected == "pass"), "{path} has no correct answer");
+
+        let answers = [("pass", &*exercise.solution), ("a failure", &exercise.starter)].into_iter().chain(others);
+        for (expected, answer) in answers.filter(|(expected, _)| is_selected(expected)) {
+            let grade = grader.grade(answer);
+            let actual = outcome(&grade);
+            if actual != expected && !(expected == "a failure" && matches!(grade, Grade::Failed(_))) {
+                wrong.push(format!("{}: expected {expected}, but {actual} {}\n{answer}", listed.id, grade.summary()));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
 mod slow {
     use super::*;
 
-    /// Each exercise's solution, its starter, and its other answers.
-    fn assert_grades(track: usize) {
-        let mut wrong = Vec::new();
-        for listed in TRACKS[track].exercises {
-            let exercise = listed.exercise();
-            let grader = grader(listed.exercise());
-            let path = format!("{}/answers/{}.py", env!("CARGO_MANIFEST_DIR"), listed.id);
-            let file = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-            let others: Vec<(&str, &str)> = file.split(MARK).filter_map(|part| part.split_once('\n')).collect();
-            assert!(others.iter().any(|(expected, _)| *expected == "pass"), "{path} has no correct answer");
-            for (expected, answer) in
-                [("pass", &*exercise.solution), ("a failure", &exercise.starter)].into_iter().chain(others)
-            {
-                let grade = grader.grade(answer);
-                if outcome(&grade) != expected && !(expected == "a failure" && matches!(grade, Grade::Failed(_))) {
-                    wrong.push(format!(
-                        "{}: expected {expected}, but {} {}\n{answer}",
-                        listed.id,
-                        outcome(&grade),
-                        grade.summary()
-                    ));
-                }
-            }
-        }
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    #[test]
+    #[ignore = "slow"]
+    fn every_wrong_answer_gets_its_grade() {
+        assert_grades(TRACKS.iter().flat_map(|track| track.exercises), |expected| expected != "pass");
     }
 
     #[test]
     #[ignore = "slow"]
-    fn answers_about_retries_get_their_grades() {
-        assert_grades(0);
+    fn the_correct_answers_to_the_first_exercise_of_each_track_pass() {
+        assert_grades(TRACKS.iter().map(|track| &track.exercises[0]), |expected| expected == "pass");
     }
+}
+
+/// A correct answer takes the whole search, for every workload.
+mod release {
+    use super::*;
 
     #[test]
-    #[ignore = "slow"]
-    fn answers_about_databases_get_their_grades() {
-        assert_grades(1);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn answers_about_locks_get_their_grades() {
-        assert_grades(2);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn answers_about_queues_get_their_grades() {
-        assert_grades(3);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn answers_about_caches_get_their_grades() {
-        assert_grades(4);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn answers_about_replication_get_their_grades() {
-        assert_grades(5);
+    #[ignore = "release"]
+    fn the_correct_answers_to_the_later_exercises_pass() {
+        assert_grades(TRACKS.iter().flat_map(|track| &track.exercises[1..]), |expected| expected == "pass");
     }
 }
