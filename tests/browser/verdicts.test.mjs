@@ -19,7 +19,7 @@ test("a fixed design is verified, as on the command line", async () => {
     assert.match(await concluded(page), /^Verified /);
     assert.deepEqual(await verdicts(page), ["verified", "verified", "verified"]);
     assert.deepEqual(await page.locator(".verdict-table td").allInnerTexts(), native.verdicts.map(({ detail }) => detail.en));
-    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes up to 2 faults/);
+    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes any number of faults/);
     assert.equal(await page.locator("#search-longer").count(), 0);
   });
 });

@@ -47,18 +47,21 @@ fn prover(scenario: &Scenario, properties: u32, work: u64, without: Option<Reduc
     Prover::new(without.into_iter().fold(design.expect("a program"), Design::without), properties, Budget::of(work))
 }
 
-/// The first pass that finishes, and the views so far. It checks nothing, so it also covers a broken design.
+/// The first pass with duplicates that finishes, or else the narrow one, and the views so far. It checks nothing, so it also covers a broken design.
 fn explored(scenario: &Scenario, work: u64, without: Option<Reduction>) -> (Option<Proof>, BTreeSet<View>) {
     let mut prover = prover(scenario, 0, work, without);
-    while !prover.is_done() && prover.proof().is_none() {
+    while !prover.is_done() && prover.proof().is_none_or(|proof| proof.is_narrow) {
         prover.advance();
     }
+    (prover.proof().cloned(), views_of(scenario, &prover))
+}
 
+fn views_of(scenario: &Scenario, prover: &Prover) -> BTreeSet<View> {
     let topology = scenario.protocol.topology(&scenario.values);
     let system = ProgramNode::of(&*topology.nodes[0].node).expect("a program").system();
     let mut views = BTreeSet::new();
     prover.visit_views(&mut |nodes| views.extend([View::of(system, nodes)]));
-    (prover.proof().cloned(), views)
+    views
 }
 
 /// Follows sampled runs with up to six faults, for as long as they are within the proof's bounds.
@@ -74,7 +77,7 @@ fn assert_reaches_the_samples(
         Request { properties: vec![program::NO_ERRORS.to_owned()], ..Request::of(&Link::of(scenario.clone())) };
     let mut sampler = Search::new(&request, KNOWN).expect("a search");
     let topology = scenario.protocol.topology(&scenario.values);
-    let bounds = proof.filter(|proof| !proof.exceptions.is_empty()).map(|proof| &proof.bounds);
+    let bounds = proof.filter(|proof| !proof.conditions.is_empty()).map(|proof| &proof.bounds);
 
     for _ in 0..runs {
         let faults = sampler.next_sample();
@@ -104,12 +107,13 @@ fn assert_is_sound(name: &str, link: &Link, work: u64, runs: u32) -> bool {
 
 /// Returns the reductions that save states.
 fn assert_reductions_are_exact(name: &str, link: &Link, work: u64) -> Vec<Reduction> {
+    let is_comparable = |proof: &Proof| !proof.bounds.limits_workload && !proof.is_narrow;
     let (reduced, expected) = explored(&link.scenario, work, None);
-    let Some(reduced) = reduced.filter(|proof| !proof.bounds.limits_workload) else { return Vec::new() };
+    let Some(reduced) = reduced.filter(is_comparable) else { return Vec::new() };
     let saves = |reduction: &Reduction| {
         let (proof, views) = explored(&link.scenario, 4 * work, Some(*reduction));
         // Some designs have no end of states without it.
-        let Some(proof) = proof.filter(|proof| !proof.bounds.limits_workload) else {
+        let Some(proof) = proof.filter(is_comparable) else {
             assert!(views.is_subset(&expected), "{name} has more views without {reduction:?}");
             return true;
         };
@@ -145,13 +149,31 @@ fn it_reaches_the_sampled_states_of_each_part_of_the_semantics() {
     }
 }
 
+#[test]
+fn a_narrow_proof_reaches_the_sampled_states_within_its_bounds() {
+    let mut narrow = 0;
+    for source in cases() {
+        let scenario = link_of(&source, "").scenario;
+        let mut prover = prover(&scenario, 0, 300_000, None);
+        while !prover.is_done() && prover.proof().is_none() {
+            prover.advance();
+        }
+
+        if let Some(proof) = prover.proof().filter(|proof| proof.is_narrow) {
+            assert_reaches_the_samples(&source, &scenario, Some(proof), &views_of(&scenario, &prover), 200);
+            narrow += 1;
+        }
+    }
+    assert!(narrow >= 2);
+}
+
 /// Whether the abstraction alone proves the first property.
 fn proves(source: &str, work: u64) -> bool {
     let mut prover = prover(&link_of(source, "").scenario, 1, work, None);
     while !prover.is_done() {
         prover.advance();
     }
-    prover.proof().is_some_and(|proof| proof.properties != 0)
+    prover.proof().is_some_and(|proof| proof.properties != 0 && !proof.is_narrow)
 }
 
 #[test]

@@ -78,7 +78,7 @@ fn a_violation_with_three_faults_is_beyond_the_assumptions() {
 fn a_proof_states_its_bound_on_crashes() {
     let verdicts = verdicts_of(&rewritten(STARTS, "<= 3", ">= 0"), "", STEPS);
     let detail = &verdicts.rows[0].detail.en;
-    assert!(detail.starts_with("verified for any number of faults (except for over 2 crashes)"), "{detail}");
+    assert!(detail.starts_with("verified for any number of faults (with at most 9 crashes among them)"), "{detail}");
 }
 
 #[test]
@@ -99,4 +99,43 @@ def exclusive():
 ";
     assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Verified);
     assert!(reason(source).contains("may rely on timing, such as that of line 4"));
+}
+
+#[test]
+fn the_assumed_number_of_faults_is_stated_only_where_a_verdict_needs_it() {
+    let assumptions = |source: &str| verdicts_of(source, "", STEPS).assumptions.expect("a sentence").en;
+    assert!(assumptions(&rewritten(COUNTER, "+= 1", "= 1")).starts_with("Assumes any number of faults; crashed"));
+    assert!(assumptions(STARTS).starts_with("Assumes up to 2 faults; crashed"));
+}
+
+const OVERLAP: &str = "\
+class Client(Node):
+    def main(self):
+        server.pay()
+class Server(Node):
+    charges = 0
+    def pay(self):
+        if self.charges == 0:
+            sleep(seconds(1))
+            self.charges += 1
+client, server = Client(), Server()
+@always
+def once():
+    return server.charges <= 1
+";
+
+#[test]
+fn a_bug_that_needs_overlapping_duplicates_withdraws_the_narrow_proof() {
+    assert_eq!(headline(&verdicts_of(OVERLAP, "", STEPS)), Verdict::Violated);
+
+    let without_faults = verdicts_of(OVERLAP, "assume.faults=0", STEPS);
+    assert!(headline(&without_faults) == Verdict::Verified && !without_faults.rows[0].any_faults);
+}
+
+#[test]
+fn a_running_search_names_its_proof() {
+    let mut search = Search::new(&Request::of(&link_of(source_of("commit.py"), "")), KNOWN).expect("a search");
+    while !search.report().summary.en.contains("“No two shards decide differently” is verified for any number") {
+        assert!(!search.advance(20_000));
+    }
 }

@@ -27,11 +27,20 @@ pub(crate) enum Resource {
     RetryingNodes,
 }
 
+impl Resource {
+    /// Whether a retry or a duplicate that overlaps its original needs more of it.
+    pub fn counts_duplicates(self) -> bool {
+        matches!(self, Resource::Tasks(_) | Resource::Messages(_))
+    }
+}
+
 /// Each bound is a margin above what the run without faults needs.
 #[derive(Clone)]
 pub struct Bounds {
     usual: Vec<(Resource, u32)>,
     pub(crate) margin: u32,
+    /// Whether tasks and a queue's messages have the margin too.
+    pub(crate) allows_duplicates: bool,
     /// Whether only one node at a time may use the margin.
     pub(crate) is_exclusive: bool,
     /// Whether restarts and actions are bounded too. That is needed if each of them creates new data.
@@ -54,7 +63,7 @@ impl Bounds {
         let mut usual = meter.peaks;
         usual.push((Resource::Crashes, faults.saturating_sub(1).into()));
         usual.push((Resource::Actions, free_actions.saturating_sub(1).into()));
-        Bounds { usual, margin: 1, is_exclusive: true, limits_workload: false }
+        Bounds { usual, margin: 1, allows_duplicates: false, is_exclusive: true, limits_workload: false }
     }
 
     /// Whether a run is within the bounds now.
@@ -62,16 +71,26 @@ impl Bounds {
         let margins = meter.current.iter().map(|(node, resource, amount)| (node, self.margin_for(*resource, *amount)));
         let retrying = margins.fold(0, |nodes, (node, margin)| nodes | u16::from(margin > 0) << node);
         let totals = meter.workload.iter().filter(|_| self.limits_workload);
-        self.allow_retrying(retrying)
-            && meter.peaks.iter().chain(totals).all(|(it, amount)| self.margin_for(*it, *amount) <= self.margin)
+        self.allow_retrying(retrying) && meter.peaks.iter().chain(totals).all(|(it, amount)| *amount <= self.most(*it))
     }
 
     pub(crate) fn allow_retrying(&self, nodes: u16) -> bool {
         !self.is_exclusive || nodes.count_ones() <= 1
     }
 
+    /// Whether they have cut off a run as soon as a retry or a duplicate overlapped its original.
+    pub(crate) fn exclude_duplicates(&self, exceeded: &[Resource]) -> bool {
+        !self.allows_duplicates && exceeded.iter().any(|resource| resource.counts_duplicates())
+    }
+
     /// Moves on to the next wider bounds. Returns false if there are none.
     pub(crate) fn widen(&mut self, exceeded: &[Resource]) -> bool {
+        let is_narrow = self.exclude_duplicates(exceeded);
+        self.allows_duplicates = true;
+        if is_narrow {
+            return true;
+        }
+
         self.is_exclusive = false;
         if !exceeded.contains(&Resource::RetryingNodes) {
             self.margin *= 2;
@@ -84,9 +103,10 @@ impl Bounds {
         amount.saturating_sub(self.usual(resource))
     }
 
-    /// The runs that exceed a bound, as a plural noun.
-    pub(crate) fn exception(&self, resource: Resource, system: &System) -> Text {
-        let most = self.usual(resource) + self.margin;
+    /// A bound, in words that follow "with".
+    pub(crate) fn stated(&self, resource: Resource, system: &System) -> Text {
+        let most = self.most(resource);
+        let s = if most == 1 { "" } else { "s" };
         let name = match resource {
             Resource::Tasks(method) => system.module.name(method),
             Resource::Messages(node) | Resource::Backlog(node) => &system.names[usize::from(node)],
@@ -94,18 +114,26 @@ impl Bounds {
         };
         match resource {
             Resource::Tasks(_) => {
-                say!("over {most} concurrent {name}() calls on a node", "单个节点上并发超过 {most} 个的 {name}() 调用")
+                say!(
+                    "at most {most} {name}() call{s} at a time on a node",
+                    "每个节点同时最多执行 {most} 个 {name}() 调用"
+                )
             }
-            Resource::Messages(_) => say!("over {most} messages in {name}", "{name} 中积压超过 {most} 条的消息"),
+            Resource::Messages(_) => say!("at most {most} message{s} in {name}", "{name} 中最多积压 {most} 条消息"),
             Resource::Backlog(_) => say!(
-                "over {most} requests queued on a connection to {name}",
-                "{name} 单个连接上积压超过 {most} 个的请求"
+                "at most {most} requests queued on a connection to {name}",
+                "{name} 的每个连接最多积压 {most} 个请求"
             ),
-            Resource::UniqueIds => say!("over {most} unique() calls", "超过 {most} 次的 unique() 调用"),
-            Resource::Crashes => say!("over {most} crashes", "超过 {most} 次的宕机"),
-            Resource::RetryingNodes => Text::new("backlogs of several nodes at once", "多个节点同时积压的情况"),
-            Resource::Actions => say!("over {most} actions", "超过 {most} 个的动作"),
+            Resource::UniqueIds => say!("at most {most} unique() calls", "unique() 最多调用 {most} 次"),
+            Resource::Crashes => say!("at most {most} crashes among them", "其中宕机最多 {most} 次"),
+            Resource::RetryingNodes => Text::new("a backlog at only one node at a time", "同时只有一个节点积压"),
+            Resource::Actions => say!("at most {most} actions", "动作最多 {most} 个"),
         }
+    }
+
+    fn most(&self, resource: Resource) -> u32 {
+        let has_margin = self.allows_duplicates || !resource.counts_duplicates();
+        self.usual(resource) + if has_margin { self.margin } else { 0 }
     }
 
     fn usual(&self, resource: Resource) -> u32 {

@@ -122,7 +122,7 @@ impl Growth {
 }
 
 /// The line at which an event resumes the program, or from which a component was called.
-fn line_of(locals: &Locals, (local, input): (LocalId, Input)) -> Option<u16> {
+pub fn line_of(locals: &Locals, (local, input): (LocalId, Input)) -> Option<u16> {
     locals.run(local, input).1.lines.first().copied().or(match input {
         Input::Deliver(message) => line_of_request(locals, message),
         _ => None,

@@ -13,8 +13,10 @@ use faultline_sim::time::Instant;
 use faultline_text::Text;
 use std::sync::{Arc, Mutex};
 
-/// Bounds are widened while one part in this many of the budget has not been used.
+/// A proof and the passes that widen its bounds get one part in this many of the budget.
 const REFINEMENT_SHARE: u64 = 8;
+/// Overlapping duplicates usually multiply a pass's work by more than this.
+const DUPLICATES_FACTOR: u64 = 8;
 /// After one part in this many of the budget, it looks for a field that keeps growing.
 const GROWTH_SHARE: u64 = 16;
 
@@ -22,6 +24,8 @@ pub struct Prover {
     pass: Pass,
     search: Option<Search<'static, Pass>>,
     budget: Budget,
+    /// The work that went into passes before the workload was limited.
+    discarded_work: u64,
     proof: Option<Proof>,
     obstacle: Option<Text>,
 }
@@ -41,7 +45,7 @@ impl Budget {
     }
 }
 
-/// Some invariants hold in every run, apart from the exceptions.
+/// Some invariants hold in every run within the bounds.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Proof {
@@ -51,8 +55,11 @@ pub struct Proof {
     pub transitions: u64,
     pub depth: u32,
     pub memory_bytes: u64,
-    /// The runs that exceed a bound, as plural nouns.
-    pub exceptions: Vec<Text>,
+    /// The bounds that have cut off a run, in words that follow "with".
+    pub conditions: Vec<Text>,
+    /// Whether it leaves out a retry or a duplicate that overlaps its original. A single fault can cause that, so a narrow
+    /// proof verifies nothing by itself.
+    pub is_narrow: bool,
     pub bounds: Bounds,
 }
 
@@ -66,13 +73,15 @@ pub struct Suspect {
     pub end: Instant,
     /// The line of the last wait or TTL that ran out.
     pub wait: Option<u16>,
+    /// The line at which its last event resumes the program, or else that of the node.
+    pub line: u16,
 }
 
 impl Prover {
     /// `properties` are invariants or `no-errors`, as in [`Proof`].
     pub fn new(design: Design, properties: u32, budget: Budget) -> Prover {
         let pass = Pass { space: Arc::new(Mutex::new(Space::new(design))), open: properties };
-        let mut prover = Prover { pass, search: None, budget, proof: None, obstacle: None };
+        let mut prover = Prover { pass, search: None, budget, discarded_work: 0, proof: None, obstacle: None };
         prover.begin();
         prover
     }
@@ -95,7 +104,7 @@ impl Prover {
         self.proof.as_ref()
     }
 
-    /// Why the invariants that no suspect violates have no proof. It continues a sentence after a colon.
+    /// Why the invariants that no suspect violates have no proof, or only a narrow one. It continues a sentence after a colon.
     pub fn obstacle(&self) -> Option<&Text> {
         self.obstacle.as_ref()
     }
@@ -122,10 +131,14 @@ impl Prover {
                 self.give_up(obstacle);
             }
             None if !has_more => return self.conclude(search),
-            None if is_at_checkpoint && self.proof.is_none() && self.has_growth() => self.limit_workload(),
+            None if is_at_checkpoint && !self.is_refining() && self.has_growth() => self.limit_workload(),
             None => self.search = Some(search),
         }
         None
+    }
+
+    fn is_refining(&self) -> bool {
+        self.proof.as_ref().is_some_and(|proof| !proof.is_narrow)
     }
 
     fn has_growth(&self) -> bool {
@@ -135,11 +148,12 @@ impl Prover {
     /// A counter may grow only with restarts or actions.
     fn limit_workload(&mut self) {
         self.pass.space().sites.locals.design.bounds.limits_workload = true;
+        self.discarded_work = self.work();
         self.begin();
     }
 
     fn pass_work_max(&self) -> u64 {
-        if self.proof.is_some() { self.budget.work / REFINEMENT_SHARE } else { self.budget.work }
+        if self.is_refining() { self.discarded_work + self.budget.work / REFINEMENT_SHARE } else { self.budget.work }
     }
 
     fn begin(&mut self) {
@@ -150,7 +164,7 @@ impl Prover {
     }
 
     fn give_up(&mut self, obstacle: Obstacle) {
-        if self.proof.is_none() {
+        if !self.is_refining() {
             self.obstacle = Some(obstacle.explained(&self.pass.space().sites.locals));
         }
     }
@@ -194,22 +208,28 @@ impl Prover {
 
         let mut space = self.pass.space();
         let Design { bounds, system, .. } = space.design();
-        let exceptions: Vec<Text> = space.exceeded.iter().map(|resource| bounds.exception(*resource, system)).collect();
+        let conditions = space.exceeded.iter().map(|resource| bounds.stated(*resource, system)).collect();
+        let is_narrow = bounds.exclude_duplicates(&space.exceeded);
         self.proof = Some(Proof {
             properties: self.pass.open,
             states: report.distinct,
             transitions: report.generated,
             depth: report.depth,
             memory_bytes: report.memory_bytes,
-            exceptions,
+            conditions,
+            is_narrow,
             bounds: bounds.clone(),
         });
         let Space { sites, exceeded, .. } = &mut *space;
         let can_widen = sites.locals.design.bounds.widen(exceeded);
         drop(space);
 
-        if can_widen && 2 * self.work() < self.pass_work_max() {
+        let factor = if is_narrow { DUPLICATES_FACTOR } else { 2 };
+        let estimate = self.discarded_work + factor * (self.work() - self.discarded_work);
+        if can_widen && estimate < self.pass_work_max() {
             self.begin();
+        } else {
+            self.give_up(Obstacle::Size);
         }
     }
 

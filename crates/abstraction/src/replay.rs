@@ -6,7 +6,7 @@
 use crate::clocks::is_deadline;
 use crate::local::{Input, Local, LocalId, Locals};
 use crate::message::{Calls, MessageId};
-use crate::obstacle::line_of_request;
+use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
 use faultline_lang::Timer;
@@ -60,14 +60,18 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
     let nodes = all.clone().map(node).collect();
 
     let mut schedule = Schedule { locals, nodes, flights: Vec::new(), faults: Vec::new(), wait: None, ttl: None };
+    let mut line = 1;
     for step in without_unused_answers(steps) {
+        let node = usize::from(step.node);
+        let resumed = line_of(schedule.locals, (schedule.nodes[node].local, step.input));
+        line = resumed.unwrap_or(schedule.locals.design.system.nodes[node].at.line);
         schedule.follow(step.node, step.input);
     }
 
     let end = schedule.latest();
     all.for_each(|node| schedule.hold_timers(node, end));
     schedule.hold_messages(end);
-    Suspect { properties, faults: schedule.faults, end, wait: schedule.wait }
+    Suspect { properties, faults: schedule.faults, end, wait: schedule.wait, line }
 }
 
 fn without_unused_answers(mut steps: Vec<Step>) -> Vec<Step> {

@@ -38,6 +38,8 @@ pub struct Site {
     pub callers: u16,
     /// The margin that it needs, and for what.
     pub excess: Option<(u32, Resource)>,
+    /// The tasks or messages of which it has more than without faults.
+    pub duplicates: Option<Resource>,
     /// One bit for each node that has more tasks or requests here than without faults.
     pub retrying: u16,
     pub moves: Option<Arc<[Move]>>,
@@ -115,10 +117,12 @@ impl Sites {
         let callers = awaited.fold(local.callers, |callers, request| callers | 1 << request.from);
 
         let mut excess = None;
+        let mut duplicates = None;
         let mut retrying = 0;
         let senders: SmallVec<[u8; 8]> = queued.iter().map(|id| messages[*id].from).collect();
         bounds::measure(&design.system, local.node, &local.process, &senders, &mut |owner, resource, amount| {
             let margin = design.bounds.margin_for(resource, amount);
+            duplicates = duplicates.or(Some(resource).filter(|it| margin > 0 && it.counts_duplicates()));
             retrying |= u16::from(margin > 0) << owner;
             excess = excess.filter(|(most, _)| *most >= margin).or(Some((margin, resource)));
         });
@@ -126,7 +130,17 @@ impl Sites {
         let unique_ids = local.process.unique_ids();
         self.table.add(
             encoding,
-            Site { contents, view: local.view, unique_ids, callers, excess, retrying, moves: None, answers: None },
+            Site {
+                contents,
+                view: local.view,
+                unique_ids,
+                callers,
+                excess,
+                duplicates,
+                retrying,
+                moves: None,
+                answers: None,
+            },
         )
     }
 

@@ -242,8 +242,9 @@ impl Space {
 
         let excess = sites().filter_map(|site| site.excess).chain(totals).find(|(margin, _)| *margin > bounds.margin);
         let is_allowed = bounds.allow_retrying(sites().fold(0, |nodes, site| nodes | site.retrying));
-        let resource = match excess {
-            Some((_, resource)) => resource,
+        let duplicates = sites().filter(|_| !bounds.allows_duplicates).find_map(|site| site.duplicates);
+        let resource = match duplicates.or(excess.map(|(_, resource)| resource)) {
+            Some(resource) => resource,
             None if is_allowed => return true,
             None => Resource::RetryingNodes,
         };

@@ -101,7 +101,7 @@ pub fn statement(scenario: &Scenario) -> Text {
 
 /// These assumptions, in one or two sentences.
 pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
-    let Assumptions { faults, ref excluded, source, .. } = *assumptions;
+    let faults = assumptions.faults;
     let actions = free_actions(scenario, topology);
     let count = counted(faults.into(), "fault");
     let count = match (faults, scenario.faults.is_empty()) {
@@ -120,7 +120,16 @@ pub fn stated(assumptions: &Assumptions, scenario: &Scenario, topology: &Topolog
             say!("{count} and {actions}", "{count:#}，另有最多 {free} 个动作")
         }
     };
+    with_conditions(count, assumptions, scenario, topology)
+}
 
+/// The same for verdicts that do not depend on the number of faults.
+pub fn stated_for_any_faults(assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
+    with_conditions(Text::new("Assumes any number of faults", "假设故障次数不限"), assumptions, scenario, topology)
+}
+
+fn with_conditions(count: Text, assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
+    let Assumptions { excluded, source, .. } = assumptions;
     let all = conditions(assumptions, topology).fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
     let all = if source.is_empty() {
         say!("{all}.", "{all:#}。")

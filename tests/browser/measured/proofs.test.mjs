@@ -1,4 +1,4 @@
-// How long a bare search takes in the page to prove an example's invariant, from the click to the end of the whole search.
+// How long a bare search takes in the page to prove an example's invariant, and to end.
 // The times are printed; the verdicts are asserted.
 
 import { test } from "node:test";
@@ -23,13 +23,15 @@ for (const [example, invariant] of varied(EXAMPLES)) {
         await page.locator("#default-search").waitFor();
         const begun = performance.now();
         await page.locator("#default-search").click();
+        await page.locator("#result .outcome", { hasText: /verified for any number of faults/i }).waitFor();
+        const proved = (performance.now() - begun) / 1000;
         await concluded(page);
         const seconds = (performance.now() - begun) / 1000;
 
         const details = await rows(page, "verified").filter({ hasText: invariant }).locator("td").allInnerTexts();
         assert.equal(details.length, 1, `“${invariant}” is not verified`);
         assert.match(details[0], /^verified for any number of faults/);
-        context.diagnostic(`${seconds.toFixed(1)} s: ${details[0]}`);
+        context.diagnostic(`proved after ${proved.toFixed(1)} s, ended after ${seconds.toFixed(1)} s: ${details[0]}`);
       });
     }
   });

@@ -114,14 +114,15 @@ fn bit(setup: &Setup, property: &Property) -> u32 {
 }
 
 fn unconfirmed(Property { title, .. }: &Property, suspect: &Suspect) -> Text {
+    let line = suspect.line;
     match suspect.wait {
         Some(line) => say!(
             "“{title}” may rely on timing, such as that of line {line}. A fencing token or a version check works without it.",
             "“{title:#}”可能依赖时序，例如第 {line} 行的等待时长。fencing token 或版本号校验不依赖时序。"
         ),
         None => say!(
-            "“{title}” may be violated by some order of messages and restarts, although no run has shown that. Check that handlers are idempotent and reject stale requests.",
-            "在消息和重启的某种顺序下，“{title:#}”可能不成立，但尚未在运行中复现。请检查处理函数是否幂等、是否拒绝过期的请求。"
+            "“{title}” may be violated at line {line} by some order of messages and restarts, although no run has shown that. Check that handlers are idempotent and reject stale requests.",
+            "在消息和重启的某种顺序下，执行到第 {line} 行时“{title:#}”可能不成立，但尚未在运行中复现。请检查处理函数是否幂等、是否拒绝过期的请求。"
         ),
     }
 }

@@ -45,6 +45,10 @@ pub(super) struct Finding {
 pub(super) struct Findings(pub Vec<Finding>);
 
 impl Finding {
+    pub fn is_settled(&self) -> bool {
+        self.counterexample.is_some() || self.is_reached
+    }
+
     /// Whether a run violates it with faults of the assumed kinds, however many.
     pub fn is_refuted(&self) -> bool {
         self.counterexample.is_some()
@@ -61,7 +65,7 @@ impl Finding {
 impl Findings {
     /// Which properties a run inside the assumptions still has to check.
     pub fn unsettled(&self) -> Vec<bool> {
-        self.0.iter().map(|finding| finding.counterexample.is_none() && !finding.is_reached).collect()
+        self.0.iter().map(|finding| !finding.is_settled()).collect()
     }
 
     /// The same for a run beyond them.

@@ -6,6 +6,7 @@ use crate::Search as _;
 use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{ANY_FAULTS, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
+use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::words::{Words, instant};
 use faultline_sim::sorted::sort_by_key;
 use faultline_text::{Text, say};
@@ -181,8 +182,8 @@ impl Search {
         let Row { exceptions, any_faults, .. } = verdicts.weakest_proof().filter(|_| is_verified)?;
         Some(match any_faults {
             true => say!(
-                "Verified for any number of faults{exceptions}: no run violates a property.",
-                "任意次故障下均已验证{}：没有任何运行违反性质。",
+                "Verified for any number of faults{exceptions}: no run inside the assumptions violates a property.",
+                "任意次故障下均已验证{}：在假设范围内，没有任何运行违反性质。",
                 exceptions.zh
             ),
             false => say!(
@@ -193,17 +194,39 @@ impl Search {
         })
     }
 
+    /// The line while the search runs. It names a proof at once, since the other stages may take much longer.
+    fn progress(&self, verdicts: &Verdicts) -> Text {
+        let running = self.statistics().filter(|checker| checker.end.is_none());
+        let activity = match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
+            Some(states) => {
+                say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
+            }
+            None => {
+                let runs = counted(self.runs, "run");
+                say!("Searching: {runs} so far.", "正在搜索：已运行 {} 次。", grouped(self.runs))
+            }
+        };
+
+        let mut own = verdicts.rows.iter().take(self.findings.0.len()).enumerate();
+        let proved = own.find_map(|(index, row)| Some((row, self.provisional_proof(index)?)));
+        let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {
+            return activity;
+        };
+        let bounds = self.bounds(proof);
+        say!(
+            "{activity} Provisional result: “{title}” is {ANY_FAULTS}{bounds}.",
+            "{}初步结果：“{}”在{ANY_FAULTS:#}{}。",
+            activity.zh,
+            title.zh,
+            bounds.zh
+        )
+    }
+
     fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
         let runs = counted(self.runs, "run");
         let runs_zh = grouped(self.runs);
         if self.status == Status::Searching {
-            let running = self.statistics().filter(|checker| checker.end.is_none());
-            return match running.map(|checker| checker.states).or(self.any_faults.states()).map(grouped) {
-                Some(states) => {
-                    say!("Model checking: {states} states so far.", "正在进行模型检查：已搜索 {states} 个状态。")
-                }
-                None => say!("Searching: {runs} so far.", "正在搜索：已运行 {runs_zh} 次。"),
-            };
+            return self.progress(verdicts);
         }
 
         if self.findings.0.iter().all(|finding| finding.counterexample.is_none())

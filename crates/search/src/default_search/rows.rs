@@ -9,7 +9,7 @@ use crate::fault_injection::{Counterexample, Found};
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::{Parameter, Value};
-use faultline_scenario::assumptions::{Breach, stated};
+use faultline_scenario::assumptions::{Breach, stated, stated_for_any_faults};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::warnings;
 use faultline_sim::fault::Fault;
@@ -45,7 +45,13 @@ impl crate::Search for Search {
         };
         let mut verdicts = Verdicts::warned(scenario, self.rows(), warnings);
         verdicts.beyond = beyond.chain(self.findings.0.iter().filter_map(|it| self.with_more_faults(it))).collect();
-        verdicts.assumptions = Some(stated(&self.setup.space.assumptions, scenario, topology));
+        let is_unlimited =
+            |(row, property): (&Row, &&Property)| row.any_faults || property.kind == PropertyKind::Sometimes;
+        let state = match verdicts.rows.iter().zip(&self.setup.properties).all(is_unlimited) {
+            true => stated_for_any_faults,
+            false => stated,
+        };
+        verdicts.assumptions = Some(state(&self.setup.space.assumptions, scenario, topology));
 
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
@@ -82,9 +88,7 @@ impl Search {
         let space = &self.setup.space;
         let row = match (obstacle, any_faults, proof) {
             (Some(why), ..) => Row::not_checked(property, &why),
-            (_, Some(proof), _) => {
-                Row::proved_for_any_faults(property, self.exclusions(proof.exceptions.clone()), proof.states)
-            }
+            (_, Some(proof), _) => Row::proved_for_any_faults(property, self.bounds(proof), proof.states),
             (.., Some(proof)) if proof.faults == space.budget.in_all() && !space.is_restricted => {
                 Row::proved(property, self.exclusions(proof.exclusions()), proof.states)
             }
@@ -161,6 +165,18 @@ impl Search {
     /// What a proof leaves out, in parentheses that follow the word "verified".
     fn exclusions(&self, gaps: Vec<Text>) -> Text {
         let gaps = (!gaps.is_empty()).then(|| Text::list(gaps)).map(|gaps| say!("except for {gaps}", "不含{gaps:#}"));
+        self.parenthesis(gaps)
+    }
+
+    /// The same for a proof for any number of faults.
+    pub(super) fn bounds(&self, proof: &faultline_abstraction::Proof) -> Text {
+        let conditions = &proof.conditions;
+        let en = Text::list(conditions.clone());
+        let zh = conditions.iter().map(|it| &*it.zh).collect::<Vec<_>>().join("，");
+        self.parenthesis((!conditions.is_empty()).then(|| say!("with {en}", "前提：{zh}")))
+    }
+
+    fn parenthesis(&self, gaps: Option<Text>) -> Text {
         let has_database = self.setup.scenario.protocol.source().is_some_and(|source| source.has_database());
         let statements = has_database.then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
 
@@ -228,8 +244,29 @@ impl Search {
             _ => None,
         };
         let gaps = [checker.gap(), limit].into_iter().flatten().filter(|_| !self.is_verified());
-        let reason = self.any_faults.note().filter(|_| !self.has_counterexample());
-        has_proof.then(|| self.workload()).into_iter().chain(reason).chain(gaps).chain(partition).collect()
+
+        let invariants = || (0..).zip(&self.setup.properties).filter(|(_, it)| it.kind == PropertyKind::Always);
+        let lacks_proof = invariants().any(|(index, _)| self.any_faults_proof(index).is_none());
+        let reason = self.any_faults.note().filter(|_| lacks_proof && !self.has_counterexample());
+
+        let scope = has_proof.then(|| self.workload()).into_iter().chain(self.outside_the_bounds());
+        scope.chain(reason).chain(gaps).chain(partition).collect()
+    }
+
+    /// What the model checker adds to the proofs for any number of faults that have bounds.
+    fn outside_the_bounds(&self) -> Option<Text> {
+        let is_bounded = |index: &usize| self.any_faults_proof(*index).is_some_and(|it| !it.conditions.is_empty());
+        let proofs = (0..self.findings.0.len()).filter(is_bounded).map(|index| self.proof(index));
+        let proof = proofs.min_by_key(|proof| proof.map(|it| it.faults))?.filter(|proof| proof.faults > 0)?;
+
+        let count = proof.faults;
+        let faults = counted(count.into(), "fault");
+        let exclusions = self.exclusions(proof.exclusions());
+        Some(say!(
+            "Outside those bounds, the same properties are verified with up to {faults}{exclusions}.",
+            "不满足上述前提时，这些性质在不超过 {count} 个故障时已验证{}。",
+            exclusions.zh
+        ))
     }
 
     /// The nodes and the settings that a proof is about. Times are left out, since they rarely shape the workload.

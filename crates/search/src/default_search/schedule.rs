@@ -135,7 +135,7 @@ impl Search {
 
     /// Its share unless a proof without exceptions leaves it nothing to find.
     fn samples_min(&self) -> u64 {
-        if self.open().contains(&true) { self.request.steps_max / 8 } else { self.samples_first() }
+        if self.open().any(|is_open| is_open) { self.request.steps_max / 8 } else { self.samples_first() }
     }
 
     /// The plan covers single faults well, so the sampler gets more only where faults and actions combine.

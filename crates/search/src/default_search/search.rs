@@ -427,7 +427,7 @@ impl Search {
     fn check(&mut self) {
         let Setup { scenario, properties, space, .. } = &self.setup;
         let is_spent = self.is_checker_spent();
-        let open = self.open();
+        let open = self.open().collect();
         let checker = self
             .checker
             .get_or_insert_with(|| Checker::new(scenario, properties, open, space.clone(), self.options.checker));
@@ -451,24 +451,30 @@ impl Search {
         self.checker.as_ref()?.results()[index].proof
     }
 
-    /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
-    pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
-        let proof = self.any_faults.proof(&self.setup, index).filter(|_| !self.findings.0[index].is_refuted());
-        proof.filter(|proof| proof.exceptions.is_empty() || self.status != Status::Searching)
+    /// Whether the model checker has verified a property for all faults inside the assumptions.
+    fn is_proved(&self, index: usize) -> bool {
+        self.proof(index).is_some_and(|proof| proof.faults == self.setup.space.budget.in_all())
     }
 
-    /// Which properties are neither settled nor verified for any number of faults.
-    pub(super) fn open(&self) -> Vec<bool> {
-        (0..)
-            .zip(self.findings.unsettled())
-            .map(|(index, is_open)| is_open && self.any_faults_proof(index).is_none())
-            .collect()
+    /// A proof that nothing has refuted so far. A narrow one only adds to the model checker's.
+    pub(super) fn provisional_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
+        let proof = self.any_faults.proof(&self.setup, index)?;
+        (!self.findings.0[index].is_refuted() && (!proof.is_narrow || self.is_proved(index))).then_some(proof)
+    }
+
+    /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
+    pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
+        self.provisional_proof(index).filter(|proof| proof.conditions.is_empty() || self.status != Status::Searching)
+    }
+
+    /// For each property, whether it is neither settled nor verified for any number of faults.
+    pub(super) fn open(&self) -> impl Iterator<Item = bool> {
+        (0..).zip(&self.findings.0).map(|(index, it)| !it.is_settled() && self.any_faults_proof(index).is_none())
     }
 
     /// Whether every property is settled, or verified for all faults inside the assumptions.
     pub(super) fn is_verified(&self) -> bool {
-        let is_proved = |index| self.proof(index).is_some_and(|proof| proof.faults == self.setup.space.budget.in_all());
-        self.checker.is_some() && (0..).zip(self.open()).all(|(index, is_open)| !is_open || is_proved(index))
+        self.checker.is_some() && (0..).zip(self.open()).all(|(index, is_open)| !is_open || self.is_proved(index))
     }
 
     /// Whether all that was planned inside the assumptions is done.
