@@ -1,0 +1,1 @@
+//! Checks every interleaving of concurrent SQL sessions (`docs/sql.md`).
