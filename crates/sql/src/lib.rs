@@ -1,1 +1,24 @@
 //! Checks every interleaving of concurrent SQL sessions (`docs/sql.md`).
+
+pub mod answer;
+mod error;
+mod examples;
+mod link;
+mod options;
+mod schedule;
+
+pub use answer::{Answer, Verdict};
+pub use error::Error;
+pub use examples::{EXAMPLES, Example};
+pub use faultline_database::{Engine, Isolation};
+pub use link::Link;
+pub use options::{Budget, Options, engine_word, level_title, level_word, levels};
+pub use schedule::{Move, Schedule};
+
+pub const SOURCE_BYTES_MAX: usize = 64 * 1024;
+pub const SESSIONS_MAX: usize = 8;
+pub const ASSERTIONS_MAX: usize = 16;
+
+/// The names of the built-in properties.
+pub const NO_DEADLOCK: &str = "no-deadlock";
+pub const SERIALIZABLE: &str = "serializable";

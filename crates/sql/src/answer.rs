@@ -1,0 +1,241 @@
+//! The result of a check, ready to show. Lines count from 1, and sessions are positions in [`Answer::sessions`].
+
+use crate::schedule::Schedule;
+use faultline_database::{Engine, Isolation};
+use faultline_text::Text;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Answer {
+    #[serde(with = "RemoteEngine")]
+    pub engine: Engine,
+    #[serde(with = "RemoteIsolation")]
+    pub isolation: Isolation,
+    pub sessions: Vec<String>,
+    /// One for each property that was checked: `no-deadlock`, the assertions, then `serializable`.
+    pub findings: Vec<Finding>,
+    /// The run to show for a property that is not violated.
+    pub example: Run,
+    /// With a single session, the sentence that answers "Which locks does it take?".
+    pub lock_summary: Option<Text>,
+    /// One for each statement that searches a table.
+    pub plans: Vec<Plan>,
+    pub notes: Vec<Note>,
+    /// What the verdicts cover, and the limit if a search reached it.
+    pub scope: Text,
+    /// The states visited at this isolation level.
+    pub states: u64,
+    pub transitions: u64,
+    pub depth: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Finding {
+    /// `no-deadlock`, `serializable` or an assertion's name.
+    pub property: String,
+    /// "No deadlock"
+    pub title: Text,
+    /// "Can these transactions deadlock?"
+    pub question: Text,
+    pub verdict: Verdict,
+    /// "Yes: both lock the gap (10, 20) of idx_no, and then both insert into it."
+    pub sentence: Text,
+    pub counterexample: Option<Run>,
+    /// The verdicts at the engine's other levels, weakest first.
+    pub other_levels: Vec<Level>,
+}
+
+/// From best to worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Verdict {
+    /// It holds in every interleaving, including races inside statements.
+    Verified,
+    /// The search reached its limit, or only one given run was checked.
+    NoViolationFound,
+    Violated,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Level {
+    #[serde(with = "RemoteIsolation")]
+    pub isolation: Isolation,
+    pub verdict: Verdict,
+}
+
+/// The index that a statement is assumed to use.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Plan {
+    pub line: u32,
+    pub index: String,
+    /// "uses idx_no" or "scans the whole table".
+    pub description: Text,
+    /// The other values for the option `index.LINE`.
+    pub alternatives: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Note {
+    pub line: Option<u32>,
+    pub text: Text,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Run {
+    /// The option `order` that repeats it.
+    pub order: Schedule,
+    pub steps: Vec<Step>,
+    /// The step to select at first.
+    pub key_step: usize,
+    /// Whether it needs a race inside a statement, which typing cannot reproduce.
+    pub needs_race: bool,
+    /// The committed rows at the end.
+    pub tables: Vec<TableRows>,
+    /// SQL that replays it on a real server.
+    pub script: Text,
+}
+
+/// A statement, or the part of one between two waits or interruptions.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Step {
+    pub session: usize,
+    /// `None` for what is not in the file, such as the rollback after an error.
+    pub line: Option<u32>,
+    pub last_line: Option<u32>,
+    /// On one line.
+    pub sql: String,
+    /// Whether the statement started in an earlier step.
+    pub is_continued: bool,
+    /// Whether a compact view can omit it: a `BEGIN`, or what follows a deadlock.
+    pub is_minor: bool,
+    pub status: Status,
+    /// "no rows", "waits for Bob's gap lock" or "waits for Alice → error 1213, rolled back".
+    pub result: Text,
+    /// "locks the gap (10, 20) of idx_no".
+    pub lock_summary: Option<Text>,
+    /// The locks that it takes or waits for.
+    pub locks: Vec<Lock>,
+    /// The indexes that the run locks, after this step. For a deadlock, just before the victim's rollback.
+    pub indexes: Vec<Index>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Status {
+    Done,
+    /// Another session runs before the statement continues.
+    Interrupted,
+    Waiting,
+    Failed,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Index {
+    pub table: String,
+    pub name: String,
+    pub records: Vec<Record>,
+    pub locks: Vec<Lock>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Record {
+    pub label: String,
+    pub is_deleted: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Lock {
+    pub session: usize,
+    pub table: String,
+    pub index: String,
+    /// A position in [`Index::records`]; their number stands for the end of the index.
+    pub record: usize,
+    pub span: Span,
+    pub is_exclusive: bool,
+    pub is_waiting: bool,
+    /// For a picture: "X gap", "insert waits".
+    pub label: Text,
+    /// `LOCK_MODE` in MySQL's `data_locks`, such as `X,GAP`, or PostgreSQL's row lock, such as `FOR KEY SHARE`.
+    pub mode: String,
+    /// `LOCK_DATA` in `data_locks`: `20, 2` or `supremum pseudo-record`.
+    pub data: String,
+    /// `(10, 20)`, `(10, 20]` or `20`.
+    pub interval: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Span {
+    Record,
+    /// The gap before the record.
+    Gap,
+    /// The record and the gap before it.
+    NextKey,
+    /// A point in the gap before the record.
+    InsertIntention,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TableRows {
+    pub name: String,
+    pub columns: Vec<String>,
+    /// As SQL literals.
+    pub rows: Vec<Vec<String>>,
+}
+
+impl Answer {
+    /// The finding to show first: the first with the worst verdict.
+    pub fn headline(&self) -> Option<&Finding> {
+        self.findings.iter().find(|finding| finding.verdict == self.verdict())
+    }
+
+    /// The worst verdict.
+    pub fn verdict(&self) -> Verdict {
+        self.findings.iter().map(|finding| finding.verdict).max().unwrap_or(Verdict::NoViolationFound)
+    }
+
+    /// The run to show with a finding.
+    pub fn run<'a>(&'a self, finding: &'a Finding) -> &'a Run {
+        finding.counterexample.as_ref().unwrap_or(&self.example)
+    }
+}
+
+impl Verdict {
+    pub fn title(self) -> Text {
+        match self {
+            Verdict::Verified => Text::new("Verified", "已验证"),
+            Verdict::NoViolationFound => Text::new("No violation found", "未发现违反"),
+            Verdict::Violated => Text::new("Violated", "违反"),
+        }
+    }
+}
+
+impl Note {
+    pub fn new(line: Option<u32>, text: Text) -> Note {
+        Note { line, text }
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Engine")]
+enum RemoteEngine {
+    Postgres,
+    InnoDb,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Isolation")]
+enum RemoteIsolation {
+    ReadUncommitted,
+    ReadCommitted,
+    RepeatableRead,
+    Serializable,
+}

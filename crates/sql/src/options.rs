@@ -1,0 +1,148 @@
+//! The options of a check, which follow `?` in a link and on the command line, and its budget.
+
+use crate::SESSIONS_MAX;
+use crate::error::Error;
+use crate::link::{escaped, pairs, unescaped};
+use crate::schedule::Schedule;
+use faultline_database::{Engine, Isolation};
+use faultline_text::{Text, say};
+use std::fmt;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// Detected from the text if absent.
+    pub engine: Option<Engine>,
+    pub isolation: Option<Isolation>,
+    /// How many connections may break.
+    pub faults: usize,
+    /// The name of the index for the statement that starts on each line.
+    pub indexes: Vec<(u32, String)>,
+    /// The properties to check; all if empty.
+    pub properties: Vec<String>,
+    /// Checks this run instead of searching.
+    pub order: Option<Schedule>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Budget {
+    /// The most states in each search. A level has two: of whole statements, and with races.
+    pub states: u32,
+    /// Whether to search the engine's other levels too.
+    pub other_levels: bool,
+}
+
+impl Budget {
+    pub const PAGE: Budget = Budget { states: 30_000, other_levels: true };
+    pub const COMMAND_LINE: Budget = Budget { states: 300_000, other_levels: true };
+}
+
+impl Options {
+    /// Reads `engine=mysql&isolation=repeatable-read`.
+    pub fn parse(query: &str) -> Result<Options, Error> {
+        let mut options = Options::default();
+        for (key, value) in pairs(query) {
+            options.set(key, &unescaped(value))?;
+        }
+        Ok(options)
+    }
+
+    /// Sets one option, replacing its earlier value.
+    pub fn set(&mut self, key: &str, value: &str) -> Result<(), Error> {
+        let invalid = |expected: Text| {
+            Error::new(say!(
+                "“{key}={value}” is not valid. Use {expected}.",
+                "“{key}={value}”无效。请使用{expected:#}。"
+            ))
+        };
+
+        match key {
+            "engine" => {
+                let expected = Text::new("mysql or postgresql", "mysql 或 postgresql");
+                self.engine = Some(Engine::named(value).ok_or_else(|| invalid(expected))?);
+            }
+            "isolation" => {
+                let expected = Text::new(
+                    "read-uncommitted, read-committed, repeatable-read or serializable",
+                    "read-uncommitted、read-committed、repeatable-read 或 serializable",
+                );
+                self.isolation = Some(Isolation::named(value).ok_or_else(|| invalid(expected))?);
+            }
+            "faults" => {
+                let expected = say!("a number from 0 to {SESSIONS_MAX}", "0 到 {SESSIONS_MAX} 之间的整数");
+                self.faults = value.parse().ok().filter(|it| *it <= SESSIONS_MAX).ok_or_else(|| invalid(expected))?;
+            }
+            "order" => {
+                let expected = Text::new(
+                    "a session's letter for each statement, as in abab",
+                    "会话的字母，每条语句一个，例如 abab",
+                );
+                self.order = Some(Schedule::parse(value).ok_or_else(|| invalid(expected))?);
+            }
+            "property" => self.properties = value.split(',').map(str::to_owned).collect(),
+            _ => {
+                let line = key.strip_prefix("index.").and_then(|line| line.parse().ok()).ok_or_else(|| {
+                    Error::new(say!(
+                        "SQL has no option “{key}”. Use engine, isolation, faults, index.LINE, property or order.",
+                        "SQL 没有“{key}”选项。请使用 engine、isolation、faults、index.行号、property 或 order。"
+                    ))
+                })?;
+                self.indexes.retain(|(other, _)| *other != line);
+                self.indexes.push((line, value.to_owned()));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for Options {
+    /// The inverse of [`Options::parse`].
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut pairs = Vec::new();
+        pairs.extend(self.engine.map(|engine| format!("engine={}", engine_word(engine))));
+        pairs.extend(self.isolation.map(|level| format!("isolation={}", level_word(level))));
+        pairs.extend((self.faults > 0).then(|| format!("faults={}", self.faults)));
+        pairs.extend(self.indexes.iter().map(|(line, name)| format!("index.{line}={}", escaped(name))));
+        pairs
+            .extend((!self.properties.is_empty()).then(|| format!("property={}", escaped(&self.properties.join(",")))));
+        pairs.extend(self.order.as_ref().map(|order| format!("order={order}")));
+        out.write_str(&pairs.join("&"))
+    }
+}
+
+/// The value of the option `engine`.
+pub fn engine_word(engine: Engine) -> &'static str {
+    match engine {
+        Engine::Postgres => "postgresql",
+        Engine::InnoDb => "mysql",
+    }
+}
+
+/// The levels that differ in an engine, weakest first.
+pub fn levels(engine: Engine) -> &'static [Isolation] {
+    use Isolation::*;
+    match engine {
+        Engine::Postgres => &[ReadCommitted, RepeatableRead, Serializable],
+        Engine::InnoDb => &[ReadUncommitted, ReadCommitted, RepeatableRead, Serializable],
+    }
+}
+
+/// The value of the option `isolation`.
+pub fn level_word(level: Isolation) -> &'static str {
+    match level {
+        Isolation::ReadUncommitted => "read-uncommitted",
+        Isolation::ReadCommitted => "read-committed",
+        Isolation::RepeatableRead => "repeatable-read",
+        Isolation::Serializable => "serializable",
+    }
+}
+
+pub fn level_title(level: Isolation) -> Text {
+    match level {
+        Isolation::ReadUncommitted => Text::new("Read uncommitted", "读未提交"),
+        Isolation::ReadCommitted => Text::new("Read committed", "读已提交"),
+        Isolation::RepeatableRead => Text::new("Repeatable read", "可重复读"),
+        Isolation::Serializable => Text::new("Serializable", "串行化"),
+    }
+}

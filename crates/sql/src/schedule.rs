@@ -1,0 +1,66 @@
+//! The schedule of one run, and its text in the option `order` (`docs/links.md`).
+
+use crate::SESSIONS_MAX;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// A move of the session at this position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Move {
+    /// `a`: sends its next statement, as if typed. Everything then runs until it finishes or waits.
+    Statement(usize),
+    /// `A`: starts or continues a statement, up to the next point at which another session can overtake it.
+    Step(usize),
+    /// `ta`: PostgreSQL's `deadlock_timeout` expires, and makes it the victim.
+    DeadlockTimeout(usize),
+    /// `xa`: its connection breaks.
+    Disconnect(usize),
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Schedule(pub Vec<Move>);
+
+impl Move {
+    pub fn session(self) -> usize {
+        let (Move::Statement(session)
+        | Move::Step(session)
+        | Move::DeadlockTimeout(session)
+        | Move::Disconnect(session)) = self;
+        session
+    }
+}
+
+impl Schedule {
+    pub(crate) fn parse(text: &str) -> Option<Schedule> {
+        let session = |letter: u8| letter.checked_sub(b'a').map(usize::from).filter(|it| *it < SESSIONS_MAX);
+        let mut letters = text.bytes();
+        let mut moves = Vec::new();
+        while let Some(letter) = letters.next() {
+            moves.push(match letter {
+                b't' => Move::DeadlockTimeout(session(letters.next()?)?),
+                b'x' => Move::Disconnect(session(letters.next()?)?),
+                b'A'..=b'Z' => Move::Step(session(letter.to_ascii_lowercase())?),
+                _ => Move::Statement(session(letter)?),
+            });
+        }
+        Some(Schedule(moves))
+    }
+}
+
+impl fmt::Display for Move {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let letter = ('a'..='z').nth(self.session()).unwrap_or('?');
+        match self {
+            Move::Statement(_) => write!(out, "{letter}"),
+            Move::Step(_) => write!(out, "{}", letter.to_ascii_uppercase()),
+            Move::DeadlockTimeout(_) => write!(out, "t{letter}"),
+            Move::Disconnect(_) => write!(out, "x{letter}"),
+        }
+    }
+}
+
+impl fmt::Display for Schedule {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.iter().try_for_each(|it| it.fmt(out))
+    }
+}
