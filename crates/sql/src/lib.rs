@@ -6,6 +6,7 @@ mod examples;
 mod link;
 mod options;
 mod schedule;
+pub mod workload;
 
 pub use answer::{Answer, Verdict};
 pub use error::Error;
@@ -14,6 +15,7 @@ pub use faultline_database::{Engine, Isolation};
 pub use link::Link;
 pub use options::{Budget, Options, engine_word, level_title, level_word, levels};
 pub use schedule::{Move, Schedule};
+pub use workload::Workload;
 
 pub const SOURCE_BYTES_MAX: usize = 64 * 1024;
 pub const SESSIONS_MAX: usize = 8;

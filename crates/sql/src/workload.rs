@@ -1,0 +1,100 @@
+//! A SQL file with its names resolved, as the parser builds it.
+
+use crate::answer::Note;
+use faultline_database::{Isolation, Query, Schema, Statement};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Workload {
+    /// Its isolation level applies unless the options give one.
+    pub schema: Schema,
+    /// What fills the tables, in order.
+    pub setup: Vec<Setup>,
+    /// The statements that create and fill the tables on a real server, without their `;`.
+    pub setup_sql: Vec<String>,
+    pub sessions: Vec<Session>,
+    pub assertions: Vec<Assertion>,
+    /// How many variables there are. Each session has its own copy of them, starting with the setup's values.
+    pub variables: usize,
+    pub notes: Vec<Note>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Setup {
+    Run(Command),
+    /// `setval` or `ALTER TABLE … AUTO_INCREMENT`.
+    NextKey {
+        table: usize,
+        value: i64,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Session {
+    pub name: String,
+    pub commands: Vec<Command>,
+}
+
+/// A query that must return at least one row, and only true values, once every session has finished.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assertion {
+    pub name: String,
+    /// The last is the query. Any others put its subqueries' values in variables.
+    pub commands: Vec<Command>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command {
+    pub line: u32,
+    pub last_line: u32,
+    /// For display: on one line, without comments or `;`.
+    pub sql: String,
+    /// For a real server.
+    pub replay: Vec<Piece>,
+    pub statement: Statement,
+    /// The session's level from this command on, if it sets one.
+    pub isolation: Option<Isolation>,
+    pub captures: Vec<Capture>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Piece {
+    Text(String),
+    /// Stands for the variable's value in the run.
+    Variable(usize),
+    /// The place for a MySQL optimizer hint, with the table's alias or name as the statement spells it.
+    IndexHint(String),
+}
+
+/// Keeps a part of a statement's result in a variable.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Capture {
+    pub variable: usize,
+    pub source: Source,
+}
+
+/// A number is a position in the select list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Source {
+    /// `INTO` or `\gset`: at most one row. Without one, the variable keeps its value.
+    OnlyRow(usize),
+    /// `SET @x = (SELECT …)`: at most one row. Without one, the variable becomes null.
+    Subquery(usize),
+    /// `@x := …`
+    LastRow(usize),
+    /// For `LAST_INSERT_ID()`. The variable keeps its value unless a key is generated.
+    GeneratedKey,
+    /// The rows returned or matched.
+    RowCount,
+}
+
+impl Command {
+    /// A command on one line that a server accepts as it is written.
+    pub fn new(line: u32, sql: &str, statement: Statement) -> Command {
+        let replay = vec![Piece::Text(sql.to_owned())];
+        Command { line, last_line: line, sql: sql.to_owned(), replay, statement, isolation: None, captures: Vec::new() }
+    }
+
+    pub fn query(&self) -> Option<&Query> {
+        if let Statement::Query(query) = &self.statement { Some(query) } else { None }
+    }
+}
