@@ -11,6 +11,9 @@
 
 #[path = "../support/command.rs"]
 mod command;
+#[cfg(unix)]
+#[path = "../support/recording.rs"]
+mod recording;
 
 mod slow {
     #[cfg(unix)]

@@ -20,7 +20,7 @@ pub struct Dialect {
     /// Turns the client's output into what `psql` would print.
     pub normalize: fn(Response) -> Response,
     pub own_id: &'static str,
-    /// Returns a row if the connection waits for a lock.
+    /// Returns the IDs of the connections that this one waits for.
     pub waits: &'static str,
     pub cancel: &'static str,
     pub terminate: &'static str,

@@ -23,7 +23,7 @@ const DIALECT: Dialect = Dialect {
 fn programs() -> Option<PathBuf> {
     let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
     let path = env::var_os("PATH").unwrap_or_default();
-    let mut folders = versions.map(|version| version.path().join("bin")).chain(env::split_paths(&path));
+    let mut folders = env::split_paths(&path).chain(versions.map(|version| version.path().join("bin")));
     folders.find(|folder| ["initdb", "postgres", "psql"].iter().all(|name| folder.join(name).is_file()))
 }
 
@@ -36,7 +36,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    fn create(programs: PathBuf) -> Cluster {
+    fn create(programs: PathBuf, options: &[&str]) -> Cluster {
         let folder = Folder::new();
         let is_root = fs::metadata(&folder.0).expect("the folder exists").uid() == 0;
         let id = |kind| output(Command::new("id").args([kind, "nobody"])).parse().expect("a number");
@@ -47,7 +47,8 @@ impl Cluster {
         // The server trusts everyone who can reach its socket.
         fs::set_permissions(&folder.0, fs::Permissions::from_mode(0o700)).expect("the folder exists");
         let cluster = Cluster { programs, folder, owner };
-        output(cluster.command("initdb").args(["--no-sync", "--no-locale", "--auth=trust", "--username=postgres"]));
+        let mut command = cluster.command("initdb");
+        output(command.args(["--no-sync", "--no-locale", "--auth=trust", "--username=postgres"]).args(options));
         cluster
     }
 
@@ -73,11 +74,20 @@ pub struct Running {
 impl Running {
     /// Starts a server, or reports the test as skipped.
     pub fn start() -> Option<Running> {
+        Running::start_with(&[])
+    }
+
+    /// With the collation that SQL files assume. It is ICU's, because the system may have no locales.
+    pub fn start_in_english() -> Option<Running> {
+        Running::start_with(&["--encoding=UTF8", "--locale-provider=icu", "--icu-locale=en-US"])
+    }
+
+    fn start_with(options: &[&str]) -> Option<Running> {
         let Some(programs) = programs() else {
             skip("postgresql");
             return None;
         };
-        let cluster = Cluster::create(programs);
+        let cluster = Cluster::create(programs, options);
         let mut command = cluster.command("postgres");
         command.args(["-F", "-h", "", "-k"]).arg(&cluster.folder.0).stdout(Stdio::null()).stderr(Stdio::null());
         let mut server = Running { child: command.spawn().expect("postgres starts"), cluster };

@@ -11,6 +11,7 @@ mod mysql;
 mod participant;
 mod postgres;
 mod program;
+mod recordings;
 mod replay;
 mod schedule;
 mod store;

@@ -11,11 +11,20 @@ const DIALECT: Dialect = Dialect {
     end: "SELECT 'end 00000';",
     normalize,
     own_id: "SELECT CONNECTION_ID()",
-    waits: "SELECT 1 FROM performance_schema.data_lock_waits \
-            JOIN performance_schema.threads ON THREAD_ID = REQUESTING_THREAD_ID WHERE PROCESSLIST_ID = ?",
+    // A record lock names the thread that created or moved it, so only a table lock tells a transaction's thread.
+    waits: "WITH owners AS (SELECT DISTINCT ENGINE_TRANSACTION_ID AS id, THREAD_ID \
+              FROM performance_schema.data_locks WHERE LOCK_TYPE = 'TABLE') \
+            SELECT PROCESSLIST_ID FROM performance_schema.threads JOIN ( \
+              SELECT holder.THREAD_ID FROM performance_schema.data_lock_waits \
+              STRAIGHT_JOIN owners AS waiter ON waiter.id = REQUESTING_ENGINE_TRANSACTION_ID \
+              STRAIGHT_JOIN owners AS holder ON holder.id = BLOCKING_ENGINE_TRANSACTION_ID \
+              WHERE waiter.THREAD_ID = PS_THREAD_ID(?) \
+              UNION SELECT PS_THREAD_ID(NULLIF(IS_USED_LOCK(OBJECT_NAME), ?)) FROM performance_schema.metadata_locks \
+              WHERE OBJECT_TYPE = 'USER LEVEL LOCK' AND LOCK_STATUS = 'PENDING' AND OWNER_THREAD_ID = PS_THREAD_ID(?) \
+            ) AS blockers USING (THREAD_ID)",
     cancel: "KILL QUERY ?",
     terminate: "KILL ?",
-    drop_tables: &["DROP DATABASE test", "CREATE DATABASE test"],
+    drop_tables: &["DROP DATABASE test", "CREATE DATABASE test", "USE test"],
     booleans: ["0", "1"],
 };
 /// The verbose client prints each statement between two such lines, and then its rows and a summary.
@@ -29,7 +38,7 @@ fn normalize(Response { lines, .. }: Response) -> Response {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["ERROR", number, ..] => code = number,
             ["Query", "OK,", count, ..] | ["Rows", "matched:", count, ..] => rows = vec![format!("OK {count}")],
-            [_, "row" | "rows", "in", "set" | "set,", ..] | ["Empty", "set"] | ["Records:", ..] => {}
+            [_, "row" | "rows", "in", "set" | "set,", ..] | ["Empty", "set" | "set,", ..] | ["Records:", ..] => {}
             _ => rows.push(line.replace('\t', "|")),
         }
     }
@@ -60,7 +69,7 @@ impl MySql {
             command
         };
         output(&mut server(&["--initialize-insecure"]));
-        let mut command = server(&["--skip-networking", "--mysqlx=OFF", "--socket"]);
+        let mut command = server(&["--skip-networking", "--mysqlx=OFF", "--innodb-file-per-table=OFF", "--socket"]);
         command.arg(folder.0.join("socket")).stdout(Stdio::null()).stderr(Stdio::null());
         let mut started = MySql { child: command.spawn().expect("mysqld starts"), client, folder };
         wait_for("the server to start", || {
