@@ -4,7 +4,9 @@
 //! expires by having its deadline moved to the present.
 
 use crate::design::Design;
-use faultline_database::{Action, Assignment, Column, Datum, Engine, Event, OnConflict, Query, Schema, Statement};
+use faultline_database::{
+    Action, Assignment, Column, Datum, Engine, Event, Expression, NewRow, Query, Schema, Statement,
+};
 use faultline_lang::{Body, Component, Message, Report};
 
 pub const REDIS_NOW: i64 = 0;
@@ -47,28 +49,32 @@ pub fn dependence(design: &Design, node: u8, message: Option<&Message>, report: 
 
 /// A database compares the values in conditions, keys and indexes. InnoDB also checks whether an update changes its row.
 fn compares_times(schema: &Schema, query: &Query) -> bool {
-    let secondary = &schema.tables[query.table].indexes()[1..];
-    let is_indexed = |name: &Datum| secondary.iter().any(|index| index.columns.contains(&Column::Named(name.clone())));
+    let indexed = schema.tables[query.table].indexes()[1..].iter().map(|index| &index.columns);
+    let children = schema.foreign_keys.iter().map(|key| &key.child).filter(|child| child.table == query.table);
+    let compared: Vec<&Column> = indexed.chain(children.map(|child| &child.columns)).flatten().collect();
+    let is_indexed = |name: &Datum| compared.contains(&&Column::Named(name.clone()));
     let indexes_time = |row: &Datum| match row {
         Datum::Columns(columns) => {
             columns.iter().any(|(name, it)| has_time(name) || (has_time(it) && is_indexed(name)))
         }
-        _ => has_time(row) && !secondary.is_empty(),
+        _ => has_time(row) && !compared.is_empty(),
     };
     let assigns_time = |assignment: &Assignment| match assignment {
         Assignment::Replace(row) | Assignment::Merge(row) if schema.engine != Engine::InnoDb => indexes_time(row),
         Assignment::Replace(value) | Assignment::Merge(value) | Assignment::Add(_, value) => has_time(value),
+        Assignment::Set(_, value) => mentions_time(value),
     };
 
-    let (row, assignments) = match &query.action {
-        Action::Insert(row, OnConflict::Update(assignments)) => (Some(row), &assignments[..]),
-        Action::Insert(row, _) => (Some(row), &[][..]),
-        Action::Update(assignments) => (None, &assignments[..]),
-        Action::Select { .. } | Action::Delete => (None, &[][..]),
-    };
-    query.conditions.iter().any(|condition| has_time(&condition.value))
-        || row.is_some_and(|row| has_time(&row.key) || indexes_time(&row.value))
-        || assignments.iter().any(assigns_time)
+    let inserts_time =
+        |row: &NewRow| matches!(row, NewRow::Whole(row) if has_time(&row.key) || indexes_time(&row.value));
+
+    query.conditions.iter().any(mentions_time)
+        || matches!(&query.action, Action::Insert(rows, _) if rows.iter().any(inserts_time))
+        || query.assignments().iter().any(assigns_time)
+}
+
+fn mentions_time(expression: &Expression) -> bool {
+    expression.contains(&|part| matches!(part, Expression::Constant(value) if has_time(value)))
 }
 
 /// A duration counts too, because it can be compared with a stored time.

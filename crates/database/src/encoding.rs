@@ -1,5 +1,6 @@
 //! A state as bytes that are the same on every platform, for hashing.
 
+use crate::value::Datum;
 use std::sync::Arc;
 
 /// Clock readings are kept apart, so that a state's identity can take them relative to the current time.
@@ -38,9 +39,14 @@ macro_rules! encode_as_number {
     };
 }
 
-encode_as_number!(bool, u8, u32, usize, i64);
+encode_as_number!(bool, u8, u16, i32, u32, usize, i64);
 
 impl Encoding {
+    /// Appends a value exactly, whatever its collation.
+    pub fn add(&mut self, value: &Datum) {
+        value.encode(self);
+    }
+
     /// LEB128.
     pub(crate) fn number(&mut self, mut number: u64) {
         while number >= 0x80 {

@@ -1,28 +1,41 @@
 //! Transaction isolation in PostgreSQL and in MySQL's InnoDB (`docs/databases.md`).
 //!
 //! A [`Database`] executes the [`Statement`]s of concurrent sessions, and reports as [`Event`]s which of them wait and what
-//! they return. It has no I/O and no clock. Its state has no counter that only grows, so that a model checker recognises a
-//! state that it has seen before.
+//! they return. It has no I/O and no clock. Apart from generated keys, its state has no counter that only grows, so that a
+//! model checker recognises a state that it has seen before.
 
 #[macro_use]
 mod encoding;
 
+mod assignment;
 mod database;
-mod datum;
+mod error;
+mod expression;
+mod foreign_key;
 mod innodb;
 pub mod overview;
 mod plan;
 mod postgres;
+mod projection;
+mod query;
 mod schema;
 pub mod script;
 pub mod sql;
 mod statement;
 mod storage;
+mod table;
+mod value;
 
+pub use assignment::Assignment;
 pub use database::{Change, Database, Deadlock, Effects, Event, Session};
-pub use datum::{Datum, Opaque, Row};
 pub use encoding::Encoding;
-pub use schema::{Column, Engine, Index, Isolation, Schema, Table};
-pub use statement::{
-    Action, Assignment, Cause, Condition, Error, Locking, Mode, OnConflict, Operator, Output, Query, Statement,
-};
+pub use error::{Cause, Error};
+pub use expression::{Aggregate, Arithmetic, Expression, Function, Operator, Scope};
+pub use foreign_key::{ForeignKey, Reference, ReferentialAction};
+pub use plan::Plan;
+pub use projection::{Order, Projection};
+pub use query::{Access, Action, Locking, NewRow, OnConflict, Query, Wait};
+pub use schema::{Column, Engine, Isolation, PRIMARY, Schema};
+pub use statement::{Advisory, Begin, Level, Mode, Output, Statement};
+pub use table::{Definition, Index, Initial, Table};
+pub use value::{Collation, Datum, Decimal, Opaque, Row, Type};

@@ -1,14 +1,16 @@
 //! A database's rows, versions and locks, for a picture.
 
 use crate::database::Session;
-use crate::datum::Datum;
 use crate::schema::Isolation;
 use crate::statement::Mode;
+use crate::value::Datum;
 
 #[derive(Default)]
 pub struct Overview {
     pub indexes: Vec<IndexOverview>,
     pub transactions: Vec<TransactionOverview>,
+    /// The advisory locks with their keys. Their kind is `Record`.
+    pub advisory: Vec<(Datum, Lock)>,
 }
 
 pub struct TransactionOverview {
@@ -29,7 +31,7 @@ pub struct IndexOverview {
 }
 
 pub struct RecordOverview {
-    /// The values of the index's columns, followed by the key in a secondary index.
+    /// The values of [`Table::entry_columns`](crate::Table::entry_columns).
     pub entry: Vec<Datum>,
     /// Whether the latest write, committed or not, has deleted it.
     pub is_deleted: bool,

@@ -1,7 +1,9 @@
-//! A database's engine, its default isolation level, and its tables with their indexes.
+//! A database's engine, its default isolation level, and its tables.
 
-use crate::datum::{Datum, Row, joined};
 use crate::encoding::{Encode, Encoding};
+use crate::foreign_key::ForeignKey;
+use crate::table::Table;
+use crate::value::{Collation, Datum, Row};
 use std::fmt;
 use std::sync::Arc;
 
@@ -28,33 +30,25 @@ pub struct Schema {
     /// Of transactions that choose none, and of single statements.
     pub isolation: Isolation,
     pub tables: Vec<Table>,
+    /// In the order of their declarations.
+    pub foreign_keys: Vec<ForeignKey>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Table {
-    pub name: String,
-    /// The primary key, then the unique indexes, then the others. Both engines maintain them in this order.
-    indexes: Vec<Index>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Index {
-    pub columns: Vec<Column>,
-    pub is_unique: bool,
-}
-
+/// A table with column definitions has only named ones, apart from a hidden key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Column {
     /// The primary key.
     Key,
+    /// An item of a key that is a tuple, with its name.
+    KeyPart(usize, Arc<str>),
     Named(Datum),
 }
 
-/// A row's values in an index's columns, followed by its key if the index is a secondary one.
+/// A row's values in [`Table::entry_columns`].
 pub(crate) type Entry = Arc<[Datum]>;
 
 /// The position of the primary key among a table's indexes.
-pub(crate) const PRIMARY: usize = 0;
+pub const PRIMARY: usize = 0;
 
 /// An insertion sort: tables are small and mostly in order, and the standard sort is several kilobytes for each type.
 pub(crate) fn sorted<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
@@ -90,6 +84,18 @@ impl Engine {
         }
     }
 
+    pub fn default_collation(self) -> Collation {
+        match self {
+            Engine::Postgres => Collation::English,
+            Engine::InnoDb => Collation::Insensitive,
+        }
+    }
+
+    /// A string literal of SQL.
+    pub fn text(self, text: &str) -> Datum {
+        Datum::Collated(text.into(), self.default_collation())
+    }
+
     pub fn default_isolation(self) -> Isolation {
         match self {
             Engine::Postgres => Isolation::ReadCommitted,
@@ -117,56 +123,6 @@ impl Isolation {
     }
 }
 
-impl Table {
-    pub fn new(name: &str) -> Table {
-        Table { name: name.to_owned(), indexes: vec![Index { columns: vec![Column::Key], is_unique: true }] }
-    }
-
-    pub fn add_index(&mut self, index: Index) {
-        let position = self.indexes.iter().take_while(|other| other.is_unique || !index.is_unique).count();
-        self.indexes.insert(position, index);
-    }
-
-    pub fn indexes(&self) -> &[Index] {
-        &self.indexes
-    }
-
-    /// `orders` for the primary key, and otherwise `orders(user)`.
-    pub fn index_name(&self, index: usize) -> String {
-        if index == PRIMARY {
-            self.name.clone()
-        } else {
-            format!("{}({})", self.name, joined(&self.indexes[index].columns))
-        }
-    }
-
-    /// Whether two of these rows have the same values in a unique index.
-    pub fn has_duplicate(&self, rows: &[Row]) -> bool {
-        (1..self.indexes.len()).any(|index| {
-            let entries = self.entries(index, rows);
-            entries
-                .windows(2)
-                .any(|pair| self.unique_values(index, &pair[0].0).is_some_and(|it| pair[1].0.starts_with(it)))
-        })
-    }
-
-    /// The rows' entries in order, each with the position of its row.
-    pub(crate) fn entries(&self, index: usize, rows: &[Row]) -> Vec<(Entry, usize)> {
-        sorted(rows.iter().map(|row| self.entry(index, row)).zip(0..))
-    }
-
-    pub(crate) fn entry(&self, index: usize, row: &Row) -> Entry {
-        let values = self.indexes[index].columns.iter().map(|column| column.of(row));
-        values.chain((index != PRIMARY).then_some(&row.key)).cloned().collect()
-    }
-
-    /// The values of an entry that no other row may have. There are none if the index is not unique, or if one is null.
-    pub(crate) fn unique_values<'e>(&self, index: usize, entry: &'e [Datum]) -> Option<&'e [Datum]> {
-        let values = &entry[..self.indexes[index].columns.len()];
-        (index == PRIMARY || (self.indexes[index].is_unique && !values.iter().any(Datum::is_null))).then_some(values)
-    }
-}
-
 impl Column {
     /// What SQL calls the key.
     pub const KEY: &str = "id";
@@ -181,11 +137,26 @@ impl Column {
     pub fn of<'r>(&self, row: &'r Row) -> &'r Datum {
         match (self, &row.value) {
             (Column::Key, _) => &row.key,
+            (Column::KeyPart(position, _), _) => row.key.parts().get(*position).unwrap_or(&Datum::Null),
             (Column::Named(name), Datum::Columns(columns)) => {
                 columns.iter().find(|(own, _)| own == name).map_or(&Datum::Null, |(_, value)| value)
             }
             (column, value) if column.is_value() => value,
             _ => &Datum::Null,
+        }
+    }
+
+    pub(crate) fn set(&self, row: &mut Row, value: Datum) {
+        match (self, &row.value) {
+            (Column::Key, _) => row.key = value,
+            (Column::KeyPart(position, _), _) => {
+                let mut parts = row.key.parts().to_vec();
+                parts.resize(parts.len().max(position + 1), Datum::Null);
+                parts[*position] = value;
+                row.key = Datum::tuple(parts);
+            }
+            (Column::Named(name), Datum::Columns(_)) => row.value = row.value.merged(&[(name.clone(), value)]),
+            (Column::Named(_), _) => row.value = value,
         }
     }
 
@@ -199,6 +170,7 @@ impl fmt::Display for Column {
         match self {
             Column::Key => out.write_str(Column::KEY),
             Column::Named(name) => name.fmt(out),
+            Column::KeyPart(_, name) => out.write_str(name),
         }
     }
 }
@@ -208,6 +180,7 @@ impl Encode for Column {
         match self {
             Column::Key => out.variant(0, &[]),
             Column::Named(name) => out.variant(1, &[name]),
+            Column::KeyPart(position, _) => out.variant(2, &[position]),
         }
     }
 }

@@ -1,16 +1,19 @@
 //! What both engines provide, and the stamps by which they decide who sees a version.
 
 use crate::database::{Change, Session};
-use crate::datum::Row;
 use crate::encoding::{Encode, Encoding};
+use crate::error::Error;
 use crate::overview::IndexOverview;
+use crate::query::Query;
 use crate::schema::Isolation;
-use crate::statement::{Error, Output, Query};
-use std::sync::Arc;
+use crate::value::Row;
+use std::cell::Cell;
 
 /// Why a statement does not go on.
 pub(crate) enum Stop {
     Wait,
+    /// It could, but other sessions may run first. The engine keeps its cursor, as for a wait.
+    Pause,
     Fail(Error),
 }
 
@@ -22,14 +25,56 @@ impl From<Error> for Stop {
     }
 }
 
+/// One call of [`Storage::run`].
+pub(crate) struct Task<'a> {
+    pub session: Session,
+    pub query: &'a Query,
+    /// An insert's rows, with their defaults and keys. They have yet to pass [`Table::check`](crate::Table::check).
+    pub rows: &'a [Row],
+    pub pace: Pace,
+}
+
+/// How far a call may take its statement.
+pub(crate) struct Pace {
+    pub is_stepped: bool,
+    has_stepped: Cell<bool>,
+}
+
+impl Pace {
+    pub fn new(is_stepped: bool) -> Pace {
+        Pace { is_stepped, has_stepped: Cell::new(false) }
+    }
+
+    /// Precedes a snapshot, a new lock or a new index entry. In stepped mode, only the first of a call goes ahead, so a
+    /// statement that continues must not ask again for what it has already.
+    pub fn step(&self) -> Progress<()> {
+        if self.has_stepped.replace(true) && self.is_stepped { Err(Stop::Pause) } else { Ok(()) }
+    }
+}
+
+/// What a query has found or written, before its offset and its projection.
+#[derive(Default)]
+pub(crate) struct Outcome {
+    /// A read's rows, in order and up to the plan's limit. For `RETURNING`, the new rows or the deleted ones.
+    pub rows: Vec<Row>,
+    /// Of a write.
+    pub count: usize,
+}
+
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.
 pub(crate) trait Storage: Encode + Send + Sync {
-    fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool);
-    /// Starts a query, or continues the one that has waited. A failed query leaves no writes that a commit would keep.
-    fn run(&mut self, session: Session, query: &Arc<Query>) -> Progress<Output>;
+    fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool, is_read_only: bool);
+    /// Takes the transaction's snapshot, if its level keeps one and it has none yet.
+    fn take_snapshot(&mut self, session: Session);
+    /// Starts a query, or continues the one that has stopped. A failed query leaves no writes that a commit would keep.
+    fn run(&mut self, task: &Task) -> Progress<Outcome>;
+    /// Checks the constraints that are deferred until `COMMIT`, or continues to.
+    fn check_deferred(&mut self, _session: Session, _pace: &Pace) -> Progress<()> {
+        Ok(())
+    }
     /// Ends the transaction, whether or not it succeeds.
     fn commit(&mut self, session: Session, changes: &mut Vec<Change>) -> Result<(), Error>;
-    /// Also cancels a query that waits.
+    /// Also cancels a query that has stopped.
     fn rollback(&mut self, session: Session);
 
     fn savepoint(&mut self, session: Session);
@@ -38,8 +83,10 @@ pub(crate) trait Storage: Encode + Send + Sync {
     /// Keeps this many savepoints, and undoes the work after the last.
     fn rollback_to(&mut self, session: Session, kept: usize);
 
-    /// Takes the next session whose wait has ended.
-    fn next_woken(&mut self) -> Option<Session>;
+    /// The sessions whose wait has ended, in the order in which they usually go on.
+    fn woken(&self) -> Vec<Session>;
+    /// Takes a session off that list, just before it runs.
+    fn take_woken(&mut self, session: Session);
     /// The sessions that deadlock detection takes this one to wait for.
     fn blockers(&self, session: Session) -> Vec<Session>;
     /// The position in a cycle of the transaction to roll back.

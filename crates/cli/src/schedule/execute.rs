@@ -1,8 +1,8 @@
 //! Runs a schedule on the model of one engine at one isolation level.
 
-use super::format::{Answer, Name, Op, Outcome, PAIRS, Schedule, row, values};
+use super::format::{Answer, Op, Outcome, PAIRS, Schedule, row, schema, values};
 use super::serial;
-use faultline_database::{Database, Effects, Engine, Event, Index, Isolation, Row, Schema, Session, Statement, Table};
+use faultline_database::{Database, Effects, Engine, Event, Isolation, Row, Session, Statement};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -71,11 +71,9 @@ impl<'a> Checked<'a> {
 
     /// Always sends the earliest unsent step whose session does not wait.
     fn run(&self, engine: Engine, isolation: Isolation) -> Result<Outcome, String> {
-        let mut table = Table::new("t");
-        table.add_index(Index { columns: vec![Name::K.column()], is_unique: false });
         let rows: Vec<Row> = self.schedule.rows.iter().copied().map(row).collect();
         let mut committed: BTreeMap<_, _> = rows.iter().map(|row| (row.key.clone(), values(row))).collect();
-        let mut database = Database::new(Arc::new(Schema { engine, isolation, tables: vec![table] }), &[rows]);
+        let mut database = Database::new(Arc::new(schema(engine, isolation)), &[rows]);
         let mut unsent: Vec<usize> = (0..self.statements.len()).collect();
         let mut steps = vec![Answer::default(); unsent.len()];
         let mut order = Vec::new();

@@ -1,8 +1,8 @@
 //! The JSON Lines format of schedules and their results (`docs/databases.md`).
 
 use faultline_database::{
-    Action, Assignment, Cause, Column, Condition, Datum, Engine, Error, Isolation, Locking, Mode, OnConflict, Operator,
-    Output, Query, Row, Statement,
+    Action, Assignment, Begin, Cause, Column, Datum, Engine, Error, Expression, Index, Isolation, Locking, Mode,
+    NewRow, OnConflict, Operator, Output, PRIMARY, Query, Row, Schema, Statement, Table, Wait,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -147,6 +147,12 @@ impl Name {
     }
 }
 
+pub fn schema(engine: Engine, isolation: Isolation) -> Schema {
+    let mut table = Table::new("t");
+    table.add_index(Index::new("", vec![Name::K.column()], false));
+    Schema { engine, isolation, tables: vec![table], foreign_keys: Vec::new() }
+}
+
 pub fn row([id, k, v]: Values) -> Row {
     let columns = [(Name::K.text(), Datum::Int(k)), (Name::V.text(), Datum::Int(v))];
     Row { key: Datum::Int(id), value: Datum::Columns(columns.into()) }
@@ -158,21 +164,26 @@ pub fn values(row: &Row) -> Values {
 
 impl Step {
     pub fn statement(&self) -> Result<Statement, &'static str> {
-        let inserted = || self.row.map(row).ok_or("an insert needs \"row\": [id, k, v]");
+        let inserted = || self.row.map(|it| vec![NewRow::Whole(row(it))]).ok_or("an insert needs \"row\": [id, k, v]");
         let action = match self.op {
-            Op::Begin => return Ok(Statement::Begin(None)),
+            Op::Begin => return Ok(Statement::Begin(Begin::default())),
             Op::Commit => return Ok(Statement::Commit),
             Op::Rollback => return Ok(Statement::Rollback),
-            Op::Select => Action::Select { locking: self.locking()?, limit: self.limit },
-            Op::Insert if self.if_absent == Some(true) => Action::Insert(inserted()?, OnConflict::Ignore),
+            Op::Select => Action::Select(self.locking()?),
+            Op::Insert if self.if_absent == Some(true) => {
+                Action::Insert(inserted()?, OnConflict::Ignore { target: None })
+            }
             Op::Insert => Action::Insert(inserted()?, OnConflict::Fail),
-            Op::Upsert => Action::Insert(inserted()?, OnConflict::Update(self.assignments()?)),
+            Op::Upsert => Action::Insert(
+                inserted()?,
+                OnConflict::Update { target: Some(PRIMARY), assignments: self.assignments()?, condition: None },
+            ),
             Op::Update => Action::Update(self.assignments()?),
             Op::Delete => Action::Delete,
         };
         let mut conditions = Vec::new();
         for (name, test) in self.tests.iter().flatten().filter(|_| !matches!(action, Action::Insert(..))) {
-            let condition = |operator, value| Condition { column: name.column(), operator, value: Datum::Int(value) };
+            let condition = |operator, value| Expression::test(name.column(), operator, Datum::Int(value));
             match *test {
                 Test::Equal(value) => conditions.push(condition(Operator::Equal, value)),
                 Test::Between(low, high) => {
@@ -181,15 +192,16 @@ impl Step {
                 }
             }
         }
-        Ok(Statement::Query(Arc::new(Query { table: 0, conditions, action })))
+        let limit = self.limit.filter(|_| self.op == Op::Select);
+        Ok(Statement::Query(Arc::new(Query { conditions, limit, ..Query::new(0, action) })))
     }
 
     fn locking(&self) -> Result<Option<Locking>, &'static str> {
-        let skips_locked = self.skip_locked == Some(true);
+        let wait = if self.skip_locked == Some(true) { Wait::SkipLocked } else { Wait::Block };
         match self.lock {
-            Some(Lock::Update) => Ok(Some(Locking { mode: Mode::Exclusive, skips_locked })),
-            Some(Lock::Share) => Ok(Some(Locking { mode: Mode::Shared, skips_locked })),
-            None if skips_locked => Err("\"skip_locked\" needs \"lock\": \"update\" or \"share\""),
+            Some(Lock::Update) => Ok(Some(Locking { mode: Mode::Exclusive, wait })),
+            Some(Lock::Share) => Ok(Some(Locking { mode: Mode::Shared, wait })),
+            None if wait == Wait::SkipLocked => Err("\"skip_locked\" needs \"lock\": \"update\" or \"share\""),
             None => Ok(None),
         }
     }
@@ -214,7 +226,7 @@ impl Answer {
         let empty = Answer::default();
         let failure = |error, cause| Answer { error: Some(error), cause, ..Answer::default() };
         Ok(match result {
-            Ok(Output::Done) => empty,
+            Ok(Output::Done | Output::Values(_)) => empty,
             Ok(Output::Rows(rows)) => Answer { rows: Some(rows.iter().map(values).collect()), ..empty },
             Ok(Output::Count(count)) => Answer { count: Some(count), ..empty },
             Ok(Output::RolledBack) => Answer { rolled_back: true, ..empty },
@@ -224,6 +236,7 @@ impl Answer {
             Err(Error::Serialization(Cause::ConcurrentWrite)) => failure("serialization", Some("concurrent_write")),
             Err(Error::Serialization(Cause::Dependencies)) => failure("serialization", Some("dependencies")),
             Err(Error::Invalid(_)) => return Err("v overflows; add less".to_owned()),
+            Err(other) => return Err(other.to_string()),
         })
     }
 }

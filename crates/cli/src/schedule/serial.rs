@@ -1,8 +1,10 @@
 //! Whether some serial order of the committed transactions explains their results and the final table.
 
 use super::execute::Checked;
-use super::format::{Answer, Outcome, Values, row, values};
-use faultline_database::{Action, Column, Locking, OnConflict, Query, Statement};
+use super::format::{Answer, Outcome, Values, row, schema, values};
+use faultline_database::{
+    Action, Column, Engine, Isolation, Locking, NewRow, OnConflict, Query, Schema, Statement, Wait,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most rows that the search may copy and compare.
@@ -41,6 +43,7 @@ pub fn is_serializable(checked: &Checked, outcome: &Outcome) -> Result<bool, Str
     let table: Table = checked.schedule.rows.iter().map(|row| (row[0], *row)).collect();
     let mut stack = vec![(table, vec![false; transactions.len()], 0)];
     let mut seen = BTreeSet::new();
+    let schema = schema(Engine::Postgres, Isolation::Serializable);
     let mut work = 0;
     // Depth first: the table after some transactions, which those are, and the next one to try.
     while let Some((table, is_done, next)) = stack.pop() {
@@ -56,7 +59,7 @@ pub fn is_serializable(checked: &Checked, outcome: &Outcome) -> Result<bool, Str
         let mut now_done = is_done.clone();
         now_done[own] = true;
         stack.push((table, is_done, own + 1));
-        if transactions[own].iter().all(|(query, answer)| replay(&mut after, query, answer))
+        if transactions[own].iter().all(|(query, answer)| replay(&schema, &mut after, query, answer))
             && seen.insert((after.clone(), now_done.clone()))
         {
             stack.push((after, now_done, 0));
@@ -66,27 +69,29 @@ pub fn is_serializable(checked: &Checked, outcome: &Outcome) -> Result<bool, Str
 }
 
 /// Applies a query with nothing else running, and returns whether it gives this answer.
-fn replay(table: &mut Table, query: &Query, answer: &Answer) -> bool {
-    let mut found: Vec<Values> = table.values().copied().filter(|it| query.matches(&row(*it))).collect();
-    let updated = |old: Values| query.updated(&row(old)).map_or(old, |new| values(&new));
+fn replay(schema: &Schema, table: &mut Table, query: &Query, answer: &Answer) -> bool {
+    let mut found: Vec<Values> =
+        table.values().copied().filter(|it| query.matches(schema, &row(*it)) == Ok(true)).collect();
+    let updated = |old: Values| query.updated(schema, &row(old), None).map_or(old, |new| values(&new));
     match &query.action {
         // It promises only some of the rows.
-        Action::Select { locking: Some(Locking { skips_locked: true, .. }), .. } => {
+        Action::Select(Some(Locking { wait: Wait::SkipLocked, .. })) => {
             return answer.rows.iter().flatten().all(|row| found.contains(row));
         }
-        Action::Select { limit, .. } => {
-            let uses = |column: Column| query.conditions.iter().any(|condition| condition.column == column);
+        Action::Select(_) => {
+            let uses = |column: Column| query.tests().iter().any(|(own, ..)| **own == column);
             if uses(Column::named("k")) && !uses(Column::Key) {
                 found.sort_by_key(|[_, k, _]| *k);
             }
-            found.truncate(limit.unwrap_or(usize::MAX));
+            found.truncate(query.limit.unwrap_or(usize::MAX));
             return answer.rows.as_ref() == Some(&found);
         }
         Action::Insert(new, on_conflict) => {
+            let [NewRow::Whole(new)] = &new[..] else { return false };
             let new = values(new);
             let old = table.get(&new[0]).copied();
             table.insert(new[0], old.map_or(new, updated));
-            return matches!(on_conflict, OnConflict::Update(_)) || old.is_some() != (answer.count == Some(1));
+            return matches!(on_conflict, OnConflict::Update { .. }) || old.is_some() != (answer.count == Some(1));
         }
         Action::Update(_) => table.extend(found.iter().map(|old| (old[0], updated(*old)))),
         Action::Delete => table.retain(|_, own| found.binary_search(own).is_err()),

@@ -6,11 +6,12 @@ mod scan;
 mod write;
 
 use crate::database::{Change, Session};
-use crate::datum::{Datum, Row};
+use crate::error::Error;
 use crate::overview::{IndexOverview, Lock, LockKind, RecordOverview};
 use crate::schema::{Entry, Isolation, PRIMARY, Schema};
-use crate::statement::{Error, Mode, Output, Query};
-use crate::storage::{BySession, Progress, Stamp, Stop, Storage};
+use crate::statement::Mode;
+use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage};
+use crate::value::{Datum, Row};
 use locks::{Locks, Position};
 use query::Cursor;
 use std::sync::Arc;
@@ -126,7 +127,7 @@ impl InnoDb {
 }
 
 impl Storage for InnoDb {
-    fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool) {
+    fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool, _is_read_only: bool) {
         self.transactions.insert(
             session,
             Transaction {
@@ -141,13 +142,13 @@ impl Storage for InnoDb {
         );
     }
 
-    fn run(&mut self, session: Session, query: &Arc<Query>) -> Progress<Output> {
+    fn run(&mut self, &crate::storage::Task { session, query, .. }: &crate::storage::Task) -> Progress<Outcome> {
         let transaction = &mut self.transactions[session];
         transaction.has_run = true;
         let mut cursor = transaction.cursor.take().unwrap_or_else(|| Cursor::new(transaction.undo.len()));
         let progress = self.advance(session, query, &mut cursor);
         match progress {
-            Err(Stop::Wait) => self.transactions[session].cursor = Some(cursor),
+            Err(Stop::Wait | Stop::Pause) => self.transactions[session].cursor = Some(cursor),
             Err(Stop::Fail(_)) => self.undo(session, cursor.undo_start, true),
             Ok(_) => {}
         }
@@ -196,12 +197,20 @@ impl Storage for InnoDb {
         let isolation = *isolation;
         let savepoints = savepoints.clone();
         self.rollback(session);
-        self.begin(session, isolation, false);
+        self.begin(session, isolation, false, false);
         self.transactions[session].savepoints = savepoints;
     }
 
-    fn next_woken(&mut self) -> Option<Session> {
-        self.locks.next_woken()
+    fn woken(&self) -> Vec<Session> {
+        self.locks.clone().next_woken().into_iter().collect()
+    }
+
+    fn take_woken(&mut self, _session: Session) {
+        self.locks.next_woken();
+    }
+
+    fn take_snapshot(&mut self, session: Session) {
+        self.transactions[session].snapshot.get_or_insert(self.commits);
     }
 
     /// Detection follows only one blocker of each waiter, so it can be late.

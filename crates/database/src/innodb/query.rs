@@ -4,11 +4,16 @@ use super::InnoDb;
 use super::scan::Scan;
 use super::write::Write;
 use crate::database::Session;
-use crate::datum::{Datum, Row};
+use crate::error::Error;
 use crate::plan::Plan;
+use crate::query::Action;
+use crate::query::Locking;
+use crate::query::OnConflict;
+use crate::query::Query;
 use crate::schema::{Isolation, PRIMARY};
-use crate::statement::{Action, Condition, Error, Locking, Mode, OnConflict, Operator, Output, Query};
-use crate::storage::{Progress, Stop};
+use crate::statement::Mode;
+use crate::storage::{Outcome, Progress, Stop};
+use crate::value::{Datum, Row};
 
 /// How far a query has got.
 #[derive(Clone)]
@@ -48,52 +53,60 @@ impl Cursor {
 }
 
 impl InnoDb {
-    pub(super) fn advance(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<Output> {
+    pub(super) fn advance(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<Outcome> {
         let transaction = &self.transactions[session];
         let shares = transaction.isolation == Isolation::Serializable && !transaction.is_autocommit;
-        let locking = query.locking().or(shares.then_some(Locking { mode: Mode::Shared, skips_locked: false }));
+        let locking = query.locking().or(shares.then_some(Locking { mode: Mode::Shared, wait: crate::Wait::Block }));
         match (&query.action, locking) {
-            (Action::Insert(row, on_conflict), _) => self.insert(session, query, (row, on_conflict), cursor)?,
-            (Action::Select { .. }, None) => return Ok(Output::Rows(self.consistent_read(session, query))),
+            (Action::Insert(row, on_conflict), _) => {
+                let [crate::NewRow::Whole(row)] = &row[..] else { return Err(crate::Datum::Null.misfit().into()) };
+                self.insert(session, query, (row, on_conflict), cursor)?
+            }
+            (Action::Select { .. }, None) => {
+                return Ok(Outcome { rows: self.consistent_read(session, query), count: 0 });
+            }
             (Action::Select { .. }, Some(locking)) => {
-                while cursor.rows.len() < query.limit()
+                while cursor.rows.len() < query.limit.unwrap_or(usize::MAX)
                     && let Some(row) = self.next_row(session, query, locking, &mut cursor.scan)?
                 {
                     cursor.rows.push(row);
                 }
-                return Ok(Output::Rows(std::mem::take(&mut cursor.rows)));
+                return Ok(Outcome { rows: std::mem::take(&mut cursor.rows), count: 0 });
             }
             (Action::Update(_) | Action::Delete, _) => self.modify(session, query, cursor)?,
         }
-        Ok(Output::Count(cursor.count))
+        Ok(Outcome { rows: Vec::new(), count: cursor.count })
     }
 
     fn consistent_read(&mut self, session: Session, query: &Query) -> Vec<Row> {
         let table = &self.schema.tables[query.table];
         let transaction = &mut self.transactions[session];
-        let plan = Plan::of(table, query);
-        if transaction.isolation == Isolation::RepeatableRead && !plan.is_empty && query.limit() > 0 {
+        let plan = Plan::of(&self.schema, query);
+        if transaction.isolation == Isolation::RepeatableRead
+            && !plan.is_empty()
+            && query.limit.unwrap_or(usize::MAX) > 0
+        {
             transaction.snapshot.get_or_insert(self.commits);
         }
         let is_dirty = transaction.isolation == Isolation::ReadUncommitted;
         let records = self.tables[query.table][plan.index].iter();
-        let rows =
-            records.filter(|it| plan.locate(&it.entry).is_eq() && !(is_dirty && it.is_deleted)).filter_map(|record| {
-                let row = self
-                    .visible(session, &self.tables[query.table][PRIMARY][self.primary(query.table, record.key())?])?;
-                // A secondary index has an entry for each version.
-                (query.matches(&row) && table.entry(plan.index, &row) == record.entry).then_some(row)
-            });
-        rows.take(query.limit()).collect()
+        let rows = records.filter(|it| plan.contains(&it.entry) && !(is_dirty && it.is_deleted)).filter_map(|record| {
+            let row =
+                self.visible(session, &self.tables[query.table][PRIMARY][self.primary(query.table, record.key())?])?;
+            // A secondary index has an entry for each version.
+            (query.matches(&self.schema, &row).unwrap_or(false) && table.entry(plan.index, &row) == record.entry)
+                .then_some(row)
+        });
+        rows.take(query.limit.unwrap_or(usize::MAX)).collect()
     }
 
     /// An update or a delete.
     fn modify(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<()> {
         let table = &self.schema.tables[query.table];
-        let columns = &table.indexes()[Plan::of(table, query).index].columns;
+        let columns = &table.indexes()[Plan::of(&self.schema, query).index].columns;
         // An update of the index that it scans would meet its rows again.
-        let is_deferred = query.assignments().iter().any(|it| columns.iter().any(|column| it.may_change(column)));
-        let locking = Locking { mode: Mode::Exclusive, skips_locked: false };
+        let is_deferred = columns.iter().any(|column| query.may_change(&self.schema, column));
+        let locking = Locking { mode: Mode::Exclusive, wait: crate::Wait::Block };
         loop {
             self.flush(session, query.table, &mut cursor.writes, Mode::Shared)?;
             let row = match self.next_row(session, query, locking, &mut cursor.scan)? {
@@ -105,7 +118,7 @@ impl InnoDb {
                 None if cursor.rows.is_empty() => return Ok(()),
                 None => cursor.rows.remove(0),
             };
-            let new = (query.action != Action::Delete).then(|| query.updated(&row)).transpose()?;
+            let new = (query.action != Action::Delete).then(|| query.updated(&self.schema, &row, None)).transpose()?;
             cursor.writes = self.writes(query.table, Some(&row), new.as_ref());
             cursor.count += 1;
         }
@@ -118,7 +131,7 @@ impl InnoDb {
         (row, on_conflict): (&Row, &OnConflict),
         cursor: &mut Cursor,
     ) -> Progress<()> {
-        let is_upsert = matches!(on_conflict, OnConflict::Update(_));
+        let is_upsert = matches!(on_conflict, OnConflict::Update { .. });
         let mode = if is_upsert { Mode::Exclusive } else { Mode::Shared };
         if !std::mem::replace(&mut cursor.has_started, true) {
             self.locks.lock_table(session, query.table, Mode::Exclusive);
@@ -137,12 +150,16 @@ impl InnoDb {
             progress => progress?,
         }
         let Some((index, values)) = cursor.conflict.as_ref().filter(|_| cursor.count == 0) else { return Ok(()) };
-        let columns = self.schema.tables[query.table].indexes()[*index].columns.iter().cloned();
-        let condition = |(column, value)| Condition { column, operator: Operator::Equal, value };
-        let conditions = columns.zip(values.iter().cloned()).map(condition).collect();
-        let lookup = Query { table: query.table, conditions, action: Action::Delete };
-        if let Some(old) = self.next_row(session, &lookup, Locking { mode, skips_locked: false }, &mut cursor.scan)? {
-            cursor.writes = self.writes(query.table, Some(&old), Some(&query.updated(&old)?));
+        let lookup = Query::lookup(
+            query.table,
+            Action::Delete,
+            &self.schema.tables[query.table].indexes()[*index].columns,
+            values,
+        );
+        if let Some(old) =
+            self.next_row(session, &lookup, Locking { mode, wait: crate::Wait::Block }, &mut cursor.scan)?
+        {
+            cursor.writes = self.writes(query.table, Some(&old), Some(&query.updated(&self.schema, &old, None)?));
             cursor.count = if cursor.writes.is_empty() { 1 } else { 2 };
         }
         self.flush(session, query.table, &mut cursor.writes, mode)

@@ -3,13 +3,16 @@
 use super::InnoDb;
 use super::locks::{Grant, Position, Request};
 use crate::database::Session;
-use crate::datum::Row;
 use crate::encoding::{Encode, Encoding};
 use crate::overview::LockKind;
 use crate::plan::Plan;
+use crate::query::Action;
+use crate::query::Locking;
+use crate::query::Query;
 use crate::schema::{Entry, PRIMARY};
-use crate::statement::{Action, Locking, Mode, Query};
+use crate::statement::Mode;
 use crate::storage::{Progress, Stop};
+use crate::value::Row;
 
 /// Where a scan goes on.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -27,7 +30,7 @@ struct Scanner<'a> {
     engine: &'a mut InnoDb,
     session: Session,
     query: &'a Query,
-    plan: Plan<'a>,
+    plan: Plan,
     locking: Locking,
     locks_gaps: bool,
 }
@@ -48,9 +51,9 @@ impl InnoDb {
         locking: Locking,
         scan: &mut Scan,
     ) -> Progress<Option<Row>> {
-        let plan = Plan::of(&self.schema.tables[query.table], query);
+        let plan = Plan::of(&self.schema, query);
         let locks_gaps = self.locks_gaps(session);
-        if plan.is_empty {
+        if plan.is_empty() {
             return Ok(None);
         }
         self.locks.lock_table(session, query.table, locking.mode);
@@ -84,7 +87,7 @@ impl Scanner<'_> {
         loop {
             let records = &self.engine.tables[self.query.table][self.plan.index];
             let offset = match &*scan {
-                Scan::Start => records.partition_point(|record| self.plan.locate(&record.entry).is_lt()),
+                Scan::Start => records.partition_point(|record| self.plan.ranges[0].locate(&record.entry).is_lt()),
                 Scan::At(entry) => records.partition_point(|record| record.entry < *entry),
                 Scan::After(entry) => records.partition_point(|record| record.entry <= *entry),
                 Scan::End => return Ok(None),
@@ -110,11 +113,11 @@ impl Scanner<'_> {
         let records = &self.engine.tables[self.query.table][self.plan.index];
         let record = &records[offset];
         match self.plan.index {
-            PRIMARY if self.plan.is_unique => true,
+            PRIMARY if self.plan.ranges[0].is_unique => true,
             // InnoDB locks the end of the index before it notices that the range has ended.
             PRIMARY if offset + 1 == records.len() => false,
-            PRIMARY => self.locks_gaps && self.plan.upper.is_some_and(|it| it.ends_at(record.key())),
-            _ => self.plan.is_unique && !record.is_deleted,
+            PRIMARY => self.locks_gaps && self.plan.ranges[0].upper.as_ref().is_some_and(|it| it.ends_at(record.key())),
+            _ => self.plan.ranges[0].is_unique && !record.is_deleted,
         }
     }
 
@@ -131,7 +134,7 @@ impl Scanner<'_> {
     /// `None` if it skips a locked record.
     fn lock(&mut self, kind: LockKind, position: &Position) -> Progress<Option<Grant>> {
         match self.engine.request(self.request(kind), position) {
-            Grant::BlockedBy(_) if self.locking.skips_locked => Ok(None),
+            Grant::BlockedBy(_) if self.locking.wait != crate::Wait::Block => Ok(None),
             grant => self.engine.granted(grant, self.request(kind), position).map(Some),
         }
     }
@@ -146,26 +149,35 @@ impl Scanner<'_> {
     fn visit(&mut self, position: &Position, entry: &Entry, offset: usize) -> Progress<Visit> {
         let table = self.query.table;
         let is_primary = self.plan.index == PRIMARY;
-        let is_beyond = self.plan.locate(entry).is_gt();
+        let is_beyond = self.plan.ranges[0].locate(entry).is_gt();
         let is_deleted = self.engine.tables[table][self.plan.index][offset].is_deleted;
-        if is_beyond && (!self.plan.is_range() || (is_primary && self.locks_gaps)) {
+        if is_beyond && (!self.plan.ranges[0].is_range() || (is_primary && self.locks_gaps)) {
             self.lock_gap(position);
             return Ok(Visit::End);
         }
         let mismatch = if is_beyond { Visit::End } else { Visit::Next };
         let is_exact = match is_primary {
-            true => self.plan.is_unique || self.plan.lower.is_some_and(|bound| bound.ends_at(&entry[0])),
-            false => self.plan.is_unique && !is_deleted,
+            true => {
+                self.plan.ranges[0].is_unique
+                    || self.plan.ranges[0].lower.as_ref().is_some_and(|bound| bound.ends_at(&entry[0]))
+            }
+            false => self.plan.ranges[0].is_unique && !is_deleted,
         };
         // A semi-consistent read: an update waits only for the rows whose committed version matches.
-        if is_primary && !self.locks_gaps && !self.plan.is_unique && matches!(self.query.action, Action::Update(_)) {
+        if is_primary
+            && !self.locks_gaps
+            && !self.plan.ranges[0].is_unique
+            && matches!(self.query.action, Action::Update(_))
+        {
             let record = &self.engine.tables[table][PRIMARY][offset];
             let committed = record.committed();
             self.engine.make_explicit(position);
             if self.engine.locks.blocks(self.request(LockKind::Record), position) {
                 match committed {
                     None => return Ok(Visit::Next),
-                    Some(row) if !self.query.matches(&row) => return Ok(mismatch),
+                    Some(row) if !self.query.matches(&self.engine.schema, &row).unwrap_or(false) => {
+                        return Ok(mismatch);
+                    }
                     Some(_) => {}
                 }
             }
@@ -183,7 +195,9 @@ impl Scanner<'_> {
         let Some(row_offset) = self.engine.primary(table, &entry[entry.len() - 1]) else { return Ok(Visit::Next) };
         let row_position = self.engine.position(table, PRIMARY, row_offset);
         let Some(row_grant) = self.lock(LockKind::Record, &row_position)? else { return Ok(Visit::Next) };
-        if let Some(row) = self.engine.tables[table][PRIMARY][row_offset].newest().filter(|row| self.query.matches(row))
+        if let Some(row) = self.engine.tables[table][PRIMARY][row_offset]
+            .newest()
+            .filter(|row| self.query.matches(&self.engine.schema, row).unwrap_or(false))
         {
             return Ok(Visit::Match(row));
         }
@@ -194,12 +208,7 @@ impl Scanner<'_> {
 
     /// Index condition pushdown: a read checks the conditions on an entry's columns before it locks the row.
     fn admits(&self, entry: &Entry) -> bool {
-        let columns = &self.engine.schema.tables[self.query.table].indexes()[self.plan.index].columns;
-        let conditions = &self.query.conditions;
-        columns
-            .iter()
-            .zip(&**entry)
-            .all(|(column, value)| conditions.iter().all(|it| it.column != *column || it.holds_for(value)))
+        self.plan.admits(&self.engine.schema, self.query, entry)
     }
 }
 

@@ -3,11 +3,12 @@
 use super::locks::Request;
 use super::{InnoDb, Record};
 use crate::database::Session;
-use crate::datum::{Datum, Row};
+use crate::error::Error;
 use crate::overview::LockKind;
 use crate::schema::{Entry, Isolation, PRIMARY};
-use crate::statement::{Error, Mode};
+use crate::statement::Mode;
 use crate::storage::{Progress, Stamp};
+use crate::value::{Datum, Row};
 
 /// A change to one record.
 #[derive(Clone)]

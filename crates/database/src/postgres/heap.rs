@@ -2,10 +2,10 @@
 
 use super::renumber;
 use crate::database::{Change, Session};
-use crate::datum::Row;
 use crate::schema::Schema;
 use crate::statement::Mode;
 use crate::storage::Stamp;
+use crate::value::Row;
 
 /// The tuples of all tables. A tuple is referred to by its position.
 #[derive(Clone)]

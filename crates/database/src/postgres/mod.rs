@@ -6,11 +6,12 @@ mod query;
 mod serializable;
 
 use crate::database::{Change, Session};
-use crate::datum::{Datum, Row};
+use crate::error::Error;
 use crate::overview::{IndexOverview, Lock, LockKind, RecordOverview};
 use crate::schema::{Isolation, PRIMARY, Schema, sorted};
-use crate::statement::{Error, Mode, Output, Query};
-use crate::storage::{BySession, Progress, Stamp, Stop, Storage};
+use crate::statement::Mode;
+use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage};
+use crate::value::{Datum, Row};
 use heap::{Heap, Tuple};
 use locks::Locks;
 use query::Cursor;
@@ -103,12 +104,12 @@ fn renumber(numbers: Vec<&mut u32>) {
 }
 
 impl Storage for Postgres {
-    fn begin(&mut self, session: Session, isolation: Isolation, _is_autocommit: bool) {
+    fn begin(&mut self, session: Session, isolation: Isolation, _is_autocommit: bool, _is_read_only: bool) {
         self.transactions
             .insert(session, Transaction { isolation, snapshot: None, xid: None, savepoints: 0, cursor: None });
     }
 
-    fn run(&mut self, session: Session, query: &Arc<Query>) -> Progress<Output> {
+    fn run(&mut self, &crate::storage::Task { session, query, .. }: &crate::storage::Task) -> Progress<Outcome> {
         let mut cursor = match self.transactions[session].cursor.take() {
             Some(cursor) => cursor,
             None => self.open(session, query)?,
@@ -153,8 +154,16 @@ impl Storage for Postgres {
         self.locks.wake(session);
     }
 
-    fn next_woken(&mut self) -> Option<Session> {
-        self.locks.next_woken()
+    fn woken(&self) -> Vec<Session> {
+        self.locks.clone().next_woken().into_iter().collect()
+    }
+
+    fn take_woken(&mut self, _session: Session) {
+        self.locks.next_woken();
+    }
+
+    fn take_snapshot(&mut self, session: Session) {
+        Postgres::take_snapshot(self, session);
     }
 
     fn blockers(&self, session: Session) -> Vec<Session> {

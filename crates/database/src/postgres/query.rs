@@ -3,12 +3,18 @@
 use super::Postgres;
 use super::serializable::Target;
 use crate::database::Session;
-use crate::datum::Row;
 use crate::encoding::{Encode, Encoding};
+use crate::error::Cause;
+use crate::error::Error;
 use crate::plan::Plan;
+use crate::query::Action;
+use crate::query::Locking;
+use crate::query::OnConflict;
+use crate::query::Query;
 use crate::schema::{Isolation, PRIMARY, sorted};
-use crate::statement::{Action, Cause, Error, Locking, Mode, OnConflict, Output, Query};
-use crate::storage::{Progress, Stamp};
+use crate::statement::Mode;
+use crate::storage::{Outcome, Progress, Stamp};
+use crate::value::Row;
 
 /// How far a query has got.
 #[derive(Clone)]
@@ -67,7 +73,7 @@ impl Postgres {
         if matches!(query.action, Action::Insert(..)) {
             return Ok(Cursor { step: Step::Insert, ..cursor });
         }
-        let plan = Plan::of(&self.schema.tables[query.table], query);
+        let plan = Plan::of(&self.schema, query);
         let snapshot = self.snapshot(session);
         let is_select = matches!(query.action, Action::Select { .. });
         // A read walks the primary key for its order; a write has no reason to.
@@ -75,7 +81,7 @@ impl Postgres {
         if is_sequential {
             self.dependencies.lock(session, Target::Table(query.table));
             cursor.pending = self.heap.of(query.table).map(|(at, it)| (at, it.is_visible(session, snapshot))).collect();
-        } else if !plan.is_empty && query.limit() > 0 {
+        } else if !plan.is_empty() && query.limit.unwrap_or(usize::MAX) > 0 {
             self.dependencies.lock(session, Target::Index(query.table, plan.index));
             cursor.pending = self.index_scan(session, query.table, &plan);
         }
@@ -84,7 +90,9 @@ impl Postgres {
         cursor.has_read = is_sequential || is_sorted || self.transactions[session].isolation != Isolation::Serializable;
         if cursor.has_read {
             cursor.pending.iter().try_for_each(|(tuple, is_visible)| self.read(session, *tuple, *is_visible))?;
-            cursor.pending.retain(|(tuple, is_visible)| *is_visible && query.matches(&self.heap[*tuple].row));
+            cursor.pending.retain(|(tuple, is_visible)| {
+                *is_visible && query.matches(&self.schema, &self.heap[*tuple].row).unwrap_or(false)
+            });
         }
         if is_sorted {
             let entry = |(tuple, _): &(usize, bool)| {
@@ -104,7 +112,7 @@ impl Postgres {
         let entries =
             self.heap.of(table).filter(|(_, tuple)| tuple.is_indexed(plan.index)).filter_map(|(position, tuple)| {
                 let entry = definition.entry(plan.index, &tuple.row);
-                plan.locate(&entry).is_eq().then(|| (entry[..width].to_vec(), tuple.chain, position))
+                plan.contains(&entry).then(|| (entry[..width].to_vec(), tuple.chain, position))
             });
         let mut visits = Vec::new();
         let mut found = None;
@@ -118,19 +126,22 @@ impl Postgres {
         visits
     }
 
-    pub(super) fn advance(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<Output> {
+    pub(super) fn advance(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<Outcome> {
         loop {
             cursor.step = match (cursor.step, &query.action) {
-                (Step::Scan, action) => match cursor.pending.pop().filter(|_| cursor.rows.len() < query.limit()) {
-                    Some(visit) => self.visit(session, query, cursor, visit)?,
-                    None if matches!(action, Action::Select { .. }) => {
-                        return Ok(Output::Rows(std::mem::take(&mut cursor.rows)));
+                (Step::Scan, action) => {
+                    match cursor.pending.pop().filter(|_| cursor.rows.len() < query.limit.unwrap_or(usize::MAX)) {
+                        Some(visit) => self.visit(session, query, cursor, visit)?,
+                        None if matches!(action, Action::Select { .. }) => {
+                            return Ok(Outcome { rows: std::mem::take(&mut cursor.rows), count: 0 });
+                        }
+                        None => return Ok(Outcome { rows: Vec::new(), count: cursor.count }),
                     }
-                    None => return Ok(Output::Count(cursor.count)),
-                },
+                }
                 (Step::Lock(tuple), _) => self.lock(session, query, cursor, tuple, false)?,
                 (Step::Recheck(tuple), _) => self.lock(session, query, cursor, tuple, true)?,
                 (Step::Insert, Action::Insert(row, on_conflict)) => {
+                    let [crate::NewRow::Whole(row)] = &row[..] else { return Err(crate::Datum::Null.misfit().into()) };
                     self.insert(session, query.table, row, on_conflict)?
                 }
                 (Step::Insert, _) => Step::Scan,
@@ -155,7 +166,7 @@ impl Postgres {
             self.read(session, tuple, is_visible)?;
         }
         let row = &self.heap[tuple].row;
-        if is_visible && query.matches(row) {
+        if is_visible && query.matches(&self.schema, row).unwrap_or(false) {
             match query.locking() {
                 Some(_) => return Ok(Step::Lock(tuple)),
                 None => cursor.rows.push(row.clone()),
@@ -190,7 +201,7 @@ impl Postgres {
         // A waiter that follows an update waits for the next updater without joining the queue.
         let updater = self.heap[tuple].xmax.and_then(Stamp::session).filter(|updater| *updater != session);
         if let Some(updater) =
-            updater.filter(|_| is_recheck && !locking.skips_locked && !self.locks.has_tuple_lock(session))
+            updater.filter(|_| is_recheck && locking.wait == crate::Wait::Block && !self.locks.has_tuple_lock(session))
         {
             return Err(self.locks.wait_for(session, updater, tuple, locking.mode));
         }
@@ -202,7 +213,7 @@ impl Postgres {
         }
         match query.action {
             // The lock stays.
-            _ if !query.matches(&self.heap[tuple].row) => {}
+            _ if !query.matches(&self.schema, &self.heap[tuple].row).unwrap_or(false) => {}
             Action::Select { .. } => cursor.rows.push(self.heap[tuple].row.clone()),
             Action::Delete => {
                 self.supersede(session, tuple)?;
@@ -214,12 +225,7 @@ impl Postgres {
     }
 
     /// Waits until no other transaction holds the row in a conflicting mode. So a share lock overtakes waiting writers.
-    fn access(
-        &mut self,
-        session: Session,
-        position: usize,
-        Locking { mode, skips_locked }: Locking,
-    ) -> Progress<Access> {
+    fn access(&mut self, session: Session, position: usize, Locking { mode, wait }: Locking) -> Progress<Access> {
         let tuple = &self.heap[position];
         let conflicting = tuple.holders().filter(|(holder, held)| *holder != session && held.conflicts_with(mode));
         let holder = conflicting.map(|(holder, _)| holder).min_by_key(|holder| self.transactions[*holder].xid);
@@ -229,7 +235,7 @@ impl Postgres {
             }
             (Some(Stamp::Committed(_)), _) => Access::Superseded,
             (None, None) => Access::Granted,
-            (_, Some(holder)) if !skips_locked => {
+            (_, Some(holder)) if wait == crate::Wait::Block => {
                 // A holder that queued behind a waiter for its own lock would deadlock.
                 if tuple.mode_of(session).is_none() {
                     self.locks.lock_tuple(session, position, mode)?;
@@ -263,7 +269,7 @@ impl Postgres {
     }
 
     fn update(&mut self, session: Session, query: &Query, old: usize) -> Progress<Step> {
-        let row = query.updated(&self.heap[old].row)?;
+        let row = query.updated(&self.schema, &self.heap[old].row, None)?;
         self.supersede(session, old)?;
         let indexes = self.schema.tables[query.table].indexes();
         let is_hot = indexes.iter().flat_map(|it| &it.columns).all(|it| it.of(&row) == it.of(&self.heap[old].row));
@@ -279,12 +285,12 @@ impl Postgres {
     fn insert(&mut self, session: Session, table: usize, row: &Row, on_conflict: &OnConflict) -> Progress<Step> {
         let arbiters = match on_conflict {
             OnConflict::Fail => 0,
-            OnConflict::Update(_) => 1,
-            OnConflict::Ignore => self.schema.tables[table].indexes().len(),
+            OnConflict::Update { .. } => 1,
+            _ => self.schema.tables[table].indexes().len(),
         };
         for index in 0..arbiters {
             match self.duplicate(session, table, index, row)? {
-                Some(tuple) if *on_conflict == OnConflict::Ignore => {
+                Some(tuple) if *on_conflict == (OnConflict::Ignore { target: None }) => {
                     self.require_visible(session, tuple)?;
                     return Ok(Step::Scan);
                 }
@@ -298,7 +304,7 @@ impl Postgres {
     }
 
     fn resolve_conflict(&mut self, session: Session, query: &Query, tuple: usize) -> Progress<Step> {
-        let locking = Locking { mode: Mode::Exclusive, skips_locked: false };
+        let locking = Locking { mode: Mode::Exclusive, wait: crate::Wait::Block };
         let Access::Granted = self.access(session, tuple, locking)? else { return Ok(Step::Insert) };
         self.hold(session, tuple, locking.mode);
         self.require_visible(session, tuple)?;

@@ -5,7 +5,8 @@
 
 use crate::database::Session;
 use crate::encoding::{Encode, Encoding};
-use crate::statement::{Cause, Error};
+use crate::error::Cause;
+use crate::error::Error;
 use crate::storage::Stamp;
 
 /// `max_pred_locks_per_page`: more locks on tuples become one on their page.

@@ -1,10 +1,14 @@
 //! A table as SQL declares it. A program's tables have no columns or types, so they are inferred from its rows.
 
-use crate::datum::{Datum, Row, joined};
+use crate::assignment::Assignment;
+use crate::expression::Expression;
+use crate::foreign_key::ForeignKey;
 use crate::plan::Plan;
-use crate::schema::{Column, Engine, PRIMARY, Table};
-use crate::sql::{Clauses, Spelling, columns_of};
-use crate::statement::{Action, Assignment, Query};
+use crate::query::{Action, NewRow, Query};
+use crate::schema::{Column, Engine, PRIMARY, Schema};
+use crate::sql::{Clauses, Spelling, all_columns, columns_of, quoted};
+use crate::table::Table;
+use crate::value::{Datum, Row, joined};
 
 /// The reserved words of either server.
 const RESERVED: &str = include_str!("reserved.txt");
@@ -12,7 +16,7 @@ const RESERVED: &str = include_str!("reserved.txt");
 const LENGTH_MIN: usize = 64;
 
 pub(super) struct Layout<'a> {
-    engine: Engine,
+    schema: &'a Schema,
     table: &'a Table,
     /// The key comes first.
     columns: Vec<(Column, Type)>,
@@ -31,33 +35,77 @@ enum Type {
 }
 
 impl<'a> Layout<'a> {
-    pub fn of(engine: Engine, table: &'a Table, rows: &[Row], queries: &[&Query]) -> Layout<'a> {
-        let mut layout = Layout { engine, table, columns: vec![(Column::Key, Type::Unknown)], longest: LENGTH_MIN };
-        let inserted =
-            queries.iter().filter_map(|it| if let Action::Insert(row, _) = &it.action { Some(row) } else { None });
-        for Row { key, value } in rows.iter().chain(inserted) {
-            layout.observe(&Column::Key, key);
-            layout.observe_row(value);
-        }
-        for query in queries {
-            query.conditions.iter().for_each(|condition| layout.observe(&condition.column, &condition.value));
-            for assignment in query.assignments() {
-                match assignment {
-                    Assignment::Merge(value) | Assignment::Replace(value) => layout.observe_row(value),
-                    Assignment::Add(column, amount) => layout.observe(column, amount),
-                }
+    /// Of each table.
+    pub fn all(schema: &'a Schema, rows: &[Vec<Row>], queries: &[&Query]) -> Vec<Layout<'a>> {
+        let mut all: Vec<Layout> =
+            schema.tables.iter().zip(rows).map(|(table, rows)| Layout::of(schema, table, rows)).collect();
+        // Whole rows decide the order of the columns.
+        let (inserts, others): (Vec<&Query>, _) =
+            queries.iter().partition(|it| matches!(it.action, Action::Insert(..)));
+        inserts.iter().chain(&others).for_each(|query| all[query.table].observe_query(query));
+
+        // Both sides of a foreign key need one type, also along a chain of them.
+        for ForeignKey { child, parent, .. } in schema.foreign_keys.iter().flat_map(|_| &schema.foreign_keys) {
+            for (own, theirs) in child.columns.iter().zip(&parent.columns) {
+                let common = all[child.table].type_of(own).max(all[parent.table].type_of(theirs));
+                all[child.table].widen(own, common);
+                all[parent.table].widen(theirs, common);
             }
         }
-        table.indexes().iter().flat_map(|index| &index.columns).for_each(|column| layout.observe(column, &Datum::Null));
-        // A read from an index that has every column would not visit the row, or lock it.
-        if table.indexes()[1..].iter().any(|index| index.columns.len() + 1 >= layout.columns.len()) {
-            layout.observe(&layout.unused("other"), &Datum::Null);
-        }
+
+        all.iter_mut().for_each(Layout::observe_indexes);
+        all
+    }
+
+    fn of(schema: &'a Schema, table: &'a Table, rows: &[Row]) -> Layout<'a> {
+        let mut layout = Layout { schema, table, columns: Vec::new(), longest: LENGTH_MIN };
+        layout.key().iter().for_each(|column| layout.widen(column, Type::Unknown));
+        rows.iter().for_each(|row| layout.observe_all(&all_columns(row, layout.key())));
         layout
     }
 
-    fn observe_row(&mut self, value: &Datum) {
-        columns_of(value).iter().for_each(|(column, value)| self.observe(column, value));
+    fn key(&self) -> &'a [Column] {
+        &self.table.indexes()[PRIMARY].columns
+    }
+
+    fn observe_query(&mut self, query: &Query) {
+        if let Action::Insert(rows, _) = &query.action
+            && let [NewRow::Whole(row)] = &rows[..]
+        {
+            self.observe_all(&all_columns(row, self.key()));
+        }
+
+        query.tests().into_iter().for_each(|(column, _, value)| self.observe(column, value));
+        for assignment in query.assignments() {
+            match assignment {
+                Assignment::Merge(value) | Assignment::Replace(value) => self.observe_all(&columns_of(value)),
+                Assignment::Add(column, value) | Assignment::Set(column, Expression::Constant(value)) => {
+                    self.observe(column, value)
+                }
+                Assignment::Set(..) => {}
+            }
+        }
+
+        let aggregated = query.projection.iter().flat_map(|it| &it.items).flat_map(Expression::arguments);
+        for expression in query.order.iter().map(|it| &it.expression).chain(aggregated) {
+            if let Expression::Column(column) = expression {
+                self.widen(column, Type::Unknown);
+            }
+        }
+    }
+
+    fn observe_indexes(&mut self) {
+        let indexes = self.table.indexes();
+        indexes.iter().flat_map(|index| &index.columns).for_each(|column| self.widen(column, Type::Unknown));
+
+        // A read from an index that has every column would not visit the row, or lock it.
+        if indexes[1..].iter().any(|index| index.columns.len() + self.key().len() >= self.columns.len()) {
+            self.widen(&self.unused("other"), Type::Unknown);
+        }
+    }
+
+    fn observe_all(&mut self, values: &[(Column, Datum)]) {
+        values.iter().for_each(|(column, value)| self.observe(column, value));
     }
 
     fn observe(&mut self, column: &Column, value: &Datum) {
@@ -68,6 +116,10 @@ impl<'a> Layout<'a> {
             _ => Type::Text,
         };
         self.longest = self.longest.max(value.to_string().len());
+        self.widen(column, own);
+    }
+
+    fn widen(&mut self, column: &Column, own: Type) {
         match self.columns.iter_mut().find(|(known, _)| known == column) {
             Some((_, known)) => *known = own.max(*known),
             None => self.columns.push((column.clone(), own)),
@@ -92,7 +144,7 @@ impl<'a> Layout<'a> {
             && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
             && !RESERVED.split_whitespace().any(|word| word == name);
         let name = name.replace(char::is_control, " ");
-        let quote = if self.engine == Engine::Postgres { "\"" } else { "`" };
+        let quote = if self.schema.engine == Engine::Postgres { "\"" } else { "`" };
         if is_plain { name } else { format!("{quote}{}{quote}", name.replace(quote, &quote.repeat(2))) }
     }
 
@@ -108,7 +160,7 @@ impl<'a> Layout<'a> {
     pub fn setup(&self, rows: &[Row]) -> Vec<String> {
         let definition = |(column, own): &(Column, Type)| {
             // Both collations compare bytes, as the model does.
-            let own = match (own, self.engine) {
+            let own = match (own, self.schema.engine) {
                 (Type::Boolean, _) => "BOOLEAN".to_owned(),
                 (Type::Unknown | Type::Integer, _) => "BIGINT".to_owned(),
                 (Type::Text, Engine::Postgres) => "TEXT COLLATE \"C\"".to_owned(),
@@ -117,35 +169,73 @@ impl<'a> Layout<'a> {
             format!("{} {own}{}", self.column(column), if *column == Column::Key { " PRIMARY KEY" } else { "" })
         };
         let table = self.table();
-        let mut statements = vec![format!("CREATE TABLE {table} ({})", joined(self.columns.iter().map(definition)))];
+        let composite = (self.key() != [Column::Key]).then(|| format!("PRIMARY KEY ({})", self.names(self.key())));
+        let definitions = joined(self.columns.iter().map(definition).chain(composite));
+
+        let mut statements = vec![format!("CREATE TABLE {table} ({definitions})")];
         for (number, index) in self.table.indexes().iter().enumerate().skip(1) {
             let unique = if index.is_unique { " UNIQUE" } else { "" };
-            let columns = joined(index.columns.iter().map(|it| self.column(it)));
+            let columns = self.names(&index.columns);
             statements.push(format!("CREATE{unique} INDEX {} ON {table} ({columns})", self.index_name(number)));
         }
         statements.extend((!rows.is_empty()).then(|| format!("INSERT INTO {table} VALUES {}", self.rows(rows))));
         statements
     }
 
+    fn names(&self, columns: &[Column]) -> String {
+        joined(columns.iter().map(|column| self.column(column)))
+    }
+
+    /// The statement that adds a foreign key to this table.
+    pub fn constraint(&self, key: &ForeignKey, parent: &Layout) -> String {
+        format!(
+            "ALTER TABLE {} ADD FOREIGN KEY ({}) REFERENCES {} ({}) ON DELETE {} ON UPDATE {}",
+            self.table(),
+            self.names(&key.child.columns),
+            parent.table(),
+            parent.names(&key.parent.columns),
+            key.on_delete.name(),
+            key.on_update.name()
+        )
+    }
+
     /// `(1, 'a'), (2, 'b')`
     pub fn rows(&self, rows: &[Row]) -> String {
-        let values = |row: &Row| joined(self.columns.iter().map(|(column, _)| self.literal(column, column.of(row))));
+        let values = |row: &Row| match self.table.is_typed() {
+            true => joined(self.table.columns.iter().map(|it| it.column().of(row).literal())),
+            false => joined(self.columns.iter().map(|(column, _)| self.literal(column, column.of(row)))),
+        };
         joined(rows.iter().map(|row| format!("({})", values(row))))
+    }
+
+    /// A query for all rows of the table, which has this position.
+    pub fn listing(&self, table: usize) -> String {
+        if self.table.has_hidden_key() {
+            return format!("SELECT * FROM {}", self.table());
+        }
+        self.query(&Query::new(table, Action::Select(None)))
     }
 
     /// A query that uses the index and has the order that the model's has.
     pub fn query(&self, query: &Query) -> String {
-        let mut clauses = Clauses::of(self.engine, query, self);
-        let index = Plan::of(self.table, query).index;
-        if let Action::Select { limit, .. } = query.action {
-            let mut order: Vec<String> = self.table.indexes()[index].columns.iter().map(|it| self.column(it)).collect();
+        let mut clauses = Clauses::of(self.schema, query, self);
+        let plan = Plan::of(self.schema, query);
+        let index = plan.index;
+        if query.is_select() && query.projection.is_none() {
             // With the bare key, a limit would make PostgreSQL prefer the primary key.
-            let key = self.column(&Column::Key);
-            let is_hidden = self.engine == Engine::Postgres && limit.is_some();
-            order.extend((index != PRIMARY).then(|| if is_hidden { format!("COALESCE({key})") } else { key }));
-            clauses.filter += &format!(" ORDER BY {}", order.join(", "));
+            let hides_key = self.schema.engine == Engine::Postgres && query.limit.is_some();
+            let is_open =
+                |column: &&Column| query.order.iter().all(|it| it.expression != Expression::Column((*column).clone()));
+            for column in self.table.entry_columns(index).filter(is_open) {
+                let name = self.column(column);
+                let is_hidden = hides_key && !self.table.indexes()[index].columns.contains(column);
+                clauses.order += if clauses.order.is_empty() { " ORDER BY " } else { ", " };
+                clauses.order += &if is_hidden { format!("COALESCE({name})") } else { name };
+                clauses.order += if plan.is_descending { " DESC" } else { "" };
+            }
         }
-        match (&query.action, self.engine) {
+
+        match (&query.action, self.schema.engine) {
             (_, Engine::Postgres) | (Action::Insert(..), _) => {}
             // A DELETE of one table takes no FORCE INDEX.
             (Action::Delete, _) => {
@@ -171,17 +261,12 @@ impl Spelling for Layout<'_> {
             _ if value.is_null() => value.to_string(),
             Type::Unknown | Type::Boolean => value.to_string(),
             Type::Integer => value.rank().1.to_string(),
-            Type::Text => {
-                let text = value.to_string().replace('\0', "\u{fffd}");
-                let escaped = text.replace('\\', "\\\\").replace('\n', "\\n").replace('\r', "\\r");
-                let prefix = if self.engine == Engine::Postgres && escaped != text { "E" } else { "" };
-                format!("{prefix}'{}'", escaped.replace('\'', "''"))
-            }
+            Type::Text => quoted(self.schema.engine, &value.to_string()),
         }
     }
 
     fn replacement(&self, value: &Datum) -> Vec<(Column, Datum)> {
         let row = Row { key: Datum::Null, value: value.clone() };
-        self.columns[1..].iter().map(|(column, _)| (column.clone(), column.of(&row).clone())).collect()
+        self.columns[self.key().len()..].iter().map(|(column, _)| (column.clone(), column.of(&row).clone())).collect()
     }
 }

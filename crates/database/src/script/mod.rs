@@ -1,12 +1,16 @@
 //! What a database has executed, as a script that replays it on a real server (`docs/databases.md`).
 
 mod layout;
+mod results;
 
+use crate::assignment::Assignment;
 use crate::database::{Event, Session};
-use crate::datum::{Datum, Row, joined};
+use crate::error::Error;
+use crate::query::{Action, OnConflict, Query};
 use crate::schema::{Engine, Isolation, Schema, sorted};
 use crate::sql;
-use crate::statement::{Action, Assignment, Error, OnConflict, Output, Query, Statement};
+use crate::statement::{Advisory, Begin, Level, Output, Statement};
+use crate::value::{Datum, Row, joined};
 use faultline_text::{Language, Text, say};
 use layout::Layout;
 
@@ -23,6 +27,16 @@ pub struct Script<'a> {
     pub entries: &'a [Entry],
     /// The name of a session's client.
     pub client: &'a dyn Fn(Session) -> String,
+    /// Without one, the SQL is generated, as for a program.
+    pub source: Option<Source<'a>>,
+}
+
+/// A user's own SQL, without the semicolons.
+#[derive(Clone, Copy)]
+pub struct Source<'a> {
+    pub setup: &'a [String],
+    /// One for each [`Event::Started`].
+    pub statements: &'a [String],
 }
 
 pub enum Entry {
@@ -35,9 +49,13 @@ struct Writer<'a> {
     script: &'a Script<'a>,
     language: Language,
     layouts: Vec<Layout<'a>>,
+    /// Those of the source that are still to come.
+    statements: std::slice::Iter<'a, String>,
     connections: Vec<Connection>,
     text: String,
     steps: usize,
+    /// The last that has been reported: a session, and the step that it overtakes.
+    race: Option<(Session, usize)>,
 }
 
 struct Connection {
@@ -45,19 +63,26 @@ struct Connection {
     /// The session that uses it now.
     session: Option<Session>,
     is_in_transaction: bool,
+    /// Whether it has asked for an advisory lock that outlasts its transaction.
+    has_session_lock: bool,
     /// The step of its unfinished statement.
     running: Option<usize>,
 }
 
 impl Script<'_> {
     pub fn write(&self, language: Language) -> String {
-        let layout = |(number, table)| {
-            let queries: Vec<&Query> = self.queries().filter(|query| query.table == number).collect();
-            Layout::of(self.schema.engine, table, &self.before[number], &queries)
+        let layouts = Layout::all(self.schema, self.before, &self.queries().collect::<Vec<_>>());
+        let statements = self.source.map(|source| source.statements.iter()).unwrap_or_default();
+        let mut writer = Writer {
+            script: self,
+            language,
+            layouts,
+            statements,
+            connections: Vec::new(),
+            text: String::new(),
+            steps: 0,
+            race: None,
         };
-        let layouts = self.schema.tables.iter().enumerate().map(layout).collect();
-        let mut writer =
-            Writer { script: self, language, layouts, connections: Vec::new(), text: String::new(), steps: 0 };
         writer.steps();
         let steps = std::mem::take(&mut writer.text);
         writer.preamble();
@@ -77,8 +102,8 @@ impl Script<'_> {
     fn needs_no_purge(&self) -> bool {
         let deletes = |query: &Query| {
             let mut columns = self.schema.tables[query.table].indexes().iter().flat_map(|index| &index.columns);
-            query.action == Action::Delete
-                || columns.any(|column| query.assignments().iter().any(|it| it.may_change(column)))
+            matches!(query.action, Action::Delete | Action::Insert(_, OnConflict::Replace))
+                || columns.any(|column| query.may_change(self.schema, column))
         };
         self.schema.engine == Engine::InnoDb && self.queries().any(deletes)
     }
@@ -122,10 +147,15 @@ impl Writer<'_> {
             "For {server}, in an empty database. Send each step on its own connection, in this order. If one waits, go on with the next.",
             "适用于 {server}，请使用空数据库。按顺序在各自的连接上发送每一步；某一步阻塞时，继续下一步。"
         ));
-        self.heading(&say!("Connections: {SETUP}", "连接：{SETUP}"));
-        for (table, rows) in self.script.before.iter().enumerate() {
-            self.layouts[table].setup(rows).iter().for_each(|sql| self.statement(sql));
+        if self.script.events().any(|event| matches!(event, Event::Overtakes(..))) {
+            self.comment(&say!(
+                "This run needs a race inside a statement, which typing cannot reproduce. Run the sessions concurrently in a loop instead.",
+                "这次运行依赖语句内部的竞态，手工逐条输入无法复现。请让各个会话并发地循环执行。"
+            ));
         }
+
+        self.heading(&say!("Connections: {SETUP}", "连接：{SETUP}"));
+        self.setup().iter().for_each(|sql| self.statement(sql));
         if self.script.needs_no_purge() {
             self.heading(&say!("Connections: {NO_PURGE}", "连接：{NO_PURGE}"));
             self.comment(&say!(
@@ -150,6 +180,17 @@ impl Writer<'_> {
         self.statement("SET enable_bitmapscan = off");
     }
 
+    fn setup(&self) -> Vec<String> {
+        if let Some(source) = self.script.source {
+            return source.setup.to_vec();
+        }
+
+        let layouts = &self.layouts;
+        let tables = layouts.iter().zip(self.script.before).flat_map(|(layout, rows)| layout.setup(rows));
+        let keys = self.script.schema.foreign_keys.iter();
+        tables.chain(keys.map(|key| layouts[key.child.table].constraint(key, &layouts[key.parent.table]))).collect()
+    }
+
     fn steps(&mut self) {
         let entries = self.script.entries;
         for (position, entry) in entries.iter().enumerate() {
@@ -158,7 +199,10 @@ impl Writer<'_> {
                 Entry::Remark(remark) => {
                     self.heading(&say!("Not expressible in SQL: {remark}", "SQL 无法表达：{remark:#}"))
                 }
-                Entry::Event(Event::Started(_, Statement::Ping) | Event::Finished(_, Statement::Ping, _)) => {}
+                Entry::Event(Event::Started(_, Statement::Ping) | Event::Finished(_, Statement::Ping, _))
+                    if self.script.source.is_none() => {}
+                Entry::Event(Event::Paused(_) | Event::Resumed(_) | Event::Generated(..)) => {}
+                Entry::Event(Event::Overtakes(session, other)) => self.race(*session, *other),
                 Entry::Event(Event::Started(session, statement)) => self.start(*session, statement, later),
                 // A wait that ends within its step is not seen.
                 Entry::Event(Event::Waits(session, _))
@@ -175,12 +219,23 @@ impl Writer<'_> {
                 }
             }
         }
+
         for (table, rows) in self.script.after.iter().enumerate() {
-            let action = Action::Select { locking: None, limit: None };
             self.step(SETUP);
-            self.statement(&self.layouts[table].query(&Query { table, conditions: Vec::new(), action }));
-            let rows = self.rows(table, &sorted(rows.iter().cloned()));
+            self.statement(&self.layouts[table].listing(table));
+            let rows = results::rows(self.layouts[table].rows(&sorted(rows.iter().cloned())));
             self.comment(&say!("=> {rows}", "=> {rows:#}"));
+        }
+    }
+
+    fn race(&mut self, session: Session, other: Session) {
+        let name = self.name(session);
+        let Some(step) = self.position(other).and_then(|own| self.connections[own].running) else { return };
+        if self.race.replace((session, step)) != Some((session, step)) {
+            self.heading(&say!(
+                "Race: {name} runs while step {step} is still executing.",
+                "竞态：第 {step} 步尚未执行完，{name} 就开始执行。"
+            ));
         }
     }
 
@@ -211,6 +266,7 @@ impl Writer<'_> {
                         name: name.clone(),
                         session: None,
                         is_in_transaction: false,
+                        has_session_lock: false,
                         running: None,
                     });
                 }
@@ -229,10 +285,18 @@ impl Writer<'_> {
         self.step(&self.name(session));
         self.connections[own].running = Some(self.steps);
         self.choose_deadlock_timeout(session, later);
+        self.connections[own].has_session_lock |=
+            matches!(statement, Statement::Advisory(Advisory::Lock { level: Level::Session, .. }));
+        if let Some(sql) = self.statements.next() {
+            return self.statement(sql);
+        }
+
         let level = |isolation: &Isolation| format!("ISOLATION LEVEL {}", isolation.name());
         let sql = match (statement, schema.engine) {
-            (Statement::Begin(Some(isolation)), Engine::Postgres) => format!("BEGIN {}", level(isolation)),
-            (Statement::Begin(Some(isolation)), Engine::InnoDb) => {
+            (Statement::Begin(Begin { isolation: Some(isolation), .. }), Engine::Postgres) => {
+                format!("BEGIN {}", level(isolation))
+            }
+            (Statement::Begin(Begin { isolation: Some(isolation), .. }), Engine::InnoDb) => {
                 format!("SET TRANSACTION {};\nBEGIN", level(isolation))
             }
             (Statement::RollbackTo(name), _) => format!("ROLLBACK TO SAVEPOINT s{name};\nRELEASE SAVEPOINT s{name}"),
@@ -280,29 +344,12 @@ impl Writer<'_> {
         }
     }
 
-    fn rows(&self, table: usize, rows: &[Row]) -> Text {
-        let rows = self.layouts[table].rows(rows);
-        if rows.is_empty() {
-            Text::new("no rows", "没有结果")
-        } else {
-            Text { en: rows.clone().into(), zh: rows.into() }
-        }
-    }
-
     fn finish(&mut self, session: Session, statement: &Statement, result: &Result<Output, Error>) {
-        let query = if let Statement::Query(query) = statement { Some(&**query) } else { None };
-        let text = match (result, query) {
-            (Ok(Output::Rows(rows)), Some(query)) => Some(self.rows(query.table, rows)),
-            // MySQL's count for an upsert depends on the client's flags.
-            (Ok(_), Some(Query { action: Action::Insert(_, OnConflict::Update(_)), .. })) => Some(Text::same("OK")),
-            (Ok(Output::Count(1)), _) => Some(Text::new("1 row", "1 行")),
-            (Ok(Output::Count(count)), _) => Some(say!("{count} rows", "{count} 行")),
-            (Ok(Output::RolledBack), _) => Some(Text::same("ROLLBACK")),
-            (Ok(_), _) => None,
-            (Err(error), _) => Some(error_text(self.script.schema.engine, error)),
-        };
+        let text = results::text(self.script.schema.engine, &self.layouts, statement, result);
         text.iter().for_each(|text| self.result(session, text));
-        let Some(connection) = self.position(session).map(|own| &mut self.connections[own]) else { return };
+
+        let Some(own) = self.position(session) else { return };
+        let connection = &mut self.connections[own];
         connection.running = None;
         match statement {
             Statement::Begin(_) => connection.is_in_transaction = true,
@@ -310,6 +357,10 @@ impl Writer<'_> {
             _ => {}
         }
         connection.session.take_if(|_| !connection.is_in_transaction);
+        // A program's connection ends with its transaction.
+        if self.script.source.is_none() && *statement == Statement::Commit {
+            self.release_session_locks(own);
+        }
     }
 
     fn close(&mut self, session: Session) {
@@ -322,19 +373,12 @@ impl Writer<'_> {
             self.comment(&say!("Cancel step {step} (Ctrl+C).", "取消第 {step} 步（Ctrl+C）。"));
         }
         self.statement("ROLLBACK");
+        self.release_session_locks(own);
     }
-}
 
-/// With PostgreSQL's SQLSTATE or MySQL's error number.
-fn error_text(engine: Engine, error: &Error) -> Text {
-    let (codes, what) = match error {
-        Error::DuplicateKey(..) => (["23505", "1062"], Text::new("duplicate key", "唯一键冲突")),
-        Error::Deadlock => (["40P01", "1213"], Text::new("deadlock", "死锁")),
-        Error::Serialization(_) => (["40001"; 2], Text::new("serialization failure", "串行化失败")),
-        Error::Aborted => (["25P02"; 2], Text::new("the transaction is aborted", "事务已失败")),
-        Error::NoSavepoint => (["3B001", "1305"], Text::new("the savepoint does not exist", "保存点不存在")),
-        Error::Invalid(why) => return say!("an error of the program: {why}", "程序错误：{why:#}"),
-    };
-    let code = codes[usize::from(engine == Engine::InnoDb)];
-    say!("error {code} ({what})", "错误 {code}（{what:#}）")
+    fn release_session_locks(&mut self, connection: usize) {
+        if std::mem::take(&mut self.connections[connection].has_session_lock) {
+            self.statement(&sql::text(self.script.schema, &Statement::Advisory(Advisory::UnlockAll)));
+        }
+    }
 }

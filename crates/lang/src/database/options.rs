@@ -42,7 +42,7 @@ pub fn schema(
         }
     }
 
-    Ok(Arc::new(Schema { engine, isolation, tables: declared }))
+    Ok(Arc::new(Schema { engine, isolation, tables: declared, foreign_keys: Vec::new() }))
 }
 
 fn engine(heap: &Heap, word: Value) -> Outcome<Engine> {
@@ -98,7 +98,7 @@ fn add_index(tables: &mut [Table], rows: &[Vec<Row>], text: &str, is_unique: boo
         );
     }
 
-    table.add_index(Index { columns: columns.iter().map(|name| column(name, &|| rows.clone())).collect(), is_unique });
+    table.add_index(Index::new("", columns.iter().map(|name| column(name, &|| rows.clone())).collect(), is_unique));
     if table.has_duplicate(rows) {
         fatal!(
             "Two of the initial rows violate the unique index “{shown}”. Change one.",

@@ -8,7 +8,7 @@ use super::unmodelled::{Feature, has_operator};
 use super::values::collection_tag;
 use crate::error::{Error, Location};
 use crate::lint::warning;
-use faultline_database::{Action, Assignment, Column, Condition, Database, Datum, OnConflict, Query, Row, Statement};
+use faultline_database::{Action, Assignment, Column, Database, Datum, NewRow, Query, Row, Schema, Statement};
 use faultline_text::Text;
 use std::sync::{Mutex, PoisonError};
 
@@ -52,13 +52,6 @@ fn has_column(row: &Row, name: &Datum) -> bool {
     matches!(&row.value, Datum::Columns(columns) if columns.iter().any(|(own, _)| own == name))
 }
 
-fn assignments(query: &Query) -> &[Assignment] {
-    match &query.action {
-        Action::Update(assignments) | Action::Insert(_, OnConflict::Update(assignments)) => assignments,
-        _ => &[],
-    }
-}
-
 fn adds_to_key(assignment: &Assignment) -> bool {
     matches!(assignment, Assignment::Add(column, _) if *column == Column::named(Column::KEY))
 }
@@ -72,9 +65,9 @@ fn is_arithmetic(value: &Datum, column: &str) -> bool {
 /// Why a statement that does not fit the rows is no mistake of the design.
 pub(super) fn excuse(statement: &Statement) -> Option<Text> {
     let Statement::Query(query) = statement else { return None };
-    match query.conditions.iter().find_map(|it| operator(&it.column)) {
+    match query.tests().into_iter().find_map(|(column, ..)| operator(column)) {
         Some(name) => Some(Feature::Operator.message(&name.to_string())),
-        None => assignments(query).iter().any(adds_to_key).then(|| Feature::KeyChange.message(Column::KEY)),
+        None => query.assignments().iter().any(adds_to_key).then(|| Feature::KeyChange.message(Column::KEY)),
     }
 }
 
@@ -97,16 +90,16 @@ impl StatementProbe {
         }
 
         // A key is only ever looked up, and is often a tuple.
-        for condition in query.conditions.iter().skip(request.has_key().into()) {
-            self.observe_condition(line, condition, &rows);
+        for (column, _, value) in query.tests().into_iter().skip(request.has_key().into()) {
+            self.observe_condition(line, column, value, &rows);
         }
 
-        for assignment in assignments(query) {
-            self.observe_assignment(line, query, assignment, &rows);
+        for assignment in query.assignments() {
+            self.observe_assignment(line, database.schema(), query, assignment, &rows);
         }
     }
 
-    fn observe_condition(&self, line: u16, Condition { column, value, .. }: &Condition, rows: &dyn Fn() -> Vec<Row>) {
+    fn observe_condition(&self, line: u16, column: &Column, value: &Datum, rows: &dyn Fn() -> Vec<Row>) {
         let (feature, evidence): (_, Vec<bool>) = match (operator(column), shape(value)) {
             (Some(name), _) => (Feature::Operator, rows().iter().map(|row| has_column(row, name)).collect()),
             (None, Some(wanted)) => {
@@ -127,11 +120,18 @@ impl StatementProbe {
     }
 
     /// A misread change leaves rows that would make it look legitimate, so later rows do not clear it.
-    fn observe_assignment(&self, line: u16, query: &Query, assignment: &Assignment, rows: &dyn Fn() -> Vec<Row>) {
+    fn observe_assignment(
+        &self,
+        line: u16,
+        schema: &Schema,
+        query: &Query,
+        assignment: &Assignment,
+        rows: &dyn Fn() -> Vec<Row>,
+    ) {
         let is_new = |name: &Datum| !rows().iter().any(|row| has_column(row, name));
         let is_target = |row: &Row| match &query.action {
-            Action::Insert(inserted, _) => inserted.key == row.key,
-            _ => query.matches(row),
+            Action::Insert(inserted, _) => matches!(&inserted[..], [NewRow::Whole(new)] if new.key == row.key),
+            _ => query.matches(schema, row) == Ok(true),
         };
         let any_target = |is_wanted: &dyn Fn(&Row) -> bool| rows().iter().any(|row| is_target(row) && is_wanted(row));
 

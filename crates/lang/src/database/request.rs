@@ -9,7 +9,8 @@ use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use crate::system::System;
 use faultline_database::{
-    Action, Assignment, Column, Condition, Database, Datum, Locking, Mode, OnConflict, Operator, Query, Row, Statement,
+    Action, Assignment, Begin, Column, Database, Datum, Expression, Locking, Mode, NewRow, OnConflict, Operator,
+    PRIMARY, Query, Row, Statement, Wait,
 };
 use std::sync::Arc;
 
@@ -68,7 +69,10 @@ impl<'a> Request<'a> {
         };
 
         Ok(match self.method {
-            "begin" => Statement::Begin(self.option("isolation").map(|word| isolation(heap, word)).transpose()?),
+            "begin" => Statement::Begin(Begin {
+                isolation: self.option("isolation").map(|word| isolation(heap, word)).transpose()?,
+                ..Begin::default()
+            }),
             "commit" => Statement::Commit,
             "rollback" => Statement::Rollback,
             "savepoint" => Statement::Savepoint(savepoint()?),
@@ -100,20 +104,21 @@ impl<'a> Request<'a> {
 
         let insert = |on_conflict| {
             let row = Row { key: datum("key")?, value: datum("row")? };
-            Ok(Query { table, conditions: Vec::new(), action: Action::Insert(row, on_conflict) })
+            Ok(Query::new(table, Action::Insert(vec![NewRow::Whole(row)], on_conflict)))
         };
+        let update = |assignments| OnConflict::Update { target: Some(PRIMARY), assignments, condition: None };
 
         let mut conditions = Vec::new();
         if key.is_some() {
-            conditions.push(Condition { column: Column::Key, operator: Operator::Equal, value: datum("key")? });
+            conditions.push(Expression::test(Column::Key, Operator::Equal, datum("key")?));
         }
         conditions.extend(self.conditions(heap, &|| database.map(|it| it.versions(table)).unwrap_or_default())?);
 
         let action = match self.method {
-            "insert" if heap.truth(self.argument("if_absent")) => return insert(OnConflict::Ignore),
+            "insert" if heap.truth(self.argument("if_absent")) => return insert(OnConflict::Ignore { target: None }),
             "insert" => return insert(OnConflict::Fail),
-            "put" => return insert(OnConflict::Update(vec![Assignment::Replace(datum("row")?)])),
-            "upsert" => return insert(OnConflict::Update(self.assignments(heap)?)),
+            "put" => return insert(update(vec![Assignment::Replace(datum("row")?)])),
+            "upsert" => return insert(update(self.assignments(heap)?)),
             "update" => Action::Update(vec![Assignment::Merge(datum("changes")?)]),
             "update_where" => Action::Update(self.assignments(heap)?),
             "add" => {
@@ -124,17 +129,17 @@ impl<'a> Request<'a> {
                     let Some(value) = heap.datum_of(minimum)?.minus(&amount) else {
                         return Err(heap.expected("int", minimum));
                     };
-                    conditions.push(Condition { column: column.clone(), operator: Operator::GreaterOrEqual, value });
+                    conditions.push(Expression::test(column.clone(), Operator::GreaterOrEqual, value));
                 }
                 Action::Update(vec![Assignment::Add(column, amount)])
             }
             "delete" | "delete_where" => Action::Delete,
-            _ => Action::Select { locking: self.locking(heap)?, limit: self.limit(heap)? },
+            _ => Action::Select(self.locking(heap)?),
         };
-        Ok(Query { table, conditions, action })
+        Ok(Query { conditions, limit: self.limit(heap)?, ..Query::new(table, action) })
     }
 
-    fn conditions(&self, heap: &Heap, rows: &dyn Fn() -> Vec<Row>) -> Outcome<Vec<Condition>> {
+    fn conditions(&self, heap: &Heap, rows: &dyn Fn() -> Vec<Row>) -> Outcome<Vec<Expression>> {
         let condition = |(name, value): &(Datum, Datum)| {
             let (column, operator) = match name {
                 Datum::Text(text) => {
@@ -150,7 +155,7 @@ impl<'a> Request<'a> {
                     "None 不能比较大小。请检查“{column}”的条件值。"
                 );
             }
-            Ok(Condition { column, operator, value: value.clone() })
+            Ok(Expression::test(column, operator, value.clone()))
         };
 
         match self.option("where").map(|value| heap.datum_of(value)).transpose()? {
@@ -183,8 +188,14 @@ impl<'a> Request<'a> {
 
     fn locking(&self, heap: &Heap) -> Outcome<Option<Locking>> {
         match ["for_update", "for_share", "skip_locked"].map(|name| heap.truth(self.argument(name))) {
-            [true, _, skips_locked] => Ok(Some(Locking { mode: Mode::Exclusive, skips_locked })),
-            [_, true, skips_locked] => Ok(Some(Locking { mode: Mode::Shared, skips_locked })),
+            [true, _, skips_locked] => Ok(Some(Locking {
+                mode: Mode::Exclusive,
+                wait: if skips_locked { Wait::SkipLocked } else { Wait::Block },
+            })),
+            [_, true, skips_locked] => Ok(Some(Locking {
+                mode: Mode::Shared,
+                wait: if skips_locked { Wait::SkipLocked } else { Wait::Block },
+            })),
             [_, _, true] => fatal!(
                 "skip_locked applies only to a locking read. Add for_update=True.",
                 "skip_locked 只适用于加锁读。请加上 for_update=True。"

@@ -14,7 +14,11 @@ pub fn value(heap: &mut Heap, method: &str, output: Output) -> Outcome<Value> {
             let items = items.collect::<Outcome<_>>()?;
             heap.object(Kind::Dict, items)
         }
-        (Output::Done, _) | (_, "put" | "upsert") => Ok(Value::None),
+        (Output::Done, _) | (_, "put" | "upsert" | "advisory_lock") => Ok(Value::None),
+        (Output::Values(rows), "try_advisory_lock" | "advisory_unlock") => {
+            Ok(Value::Bool(rows == [[Datum::Bool(true)]]))
+        }
+        (Output::Values(rows), _) => rows.iter().flatten().next().map_or(Ok(Value::None), |it| heap.value_of(it)),
         (Output::Count(count), "update_where" | "delete_where") => Ok(Value::Int(count as i64)),
         (Output::Count(count), _) => Ok(Value::Bool(count > 0)),
         // Only the picture sees this: as with a real driver, the `with` block ends normally.
@@ -35,6 +39,7 @@ pub fn exception(heap: &mut Heap, schema: &Schema, statement: &Statement, error:
         Error::Aborted => (ExceptionKind::Failed, "the transaction was rolled back"),
         Error::NoSavepoint => (ExceptionKind::Failed, "the savepoint does not exist"),
         Error::Invalid(why) => return excuse(statement).map_or(Exception::Fatal(why), |it| heap.limit(it)),
+        other => return heap.raise_text(ExceptionKind::Failed, &other.to_string()),
     };
     heap.raise_text(kind, message)
 }

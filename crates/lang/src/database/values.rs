@@ -73,6 +73,13 @@ impl Heap<'_> {
             Datum::Duration(micros) => return Ok(Value::Duration(*micros)),
             Datum::Time(micros) => return Ok(Value::Time(*micros)),
             Datum::Text(text) => return self.string(text),
+            // Only SQL files have these, apart from a sum that is too large for an int.
+            Datum::Collated(..) | Datum::Label(..) | Datum::Decimal(_) | Datum::Date(_) | Datum::Timestamp(_) => {
+                fatal!(
+                    "{datum} does not fit in 64 bits. Use smaller numbers.",
+                    "{datum} 超出了 64 位整数的范围。请使用更小的数。"
+                )
+            }
             Datum::Columns(columns) => (Kind::Dict, columns.iter().flat_map(|(name, value)| [name, value]).collect()),
             Datum::Opaque(opaque) => match opaque.tag.to_be_bytes() {
                 [_, NODE, _, node] => return Ok(Value::Node(node)),

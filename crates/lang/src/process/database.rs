@@ -117,7 +117,7 @@ impl Turn<'_> {
         }
         match &statement {
             Statement::Rollback => return Ok(false),
-            Statement::Query(query) if query.conditions.iter().any(|it| matches!(it.value, Datum::Duration(_))) => {
+            Statement::Query(query) if query.tests().iter().any(|(.., value)| matches!(value, Datum::Duration(_))) => {
                 self.process.has_used_epoch |= self.system.module.reads_clock;
             }
             _ => {}

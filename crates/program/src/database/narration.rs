@@ -2,7 +2,7 @@
 
 use super::{fitting, rows};
 use crate::node::ProgramNode;
-use faultline_database::{Cause, Error, Event, Output, Row, Session, Statement, sql};
+use faultline_database::{Advisory, Cause, Error, Event, Output, Row, Session, Statement, sql};
 use faultline_lang::{client, excerpt};
 use faultline_protocol::card::literal;
 use faultline_text::{Text, say};
@@ -62,7 +62,9 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
         }
         Event::Finished(session, statement, result) => {
             let who = name(client(*session));
-            let outcome = outcome(result);
+            let is_granted =
+                matches!((statement, result), (Statement::Advisory(Advisory::Lock { waits: true, .. }), Ok(_)));
+            let outcome = outcome(if is_granted { &Ok(Output::Done) } else { result });
             Some(match (statement, result, started(session)) {
                 (Statement::Begin(_), ..) => say!("{who} begins a transaction", "{who:#}开启事务"),
                 (Statement::Commit, Ok(Output::Done), _) => say!("{who} commits", "{who:#}提交"),
@@ -73,7 +75,12 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
                 }
             })
         }
-        Event::Started(..) | Event::DeadlockTimeout(_) => None,
+        Event::Started(..)
+        | Event::DeadlockTimeout(_)
+        | Event::Paused(_)
+        | Event::Resumed(_)
+        | Event::Overtakes(..)
+        | Event::Generated(..) => None,
     };
     lasting(events).filter_map(clause).take(CLAUSES_MAX).reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"))
 }
@@ -86,12 +93,16 @@ fn outcome(result: &Result<Output, Error>) -> Text {
             [Row { value, .. }] => literal(excerpt(&sql::row(value), ROWS_MAX)),
             _ => rows(found.len()),
         },
+        Ok(Output::Values(found)) => match &found.concat()[..] {
+            [value] => literal(excerpt(&value.to_string(), ROWS_MAX)),
+            _ => rows(found.len()),
+        },
         Ok(Output::Count(count)) => rows(*count),
         Ok(Output::RolledBack) => {
             Text::new("a rollback, because the transaction was aborted", "回滚（事务此前已失败）")
         }
         Err(Error::DuplicateKey(..)) => Text::new("a duplicate key error", "唯一键冲突"),
-        Err(Error::Deadlock) => Text::new("a deadlock error", "死锁错误"),
+        Err(Error::Deadlock | Error::AdvisoryDeadlock) => Text::new("a deadlock error", "死锁错误"),
         Err(Error::Serialization(Cause::ConcurrentWrite)) => {
             Text::new("a serialization failure, because the row has changed", "串行化失败（该行已被修改）")
         }
@@ -99,6 +110,8 @@ fn outcome(result: &Result<Output, Error>) -> Text {
             Text::new("a serialization failure, because of read/write dependencies", "串行化失败（存在读写依赖）")
         }
         Err(Error::Aborted) => Text::new("an error, because the transaction was aborted", "报错（事务此前已失败）"),
-        Err(Error::NoSavepoint | Error::Invalid(_)) => Text::new("an error", "报错"),
+        Err(Error::LockNotAvailable) => Text::new("an error, because the row is locked", "报错（该行已被锁定）"),
+        Err(Error::MissingParent(_) | Error::Referenced(_)) => Text::new("a foreign key violation", "违反外键约束"),
+        Err(_) => Text::new("an error", "报错"),
     }
 }

@@ -25,7 +25,7 @@ pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
     let (node, schema) = databases().find(is_busy).or(databases().next()).filter(|_| !clients.is_empty())?;
     let deadlock = node.report.as_ref().and_then(|report| report.statements.deadlock.as_deref());
     let overview = deadlock.map(|deadlock| &deadlock.before).or(node.process.database()).map(|it| it.overview());
-    let Overview { indexes, transactions } = overview.unwrap_or_default();
+    let Overview { indexes, transactions, .. } = overview.unwrap_or_default();
 
     let mut lanes: Vec<(u8, Option<&TransactionOverview>)> = Vec::new();
     for node in 0..nodes.len() as u8 {
@@ -95,10 +95,10 @@ fn mark(locks: &[Lock], session: Option<Session>, other: LockKind) -> Option<Loc
     let mark = |lock: &Lock| match (lock.kind, lock.is_waiting, lock.mode) {
         (kind, ..) if kind == other || Some(lock.session) != session => None,
         (LockKind::InsertIntention, ..) => (other != LockKind::Gap).then_some(LockMark::WantsToInsert),
-        (_, true, Mode::Shared) => Some(LockMark::WantsShared),
-        (_, true, Mode::Exclusive) => Some(LockMark::WantsExclusive),
-        (_, false, Mode::Shared) => Some(LockMark::Shared),
-        (_, false, Mode::Exclusive) => Some(LockMark::Exclusive),
+        (_, true, Mode::Shared | Mode::KeyShared) => Some(LockMark::WantsShared),
+        (_, true, Mode::Exclusive | Mode::NoKeyExclusive) => Some(LockMark::WantsExclusive),
+        (_, false, Mode::Shared | Mode::KeyShared) => Some(LockMark::Shared),
+        (_, false, Mode::Exclusive | Mode::NoKeyExclusive) => Some(LockMark::Exclusive),
     };
     let marks: Vec<LockMark> = locks.iter().filter_map(mark).collect();
     Some(match *marks.iter().max()? {

@@ -102,8 +102,14 @@ impl History {
         let schema = system.nodes[usize::from(me)].schema.as_ref()?;
         let before = system.committed_rows(me, system.initial(me));
         let name = |session| system.names[usize::from(client(session))].clone();
-        let script =
-            Script { schema, before: &before, after: &rows(&self.node), entries: &self.entries, client: &name };
+        let script = Script {
+            schema,
+            before: &before,
+            after: &rows(&self.node),
+            entries: &self.entries,
+            client: &name,
+            source: None,
+        };
         Some((&system.names[usize::from(me)], script.write(language)))
     }
 }

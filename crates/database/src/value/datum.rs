@@ -1,5 +1,6 @@
 //! The values of keys, rows and columns.
 
+use super::{Collation, DAY, Decimal, calendar};
 use crate::encoding::{Encode, Encoding};
 use std::cmp::Ordering;
 use std::fmt;
@@ -15,7 +16,17 @@ pub enum Datum {
     Duration(i64),
     /// A clock reading, in microseconds.
     Time(i64),
+    /// A program's string, which compares by its bytes.
     Text(Arc<str>),
+    /// A string of SQL.
+    Collated(Arc<str>, Collation),
+    /// A member of an enum, with its position from 1.
+    Label(Arc<str>, u16),
+    Decimal(Decimal),
+    /// In days since 1970.
+    Date(i32),
+    /// In microseconds since 1970.
+    Timestamp(i64),
     /// A row with named columns. Any other row has the one column `value`.
     Columns(Arc<[(Datum, Datum)]>),
     Opaque(Arc<Opaque>),
@@ -42,7 +53,70 @@ pub struct Row {
 
 encode_fields!(Row { key, value });
 
+impl Opaque {
+    /// The tag of a composite key, which is also that of a program's tuples.
+    pub const TUPLE: u32 = 17;
+}
+
+impl Row {
+    pub fn is_identical(&self, other: &Row) -> bool {
+        self.key.is_identical(&other.key) && self.value.is_identical(&other.value)
+    }
+}
+
 impl Datum {
+    /// The only value, or else a tuple of them.
+    pub fn key(values: &[Datum]) -> Datum {
+        if let [only] = values { only.clone() } else { Datum::tuple(values.to_vec()) }
+    }
+
+    pub(crate) fn tuple(parts: Vec<Datum>) -> Datum {
+        Datum::Opaque(Arc::new(Opaque { tag: Opaque::TUPLE, name: String::new(), parts, plain: None }))
+    }
+
+    /// The items of a tuple, or else the value itself.
+    pub fn parts(&self) -> &[Datum] {
+        match self {
+            Datum::Opaque(opaque) if opaque.tag == Opaque::TUPLE => &opaque.parts,
+            _ => std::slice::from_ref(self),
+        }
+    }
+
+    /// Unlike `==`, it ignores collations.
+    pub fn is_identical(&self, other: &Datum) -> bool {
+        match (self, other) {
+            (Datum::Collated(one, _), Datum::Collated(other, _)) => one == other,
+            (Datum::Columns(ours), Datum::Columns(theirs)) => {
+                let is_shared =
+                    |(name, value): &(Datum, Datum)| theirs.iter().any(|it| it.0 == *name && it.1.is_identical(value));
+                ours.len() == theirs.len() && ours.iter().all(is_shared)
+            }
+            _ => self == other,
+        }
+    }
+
+    /// As in SQL.
+    pub fn literal(&self) -> String {
+        match self.plain() {
+            Datum::Text(_) | Datum::Collated(..) | Datum::Label(..) | Datum::Date(_) | Datum::Timestamp(_) => {
+                format!("'{}'", self.to_string().replace('\'', "''"))
+            }
+            _ => self.to_string(),
+        }
+    }
+
+    /// Its columns, with these set.
+    pub(crate) fn merged(&self, changes: &[(Datum, Datum)]) -> Datum {
+        let mut columns = if let Datum::Columns(columns) = self { columns.to_vec() } else { Vec::new() };
+        for change in changes {
+            match columns.iter_mut().find(|(name, _)| *name == change.0) {
+                Some((_, value)) => *value = change.1.clone(),
+                None => columns.push(change.clone()),
+            }
+        }
+        Datum::Columns(columns.into())
+    }
+
     pub fn text(text: &str) -> Datum {
         Datum::Text(text.into())
     }
@@ -54,7 +128,7 @@ impl Datum {
         }
     }
 
-    pub(crate) fn is_null(&self) -> bool {
+    pub fn is_null(&self) -> bool {
         matches!(self, Datum::Null)
     }
 
@@ -68,6 +142,11 @@ impl Datum {
             Datum::Text(_) => (3, 0),
             Datum::Opaque(_) => (4, 0),
             Datum::Columns(_) => (5, 0),
+            Datum::Decimal(_) => (1, 0),
+            Datum::Collated(..) => (6, 0),
+            Datum::Label(_, position) => (7, (*position).into()),
+            Datum::Date(days) => (8, DAY.saturating_mul((*days).into())),
+            Datum::Timestamp(micros) => (8, *micros),
         }
     }
 
@@ -110,7 +189,13 @@ fn compare_columns(ours: &[(Datum, Datum)], theirs: &[(Datum, Datum)]) -> Orderi
 impl Ord for Datum {
     fn cmp(&self, other: &Datum) -> Ordering {
         match (self.plain(), other.plain()) {
+            (Datum::Int(one), Datum::Int(other)) => one.cmp(other),
             (Datum::Text(one), Datum::Text(other)) => one.cmp(other),
+            (Datum::Collated(one, ours), Datum::Collated(other, theirs)) => ours.max(theirs).compare(one, other),
+            (Datum::Decimal(_), _) | (_, Datum::Decimal(_)) => match self.as_decimal().zip(other.as_decimal()) {
+                Some((one, other)) => one.compare(other),
+                None => self.rank().cmp(&other.rank()),
+            },
             (Datum::Columns(ours), Datum::Columns(theirs)) => {
                 ours.len().cmp(&theirs.len()).then_with(|| compare_columns(ours, theirs))
             }
@@ -149,7 +234,10 @@ impl fmt::Display for Datum {
                 let seconds = format!("{sign}{}.{:06}", micros / 1_000_000, micros % 1_000_000);
                 write!(out, "{}s", seconds.trim_end_matches('0').trim_end_matches('.'))
             }
-            Datum::Text(text) => out.write_str(text),
+            Datum::Text(text) | Datum::Collated(text, _) | Datum::Label(text, _) => out.write_str(text),
+            Datum::Decimal(number) => number.fmt(out),
+            Datum::Date(days) => out.write_str(&calendar::date((*days).into())),
+            Datum::Timestamp(micros) => out.write_str(&calendar::timestamp(*micros)),
             Datum::Columns(columns) => {
                 write!(out, "{{{}}}", joined(columns.iter().map(|(name, value)| format!("{name}: {value}"))))
             }
@@ -181,6 +269,13 @@ impl Encode for Datum {
             Datum::Text(text) => out.variant(5, &[text]),
             Datum::Columns(columns) => out.variant(6, &[columns]),
             Datum::Opaque(opaque) => out.variant(7, &[&opaque.tag, &opaque.parts]),
+            Datum::Collated(text, collation) => out.variant(8, &[text, collation]),
+            Datum::Label(text, position) => out.variant(9, &[text, position]),
+            Datum::Decimal(number) => {
+                out.variant(10, &[&(number.units() as i64), &((number.units() >> 64) as i64), &number.scale()])
+            }
+            Datum::Date(days) => out.variant(11, &[days]),
+            Datum::Timestamp(micros) => out.variant(12, &[micros]),
         }
     }
 }

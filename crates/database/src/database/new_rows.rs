@@ -1,0 +1,81 @@
+//! An insert's rows, with their defaults and generated keys. A rollback gives no key back.
+
+use crate::error::Error;
+use crate::expression::{Expression, Scope};
+use crate::schema::{Column, Engine};
+use crate::table::{Initial, Table};
+use crate::value::{Datum, Row};
+
+/// The next values of one table.
+#[derive(Clone)]
+pub(super) struct Counters {
+    pub key: i64,
+    /// For a hidden key.
+    row_number: i64,
+}
+
+encode_fields!(Counters { key, row_number });
+
+fn after(value: &Datum) -> i64 {
+    if let Datum::Int(number) = value { number.saturating_add(1) } else { i64::MIN }
+}
+
+fn take(counter: &mut i64) -> i64 {
+    std::mem::replace(counter, counter.saturating_add(1))
+}
+
+impl Counters {
+    pub fn new(engine: Engine, table: &Table, rows: &[Row]) -> Counters {
+        let row_number = rows.iter().filter(|_| table.has_hidden_key()).map(|row| after(&row.key)).fold(1, i64::max);
+        let mut counters = Counters { key: table.next_key, row_number };
+        rows.iter().for_each(|row| counters.observe(engine, table, row));
+        counters
+    }
+
+    /// `AUTO_INCREMENT` skips past a value that is written explicitly. A sequence does not.
+    pub fn observe(&mut self, engine: Engine, table: &Table, row: &Row) {
+        for definition in table.columns.iter().filter(|it| engine == Engine::InnoDb && it.initial == Initial::Generated)
+        {
+            self.key = self.key.max(after(definition.column().of(row)));
+        }
+    }
+
+    /// Also adds the key to `generated`, if it generates one.
+    pub fn row(
+        &mut self,
+        engine: Engine,
+        table: &Table,
+        given: &[(Column, Expression)],
+        generated: &mut Vec<i64>,
+    ) -> Result<Row, Error> {
+        let is_mysql = engine == Engine::InnoDb;
+        let scope = Scope { is_strict: true, ..Scope::new(engine) };
+
+        let mut columns = Vec::new();
+        for definition in &table.columns {
+            let stored = |expression: &Expression| definition.kind.stored(engine, expression.evaluate(&scope)?);
+            let own = given.iter().find(|(column, _)| *column == definition.column());
+            let value = match (own.map(|(_, value)| stored(value)).transpose()?, &definition.initial) {
+                (value @ (None | Some(Datum::Null | Datum::Int(0))), Initial::Generated)
+                    if is_mysql || value.is_none() =>
+                {
+                    generated.push(self.key);
+                    definition.kind.stored(engine, Datum::Int(take(&mut self.key)))?
+                }
+                (Some(value), _) => value,
+                (None, Initial::Default(expression)) => stored(expression)?,
+                (None, Initial::Null) if is_mysql && !definition.is_nullable => {
+                    return Err(Error::NoDefault(definition.name.to_string()));
+                }
+                (None, _) => Datum::Null,
+            };
+            columns.push((Datum::Text(definition.name.clone()), value));
+        }
+
+        let key = if table.has_hidden_key() { Datum::Int(take(&mut self.row_number)) } else { Datum::Null };
+        let mut row = Row { key, value: Datum::Columns(columns.into()) };
+        table.derive(engine, &mut row)?;
+        self.observe(engine, table, &row);
+        Ok(row)
+    }
+}

@@ -1,0 +1,212 @@
+//! The values that a query's conditions allow in the columns of an index.
+
+use super::{Bound, Range};
+use crate::expression::{Expression, Function, Operator, Scope, pattern};
+use crate::schema::{Column, Engine};
+use crate::table::Table;
+use crate::value::{Collation, Datum, Type};
+use std::cmp::Ordering;
+
+/// A condition that would multiply the ranges beyond this only filters.
+const REGIONS_MAX: usize = 4096;
+
+/// The bounds of one column.
+#[derive(Clone, Default)]
+struct Interval {
+    lower: Option<Bound>,
+    upper: Option<Bound>,
+}
+
+/// An interval for each column. A condition allows a union of regions.
+type Region = Vec<Interval>;
+
+pub(super) struct Analysis<'a> {
+    pub engine: Engine,
+    pub table: &'a Table,
+    pub columns: &'a [Column],
+}
+
+impl Interval {
+    fn of(operator: Operator, value: Datum) -> Interval {
+        let bound = Some(Bound { value, is_inclusive: operator.accepts(Ordering::Equal) });
+        Interval {
+            lower: bound.clone().filter(|_| !operator.accepts(Ordering::Less)),
+            upper: bound.filter(|_| !operator.accepts(Ordering::Greater)),
+        }
+    }
+
+    fn intersection(&self, other: &Interval) -> Interval {
+        let tighter = |one: &Option<Bound>, other: &Option<Bound>, side| match (one, other) {
+            (Some(own), Some(theirs)) if !own.admits(&theirs.value, side) => one.clone(),
+            _ => other.as_ref().or(one.as_ref()).cloned(),
+        };
+        Interval {
+            lower: tighter(&self.lower, &other.lower, Ordering::Greater),
+            upper: tighter(&self.upper, &other.upper, Ordering::Less),
+        }
+    }
+
+    /// If it has at most one value: that, and whether it has it.
+    fn point(&self) -> Option<(&Datum, bool)> {
+        let (lower, upper) = self.lower.as_ref().zip(self.upper.as_ref())?;
+        (lower.value >= upper.value).then(|| (&lower.value, lower.is_inclusive && upper.ends_at(&lower.value)))
+    }
+}
+
+/// The operator with its operands swapped, and its negation.
+fn variants(operator: Operator) -> (Operator, Operator) {
+    use Operator::*;
+    match operator {
+        Equal => (Equal, NotEqual),
+        NotEqual => (NotEqual, Equal),
+        Less => (Greater, GreaterOrEqual),
+        LessOrEqual => (GreaterOrEqual, Greater),
+        Greater => (Less, LessOrEqual),
+        GreaterOrEqual => (LessOrEqual, Less),
+    }
+}
+
+fn intersection(ours: Vec<Region>, theirs: Vec<Region>) -> Vec<Region> {
+    if ours.len().min(theirs.len()) > 1 && ours.len().saturating_mul(theirs.len()) > REGIONS_MAX {
+        return ours;
+    }
+
+    let both =
+        |one: &Region, other: &Region| one.iter().zip(other).map(|(one, other)| one.intersection(other)).collect();
+    let mut all: Vec<Region> = ours.iter().flat_map(|one| theirs.iter().map(|other| both(one, other))).collect();
+    // A single contradiction stays, because it counts in the choice of an index.
+    if all.len() > 1 {
+        all.retain(|region| region.iter().all(|it| it.point().is_none_or(|(_, is_possible)| is_possible)));
+    }
+    all
+}
+
+fn range(region: Region) -> (Range, bool) {
+    let mut range = Range::default();
+    let mut is_possible = true;
+    for interval in region {
+        let Some((value, has_value)) = interval.point() else {
+            return (Range { lower: interval.lower, upper: interval.upper, ..range }, is_possible);
+        };
+        is_possible &= has_value;
+        range.prefix.push(value.clone());
+    }
+    (range, is_possible)
+}
+
+impl Analysis<'_> {
+    /// Ranges that may overlap, each with whether any entry can be in it.
+    pub fn ranges(&self, conditions: &[Expression]) -> impl Iterator<Item = (Range, bool)> {
+        self.combine(conditions, true, &|condition| self.regions(condition, false)).into_iter().map(range)
+    }
+
+    fn everything(&self) -> Vec<Region> {
+        vec![vec![Interval::default(); self.columns.len()]]
+    }
+
+    fn combine(
+        &self,
+        parts: &[Expression],
+        needs_all: bool,
+        regions: &dyn Fn(&Expression) -> Vec<Region>,
+    ) -> Vec<Region> {
+        match needs_all {
+            true => parts.iter().map(regions).reduce(intersection).unwrap_or_else(|| self.everything()),
+            false => parts.iter().flat_map(regions).collect(),
+        }
+    }
+
+    fn constant(&self, expression: &Expression) -> Option<Datum> {
+        let is_constant = !expression.contains(&|it| matches!(it, Expression::Column(_) | Expression::Variable(_)));
+        is_constant.then(|| expression.evaluate(&Scope::new(self.engine)).ok())?
+    }
+
+    fn regions(&self, condition: &Expression, is_negated: bool) -> Vec<Region> {
+        if self.constant(condition).is_some()
+            && condition.truth(&Scope::new(self.engine)).is_ok_and(|it| it != Some(!is_negated))
+        {
+            return Vec::new();
+        }
+
+        let compare = |left: &Expression, operator, right: &Expression| {
+            let operator = if is_negated { variants(operator).1 } else { operator };
+            let regions =
+                self.comparison(left, operator, right).or_else(|| self.comparison(right, variants(operator).0, left));
+            regions.unwrap_or_else(|| self.everything())
+        };
+        let Expression::Call(function, arguments) = condition else { return self.everything() };
+
+        let regions = match (function, &arguments[..]) {
+            (Function::And | Function::Or, parts) => Some(self.combine(
+                parts,
+                (*function == Function::And) != is_negated,
+                &|part| self.regions(part, is_negated),
+            )),
+            (Function::Not, [inner]) => Some(self.regions(inner, !is_negated)),
+            (Function::Compare(operator), [left, right]) => Some(compare(left, *operator, right)),
+            (Function::In, [value, list @ ..]) => {
+                Some(self.combine(list, is_negated, &|item| compare(value, Operator::Equal, item)))
+            }
+            (Function::IsNull, [Expression::Column(column)])
+            | (Function::NotDistinct, [Expression::Column(column), Expression::Constant(Datum::Null)]) => {
+                self.null_test(column, is_negated)
+            }
+            _ if is_negated => None,
+            (Function::NotDistinct, [left, right]) if self.engine == Engine::InnoDb => {
+                self.constant(right).filter(|it| !it.is_null()).map(|_| compare(left, Operator::Equal, right))
+            }
+            (Function::Like, [Expression::Column(column), pattern]) => self.like(column, pattern),
+            _ => None,
+        };
+        regions.unwrap_or_else(|| self.everything())
+    }
+
+    fn only(&self, column: &Column, interval: Interval) -> Option<Vec<Region>> {
+        let position = self.columns.iter().position(|own| own == column)?;
+        let mut regions = self.everything();
+        regions[0][position] = interval;
+        Some(regions)
+    }
+
+    fn null_test(&self, column: &Column, is_negated: bool) -> Option<Vec<Region>> {
+        match (self.table.definition(column).map(|it| it.is_nullable), is_negated) {
+            (Some(false), false) => Some(Vec::new()),
+            (_, false) => self.only(column, Interval::of(Operator::Equal, Datum::Null)),
+            (Some(true), true) => self.only(column, Interval::of(Operator::Greater, Datum::Null)),
+            (_, true) => None,
+        }
+    }
+
+    fn comparison(&self, left: &Expression, operator: Operator, right: &Expression) -> Option<Vec<Region>> {
+        let Expression::Column(column) = left else { return None };
+        let value = match (self.constant(right)?, self.table.definition(column).map(|it| &it.kind)) {
+            (Datum::Null, _) => return Some(Vec::new()),
+            (_, Some(Type::Enum(_))) if operator.is_ordering() => return None,
+            (value, Some(kind)) => kind.sought(self.engine, &value)?,
+            (value, None) => value,
+        };
+
+        let only = |operator| self.only(column, Interval::of(operator, value.clone()));
+        match operator {
+            Operator::NotEqual if self.engine == Engine::Postgres || !self.table.is_typed() => None,
+            Operator::NotEqual => Some([only(Operator::Less)?, only(Operator::Greater)?].concat()),
+            _ => only(operator),
+        }
+    }
+
+    /// PostgreSQL looks a prefix up only in the C collation.
+    fn like(&self, column: &Column, pattern: &Expression) -> Option<Vec<Region>> {
+        let kind = &self.table.definition(column)?.kind;
+        let Datum::Collated(pattern, collation) = kind.sought(self.engine, &self.constant(pattern)?)? else {
+            return None;
+        };
+        let (prefix, is_whole) = pattern::prefix(&pattern);
+        if !is_whole && (prefix.is_empty() || (self.engine == Engine::Postgres && collation != Collation::Binary)) {
+            return None;
+        }
+
+        let last = if is_whole { prefix.clone() } else { format!("{prefix}{}", char::MAX) };
+        let bound = |text: String| Some(Bound { value: Datum::Collated(text.into(), collation), is_inclusive: true });
+        self.only(column, Interval { lower: bound(prefix), upper: bound(last) })
+    }
+}

@@ -1,0 +1,98 @@
+//! A range of an index's entries.
+
+use crate::value::Datum;
+use std::cmp::Ordering;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Range {
+    /// The values of the index's leading columns.
+    pub prefix: Vec<Datum>,
+    /// The bounds of its next column. With either, null is outside.
+    pub lower: Option<Bound>,
+    pub upper: Option<Bound>,
+    /// Whether it gives every column of a unique index.
+    pub is_unique: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Bound {
+    pub value: Datum,
+    pub is_inclusive: bool,
+}
+
+/// A sequence of these is a place between two entries.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Mark<'a> {
+    Before,
+    Value(&'a Datum),
+    After,
+}
+
+impl Bound {
+    pub const NOT_NULL: Bound = Bound { value: Datum::Null, is_inclusive: false };
+
+    /// Whether a value is on this side of the bound, or on an inclusive bound.
+    pub fn admits(&self, value: &Datum, side: Ordering) -> bool {
+        value.cmp(&self.value) == side || self.ends_at(value)
+    }
+
+    /// Whether it is an inclusive bound at this value.
+    pub fn ends_at(&self, value: &Datum) -> bool {
+        self.is_inclusive && self.value == *value
+    }
+}
+
+impl Range {
+    pub fn is_full_scan(&self) -> bool {
+        self.prefix.is_empty() && !self.is_range()
+    }
+
+    /// Whether it has a bound that is no equality.
+    pub fn is_range(&self) -> bool {
+        self.lower.is_some() || self.upper.is_some()
+    }
+
+    /// Whether an index entry is before the range, in it or after it.
+    pub fn locate(&self, entry: &[Datum]) -> Ordering {
+        let (leading, rest) = entry.split_at(self.prefix.len());
+        let excludes = |bound: &Option<Bound>, value, side| bound.as_ref().is_some_and(|it| !it.admits(value, side));
+        leading.cmp(&self.prefix).then_with(|| match rest.first().filter(|_| self.is_range()) {
+            Some(value) if value.is_null() || excludes(&self.lower, value, Ordering::Greater) => Ordering::Less,
+            Some(value) if excludes(&self.upper, value, Ordering::Less) => Ordering::Greater,
+            _ => Ordering::Equal,
+        })
+    }
+
+    fn place<'a>(&'a self, bound: Option<&'a Bound>, is_end: bool) -> impl Iterator<Item = Mark<'a>> {
+        let side = if bound.is_none_or(|it| it.is_inclusive) == is_end { Mark::After } else { Mark::Before };
+        self.prefix.iter().chain(bound.map(|it| &it.value)).map(Mark::Value).chain([side])
+    }
+
+    fn start(&self) -> impl Iterator<Item = Mark<'_>> {
+        self.place(self.lower.as_ref().or(self.is_range().then_some(&Bound::NOT_NULL)), false)
+    }
+
+    fn end(&self) -> impl Iterator<Item = Mark<'_>> {
+        self.place(self.upper.as_ref(), true)
+    }
+
+    /// Adds it to disjoint ranges in order, and merges those that it overlaps.
+    pub(super) fn add_to(mut self, ranges: &mut Vec<Range>) {
+        let position = ranges.partition_point(|other| other.end().le(self.start()));
+        while ranges.get(position).is_some_and(|other| other.start().lt(self.end())) {
+            self = self.union(ranges.remove(position));
+        }
+        ranges.insert(position, self);
+    }
+
+    /// Of two that overlap, one contains the other unless their prefixes are equal.
+    fn union(self, other: Range) -> Range {
+        let joined = |first: Range, last: Range| Range { lower: first.lower.or(Some(Bound::NOT_NULL)), ..last };
+        match (self.start().cmp(other.start()), self.end().cmp(other.end())) {
+            (Ordering::Less, Ordering::Less) => joined(self, other),
+            (Ordering::Greater, Ordering::Greater) => joined(other, self),
+            (Ordering::Less, _) | (_, Ordering::Greater) => self,
+            _ => other,
+        }
+    }
+}
