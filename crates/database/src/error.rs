@@ -19,6 +19,10 @@ pub enum Error {
     MissingParent(usize),
     /// A parent row still has children.
     Referenced(usize),
+    /// In MySQL, a cascade has met a duplicate key.
+    CascadeDuplicate,
+    /// In MySQL, cascades are nested more than 15 deep.
+    CascadeTooDeep,
     /// With the column's name.
     NotNull(String),
     /// MySQL's error for an omitted `NOT NULL` column.
@@ -61,6 +65,8 @@ impl Error {
             Error::LockNotAvailable => ["55P03", "3572"],
             Error::MissingParent(_) => ["23503", "1452"],
             Error::Referenced(_) => ["23503", "1451"],
+            Error::CascadeDuplicate => ["1761"; 2],
+            Error::CascadeTooDeep => ["3008"; 2],
             Error::NotNull(_) => ["23502", "1048"],
             Error::NoDefault(_) => ["1364"; 2],
             Error::Check(_) => ["23514", "3819"],
@@ -87,6 +93,8 @@ impl Error {
             Error::Referenced(_) => {
                 Text::new("foreign key violation: the row is still referenced", "违反外键约束：该行仍被引用")
             }
+            Error::CascadeDuplicate => Text::new("duplicate key in a cascade", "级联更新导致唯一键冲突"),
+            Error::CascadeTooDeep => Text::new("the cascade is too deep", "级联层数过多"),
             Error::NotNull(column) => say!("{column} cannot be NULL", "{column} 不能为 NULL"),
             Error::NoDefault(column) => say!("{column} has no default value", "{column} 没有默认值"),
             Error::Check(name) => say!("check constraint {name} is violated", "违反 CHECK 约束 {name}"),

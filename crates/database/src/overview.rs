@@ -19,6 +19,10 @@ pub struct TransactionOverview {
     pub isolation: Option<Isolation>,
     pub is_aborted: bool,
     pub waits_for: Vec<Session>,
+    /// InnoDB's intention locks, `IS` and `IX`, each with its table.
+    pub table_locks: Vec<(usize, Mode)>,
+    /// The entry that it is about to insert, while it waits with an insert intention lock.
+    pub pending_entry: Option<Vec<Datum>>,
 }
 
 /// PostgreSQL locks only rows, so only its primary keys have one.
@@ -48,6 +52,8 @@ pub struct Lock {
     pub mode: Mode,
     pub kind: LockKind,
     pub is_waiting: bool,
+    /// InnoDB's lock on a record that a transaction has written. `data_locks` lists it only after a request for the record.
+    pub is_implicit: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +63,7 @@ pub enum LockKind {
     Gap,
     /// A record and the gap before it.
     NextKey,
-    /// What an insert into the gap before a record waits with.
+    /// What an insert into the gap before a record waits with. Once granted, it stays, but blocks nothing.
     InsertIntention,
 }
 

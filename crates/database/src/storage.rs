@@ -3,7 +3,7 @@
 use crate::database::{Change, Session};
 use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
-use crate::overview::IndexOverview;
+use crate::overview::{IndexOverview, TransactionOverview};
 use crate::query::Query;
 use crate::schema::Isolation;
 use crate::value::Row;
@@ -97,6 +97,10 @@ pub(crate) trait Storage: Encode + Send + Sync {
     /// Every version of every row of a table.
     fn versions(&self, table: usize) -> Vec<Row>;
     fn overview(&self, table: usize) -> Vec<IndexOverview>;
+    /// Adds what only this engine has. The session need not have a transaction.
+    fn describe(&self, transaction: TransactionOverview) -> TransactionOverview {
+        transaction
+    }
     fn cloned(&self) -> Box<dyn Storage>;
 }
 

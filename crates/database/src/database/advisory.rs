@@ -171,7 +171,10 @@ impl AdvisoryLocks {
 
     pub fn overview(&self) -> Vec<(Datum, Lock)> {
         let lock = |it: &Request, is_waiting| {
-            (it.key.clone(), Lock { session: it.session, mode: it.mode, kind: LockKind::Record, is_waiting })
+            (
+                it.key.clone(),
+                Lock { session: it.session, mode: it.mode, kind: LockKind::Record, is_waiting, is_implicit: false },
+            )
         };
         self.held.iter().map(|it| lock(it, false)).chain(self.queue.iter().map(|it| lock(it, true))).collect()
     }

@@ -150,6 +150,8 @@ impl Database {
             session,
             isolation: connection.isolation,
             is_aborted: connection.state == State::Aborted || connection.isolation.is_none(),
+            table_locks: Vec::new(),
+            pending_entry: None,
             waits_for: self.blockers(session),
         };
         Overview {
@@ -158,7 +160,7 @@ impl Database {
                 .connections
                 .iter()
                 .filter(|(_, it)| it.has_begun || it.isolation.is_some())
-                .map(transaction)
+                .map(|it| self.storage.describe(transaction(it)))
                 .collect(),
             advisory: self.advisory.overview(),
         }

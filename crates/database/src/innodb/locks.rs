@@ -7,6 +7,7 @@ use crate::database::Session;
 use crate::overview::{Lock, LockKind};
 use crate::schema::Entry;
 use crate::statement::Mode;
+use crate::storage::Stop;
 
 #[derive(Clone, Default)]
 pub(super) struct Locks {
@@ -100,9 +101,17 @@ impl Locks {
         self.waiters.iter().filter(|waiter| waiter.position == *position).map(|waiter| waiter.request)
     }
 
-    fn holds(&self, Request { session, mode, kind }: Request, position: &Position) -> bool {
-        self.granted(position)
-            .any(|it| it.session == session && it.mode >= mode && [kind, LockKind::NextKey].contains(&it.kind))
+    /// Whether a request would add nothing. An insert intention lock must be asked for each time.
+    pub fn holds(&self, Request { session, mode, kind }: Request, position: &Position) -> bool {
+        let has = |part| {
+            self.granted(position)
+                .any(|it| it.session == session && it.mode >= mode && [part, LockKind::NextKey].contains(&it.kind))
+        };
+        match kind {
+            LockKind::Record | LockKind::Gap => has(kind),
+            LockKind::NextKey => has(LockKind::Record) && has(LockKind::Gap),
+            LockKind::InsertIntention => false,
+        }
     }
 
     pub fn lock_table(&mut self, session: Session, table: usize, mode: Mode) {
@@ -114,7 +123,7 @@ impl Locks {
 
     /// Grants a lock, unless it must wait. A write asks for an implicit one, which its record will show.
     pub fn request(&mut self, request: Request, position: &Position, is_implicit: bool) -> Grant {
-        if request.kind != LockKind::InsertIntention && self.holds(request, position) {
+        if self.holds(request, position) {
             return Grant::AlreadyHeld;
         }
         if request.kind == LockKind::NextKey && self.holds(request.of_kind(LockKind::Record), position) {
@@ -130,11 +139,6 @@ impl Locks {
         Grant::New
     }
 
-    /// Whether a request for a record would wait.
-    pub fn blocks(&self, request: Request, position: &Position) -> bool {
-        !self.holds(request, position) && self.first_conflict(request, position).is_some()
-    }
-
     /// A request queues behind waiters too. Only a holder's exclusive one overtakes the exclusive ones that wait for it.
     fn first_conflict(&self, request: Request, position: &Position) -> Option<Session> {
         let can_overtake = |waiting: Request| {
@@ -148,8 +152,9 @@ impl Locks {
         ahead.find(|other| request.must_wait_for(*other, position)).map(|other| other.session)
     }
 
-    pub fn wait(&mut self, request: Request, position: Position, blocker: Session) {
-        self.waiters.push(Waiter { request, position, blocker });
+    pub fn wait(&mut self, request: Request, position: &Position, blocker: Session) -> Stop {
+        self.waiters.push(Waiter { request, position: position.clone(), blocker });
+        Stop::Wait
     }
 
     /// Grants a lock that cannot conflict, unless the session holds it.
@@ -189,7 +194,7 @@ impl Locks {
     pub fn release_all(&mut self, session: Session) {
         self.structures.retain(|structure| structure.request.session != session);
         self.tables.retain(|(own, _)| *own != session);
-        self.woken.retain(|own| *own != session);
+        self.take_woken(session);
         self.grant_waiters(session, None);
     }
 
@@ -253,8 +258,12 @@ impl Locks {
         }
     }
 
-    pub fn next_woken(&mut self) -> Option<Session> {
-        (!self.woken.is_empty()).then(|| self.woken.remove(0))
+    pub fn woken(&self) -> &[Session] {
+        &self.woken
+    }
+
+    pub fn take_woken(&mut self, session: Session) {
+        self.woken.retain(|own| *own != session);
     }
 
     pub fn blocker(&self, session: Session) -> Option<Session> {
@@ -269,16 +278,24 @@ impl Locks {
     /// The number of a session's structures.
     pub fn count(&self, session: Session) -> usize {
         let granted = self.structures.iter().filter(|structure| structure.request.session == session).count();
-        granted
-            + self.tables.iter().filter(|(own, _)| *own == session).count()
-            + self.waiting_since(session).iter().len()
+        granted + self.on_tables(session).count() + self.waiting_since(session).iter().len()
     }
 
-    /// The locks that a picture shows. A granted insert intention lock blocks nothing.
-    pub fn at(&self, position: &Position) -> Vec<Lock> {
-        let lock = |Request { session, mode, kind }, is_waiting| Lock { session, mode, kind, is_waiting };
-        let granted =
-            self.granted(position).filter(|it| it.kind != LockKind::InsertIntention).map(|it| lock(it, false));
-        granted.chain(self.waiting(position).map(|it| lock(it, true))).collect()
+    pub fn on_tables(&self, session: Session) -> impl Iterator<Item = (usize, Mode)> {
+        self.tables.iter().filter(move |(own, _)| *own == session).map(|(_, lock)| *lock)
+    }
+
+    pub fn waits_to_insert(&self, session: Session) -> bool {
+        self.waiters.iter().any(|it| (it.request.session, it.request.kind) == (session, LockKind::InsertIntention))
+    }
+
+    /// What `performance_schema.data_locks` lists for a record, and its implicit lock unless that is among them.
+    pub fn at(&self, position: &Position, implicit: Option<Request>) -> Vec<Lock> {
+        let lock =
+            |Request { session, mode, kind }| Lock { session, mode, kind, is_waiting: false, is_implicit: false };
+        let waiting = self.waiting(position).map(|it| Lock { is_waiting: true, ..lock(it) });
+        let implicit =
+            implicit.filter(|it| !self.holds(*it, position)).map(|it| Lock { is_implicit: true, ..lock(it) });
+        self.granted(position).map(lock).chain(waiting).chain(implicit).collect()
     }
 }

@@ -1,21 +1,25 @@
 //! InnoDB: versions in the primary key's records, and locks on index records and on the gaps between them.
 
+mod foreign_keys;
+mod insert;
+mod locking_read;
 mod locks;
+mod pass;
 mod query;
+mod records;
 mod scan;
 mod write;
 
 use crate::database::{Change, Session};
 use crate::error::Error;
-use crate::overview::{IndexOverview, Lock, LockKind, RecordOverview};
+use crate::overview::{IndexOverview, RecordOverview, TransactionOverview};
 use crate::schema::{Entry, Isolation, PRIMARY, Schema};
-use crate::statement::Mode;
-use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage};
+use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage, Task};
 use crate::value::{Datum, Row};
-use locks::{Locks, Position};
+use locks::Locks;
 use query::Cursor;
+use records::{Record, Undo};
 use std::sync::Arc;
-use write::Undo;
 
 #[derive(Clone)]
 pub(crate) struct InnoDb {
@@ -29,17 +33,6 @@ pub(crate) struct InnoDb {
 }
 
 #[derive(Clone)]
-struct Record {
-    entry: Entry,
-    /// The delete mark. Purge is not modelled, so the record stays, and still bounds its gaps.
-    is_deleted: bool,
-    /// The open transaction that has changed it, and so holds an implicit lock on it.
-    writer: Option<Session>,
-    /// In the primary key: the row's versions, the newest last. A delete writes one without a value.
-    versions: Vec<(Stamp, Option<Datum>)>,
-}
-
-#[derive(Clone)]
 struct Transaction {
     isolation: Isolation,
     is_autocommit: bool,
@@ -49,33 +42,23 @@ struct Transaction {
     /// The length of the undo log at each savepoint. `None` if no query had run by then.
     savepoints: Vec<Option<usize>>,
     has_run: bool,
-    /// The query that waits.
+    /// The query that has stopped.
     cursor: Option<Cursor>,
+    /// Whether the current query has locked for a constraint. Then, at any level, a lock on a removed record passes to the gap.
+    checks_constraint: bool,
 }
 
 encode_fields!(InnoDb { tables, transactions, locks, commits; schema });
-encode_fields!(Record { entry, is_deleted, writer, versions });
-encode_fields!(Transaction { isolation, is_autocommit, snapshot, undo, savepoints, has_run, cursor });
-
-impl Record {
-    fn key(&self) -> &Datum {
-        &self.entry[self.entry.len() - 1]
-    }
-
-    /// The row in the newest version whose writer is wanted.
-    fn row(&self, is_wanted: impl Fn(Stamp) -> bool) -> Option<Row> {
-        let (_, value) = self.versions.iter().rfind(|(stamp, _)| is_wanted(*stamp))?;
-        Some(Row { key: self.key().clone(), value: value.clone()? })
-    }
-
-    fn newest(&self) -> Option<Row> {
-        self.row(|_| true)
-    }
-
-    fn committed(&self) -> Option<Row> {
-        self.row(|stamp| stamp.session().is_none())
-    }
-}
+encode_fields!(Transaction {
+    isolation,
+    is_autocommit,
+    snapshot,
+    undo,
+    savepoints,
+    has_run,
+    cursor,
+    checks_constraint
+});
 
 impl InnoDb {
     pub fn new(schema: Arc<Schema>, rows: &[Vec<Row>]) -> InnoDb {
@@ -91,21 +74,6 @@ impl InnoDb {
             tables.push((0..table.indexes().len()).map(records).collect());
         }
         InnoDb { schema, tables, transactions: BySession::new(), locks: Locks::default(), commits: 0 }
-    }
-
-    /// Where an entry is in an index, or else where it would be.
-    fn find(&self, table: usize, index: usize, entry: &[Datum]) -> Result<usize, usize> {
-        self.tables[table][index].binary_search_by(|record| (*record.entry).cmp(entry))
-    }
-
-    /// The primary key's record that an entry of a secondary index points to.
-    fn primary(&self, table: usize, key: &Datum) -> Option<usize> {
-        self.find(table, PRIMARY, std::slice::from_ref(key)).ok()
-    }
-
-    /// The record with this offset, or the end of the index.
-    fn position(&self, table: usize, index: usize, offset: usize) -> Position {
-        Position { table, index, entry: self.tables[table][index].get(offset).map(|record| record.entry.clone()) }
     }
 
     /// What a plain read sees of a record of the primary key.
@@ -138,20 +106,35 @@ impl Storage for InnoDb {
                 savepoints: Vec::new(),
                 has_run: false,
                 cursor: None,
+                checks_constraint: false,
             },
         );
     }
 
-    fn run(&mut self, &crate::storage::Task { session, query, .. }: &crate::storage::Task) -> Progress<Outcome> {
+    fn take_snapshot(&mut self, session: Session) {
+        let transaction = &mut self.transactions[session];
+        transaction.has_run = true;
+        if transaction.isolation == Isolation::RepeatableRead {
+            transaction.snapshot.get_or_insert(self.commits);
+        }
+    }
+
+    fn run(&mut self, task: &Task) -> Progress<Outcome> {
+        let session = task.session;
         let transaction = &mut self.transactions[session];
         transaction.has_run = true;
         let mut cursor = transaction.cursor.take().unwrap_or_else(|| Cursor::new(transaction.undo.len()));
-        let progress = self.advance(session, query, &mut cursor);
+
+        let progress = self.advance(task, &mut cursor);
         match progress {
-            Err(Stop::Wait | Stop::Pause) => self.transactions[session].cursor = Some(cursor),
+            Err(Stop::Wait | Stop::Pause) => {
+                self.transactions[session].cursor = Some(cursor);
+                return progress;
+            }
             Err(Stop::Fail(_)) => self.undo(session, cursor.undo_start, true),
             Ok(_) => {}
         }
+        self.transactions[session].checks_constraint = false;
         progress
     }
 
@@ -164,7 +147,7 @@ impl Storage for InnoDb {
                 let value = record.newest().map(|row| row.value);
                 record.versions.retain(|(stamp, _)| !stamp.is_of(session));
                 record.versions.push((Stamp::Committed(self.commits), value.clone()));
-                changes.push(Change { table, key: record.key().clone(), value });
+                changes.push(Change { table, key: Datum::key(&record.entry), value });
             }
         }
         self.locks.release_all(session);
@@ -202,15 +185,11 @@ impl Storage for InnoDb {
     }
 
     fn woken(&self) -> Vec<Session> {
-        self.locks.clone().next_woken().into_iter().collect()
+        self.locks.woken().to_vec()
     }
 
-    fn take_woken(&mut self, _session: Session) {
-        self.locks.next_woken();
-    }
-
-    fn take_snapshot(&mut self, session: Session) {
-        self.transactions[session].snapshot.get_or_insert(self.commits);
+    fn take_woken(&mut self, session: Session) {
+        self.locks.take_woken(session);
     }
 
     /// Detection follows only one blocker of each waiter, so it can be late.
@@ -237,21 +216,13 @@ impl Storage for InnoDb {
     }
 
     fn versions(&self, table: usize) -> Vec<Row> {
-        let mut rows = Vec::new();
-        for record in &self.tables[table][PRIMARY] {
-            let values = record.versions.iter().filter_map(|(_, value)| value.clone());
-            rows.extend(values.map(|value| Row { key: record.key().clone(), value }));
-        }
-        rows
+        self.tables[table][PRIMARY].iter().flat_map(Record::rows).collect()
     }
 
     fn overview(&self, table: usize) -> Vec<IndexOverview> {
         let overview = |(index, records): (usize, &Vec<Record>)| {
             let record = |(offset, record): (usize, &Record)| {
-                let mut locks = self.locks.at(&self.position(table, index, offset));
-                let implicit =
-                    |session| Lock { session, mode: Mode::Exclusive, kind: LockKind::Record, is_waiting: false };
-                locks.extend(record.writer.map(implicit));
+                let locks = self.locks.at(&self.position(table, index, offset), record.implicit_lock());
                 let seen = |(session, _)| (session, self.visible(session, record).map(|row| row.value));
                 RecordOverview {
                     entry: record.entry.to_vec(),
@@ -261,10 +232,20 @@ impl Storage for InnoDb {
                     locks,
                 }
             };
-            let end = self.locks.at(&self.position(table, index, records.len()));
+            let end = self.locks.at(&self.position(table, index, records.len()), None);
             IndexOverview { table, index, records: records.iter().enumerate().map(record).collect(), end }
         };
         self.tables[table].iter().enumerate().map(overview).collect()
+    }
+
+    fn describe(&self, transaction: TransactionOverview) -> TransactionOverview {
+        let session = transaction.session;
+        let pending_entry =
+            self.transactions.get(session).filter(|_| self.locks.waits_to_insert(session)).and_then(|own| {
+                let write = own.cursor.as_ref()?.writes.last()?;
+                Some(self.schema.tables[write.table].entry(write.index, write.new.as_ref()?).to_vec())
+            });
+        TransactionOverview { table_locks: self.locks.on_tables(session).collect(), pending_entry, ..transaction }
     }
 
     fn cloned(&self) -> Box<dyn Storage> {

@@ -1,167 +1,104 @@
-//! The execution of a query, as steps between which it can wait.
+//! The execution of a query, as steps between which it can wait or pause.
 
-use super::InnoDb;
+use super::insert::Insertion;
 use super::scan::Scan;
 use super::write::Write;
-use crate::database::Session;
-use crate::error::Error;
+use super::{InnoDb, Record};
 use crate::plan::Plan;
-use crate::query::Action;
-use crate::query::Locking;
-use crate::query::OnConflict;
-use crate::query::Query;
+use crate::query::{Action, Locking, Query};
 use crate::schema::{Isolation, PRIMARY};
 use crate::statement::Mode;
-use crate::storage::{Outcome, Progress, Stop};
-use crate::value::{Datum, Row};
+use crate::storage::{Outcome, Progress, Task};
+use crate::value::Row;
 
 /// How far a query has got.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Cursor {
     /// The length of the undo log before it.
     pub undo_start: usize,
-    has_started: bool,
     scan: Scan,
-    /// The changes to indexes that remain for the current row, the next last.
-    writes: Vec<Write>,
-    /// The values in a unique index by which an upsert finds the row that it conflicts with.
-    conflict: Option<(usize, Vec<Datum>)>,
-    /// The rows that a read has found, or that an update will change once its scan has ended.
+    pub insertion: Insertion,
+    /// The write of the current row, and then those of the cascades that it has reached.
+    pub writes: Vec<Write>,
+    /// The rows that a read has found, or that a write will change once its scan has ended.
     rows: Vec<Row>,
-    count: usize,
+    pub count: usize,
 }
 
-encode_fields!(Cursor { undo_start, has_started, scan, writes, conflict, rows, count });
+encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count });
 
 impl Cursor {
     pub fn new(undo_start: usize) -> Cursor {
-        Cursor {
-            undo_start,
-            has_started: false,
-            scan: Scan::default(),
-            writes: Vec::new(),
-            conflict: None,
-            rows: Vec::new(),
-            count: 0,
-        }
-    }
-
-    /// Whether it is about to insert an index entry.
-    pub fn is_inserting(&self) -> bool {
-        self.writes.last().is_some_and(|write| write.is_insert)
+        Cursor { undo_start, ..Cursor::default() }
     }
 }
 
 impl InnoDb {
-    pub(super) fn advance(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<Outcome> {
-        let transaction = &self.transactions[session];
-        let shares = transaction.isolation == Isolation::Serializable && !transaction.is_autocommit;
-        let locking = query.locking().or(shares.then_some(Locking { mode: Mode::Shared, wait: crate::Wait::Block }));
-        match (&query.action, locking) {
-            (Action::Insert(row, on_conflict), _) => {
-                let [crate::NewRow::Whole(row)] = &row[..] else { return Err(crate::Datum::Null.misfit().into()) };
-                self.insert(session, query, (row, on_conflict), cursor)?
-            }
-            (Action::Select { .. }, None) => {
-                return Ok(Outcome { rows: self.consistent_read(session, query), count: 0 });
-            }
-            (Action::Select { .. }, Some(locking)) => {
-                while cursor.rows.len() < query.limit.unwrap_or(usize::MAX)
-                    && let Some(row) = self.next_row(session, query, locking, &mut cursor.scan)?
-                {
-                    cursor.rows.push(row);
-                }
-                return Ok(Outcome { rows: std::mem::take(&mut cursor.rows), count: 0 });
-            }
-            (Action::Update(_) | Action::Delete, _) => self.modify(session, query, cursor)?,
+    pub(super) fn advance(&mut self, task: &Task, cursor: &mut Cursor) -> Progress<Outcome> {
+        let query = task.query;
+        match &query.action {
+            Action::Insert(_, on_conflict) => self.insert(task, on_conflict, cursor)?,
+            Action::Select(_) => self.collect(task, &Plan::of(&self.schema, query), cursor)?,
+            Action::Update(_) | Action::Delete => self.modify(task, &Plan::of(&self.schema, query), cursor)?,
         }
-        Ok(Outcome { rows: Vec::new(), count: cursor.count })
+        Ok(Outcome { rows: std::mem::take(&mut cursor.rows), count: cursor.count })
     }
 
-    fn consistent_read(&mut self, session: Session, query: &Query) -> Vec<Row> {
-        let table = &self.schema.tables[query.table];
-        let transaction = &mut self.transactions[session];
-        let plan = Plan::of(&self.schema, query);
-        if transaction.isolation == Isolation::RepeatableRead
-            && !plan.is_empty()
-            && query.limit.unwrap_or(usize::MAX) > 0
-        {
-            transaction.snapshot.get_or_insert(self.commits);
+    /// How a query locks what it reads. At serializable, the plain reads of a transaction take share locks.
+    pub(super) fn locking(&self, task: &Task) -> Option<Locking> {
+        let transaction = &self.transactions[task.session];
+        let shares = transaction.isolation == Isolation::Serializable && !transaction.is_autocommit;
+        let Locking { mode, wait } = task.query.locking().or(shares.then_some(Locking::blocking(Mode::Shared)))?;
+        Some(Locking { mode: if mode > Mode::Shared { Mode::Exclusive } else { Mode::Shared }, wait })
+    }
+
+    /// Finishes the scan. A sort comes after it, so it locks the rows beyond the limit too.
+    fn collect(&mut self, task: &Task, plan: &Plan, cursor: &mut Cursor) -> Progress<()> {
+        while let Some(row) = self.next_row(task, plan, &mut cursor.scan)? {
+            cursor.rows.push(row);
         }
-        let is_dirty = transaction.isolation == Isolation::ReadUncommitted;
-        let records = self.tables[query.table][plan.index].iter();
-        let rows = records.filter(|it| plan.contains(&it.entry) && !(is_dirty && it.is_deleted)).filter_map(|record| {
-            let row =
-                self.visible(session, &self.tables[query.table][PRIMARY][self.primary(query.table, record.key())?])?;
-            // A secondary index has an entry for each version.
-            (query.matches(&self.schema, &row).unwrap_or(false) && table.entry(plan.index, &row) == record.entry)
-                .then_some(row)
-        });
-        rows.take(query.limit.unwrap_or(usize::MAX)).collect()
+
+        if plan.needs_sort {
+            task.query.sort(&self.schema, &mut cursor.rows)?;
+            cursor.rows.truncate(plan.limit);
+        }
+        Ok(())
     }
 
     /// An update or a delete.
-    fn modify(&mut self, session: Session, query: &Query, cursor: &mut Cursor) -> Progress<()> {
-        let table = &self.schema.tables[query.table];
-        let columns = &table.indexes()[Plan::of(&self.schema, query).index].columns;
-        // An update of the index that it scans would meet its rows again.
-        let is_deferred = columns.iter().any(|column| query.may_change(&self.schema, column));
-        let locking = Locking { mode: Mode::Exclusive, wait: crate::Wait::Block };
+    fn modify(&mut self, task: &Task, plan: &Plan, cursor: &mut Cursor) -> Progress<()> {
+        let query = task.query;
+        if self.scans_first(query, plan) {
+            self.collect(task, plan, cursor)?;
+        }
+
         loop {
-            self.flush(session, query.table, &mut cursor.writes, Mode::Shared)?;
-            let row = match self.next_row(session, query, locking, &mut cursor.scan)? {
-                Some(row) if is_deferred => {
-                    cursor.rows.push(row);
-                    continue;
-                }
-                Some(row) => row,
-                None if cursor.rows.is_empty() => return Ok(()),
-                None => cursor.rows.remove(0),
+            self.flush(task, &mut cursor.writes)?;
+            let old = match self.next_collected(query.table, &mut cursor.rows) {
+                None => self.next_row(task, plan, &mut cursor.scan)?,
+                collected => collected,
             };
-            let new = (query.action != Action::Delete).then(|| query.updated(&self.schema, &row, None)).transpose()?;
-            cursor.writes = self.writes(query.table, Some(&row), new.as_ref());
+
+            let Some(old) = old else { return Ok(()) };
+            let new = (query.action != Action::Delete).then(|| query.updated(&self.schema, &old, None)).transpose()?;
+            cursor.writes.extend(Write::new(query.table, Some(old), new));
             cursor.count += 1;
         }
     }
 
-    fn insert(
-        &mut self,
-        session: Session,
-        query: &Query,
-        (row, on_conflict): (&Row, &OnConflict),
-        cursor: &mut Cursor,
-    ) -> Progress<()> {
-        let is_upsert = matches!(on_conflict, OnConflict::Update { .. });
-        let mode = if is_upsert { Mode::Exclusive } else { Mode::Shared };
-        if !std::mem::replace(&mut cursor.has_started, true) {
-            self.locks.lock_table(session, query.table, Mode::Exclusive);
-            cursor.writes = self.writes(query.table, None, Some(row));
-            cursor.count = 1;
-        }
-        match self.flush(session, query.table, &mut cursor.writes, mode) {
-            Err(Stop::Fail(Error::DuplicateKey(index, values)))
-                if *on_conflict != OnConflict::Fail && cursor.conflict.is_none() =>
-            {
-                self.undo(session, cursor.undo_start, true);
-                cursor.writes = Vec::new();
-                cursor.count = 0;
-                cursor.conflict = is_upsert.then_some((index, values));
-            }
-            progress => progress?,
-        }
-        let Some((index, values)) = cursor.conflict.as_ref().filter(|_| cursor.count == 0) else { return Ok(()) };
-        let lookup = Query::lookup(
-            query.table,
-            Action::Delete,
-            &self.schema.tables[query.table].indexes()[*index].columns,
-            values,
-        );
-        if let Some(old) =
-            self.next_row(session, &lookup, Locking { mode, wait: crate::Wait::Block }, &mut cursor.scan)?
-        {
-            cursor.writes = self.writes(query.table, Some(&old), Some(&query.updated(&self.schema, &old, None)?));
-            cursor.count = if cursor.writes.is_empty() { 1 } else { 2 };
-        }
-        self.flush(session, query.table, &mut cursor.writes, mode)
+    /// Whether a write locks all its rows before it changes one. An update of the index that it scans would otherwise meet
+    /// its rows again.
+    fn scans_first(&self, query: &Query, plan: &Plan) -> bool {
+        let mut columns = self.schema.tables[query.table].entry_columns(plan.index);
+        let is_ordered_update = query.action != Action::Delete && !query.order.is_empty();
+        plan.needs_sort || is_ordered_update || columns.any(|column| query.may_change(&self.schema, column))
+    }
+
+    /// Reads a collected row again, because a cascade may have changed or deleted it.
+    fn next_collected(&self, table: usize, rows: &mut Vec<Row>) -> Option<Row> {
+        std::iter::from_fn(|| (!rows.is_empty()).then(|| rows.remove(0))).find_map(|row| {
+            let entry = self.schema.tables[table].entry(PRIMARY, &row);
+            self.record(&self.row_position(table, PRIMARY, &entry)).and_then(Record::newest)
+        })
     }
 }

@@ -1,224 +1,162 @@
-//! Locking reads, which updates and deletes also are: the records and gaps that they lock, and those that they release.
+//! A query's walk through an index, and the plain reads on it.
 
 use super::InnoDb;
-use super::locks::{Grant, Position, Request};
-use crate::database::Session;
+use super::pass::Pass;
 use crate::encoding::{Encode, Encoding};
-use crate::overview::LockKind;
 use crate::plan::Plan;
-use crate::query::Action;
 use crate::query::Locking;
-use crate::query::Query;
-use crate::schema::{Entry, PRIMARY};
-use crate::statement::Mode;
-use crate::storage::{Progress, Stop};
+use crate::schema::{Entry, Isolation, Schema};
+use crate::storage::{Progress, Storage, Task};
 use crate::value::Row;
 
 /// Where a scan goes on.
-#[derive(Clone, Default, PartialEq, Eq)]
-pub(super) enum Scan {
-    #[default]
-    Start,
-    /// The record that it has waited for, which may be gone.
-    At(Entry),
-    After(Entry),
-    End,
+#[derive(Clone, Default)]
+pub(super) struct Scan {
+    pass: usize,
+    pub place: Place,
+    /// In this pass, whether or not the row matched.
+    pub has_read_row: bool,
+    /// The number of rows that have matched.
+    pub matches: usize,
 }
 
-/// A scan of one index by one query.
-struct Scanner<'a> {
-    engine: &'a mut InnoDb,
-    session: Session,
-    query: &'a Query,
-    plan: Plan,
-    locking: Locking,
-    locks_gaps: bool,
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) enum Place {
+    #[default]
+    Start,
+    /// The record that it has stopped at, which may be gone.
+    At(Entry),
+    /// It has paused with a new lock on this entry of a secondary index, and will lock the row next.
+    Locked(Entry),
+    After(Entry),
+}
+
+/// One step of a scan.
+pub(super) struct Scanner<'a> {
+    pub engine: &'a mut InnoDb,
+    pub schema: &'a Schema,
+    pub task: &'a Task<'a>,
+    pub plan: &'a Plan,
+    pub pass: Pass<'a>,
+    pub scan: &'a mut Scan,
 }
 
 /// What a scan has made of a record.
-enum Visit {
-    Match(Row),
-    Next,
-    End,
+pub(super) struct Visit {
+    /// If it matches.
+    pub row: Option<Row>,
+    pub ends_pass: bool,
+}
+
+encode_fields!(Scan { pass, place, has_read_row, matches });
+
+impl Visit {
+    pub const NEXT: Visit = Visit { row: None, ends_pass: false };
+    pub const END: Visit = Visit { row: None, ends_pass: true };
 }
 
 impl InnoDb {
-    /// The next row that matches, in its newest version, once it is locked.
-    pub(super) fn next_row(
-        &mut self,
-        session: Session,
-        query: &Query,
-        locking: Locking,
-        scan: &mut Scan,
-    ) -> Progress<Option<Row>> {
-        let plan = Plan::of(&self.schema, query);
-        let locks_gaps = self.locks_gaps(session);
-        if plan.is_empty() {
-            return Ok(None);
+    /// The next row that matches. A locking read returns its newest version, once it is locked.
+    pub(super) fn next_row(&mut self, task: &Task, plan: &Plan, scan: &mut Scan) -> Progress<Option<Row>> {
+        let schema = &*self.schema.clone();
+        let locking = self.locking(task);
+        let limit = if plan.needs_sort && plan.limit > 0 { usize::MAX } else { plan.limit };
+
+        while scan.matches < limit
+            && let Some(pass) = Pass::nth(scan.pass, &schema.tables[task.query.table], task.query, plan)
+        {
+            let Visit { row, ends_pass } = Scanner { engine: self, schema, task, plan, pass, scan }.step(locking)?;
+            if ends_pass {
+                *scan = Scan { pass: scan.pass + 1, matches: scan.matches, ..Scan::default() };
+            }
+            if row.is_some() {
+                scan.matches += 1;
+                return Ok(row);
+            }
         }
-        self.locks.lock_table(session, query.table, locking.mode);
-        Scanner { engine: self, session, query, plan, locking, locks_gaps }.next(scan)
-    }
-
-    /// Asks for a lock on a record. Its writer's implicit lock becomes an explicit one first.
-    pub(super) fn request(&mut self, request: Request, position: &Position) -> Grant {
-        self.make_explicit(position);
-        self.locks.request(request, position, false)
-    }
-
-    pub(super) fn make_explicit(&mut self, position: &Position) {
-        let Position { table, index, entry } = position;
-        let offset = entry.as_ref().and_then(|entry| self.find(*table, *index, entry).ok());
-        if let Some(session) = offset.and_then(|offset| self.tables[*table][*index][offset].writer) {
-            self.locks.ensure(Request { session, mode: Mode::Exclusive, kind: LockKind::Record }, position);
-        }
-    }
-
-    /// Waits if a request is blocked.
-    pub(super) fn granted(&mut self, grant: Grant, request: Request, position: &Position) -> Progress<Grant> {
-        let Grant::BlockedBy(blocker) = grant else { return Ok(grant) };
-        self.locks.wait(request, position.clone(), blocker);
-        Err(Stop::Wait)
+        Ok(None)
     }
 }
 
 impl Scanner<'_> {
-    fn next(&mut self, scan: &mut Scan) -> Progress<Option<Row>> {
-        loop {
-            let records = &self.engine.tables[self.query.table][self.plan.index];
-            let offset = match &*scan {
-                Scan::Start => records.partition_point(|record| self.plan.ranges[0].locate(&record.entry).is_lt()),
-                Scan::At(entry) => records.partition_point(|record| record.entry < *entry),
-                Scan::After(entry) => records.partition_point(|record| record.entry <= *entry),
-                Scan::End => return Ok(None),
-            };
-            let position = self.engine.position(self.query.table, self.plan.index, offset);
-            let Some(entry) = position.entry.clone() else {
-                self.lock_gap(&position);
-                *scan = Scan::End;
-                continue;
-            };
-            *scan = Scan::At(entry.clone());
-            let is_last = self.is_last(offset);
-            let visit = self.visit(&position, &entry, offset)?;
-            *scan = if is_last || matches!(visit, Visit::End) { Scan::End } else { Scan::After(entry) };
-            if let Visit::Match(row) = visit {
-                return Ok(Some(row));
-            }
-        }
-    }
+    fn step(&mut self, locking: Option<Locking>) -> Progress<Visit> {
+        let table = self.task.query.table;
+        let boundary = self.boundary();
+        let offset = if self.pass.is_descending { boundary.checked_sub(1) } else { Some(boundary) };
+        let entry = offset.and_then(|offset| self.engine.position(table, self.pass.index, offset).entry);
 
-    /// Whether no later record can be in the range, so that the gap after this one needs no lock.
-    fn is_last(&self, offset: usize) -> bool {
-        let records = &self.engine.tables[self.query.table][self.plan.index];
-        let record = &records[offset];
-        match self.plan.index {
-            PRIMARY if self.plan.ranges[0].is_unique => true,
-            // InnoDB locks the end of the index before it notices that the range has ended.
-            PRIMARY if offset + 1 == records.len() => false,
-            PRIMARY => self.locks_gaps && self.plan.ranges[0].upper.as_ref().is_some_and(|it| it.ends_at(record.key())),
-            _ => self.plan.ranges[0].is_unique && !record.is_deleted,
-        }
-    }
-
-    fn request(&self, kind: LockKind) -> Request {
-        Request { session: self.session, mode: self.locking.mode, kind }
-    }
-
-    fn lock_gap(&mut self, position: &Position) {
-        if self.locks_gaps {
-            self.engine.request(self.request(LockKind::Gap), position);
-        }
-    }
-
-    /// `None` if it skips a locked record.
-    fn lock(&mut self, kind: LockKind, position: &Position) -> Progress<Option<Grant>> {
-        match self.engine.request(self.request(kind), position) {
-            Grant::BlockedBy(_) if self.locking.wait != crate::Wait::Block => Ok(None),
-            grant => self.engine.granted(grant, self.request(kind), position).map(Some),
-        }
-    }
-
-    /// Below repeatable read, a row that does not match is unlocked again, unless it was locked before or waited for.
-    fn unlock(&mut self, grant: Grant, position: &Position) {
-        if !self.locks_gaps && grant == Grant::New {
-            self.engine.locks.release(self.request(LockKind::Record), position);
-        }
-    }
-
-    fn visit(&mut self, position: &Position, entry: &Entry, offset: usize) -> Progress<Visit> {
-        let table = self.query.table;
-        let is_primary = self.plan.index == PRIMARY;
-        let is_beyond = self.plan.ranges[0].locate(entry).is_gt();
-        let is_deleted = self.engine.tables[table][self.plan.index][offset].is_deleted;
-        if is_beyond && (!self.plan.ranges[0].is_range() || (is_primary && self.locks_gaps)) {
-            self.lock_gap(position);
-            return Ok(Visit::End);
-        }
-        let mismatch = if is_beyond { Visit::End } else { Visit::Next };
-        let is_exact = match is_primary {
-            true => {
-                self.plan.ranges[0].is_unique
-                    || self.plan.ranges[0].lower.as_ref().is_some_and(|bound| bound.ends_at(&entry[0]))
-            }
-            false => self.plan.ranges[0].is_unique && !is_deleted,
-        };
-        // A semi-consistent read: an update waits only for the rows whose committed version matches.
-        if is_primary
-            && !self.locks_gaps
-            && !self.plan.ranges[0].is_unique
-            && matches!(self.query.action, Action::Update(_))
-        {
-            let record = &self.engine.tables[table][PRIMARY][offset];
-            let committed = record.committed();
-            self.engine.make_explicit(position);
-            if self.engine.locks.blocks(self.request(LockKind::Record), position) {
-                match committed {
-                    None => return Ok(Visit::Next),
-                    Some(row) if !self.query.matches(&self.engine.schema, &row).unwrap_or(false) => {
-                        return Ok(mismatch);
-                    }
-                    Some(_) => {}
+        match locking {
+            Some(Locking { mode, .. }) => {
+                self.engine.locks.lock_table(self.task.session, table, mode);
+                // A descending pass starts with the gap above its range, and an ascending one can run off the index.
+                let is_at_top = if self.pass.is_descending { self.scan.place == Place::Start } else { entry.is_none() };
+                if is_at_top {
+                    self.lock_gap(mode, boundary)?;
                 }
             }
+            None => self.engine.take_snapshot(self.task.session),
         }
-        let kind = if self.locks_gaps && !is_exact { LockKind::NextKey } else { LockKind::Record };
-        let Some(grant) = self.lock(kind, position)? else { return Ok(Visit::Next) };
-        if is_deleted {
-            self.unlock(grant, position);
-            return Ok(Visit::Next);
-        }
-        if !is_primary && matches!(self.query.action, Action::Select { .. }) && !self.admits(entry) {
-            self.unlock(grant, position);
-            return Ok(mismatch);
-        }
-        let Some(row_offset) = self.engine.primary(table, &entry[entry.len() - 1]) else { return Ok(Visit::Next) };
-        let row_position = self.engine.position(table, PRIMARY, row_offset);
-        let Some(row_grant) = self.lock(LockKind::Record, &row_position)? else { return Ok(Visit::Next) };
-        if let Some(row) = self.engine.tables[table][PRIMARY][row_offset]
-            .newest()
-            .filter(|row| self.query.matches(&self.engine.schema, row).unwrap_or(false))
-        {
-            return Ok(Visit::Match(row));
-        }
-        self.unlock(grant, position);
-        self.unlock(row_grant, &row_position);
-        Ok(mismatch)
+
+        let Some((offset, entry)) = offset.zip(entry) else { return Ok(Visit::END) };
+        let visit = match locking {
+            Some(locking) => self.lock_and_read(locking, offset, &entry)?,
+            None => self.read(offset, &entry)?,
+        };
+        self.scan.place = Place::After(entry);
+        Ok(visit)
     }
 
-    /// Index condition pushdown: a read checks the conditions on an entry's columns before it locks the row.
-    fn admits(&self, entry: &Entry) -> bool {
-        self.plan.admits(&self.engine.schema, self.query, entry)
+    /// The number of records below the point that the scan has reached.
+    fn boundary(&self) -> usize {
+        let Pass { index, range, is_descending, .. } = self.pass;
+        self.engine.tables[self.task.query.table][index].partition_point(|record| {
+            let (order, includes_equal) = match &self.scan.place {
+                Place::Start => (range.locate(&record.entry), is_descending),
+                Place::At(entry) | Place::Locked(entry) => (record.entry.cmp(entry), is_descending),
+                Place::After(entry) => (record.entry.cmp(entry), !is_descending),
+            };
+            order.is_lt() || (order.is_eq() && includes_equal)
+        })
+    }
+
+    /// A plain read. Only without a read view can it tell that other sessions have run between two records.
+    fn read(&self, offset: usize, entry: &Entry) -> Progress<Visit> {
+        let Task { session, query, .. } = *self.task;
+        let index = self.pass.index;
+        if self.pass.range.locate(entry).is_ne() {
+            return Ok(Visit::END);
+        }
+
+        let is_dirty = self.engine.transactions[session].isolation == Isolation::ReadUncommitted;
+        if is_dirty {
+            self.task.pace.step()?;
+            if self.engine.tables[query.table][index][offset].is_deleted {
+                return Ok(Visit::NEXT);
+            }
+        }
+
+        let row = if is_dirty && self.plan.is_covering {
+            self.engine.indexed_row(query.table, index, entry)
+        } else {
+            let record = self.engine.record(&self.engine.row_position(query.table, index, entry));
+            let row = record.and_then(|record| self.engine.visible(session, record));
+            // A secondary index has an entry for each version.
+            row.filter(|row| self.schema.tables[query.table].entry(index, row) == *entry)
+        };
+
+        let Some(row) = row else { return Ok(Visit::NEXT) };
+        let is_match = query.matches(self.schema, &row)?;
+        Ok(Visit { row: is_match.then_some(row), ends_pass: self.pass.reads_one_row() })
     }
 }
 
-impl Encode for Scan {
+impl Encode for Place {
     fn encode(&self, out: &mut Encoding) {
         match self {
-            Scan::Start => out.variant(0, &[]),
-            Scan::At(entry) => out.variant(1, &[entry]),
-            Scan::After(entry) => out.variant(2, &[entry]),
-            Scan::End => out.variant(3, &[]),
+            Place::Start => out.variant(0, &[]),
+            Place::At(entry) => out.variant(1, &[entry]),
+            Place::Locked(entry) => out.variant(2, &[entry]),
+            Place::After(entry) => out.variant(3, &[entry]),
         }
     }
 }

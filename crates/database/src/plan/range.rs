@@ -63,6 +63,16 @@ impl Range {
         })
     }
 
+    /// Whether its lower end is inclusive, and has every value of this entry.
+    pub fn starts_at(&self, entry: &[Datum]) -> bool {
+        self.start().eq(entry.iter().map(Mark::Value).chain([Mark::Before]))
+    }
+
+    /// The same for its upper end.
+    pub fn ends_at(&self, entry: &[Datum]) -> bool {
+        self.end().eq(entry.iter().map(Mark::Value).chain([Mark::After]))
+    }
+
     fn place<'a>(&'a self, bound: Option<&'a Bound>, is_end: bool) -> impl Iterator<Item = Mark<'a>> {
         let side = if bound.is_none_or(|it| it.is_inclusive) == is_end { Mark::After } else { Mark::Before };
         self.prefix.iter().chain(bound.map(|it| &it.value)).map(Mark::Value).chain([side])

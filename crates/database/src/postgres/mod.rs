@@ -215,7 +215,8 @@ impl Postgres {
         let seen = |(session, _)| (session, value(&|tuple| tuple.is_visible(session, self.snapshot(session))));
         let mut locks = Vec::new();
         for (session, transaction) in self.transactions.iter() {
-            let lock = |mode, is_waiting| Lock { session, mode, kind: LockKind::Record, is_waiting };
+            let lock =
+                |mode, is_waiting| Lock { session, mode, kind: LockKind::Record, is_waiting, is_implicit: false };
             let held = tuples().filter(|tuple| tuple.is_indexed(PRIMARY)).filter_map(|tuple| tuple.mode_of(session));
             locks.extend(held.max().map(|mode| lock(mode, false)));
             let wanted = self.locks.wanted(session).filter(|_| transaction.cursor.is_some());

@@ -94,6 +94,7 @@ fn index(overview: &IndexOverview, schema: &Schema, sessions: &[Option<Session>]
 fn mark(locks: &[Lock], session: Option<Session>, other: LockKind) -> Option<LockMark> {
     let mark = |lock: &Lock| match (lock.kind, lock.is_waiting, lock.mode) {
         (kind, ..) if kind == other || Some(lock.session) != session => None,
+        (LockKind::InsertIntention, false, _) => None,
         (LockKind::InsertIntention, ..) => (other != LockKind::Gap).then_some(LockMark::WantsToInsert),
         (_, true, Mode::Shared | Mode::KeyShared) => Some(LockMark::WantsShared),
         (_, true, Mode::Exclusive | Mode::NoKeyExclusive) => Some(LockMark::WantsExclusive),
