@@ -21,6 +21,7 @@ pub mod panel;
 pub mod path;
 pub mod repeat;
 pub mod shop;
+pub mod sql;
 pub mod steps;
 pub mod svg;
 pub mod table;

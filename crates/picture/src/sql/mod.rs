@@ -1,0 +1,56 @@
+//! The answer to a SQL file: its sessions side by side, and the locks on each index.
+
+mod columns;
+mod figure;
+mod locks;
+
+pub use figure::figure;
+pub use locks::{Drawing, locks};
+
+use faultline_sql::answer::{Finding, Run, Step};
+use faultline_sql::{Answer, Engine, Verdict};
+use faultline_text::{Language, Text};
+
+/// The question and the sentence above a run.
+#[non_exhaustive]
+pub struct Headline<'a> {
+    pub question: Text,
+    pub sentence: &'a Text,
+    /// `None` if the sentence lists a single session's locks.
+    pub verdict: Option<Verdict>,
+}
+
+impl<'a> Headline<'a> {
+    pub fn of(answer: &'a Answer, finding: &'a Finding) -> Headline<'a> {
+        match answer.lock_summary.as_ref().filter(|_| finding.verdict != Verdict::Violated) {
+            Some(sentence) => {
+                let question = Text::new("Which locks does this SQL take?", "这段 SQL 加了哪些锁？");
+                Headline { question, sentence, verdict: None }
+            }
+            None => Headline {
+                question: finding.question.clone(),
+                sentence: &finding.sentence,
+                verdict: Some(finding.verdict),
+            },
+        }
+    }
+}
+
+pub fn engine_name(engine: Engine) -> &'static str {
+    match engine {
+        Engine::InnoDb => "MySQL 8.4",
+        Engine::Postgres => "PostgreSQL",
+    }
+}
+
+/// The positions of the steps that a compact view shows.
+pub fn main_steps(run: &Run) -> Vec<usize> {
+    (0..run.steps.len()).filter(|position| !run.steps[*position].is_minor || *position == run.key_step).collect()
+}
+
+/// A step's result and the locks that it takes.
+pub fn outcome(step: &Step, language: Language) -> String {
+    let continued = step.is_continued.then_some(Text::new("resumes", "继续执行"));
+    let parts = continued.iter().chain([&step.result]).chain(&step.lock_summary);
+    parts.map(|part| part.in_language(language)).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+}
