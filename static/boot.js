@@ -151,7 +151,7 @@
     const needsLanguage = (part) => whole(part).some(({ name }) => name === "language");
     if (isKept || /^1\/(talk|compare)/.test(said)) return parts;
     const isProgram = /^1\/own/.test(said) || parts.filter(isNamed).some(needsLanguage);
-    const ofProgram = /^1\/own/.test(said) ? ["language", "database"] : ["language"];
+    const ofProgram = /^1\/(own|sql)/.test(said) ? ["language", "database"] : ["language"];
     if (isProgram) return parts.filter((part) => ofProgram.includes(part.name) || isNamed(part) || !needsLanguage(part));
     if ((!plain.test(said) && said) || /^1\/(history|shop)/.test(said)) return parts.filter((part) => !needsLanguage(part));
     if (!said) return [];

@@ -3,7 +3,7 @@
 // The textarea is the source of truth and the fallback. The editor writes to it and dispatches `input`; the page writes
 // to it and dispatches `change`. Each line of `data-marks` is `<kind> <line> <column> <length> <label…>`.
 // A read-only textarea gives a viewer. With `data-first-line`, the text is the end of a program, and lines are numbered as there.
-// With `data-wrap="off"`, long lines scroll instead of wrapping.
+// With `data-wrap="off"`, long lines scroll instead of wrapping. With `data-language="sql"`, the text is SQL.
 
 import * as cm from "./vendor/codemirror.js";
 import { assistance } from "./editor/assistance.js";
@@ -12,6 +12,7 @@ import "./editor/help.js";
 import { decorate, marksField, readMarks, setMarks, wrapIndentation } from "./editor/marks.js";
 import { requestPersistence } from "./editor/persistence.js";
 import { element, language } from "./editor/reference.js";
+import { SQL_HINT, sqlMode } from "./editor/sql.js";
 import { sheet } from "./editor/style.js";
 
 /** Marks follow the text during typing. After this pause they return to where `data-marks` puts them. */
@@ -50,7 +51,6 @@ const naming = new cm.Compartment();
 const numbering = new cm.Compartment();
 const assisting = new cm.Compartment();
 const extensions = [
-  cm.pythonLanguage,
   cm.syntaxHighlighting(highlighter),
   cm.highlightSpecialChars(),
   numbering.of(cm.lineNumbers()),
@@ -193,6 +193,10 @@ class Editor extends HTMLElement {
     return this.querySelector("textarea");
   }
 
+  get #isSql() {
+    return this.dataset.language === "sql";
+  }
+
   #mount() {
     const textarea = this.#textarea;
     if (!textarea || this.#view) return;
@@ -204,6 +208,7 @@ class Editor extends HTMLElement {
       doc: value,
       selection: focused ? { anchor: selectionStart, head: selectionEnd } : undefined,
       extensions: [
+        this.#isSql ? sqlMode(textarea.form) : cm.pythonLanguage,
         extensions,
         this.dataset.wrap === "off" ? [] : wrapping,
         readOnly ? viewing : [editing, repairComposition()],
@@ -215,10 +220,11 @@ class Editor extends HTMLElement {
     });
     this.#view = view;
     if (!readOnly) {
-      root.append(keyRow(view), element("div", "hint"));
+      if (!this.#isSql) root.append(keyRow(view));
+      root.append(element("div", "hint"));
       passTabThrough(view);
       // Editing works without it, as when the reference cannot be loaded.
-      assistance().then((loaded) => view.dispatch({ effects: assisting.reconfigure(loaded) }), () => {});
+      if (!this.#isSql) assistance().then((loaded) => view.dispatch({ effects: assisting.reconfigure(loaded) }), () => {});
     }
     if (focused) {
       view.focus();
@@ -294,7 +300,7 @@ class Editor extends HTMLElement {
     const attributes = cm.EditorView.contentAttributes.of({ "aria-label": this.dataset.label ?? "", tabindex: "0" });
     this.#view?.dispatch({ effects: naming.reconfigure(attributes) });
     this.shadowRoot?.querySelectorAll("button").forEach((button, at) => (button.ariaLabel = KEYS[at][language()]));
-    this.shadowRoot?.querySelector(".hint")?.replaceChildren(HINT[language()]);
+    this.shadowRoot?.querySelector(".hint")?.replaceChildren((this.#isSql ? SQL_HINT : HINT)[language()]);
   }
 }
 

@@ -83,6 +83,11 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       return /^[^?]*-sandbox($|\?(?!.*picture=(?!live)))/.test(this.link ?? this.address().split("#")[1]);
     }
 
+    // Neither a sandbox nor the answer to SQL waits to be played.
+    hasPoster() {
+      return !this.isSandbox() && !/^1\/sql($|\?)/.test(this.link ?? this.address().split("#")[1]);
+    }
+
     resize() {
       // The height that the frame will report (src/ui/embedding/height.rs).
       if (this.isSandbox()) this.style.setProperty("--run-height", this.clientWidth < 600 ? "700px" : "640px");
@@ -137,7 +142,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       const link = this.link ?? own;
       const begins = /[?&]play=([^&-]+)/.exec(`${link}&play=${given("play")}`)?.[1];
       const wants = ["embed=1"];
-      if (!this.isSandbox()) wants.push(`t=${/^\d/.test(begins) ? begins : "0us"}`);
+      if (this.hasPoster()) wants.push(`t=${/^\d/.test(begins) ? begins : "0us"}`);
       if (given("lang")) wants.push(`lang=${/^zh/i.test(given("lang")) ? "zh" : "en"}`);
       for (const key of ["view", "play"]) if (given(key)) wants.push(`${key}=${given(key)}`);
       if (this.hasAttribute("readonly")) wants.push("readonly=1");
@@ -206,7 +211,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
         if (this.now && this.running) this.post({ do: "play" });
         this.waiting.forEach((order) => this.post(order));
         this.waiting = undefined;
-        if (this.asked || this.isSandbox()) this.show(true);
+        if (this.asked || !this.hasPoster()) this.show(true);
         // The frame draws a poster that fits its size. Without controls, it is the host's to narrate and must not show the end.
         else if (!/[?&]only=/.test(this.frame.src)) {
           this.post({ do: "poster" });

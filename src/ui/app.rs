@@ -17,7 +17,9 @@ use super::player::use_player;
 use super::playhead::Playhead;
 use super::presenting::Presenting;
 use super::sharing::{Sharing, import};
+use super::sql::SqlPage;
 use super::{chunks, environment, history, shop};
+use faultline::scenario::front::CHECK_SQL;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::inquiry::SearchPhase;
 use faultline::state::shared::Shared;
@@ -116,6 +118,7 @@ pub fn App() -> Html {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
         }
         Route::Shop(design) => shop::page(&app, design),
+        Route::History(_) if state.place.sql_query().is_some() => html! { <SqlPage app={app.clone()} /> },
         Route::History(packed) => history::page(&app, packed),
         Route::Trouble { .. } => html! { <BadLinkPage app={app.clone()} /> },
     };
@@ -155,6 +158,7 @@ fn title(state: &State) -> String {
         Route::Scenario => state.bench.title(),
         Route::Comparison(comparison) => comparison.0.question.clone(),
         Route::Shop(_) => faultline::shop::QUESTION,
+        Route::History(_) if state.place.sql_query().is_some() => CHECK_SQL,
         Route::History(_) => history::QUESTION,
         Route::Front | Route::Trouble { .. } => return name,
     };

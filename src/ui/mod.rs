@@ -27,6 +27,7 @@ mod resize;
 pub mod scheduler;
 pub mod sharing;
 pub mod shop;
+pub mod sql;
 pub mod style_sheet;
 pub mod views;
 mod worker;

@@ -27,7 +27,8 @@ sheet.replaceSync(`
 
 /* Some ink is mixed in to keep AA contrast on tinted lines. */
 .keyword { color: color-mix(in srgb, var(--decision) 80%, var(--ink)); }
-.string { color: color-mix(in srgb, var(--hold) 90%, var(--ink)); }
+.directive { font-weight: 700; }
+.string, .directive { color: color-mix(in srgb, var(--hold) 90%, var(--ink)); }
 .constant { color: var(--wait); }
 .definition { color: var(--request); }
 .comment, .line-unreached, .line-unreached :not(.badge) { color: var(--muted); }

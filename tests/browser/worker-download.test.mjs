@@ -8,11 +8,14 @@ import { chunkFiles } from "./lib/chunks.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { answered, concluded } from "./lib/search.mjs";
 import { brotli, dist, serve } from "./lib/server.mjs";
+import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 
 const BROTLI_KB_MAX = 735;
 /** A program's default search also needs the abstraction, or PostgreSQL's engine for the playground's first example. */
 const PROGRAM_KB_MAX = 800;
+/** SQL needs its parser and an engine. */
+const SQL_KB_MAX = 1100;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -63,6 +66,15 @@ for (const [link, kind, most = BROTLI_KB_MAX] of SEARCHES) {
       assert.ok(brotli <= most * 1000, `${brotli} bytes in ${paths.filter(isOfWorker).join(" ")}`);
     }));
 }
+
+test(`the first answer on the SQL page downloads at most ${SQL_KB_MAX} KB for the worker`, (context) =>
+  onOwnSite("1/sql", async ({ page }, site) => {
+    assert.match(await answer(page), /^Yes/);
+    const paths = site.requests.map(({ path }) => path);
+    const { brotli } = await site.weigh({ without: paths.filter((path) => !isOfWorker(path)) });
+    context.diagnostic(`1/sql: ${brotli} bytes`);
+    assert.ok(brotli <= SQL_KB_MAX * 1000, `${brotli} bytes in ${paths.filter(isOfWorker).join(" ")}`);
+  }));
 
 test("if a chunk of the worker cannot be loaded, the page searches on the main thread", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, context, requests }) => {

@@ -34,6 +34,9 @@ pub const COURSE: Text = Text::new("Course", "课程");
 pub const COURSE_INVITATION: Text = Text::new("Puzzles and graded exercises.", "故障挑战和自动判题的练习。");
 pub const COURSE_FOLDER: &str = "course";
 pub const BROWSE: Text = Text::new("Browse scenarios", "浏览场景");
+pub const CHECK_SQL: Text = Text::new("Check SQL", "检查 SQL");
+pub const SQL_INVITATION: Text =
+    Text::new("Paste two SQL transactions, and see the deadlock", "粘贴两个 SQL 事务，看看会不会死锁");
 pub const CHECK_HISTORY: Text = Text::new("Check a history", "检查操作历史");
 pub const HISTORY_QUESTION: Text = Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否满足线性一致性？");
 pub const HISTORY_INVITATION: Text = Text::new(

@@ -7,7 +7,7 @@ use crate::live;
 use faultline_index::front as texts;
 use faultline_index::subjects::{SUBJECTS, Subject, numbered};
 use faultline_scenario::program;
-use faultline_state::address::{HISTORY, of_scenario};
+use faultline_state::address::{HISTORY, SQL, of_scenario};
 use faultline_state::words;
 use faultline_text::Text;
 use maud::{Markup, html};
@@ -47,6 +47,7 @@ fn bar(edition: Edition) -> Markup {
                 a href={ "#" (topics) } data-jump=(topics) { (edition.words(&texts::TOPICS)) }
                 a href={ "#" (topics) } data-jump="scenarios" { (edition.words(&texts::SCENARIOS)) }
                 a href={ "#" (HISTORY) } { (edition.words(&texts::CHECK_HISTORY)) }
+                a.sql href={ "#" (SQL) } { (edition.words(&texts::CHECK_SQL)) }
                 a.write href={ "#" (program::PATH) } { (edition.words(&texts::PLAYGROUND)) }
                 a.course href={ (texts::COURSE_FOLDER) "/" (edition.under) } { (edition.words(&texts::COURSE)) }
             }
@@ -87,6 +88,7 @@ fn tiles(edition: Edition) -> Markup {
             }
             a.write href={ "#" (program::PATH) } { (label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION)) }
             a.check href={ "#" (HISTORY) } { (label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION)) }
+            a.sql href={ "#" (SQL) } { (label(&texts::CHECK_SQL, &texts::SQL_INVITATION)) }
         }
     }
 }

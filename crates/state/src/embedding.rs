@@ -41,6 +41,7 @@ impl State {
         match order {
             // The reply is sent elsewhere.
             Order::Hello | Order::Poster => {}
+            Order::Play(_) if self.place != Route::Scenario => {}
             Order::Play(range) => self.play(*range),
             Order::Pause => self.bench.pause(),
             Order::Seek(at) => {

@@ -63,10 +63,23 @@ pub enum Route {
     /// A design of the shop under a load.
     Shop(Shared<Design>),
     /// The history checker, with the history packed in the URL; empty for an uploaded file.
+    /// The SQL page shares this variant: see [`Route::sql_query`].
     History(Rc<str>),
     /// An invalid link: its URL fragment and the parse error.
     #[doc(alias = "InvalidLink")]
     Trouble { text: Rc<str>, problem: Rc<ParseError> },
+}
+
+// A new variant would break exhaustive matches on this released enum. A packed history never contains a `?`.
+impl Route {
+    fn sql(query: &str) -> Route {
+        Route::History(["?", query].concat().into())
+    }
+
+    /// The query of the link, if this is the SQL page.
+    pub fn sql_query(&self) -> Option<&str> {
+        if let Route::History(text) = self { text.strip_prefix('?') } else { None }
+    }
 }
 
 /// The colour theme.

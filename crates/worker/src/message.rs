@@ -12,6 +12,9 @@ use faultline_search::share::Share;
 use faultline_sim::trace::EventIndex;
 use serde::{Deserialize, Serialize};
 
+/// Starts the attachment of a [`Request::Model`] for a SQL file. The options follow, and then the file on the next lines.
+pub const SQL_PREFIX: &str = "sql ";
+
 /// A message to the worker.
 #[derive(Serialize, Deserialize)]
 pub enum Request {
@@ -19,6 +22,7 @@ pub enum Request {
     Chapter,
     /// Model-check a reference model, for benchmarks. The attachment is its name and constants: `two-phase 7`.
     /// The names `program` and `protocol` stand for the specification or the scenario on the following lines.
+    /// With [`SQL_PREFIX`], it checks a SQL file for the page.
     Model,
     Simulation(Order),
     Export(export::Order),
@@ -32,6 +36,7 @@ pub enum Response {
     /// The attachment is the response to a request of a chapter or of the course, as JSON.
     Chapter,
     /// The attachment is `<distinct states> <generated states> <microseconds>`, or empty if there is no such model.
+    /// For a SQL file, it is the answer or the errors, in postcard's encoding.
     Model,
     Simulation(Report),
     Export(export::Report),

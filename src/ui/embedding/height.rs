@@ -2,6 +2,7 @@
 
 use crate::ui::environment::{self, window};
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::sql;
 use crate::ui::views::Breakpoint;
 use faultline::picture::Orientation;
 use faultline::picture::flow::Layout;
@@ -26,6 +27,11 @@ fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
 
 /// The height that this embed needs at its current width, in pixels. `None` if it shows no run.
 pub fn measured(state: &State) -> Option<u32> {
+    if let Some(page) = environment::element(sql::PAGE_ID) {
+        // Its height may have been rounded down.
+        return Some(page.client_height() as u32 + 1);
+    }
+
     let flow = environment::element(FLOW_ID).filter(|flow| flow.client_width() > 0)?;
     let is_phone = environment::breakpoint(true) == Breakpoint::Phone;
     if state.bench.suited_picture == Diagram::Live {

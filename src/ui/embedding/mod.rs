@@ -13,6 +13,7 @@ use super::context::AppContext;
 use super::environment::{element, is_framed, window};
 use super::faults::targets::FLOW_ID;
 use super::resize::ResizeListener;
+use super::sql;
 pub use controls::{full_page_link, restore_button, section};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Range;
@@ -127,7 +128,8 @@ impl Embedding {
                 host.report_height(&dispatcher.state());
             }
         };
-        let observer = element(FLOW_ID).and_then(|picture| ResizeListener::new([picture], report));
+        let picture = element(FLOW_ID).or_else(|| element(sql::PAGE_ID));
+        let observer = picture.and_then(|picture| ResizeListener::new([picture], report));
         self.observed = Some((run.clone(), observer));
     }
 }
@@ -148,6 +150,7 @@ impl Host {
         }
         let link = address::here(state);
         let scenario = &player.run.scenario;
+        let is_sql = state.place.sql_query().is_some();
         // A sandbox moves its horizon by itself, which is no edit.
         if let Some(reported) = self.reported.scenario.as_mut().filter(|_| player.is_sandbox()) {
             reported.until = scenario.until;
@@ -157,7 +160,11 @@ impl Host {
             // An input in a sandbox keeps its past, whose violations have been reported.
             let cursor = self.reported.cursor.filter(|_| player.is_sandbox());
             self.reported = Reported { scenario: Some(scenario.clone()), cursor, playing: false };
-            self.post(Report::new(name).text("link", &link).number("of", player.run.len()));
+            self.post(Report::new(name).text("link", &link).number("of", if is_sql { 0 } else { player.run.len() }));
+        }
+        // An answer has no playback.
+        if is_sql {
+            return;
         }
         let before = self.reported.cursor.replace(player.cursor);
         let moved = before != Some(player.cursor);

@@ -3,11 +3,9 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::sharing::clipboard::copy;
-use crate::ui::sharing::export::{PNG_SCALE, RENDER_FAILED, save};
-use crate::ui::sharing::exporter::{Reply, submit};
-use crate::ui::sharing::raster::{self, Bitmap};
+use crate::ui::sharing::export::{RENDER_FAILED, save};
+use crate::ui::sharing::raster;
 use faultline::export::history::Opened;
-use faultline::export::wire::Work;
 use faultline::picture::history::{Picture, write};
 use faultline::picture::svg::ColourScheme;
 use faultline::state::Action;
@@ -60,9 +58,5 @@ pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: Strin
 
 /// Downloads an SVG as PNG. Returns `None` on failure.
 async fn download(svg: &str) -> Option<()> {
-    let Bitmap { width, height, pixels } = raster::svg(&svg.as_bytes().into(), PNG_SCALE).await?;
-    // No link is embedded: it would disclose more of the history than the image shows.
-    let work = Work::Picture { width, height, address: String::new() };
-    let Reply::Made(file) = submit(work, Some(&pixels), Callback::noop()).await? else { return None };
-    save(&file, "image/png", "history.png")
+    save(&raster::png(svg).await?, "image/png", "history.png")
 }

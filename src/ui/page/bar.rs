@@ -3,7 +3,7 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::scenario::front::{CHECK_HISTORY, COURSE, COURSE_FOLDER, PLAYGROUND, SCENARIOS, TOPICS};
+use faultline::scenario::front::{CHECK_HISTORY, CHECK_SQL, COURSE, COURSE_FOLDER, PLAYGROUND, SCENARIOS, TOPICS};
 use faultline::scenario::program;
 use faultline::state::{Action, Route, Theme, address, words};
 use faultline::text::Language;
@@ -60,10 +60,11 @@ pub fn bar(app: &AppContext) -> Html {
     }
 }
 
-/// Links to the front page's sections, to which `static/boot.js` scrolls, to the history page and to the playground.
+/// Links to the front page's sections, to which `static/boot.js` scrolls, to the checkers and to the playground.
 fn sections(app: &AppContext) -> Html {
     let front = format!("#{}", address::FRONT);
-    let is_history = matches!(app.state.place, Route::History(_));
+    let is_sql = app.state.place.sql_query().is_some();
+    let is_history = !is_sql && matches!(app.state.place, Route::History(_));
     html! {
         <nav class="sections">
             <a href={front.clone()} data-jump="topics">{ app.text(&TOPICS) }</a>
@@ -71,6 +72,7 @@ fn sections(app: &AppContext) -> Html {
             <a href={format!("#{}", address::HISTORY)} aria-current={is_history.then_some("page")}>
                 { app.text(&CHECK_HISTORY) }
             </a>
+            <a class="sql" href={format!("#{}", address::SQL)} aria-current={is_sql.then_some("page")}>{ app.text(&CHECK_SQL) }</a>
             <a class="write" href={format!("#{}", program::PATH)}>{ app.text(&PLAYGROUND) }</a>
             if let Some(href) = environment::page_of(COURSE_FOLDER, app.language()) {
                 <a class="course" {href}>{ app.text(&COURSE) }</a>

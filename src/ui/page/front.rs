@@ -95,6 +95,7 @@ fn tiles(app: &AppContext) -> Html {
             </a>
             <a class="write" href={format!("#{}", program::PATH)}>{ label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION) }</a>
             <a class="check" href={format!("#{}", address::HISTORY)}>{ label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION) }</a>
+            <a class="sql" href={format!("#{}", address::SQL)}>{ label(&texts::CHECK_SQL, &texts::SQL_INVITATION) }</a>
         </div>
     }
 }

@@ -4,7 +4,7 @@ use crate::ui::environment;
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
 use faultline::scenario::program::{CODE, PATH};
-use faultline::state::address::CATALOGUE;
+use faultline::state::address::{CATALOGUE, SQL};
 use js_sys::Date;
 use std::cmp::Reverse;
 
@@ -15,7 +15,7 @@ const TITLE_CHARACTERS_MAX: usize = 40;
 pub struct Draft {
     /// The time of its creation in milliseconds, which identifies it.
     pub created: u64,
-    /// Its last version that compiled, as a link carries it.
+    /// Its last version that compiled, as a link carries it. For SQL, a link with only the options.
     pub encoded: String,
     pub text: String,
     /// While the text is empty: the version before it was deleted.
@@ -26,11 +26,21 @@ fn key(created: u64) -> String {
     format!("{KEY_PREFIX}{created}")
 }
 
-/// All drafts, the newest first.
-pub fn all() -> Vec<Draft> {
+/// The drafts of programs, the newest first.
+pub fn programs() -> Vec<Draft> {
+    stored(|draft| !draft.encoded.starts_with(SQL))
+}
+
+/// The drafts of the SQL page, the newest first.
+pub fn sql() -> Vec<Draft> {
+    stored(|draft| draft.encoded.starts_with(SQL))
+}
+
+fn stored(is_wanted: fn(&Draft) -> bool) -> Vec<Draft> {
     let Some(storage) = environment::storage() else { return Vec::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
     let mut drafts: Vec<_> = keys.filter_map(|key| Draft::read(key.strip_prefix(KEY_PREFIX)?.parse().ok()?)).collect();
+    drafts.retain(is_wanted);
     drafts.sort_unstable_by_key(|draft| Reverse(draft.created));
     drafts
 }
@@ -41,7 +51,7 @@ pub fn encoded(scenario: &Scenario) -> &'static str {
 
 /// The newest draft whose last good version is this scenario's program.
 pub fn of(scenario: &Scenario) -> Option<Draft> {
-    all().into_iter().find(|draft| draft.encoded == encoded(scenario))
+    programs().into_iter().find(|draft| draft.encoded == encoded(scenario))
 }
 
 impl Draft {
@@ -87,7 +97,7 @@ impl Draft {
 
     /// Its creation time and first line, which is usually the docstring.
     pub fn label(&self) -> String {
-        let mut lines = self.text.lines().map(|line| line.trim_matches(['"', '\'', '#', ' ']));
+        let mut lines = self.text.lines().map(|line| line.trim_matches(['"', '\'', '#', '-', ' ']));
         let title: String =
             lines.find(|line| !line.is_empty()).unwrap_or("").chars().take(TITLE_CHARACTERS_MAX).collect();
         let date = Date::new(&(self.created as f64).into());

@@ -49,11 +49,11 @@ pub fn open(dispatcher: &Dispatcher, file: File) {
     });
 }
 
-async fn read(file: &File) -> Result<Opened, Text> {
+pub async fn read(file: &File) -> Result<Opened, Text> {
     let name = file.name();
     if file.size() > f64::from(KILOBYTES_MAX * 1024) {
         return Err(say!(
-            "{name} is too large: the playground opens files of up to {KILOBYTES_MAX} KB",
+            "{name} is too large: this page opens files of up to {KILOBYTES_MAX} KB",
             "{name} 太大：只能打开不超过 {KILOBYTES_MAX} KB 的文件"
         ));
     }

@@ -2,8 +2,8 @@
 //!
 //! Program text may come from anyone, so it is only ever rendered as text.
 
-mod drafts;
-mod editor;
+pub mod drafts;
+pub mod editor;
 pub mod file;
 mod help;
 mod pane;

@@ -164,7 +164,7 @@ impl Workspace {
         let written = Draft::write(draft.as_ref(), drafts::encoded(&self.running), text);
         self.is_unsaved = written.is_lost();
         *draft = Some(written);
-        self.drafts = drafts::all();
+        self.drafts = drafts::programs();
     }
 
     fn write_to_editor(&self) {
@@ -182,7 +182,7 @@ impl Workspace {
         self.compile(app);
         self.diagnose();
         self.is_unsaved = self.document.draft.as_ref().is_some_and(Draft::is_lost);
-        self.drafts = drafts::all();
+        self.drafts = drafts::programs();
         self.write_to_editor();
     }
 
@@ -196,7 +196,7 @@ impl Workspace {
 
     /// A file becomes a draft, unless it already is one or is an example.
     fn open(&mut self, app: &AppContext, Opened { name, text }: Opened) {
-        let draft = drafts::all().into_iter().find(|draft| draft.text == text);
+        let draft = drafts::programs().into_iter().find(|draft| draft.text == text);
         let is_new = draft.is_none() && example_of(&text).is_none();
         self.replace(app, Document { text, draft, name: Some(name) });
         if is_new {
@@ -247,7 +247,7 @@ impl Component for Workspace {
         let mut workspace = Workspace {
             document: Document::of_text(text_of(scenario)),
             replaced: None,
-            drafts: drafts::all(),
+            drafts: drafts::programs(),
             is_unsaved: false,
             is_current: true,
             error: None,
@@ -331,7 +331,7 @@ impl Component for Workspace {
             }
             Message::Open(opened) => self.open(app, opened),
             Message::Save => file::save(self.document.name.as_deref().unwrap_or("program.py"), &self.document.text),
-            Message::Restored => self.drafts = drafts::all(),
+            Message::Restored => self.drafts = drafts::programs(),
             Message::Undo => {
                 self.undo(app);
                 editor::focus();

@@ -1,8 +1,10 @@
 //! Clipboard access, with a fallback for plain HTTP, where browsers only copy a selection.
 
+use super::export::blob;
 use crate::ui::environment::window;
-use js_sys::{Function, Reflect};
+use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::Callback;
 
@@ -22,6 +24,19 @@ pub fn copy(text: String, then: Callback<bool>) {
     drop(promise.then2(&done, &refused));
     done.forget();
     refused.forget();
+}
+
+/// Copies an image. Returns `None` if the browser cannot, or refuses.
+pub async fn copy_png(file: &Uint8Array) -> Option<()> {
+    const MEDIA_TYPE: &str = "image/png";
+    let function = |owner: &JsValue, name: &str| Reflect::get(owner, &name.into()).ok()?.dyn_into::<Function>().ok();
+    let formats = Object::new();
+    Reflect::set(&formats, &MEDIA_TYPE.into(), &blob(file, MEDIA_TYPE)?.into()).ok()?;
+    let item = Reflect::construct(&function(&window(), "ClipboardItem")?, &Array::of1(&formats)).ok()?;
+
+    let clipboard = window().navigator().clipboard();
+    let written = function(&clipboard, "write")?.call1(&clipboard, &Array::of1(&item)).ok()?;
+    JsFuture::from(written.unchecked_into::<Promise>()).await.ok().map(drop)
 }
 
 /// Copies the text by selecting it in a temporary field. Returns `None` on failure.

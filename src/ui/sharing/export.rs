@@ -212,8 +212,11 @@ pub fn save(file: &Uint8Array, media_type: &str, name: &str) -> Option<()> {
 }
 
 pub fn object_url(file: &Uint8Array, media_type: &str) -> Option<String> {
+    Url::create_object_url_with_blob(&blob(file, media_type)?).ok()
+}
+
+pub fn blob(file: &Uint8Array, media_type: &str) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    let blob = Blob::new_with_u8_array_sequence_and_options(&Array::of1(file), &options).ok()?;
-    Url::create_object_url_with_blob(&blob).ok()
+    Blob::new_with_u8_array_sequence_and_options(&Array::of1(file), &options).ok()
 }

@@ -1,10 +1,10 @@
-//! File import by drop or paste. An exported file reopens its run; a history opens on the history page, and a
-//! program in the playground.
+//! File import by drop or paste. An exported file reopens its run; a history opens on the history page, a
+//! program in the playground, and SQL on the SQL page.
 
 use super::exporter::{Reply, submit};
 use crate::ui::context::Dispatcher;
 use crate::ui::environment::window;
-use crate::ui::{history, playground};
+use crate::ui::{history, playground, sql};
 use faultline::export::wire::{Work, looked_at};
 use faultline::state::Action;
 use faultline::text::Text;
@@ -56,6 +56,9 @@ pub fn install(dispatcher: &Dispatcher) {
 fn open(dispatcher: &Dispatcher, file: File) {
     if file.name().to_ascii_lowercase().ends_with(".py") {
         return playground::file::open(dispatcher, file);
+    }
+    if file.name().to_ascii_lowercase().ends_with(".sql") {
+        return sql::open_file(dispatcher, file);
     }
     let dispatcher = dispatcher.clone();
     spawn_local(async move {

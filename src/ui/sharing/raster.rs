@@ -1,10 +1,13 @@
 //! SVG rasterisation on a canvas, with the browser's fonts.
 
-use super::export::object_url;
+use super::export::{PNG_SCALE, object_url};
+use super::exporter::{Reply, submit};
+use faultline::export::wire::Work;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+use yew::Callback;
 
 /// The largest canvas that phones support.
 const PIXELS_MAX: u64 = 16_000_000;
@@ -25,6 +28,14 @@ pub async fn svg(text: &Uint8Array, scale: u32) -> Option<Bitmap> {
     let painted = paint(&address, width * scale, height * scale).await;
     drop(Url::revoke_object_url(&address));
     painted
+}
+
+/// An SVG as a PNG file. No link is embedded: it would disclose more of the user's data than the image shows.
+pub async fn png(text: &str) -> Option<Uint8Array> {
+    let Bitmap { width, height, pixels } = svg(&text.as_bytes().into(), PNG_SCALE).await?;
+    let work = Work::Picture { width, height, address: String::new() };
+    let Reply::Made(file) = submit(work, Some(&pixels), Callback::noop()).await? else { return None };
+    Some(file)
 }
 
 async fn paint(address: &str, width: u32, height: u32) -> Option<Bitmap> {

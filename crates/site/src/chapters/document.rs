@@ -8,8 +8,10 @@ use crate::files::CHAPTERS_FOLDER;
 use crate::prose::bullets;
 use crate::{course, interview};
 use faultline_chapters::{Chapter, FollowUp};
+use faultline_index::front::{CHECK_SQL, SQL_INVITATION};
 use faultline_index::subjects::{SHOP, numbered};
 use faultline_picture::thumbnail::Thumbnail;
+use faultline_state::address::SQL;
 use faultline_state::live::words::OPEN_SANDBOX;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
@@ -55,6 +57,7 @@ impl Page<'_> {
                         h1.question { (self.words(question)) }
                         p.prose.begins { (self.words(begins)) }
                         (self.playable_link().unwrap_or_default())
+                        (self.sql_link())
                         (self.contents())
                         (self.calm())
                         (self.guess())
@@ -140,6 +143,19 @@ impl Page<'_> {
         })
     }
 
+    /// A link to the SQL page, in a chapter about a database.
+    fn sql_link(&self) -> Markup {
+        let has_database = self.runs.searched.protocol.source().is_some_and(|source| source.has_database());
+        html! {
+            @if has_database {
+                p.following {
+                    span { (self.words(&SQL_INVITATION)) }
+                    a.button href=(self.document.address(SQL)) { (self.words(&CHECK_SQL)) }
+                }
+            }
+        }
+    }
+
     /// The front page's rows between this chapter and the next. They have no chapter, so they open in the app.
     fn subjects_before_next_chapter(&self) -> Markup {
         let later = numbered().skip(number(self.chapter));
@@ -163,6 +179,7 @@ impl Page<'_> {
                 (course::exercises_of(self.chapter.id, &self.document))
                 (interview::way_back(self.chapter.id, &self.document))
                 (self.playable_link().unwrap_or_default())
+                (self.sql_link())
                 (self.subjects_before_next_chapter())
                 p.following {
                     @if let Some(next) = next {

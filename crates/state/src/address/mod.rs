@@ -30,6 +30,9 @@ const COMPARISON: &str = "1/compare/";
 /// The history checker's address; a short packed history may follow it.
 pub const HISTORY: &str = "1/history/";
 
+/// The SQL page's address. The page reads the query itself, which keeps that code out of the initial load.
+pub const SQL: &str = "1/sql";
+
 /// The value of `view` that starts the default search.
 pub const SEARCH: &str = "search";
 
@@ -111,6 +114,10 @@ pub fn visit(state: &State, text: &str) -> State {
     }
     if let Some(packed) = path.strip_prefix(HISTORY).or((path == "1/history").then_some("")) {
         show(&mut next, query, Route::History(packed.into()));
+        return next;
+    }
+    if path == SQL {
+        show(&mut next, query, Route::sql(query));
         return next;
     }
     match Link::read(text, CATALOGUE) {
@@ -357,7 +364,11 @@ pub fn of(state: &State) -> String {
         Route::Trouble { text, .. } => text.to_string(),
         Route::Comparison(comparison) => [COMPARISON, comparison.0.id, embed].concat(),
         Route::Shop(design) => of_design(design, embed),
-        Route::History(packed) => [HISTORY, packed, embed].concat(),
+        Route::History(packed) => match state.place.sql_query() {
+            Some("") => SQL.to_owned(),
+            Some(query) => [SQL, "?", query].concat(),
+            None => [HISTORY, packed, embed].concat(),
+        },
         Route::Scenario => {
             let player = &state.bench;
             if let Some(beside) = &player.beside {

@@ -3,7 +3,7 @@
 
 use super::scenario_list::{entry, use_outcomes};
 use crate::ui::page::subjects::beginning;
-use crate::ui::{history, shop};
+use crate::ui::{history, shop, sql};
 use faultline::say;
 use faultline::scenario::catalogue::Listed;
 use faultline::scenario::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Reason};
@@ -113,6 +113,7 @@ impl Shown {
         let chapters = results.chapters(language);
         let is_shop = shop::matches_query(query);
         let is_history = history::matches_query(query);
+        let is_sql = sql::matches_query(query);
         let is_empty = results.matches.is_empty() && results.related.is_empty();
         let summary =
             if is_empty && results.coverage == Coverage::Partial { words::NO_MATCH } else { results.summary() };
@@ -122,7 +123,8 @@ impl Shown {
                 { for chapters.iter().map(|chapter| card(chapter, language)) }
                 if is_shop { { shop::search_link(language) } }
                 if is_history { { history::search_link(language) } }
-                if !(is_empty && (is_shop || is_history)) {
+                if is_sql { { sql::search_link(language) } }
+                if !(is_empty && (is_shop || is_history || is_sql)) {
                     <p {class} role="status">{ summary.in_language(language) }</p>
                 }
             </>

@@ -1,0 +1,152 @@
+//! Taking an answer elsewhere: as a script for a real server, an image, a link or an embed.
+
+use super::workspace::{Shown, View};
+use crate::ui::context::AppContext;
+use crate::ui::environment;
+use crate::ui::sharing::clipboard::{copy, copy_png};
+use crate::ui::sharing::export::{RENDER_FAILED, save};
+use crate::ui::sharing::{raster, snippet};
+use faultline::picture::sql::{Headline, figure};
+use faultline::picture::svg::ColourScheme;
+use faultline::state::{Action, words};
+use faultline::text::Text;
+use faultline_sql::Link;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+const FRAME_HEIGHT_PX: u32 = 760;
+const REPLAY: Text = Text::new("Replay on my server", "在我的数据库上复现");
+const COPIED: Text = Text::new("Copied.", "已复制。");
+const NOT_COPIED: Text = Text::new("Could not copy. Select the text and copy it.", "复制失败，请选中文本后手动复制。");
+const SAVED: Text = Text::new("Could not copy the image, so it was downloaded.", "无法复制图片，已改为下载。");
+
+pub(super) fn actions(view: &View, shown: &Shown) -> Html {
+    // The recipient sees the same property under the same settings.
+    let mut link = shown.link.clone();
+    link.options.engine = Some(shown.answer.engine);
+    if shown.answer.headline().is_some_and(|headline| headline.property != shown.finding.property) {
+        link.options.properties = vec![shown.finding.property.clone()];
+    }
+
+    if view.app.state.frame.embedded {
+        let label = view.app.text(&words::OPEN_IN_FULL);
+        return html! { <div class="sql-actions"><a class="button" target="_blank" href={address(&link)}>{ label }</a></div> };
+    }
+
+    let outcome = shown.outcome.clone();
+    let property = shown.finding.property.clone();
+    let language = view.app.language();
+    let draw = Callback::from(move |address: String| {
+        let answer = Result::as_ref(&outcome).ok()?;
+        let finding = answer.findings.iter().find(|finding| finding.property == property)?;
+        Some(figure(answer, finding, language, ColourScheme::Light, &address))
+    });
+    let question = view.app.text(&Headline::of(shown.answer, shown.finding).question);
+    html! { <Actions app={view.app.clone()} {link} {question} script={view.app.text(&shown.run.script)} {draw} /> }
+}
+
+fn address(link: &Link) -> String {
+    format!("{}#{link}", environment::file(""))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Panel {
+    Replay,
+    Share,
+}
+
+#[derive(PartialEq, Properties)]
+struct ActionsProps {
+    app: AppContext,
+    link: Link,
+    question: String,
+    script: String,
+    /// Gives the figure as SVG, with this address embedded.
+    draw: Callback<String, Option<String>>,
+}
+
+#[component]
+fn Actions(props: &ActionsProps) -> Html {
+    let app = &props.app;
+    let open = use_state_eq(|| None::<Panel>);
+    use_effect_with(*open, |_| environment::focus("sql-panel"));
+    let toggle = |panel: Panel, label: &Text| {
+        let is_open = *open == Some(panel);
+        let open = open.clone();
+        let onclick = move |_| open.set((!is_open).then_some(panel));
+        html! { <button class="button" aria-expanded={is_open.to_string()} {onclick}>{ app.text(label) }</button> }
+    };
+
+    let dispatcher = app.dispatcher.clone();
+    let draw = props.draw.clone();
+    let onclick = move |_| {
+        let dispatcher = dispatcher.clone();
+        let svg = draw.emit(String::new());
+        spawn_local(async move { dispatcher.emit(Action::Say(copy_image(svg).await.unwrap_or(RENDER_FAILED))) });
+    };
+    html! {
+        <div class="sql-actions">
+            { toggle(Panel::Replay, &REPLAY) }
+            <button class="button" {onclick}>{ app.text(&Text::new("Copy image", "复制图片")) }</button>
+            { toggle(Panel::Share, &words::SHARE) }
+            if let Some(panel) = *open {
+                <div id="sql-panel" tabindex="-1">
+                    { match panel {
+                        Panel::Replay => copyable(app, Text::new("Script for a test database", "复现脚本（请使用测试库）"), props.script.clone()),
+                        Panel::Share => share(props),
+                    } }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Returns what to tell the user, or `None` if the image could not be made.
+async fn copy_image(svg: Option<String>) -> Option<Text> {
+    let png = raster::png(&svg?).await?;
+    match copy_png(&png).await {
+        Some(()) => Some(COPIED),
+        None => save(&png, "image/png", "sessions.png").map(|()| SAVED),
+    }
+}
+
+fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html {
+    let address = address(link);
+    let frame = snippet::plain_frame(&format!("{address}&embed=1"), question, FRAME_HEIGHT_PX);
+    let [script, source, title] =
+        [&environment::file("fault-line.js"), &address, question].map(|it| snippet::escaped(it));
+    let element = format!(
+        "<script src=\"{script}\" defer></script><fault-line src=\"{source}\"><a href=\"{source}\">{title}</a></fault-line>"
+    );
+
+    let draw = draw.clone();
+    let embedded = address.clone();
+    let onclick = move |_| {
+        if let Some(svg) = draw.emit(embedded.clone()) {
+            save(&svg.as_bytes().into(), "image/svg+xml", "sessions.svg");
+        }
+    };
+    html! {
+        <>
+            { copyable(app, Text::new("Link (it contains all your SQL)", "链接（包含全部 SQL）"), address) }
+            { copyable(app, Text::new("Embed in a post", "嵌入文章"), element) }
+            { copyable(app, Text::new("Embed without a script", "嵌入文章（无需脚本）"), frame) }
+            <button class="button" {onclick}>{ app.text(&Text::new("Save as SVG", "保存为 SVG")) }</button>
+        </>
+    }
+}
+
+fn copyable(app: &AppContext, title: Text, text: String) -> Html {
+    let title = app.text(&title);
+    let action = app.text(&Text::new("Copy", "复制"));
+    let then = app.dispatcher.on(|is_copied| Action::Say(if is_copied { COPIED } else { NOT_COPIED }));
+    let copied = text.clone();
+    let onclick = move |_| copy(copied.clone(), then.clone());
+    html! {
+        <div class="sql-copyable">
+            <h3>{ title.as_str() }</h3>
+            <pre tabindex="0"><code>{ text }</code></pre>
+            <button class="button" aria-label={format!("{action}: {title}")} {onclick}>{ action.as_str() }</button>
+        </div>
+    }
+}

@@ -1,0 +1,126 @@
+//! The answer's panel: its sentence and verdicts, or why there are none.
+
+use super::workspace::{Message, Shown, View};
+use super::{actions, assumptions, run};
+use crate::ui::environment;
+use crate::ui::icon::glyph;
+use faultline::picture::sql::{Headline, engine_name};
+use faultline::scenario::front::MANUAL_FOLDER;
+use faultline::state::verdict::PropertyStatus;
+use faultline::text::{Language, Text};
+use faultline_sql::answer::Finding;
+use faultline_sql::{Error, Isolation, Verdict, level_title, levels};
+use yew::prelude::*;
+
+pub(super) const ID: &str = "sql-answer";
+
+pub(super) fn answer(view: &View) -> Html {
+    let is_running = view.workspace.checker.is_running();
+    let is_stale = !view.workspace.is_current();
+    let shown = view.workspace.shown();
+    html! {
+        <section class={classes!("sql-answer", is_stale.then_some("is-stale"))} id={ID} tabindex="-1"
+            aria-label={view.say("Answer", "结论")} aria-busy={is_running.to_string()}>
+            <div class="sql-status" role="status">
+                if is_running {
+                    { pending(view.say("Checking every interleaving…", "正在检查所有交错执行…"), view.say("Stop", "停止"),
+                        view.scope.callback(|_| Message::Stop)) }
+                } else if is_stale {
+                    { pending(view.say("This version has not been checked.", "当前内容尚未检查。"), view.say("Check now", "立即检查"),
+                        view.scope.callback(|_| Message::Check)) }
+                } else if let Some(shown) = &shown {
+                    { sentence(view, shown) }
+                } else {
+                    <h2>{ view.say("This SQL was not checked", "无法检查这段 SQL") }</h2>
+                }
+                if !view.workspace.errors().is_empty() { { errors(view) } }
+            </div>
+            if let Some(shown) = &shown {
+                // During a check, the control that has started it keeps the focus.
+                <div class="sql-result" inert={is_stale && !is_running}>
+                    { verdicts(view, shown) }
+                    { run::steps(view, shown) }
+                    { run::locks(view, shown) }
+                    { actions::actions(view, shown) }
+                    { assumptions::assumptions(view, shown) }
+                </div>
+            }
+        </section>
+    }
+}
+
+fn pending(sentence: String, action: String, onclick: Callback<MouseEvent>) -> Html {
+    html! { <p class="sql-pending">{ sentence }<button class="button" {onclick}>{ action }</button></p> }
+}
+
+fn errors(view: &View) -> Html {
+    let source = Some(&view.workspace.document.link.source).filter(|_| view.workspace.is_current());
+    let error = |error: &Error| {
+        let line = error.line.and_then(|line| source?.lines().nth(line.checked_sub(1)? as usize));
+        html! { <li>{ view.app.text(&error.text()) } if let Some(line) = line { <code>{ line.trim() }</code> }</li> }
+    };
+    html! {
+        <>
+            <ul class="sql-errors">{ for view.workspace.errors().iter().map(error) }</ul>
+            if let Some(href) = environment::page_of(&format!("{MANUAL_FOLDER}/sql-syntax"), Language::English) {
+                <a class="onward" {href} target="_blank">{ view.say("Supported SQL", "支持的 SQL（英文）") }</a>
+            }
+        </>
+    }
+}
+
+fn sentence(view: &View, shown: &Shown) -> Html {
+    let headline = Headline::of(shown.answer, shown.finding);
+    let (class, mark) = headline.verdict.map(appearance).unzip();
+    html! {
+        <h2 {class}>
+            { mark }<span class="unseen">{ view.app.text(&headline.question) }{ " " }</span>
+            <span id="sql-sentence">{ view.app.text(headline.sentence) }</span>
+        </h2>
+    }
+}
+
+/// A verdict's class and icon.
+fn appearance(verdict: Verdict) -> (&'static str, Html) {
+    match verdict {
+        Verdict::Verified => ("is-verified", glyph(PropertyStatus::Holds)),
+        Verdict::NoViolationFound => ("is-undecided", glyph(PropertyStatus::Undecided)),
+        Verdict::Violated => ("is-violated", glyph(PropertyStatus::Violated)),
+    }
+}
+
+/// The shown property at every level, and every property at this level.
+fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
+    let has_verdict = Headline::of(answer, finding).verdict.is_some();
+    let level = |&level: &Isolation| {
+        let is_shown = level == answer.isolation;
+        let other = finding.other_levels.iter().find(|other| other.isolation == level).map(|other| other.verdict);
+        let verdict = if is_shown { Some(finding.verdict) } else { other };
+        let onclick = view.change(move |options, _| options.isolation = Some(level));
+        chip(view, &level_title(level), verdict.filter(|_| has_verdict), is_shown, onclick)
+    };
+    let property = |other: &Finding| {
+        let name = other.property.clone();
+        let onclick = view.scope.callback(move |_| Message::ShowProperty(name.clone()));
+        chip(view, &other.title, Some(other.verdict), other.property == finding.property, onclick)
+    };
+    html! {
+        <dl class="sql-verdicts">
+            <dt>{ engine_name(answer.engine) }</dt>
+            <dd id="sql-levels">{ for levels(answer.engine).iter().map(level) }</dd>
+            <dt>{ view.say("Properties", "性质") }</dt>
+            <dd id="sql-properties">{ for answer.findings.iter().map(property) }</dd>
+        </dl>
+    }
+}
+
+fn chip(view: &View, name: &Text, verdict: Option<Verdict>, is_shown: bool, onclick: Callback<MouseEvent>) -> Html {
+    let (class, mark) = verdict.map(appearance).unzip();
+    let name = view.app.text(name);
+    let label = verdict.map(|verdict| format!("{name}: {}", view.app.text(&verdict.title())));
+    html! {
+        <button {class} aria-pressed={is_shown.to_string()} aria-label={label.clone()} title={label} {onclick}>
+            { mark }{ name }
+        </button>
+    }
+}

@@ -1,0 +1,67 @@
+//! What the verdicts rest on: each statement's index, the faults and the scope of the search.
+
+use super::run;
+use super::select::{Select, option};
+use super::workspace::{Shown, View};
+use faultline::say;
+use faultline_sql::answer::{Note, Plan};
+use yew::prelude::*;
+
+pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
+    let Shown { answer, link, .. } = shown;
+    let note = |Note { line, text, .. }: &Note| {
+        let text = line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"));
+        html! { <p class="warning">{ view.app.text(&text) }</p> }
+    };
+    let is_embedded = view.app.state.frame.embedded;
+    let is_narrowed = link.options.order.is_some() || !link.options.properties.is_empty();
+    let toggle_faults = view.change(|options, _| options.faults = usize::from(options.faults == 0));
+    html! {
+        <div class="sql-assumptions">
+            { for answer.notes.iter().map(note) }
+            <p class="muted">{ view.app.text(&answer.scope) }</p>
+            if is_narrowed {
+                <button class="button" onclick={view.change(|options, _| options.properties.clear())}>
+                    { view.say("Check all interleavings and properties", "检查所有交错执行和性质") }
+                </button>
+            }
+            <details open={!is_embedded}>
+                <summary>{ view.say("Assumed indexes and faults", "假定的索引和故障") }</summary>
+                <ul class="sql-plans">{ for answer.plans.iter().map(|it| plan(view, it, &link.source)) }</ul>
+                <label class="program-switch">
+                    <input type="checkbox" checked={view.workspace.document.link.options.faults > 0} onchange={toggle_faults} />
+                    { view.say("A connection may break", "连接可能中断") }
+                </label>
+            </details>
+            { run::tables(view, shown) }
+            if is_embedded {
+                <details>
+                    <summary>{ view.say("SQL, as written by the link's author", "链接创建者编写的 SQL") }</summary>
+                    <pre tabindex="0"><code>{ link.source.as_str() }</code></pre>
+                </details>
+            }
+        </div>
+    }
+}
+
+fn plan(view: &View, plan: &Plan, source: &str) -> Html {
+    let line = plan.line;
+    let onchange = view.change(move |options, index: String| {
+        options.indexes.retain(|(other, _)| *other != line);
+        options.indexes.push((line, index));
+    });
+    // In a fixed order, so that arrow keys reach them all.
+    let mut choices: Vec<&String> = plan.alternatives.iter().chain([&plan.index]).collect();
+    choices.sort_unstable();
+
+    let label = view.app.text(&say!("Index for line {line}", "第 {line} 行使用的索引"));
+    html! {
+        <li>
+            <code><b>{ line }</b>{ source.lines().nth(line.saturating_sub(1) as usize) }</code>
+            <span>{ view.app.text(&plan.description) }</span>
+            if choices.len() > 1 {
+                <Select {label} value={plan.index.clone()} {onchange}>{ for choices.iter().map(|name| option(name, name)) }</Select>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,78 @@
+//! The text in the editor, with its options and its draft.
+
+use crate::ui::playground::drafts::{self, Draft};
+use faultline::scenario::link::without_additions;
+use faultline::state::address::{CATALOGUE, SQL};
+use faultline::text::Language;
+use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
+
+pub struct Document {
+    pub link: Link,
+    pub draft: Option<Draft>,
+    /// Whether the user has chosen the options, as opposed to an example or a link.
+    has_own_options: bool,
+}
+
+impl Document {
+    pub fn new(link: Link) -> Document {
+        let draft = drafts::sql().into_iter().find(|draft| draft.text == link.source);
+        Document { link, draft, has_own_options: false }
+    }
+
+    pub fn of_draft(draft: Draft) -> Document {
+        let options = Link::query(&draft.encoded).and_then(|query| Options::parse(query).ok());
+        let link = Link::new(draft.text.clone(), options.unwrap_or_default());
+        Document { link, draft: Some(draft), has_own_options: false }
+    }
+
+    /// What a link's query names. Without one, the newest draft or else the first example.
+    pub fn of_query(query: &str, language: Language) -> Result<Document, Error> {
+        if let Some(draft) = drafts::sql().into_iter().next().filter(|_| query.is_empty()) {
+            return Ok(Document::of_draft(draft));
+        }
+
+        let text = format!("{SQL}?{query}");
+        let stripped = |error| Link::parse(&without_additions(&text, CATALOGUE), language).map_err(|_| error);
+        Link::parse(&text, language).or_else(stripped).map(Document::new)
+    }
+
+    /// The example that has this text in either language.
+    pub fn example(&self) -> Option<&'static Example> {
+        let languages = [Language::English, Language::SimplifiedChinese];
+        EXAMPLES.iter().find(|example| languages.iter().any(|it| example.link(*it).source == self.link.source))
+    }
+
+    /// Takes an edited text, and drops the options that applied only to the old one.
+    pub fn edit(&mut self, text: String) {
+        let Link { source, options, .. } = &mut self.link;
+        let start = source.bytes().zip(text.bytes()).take_while(|(old, new)| old == new).count();
+        let end = source.bytes().rev().zip(text.bytes().rev()).take_while(|(old, new)| old == new).count();
+        // SQL that is pasted over an example may be for the other engine.
+        if start + end < source.len() / 4 && !self.has_own_options {
+            *options = Options::default();
+        }
+
+        let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
+        options.indexes.retain(|(line, _)| is_unchanged(line.saturating_sub(1) as usize));
+        options.properties.clear();
+        options.order = None;
+
+        *source = text;
+        self.save();
+    }
+
+    pub fn set_options(&mut self, options: Options) {
+        self.link.options = options;
+        // A run may be impossible under other options.
+        self.link.options.order = None;
+        self.has_own_options = true;
+        if self.draft.is_some() {
+            self.save();
+        }
+    }
+
+    pub fn save(&mut self) {
+        let options = format!("{SQL}?{}", self.link.options);
+        self.draft = Some(Draft::write(self.draft.as_ref(), &options, &self.link.source));
+    }
+}

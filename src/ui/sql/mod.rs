@@ -1,0 +1,62 @@
+//! The SQL page (docs/sql.md). The worker parses and checks the text; the page shows its answer.
+//!
+//! SQL may come from anyone, so it is only ever rendered as text.
+
+mod actions;
+mod answer;
+mod assumptions;
+mod checker;
+mod document;
+mod locks;
+mod pane;
+mod run;
+mod select;
+mod workspace;
+
+use super::context::{AppProps, Dispatcher};
+use super::environment;
+use super::playground::file;
+use document::Document;
+use faultline::scenario::front::SQL_INVITATION;
+use faultline::state::Action;
+use faultline::state::address::SQL;
+use faultline::text::Language;
+use faultline_sql::{Link, Options};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use workspace::Workspace;
+use yew::prelude::*;
+
+pub const PAGE_ID: &str = "sql-page";
+
+/// The only entry from the app, so that the rest stays out of the initial load.
+#[component]
+pub fn SqlPage(AppProps { app }: &AppProps) -> Html {
+    html! { <Workspace app={app.clone()} /> }
+}
+
+/// Opens a file on the SQL page, from any page, or says why it cannot.
+pub fn open_file(dispatcher: &Dispatcher, file: File) {
+    let dispatcher = dispatcher.clone();
+    spawn_local(async move {
+        match file::read(&file).await {
+            Ok(opened) => {
+                let mut document = Document::new(Link::new(opened.text, Options::default()));
+                document.save();
+                drop(environment::window().location().set_hash(&document.link.to_string()));
+            }
+            Err(why) => dispatcher.emit(Action::Say(why)),
+        }
+    });
+}
+
+/// Whether a search query should suggest this page.
+pub fn matches_query(query: &str) -> bool {
+    let query = query.to_ascii_lowercase();
+    let english = ["sql", "deadlock", "innodb", "postgres", "gap lock", "next-key", "for update", "isolation"];
+    english.iter().chain(&["死锁", "间隙锁", "临键锁", "行锁", "隔离级别"]).any(|word| query.contains(word))
+}
+
+pub fn search_link(language: Language) -> Html {
+    html! { <p><a class="onward" href={format!("#{SQL}")}>{ SQL_INVITATION.in_language(language) }</a></p> }
+}

@@ -1,0 +1,35 @@
+//! A drop-down list that always shows the given value.
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct SelectProps {
+    pub label: String,
+    pub value: String,
+    pub onchange: Callback<String>,
+    pub children: Html,
+}
+
+#[component]
+pub fn Select(SelectProps { label, value, onchange, children }: &SelectProps) -> Html {
+    let node = use_node_ref();
+    // The attribute `selected` has no effect on an option that the user has chosen before.
+    use_effect({
+        let node = node.clone();
+        let value = value.clone();
+        move || node.cast::<HtmlSelectElement>().iter().for_each(|select| select.set_value(&value))
+    });
+
+    let onchange = onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    html! { <select class="field" ref={node} aria-label={label.clone()} {onchange}>{ children.clone() }</select> }
+}
+
+pub fn option(value: &str, label: &str) -> Html {
+    html! { <option value={value.to_owned()}>{ label }</option> }
+}
+
+/// What the list shows while its value is empty.
+pub fn placeholder(label: String) -> Html {
+    html! { <option value="" disabled=true hidden=true>{ label }</option> }
+}

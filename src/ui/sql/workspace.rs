@@ -1,0 +1,253 @@
+//! The page's state: the document, its latest answer and what is selected in it.
+
+use super::checker::{Checker, Outcome};
+use super::document::Document;
+use super::{PAGE_ID, answer, pane};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::environment;
+use crate::ui::playground::drafts::Draft;
+use crate::ui::playground::editor;
+use crate::ui::style_sheet::style_sheet;
+use faultline::picture::sql::Headline;
+use faultline::state::Action;
+use faultline::state::shared::Shared;
+use faultline::text::Text;
+use faultline_sql::answer::{Finding, Run, Step};
+use faultline_sql::{Answer, Error, Example, Link, Options, SOURCE_BYTES_MAX};
+use gloo::events::EventListener;
+use js_sys::Uint8Array;
+use web_sys::HtmlTextAreaElement;
+use yew::html::Scope;
+use yew::prelude::*;
+
+const QUESTION: Text = Text::new("Can these transactions deadlock?", "这些事务会死锁吗？");
+/// Where `static/sql.css` puts the answer under the editor.
+const STACKED: &str = "(max-width: 999px)";
+
+pub enum Message {
+    Typed(String),
+    /// An example's ID, or a draft's creation time.
+    Choose(String),
+    SetOptions(Options),
+    Check,
+    Stop,
+    Responded(Option<Uint8Array>),
+    ShowProperty(String),
+    SelectStep(usize),
+    ToggleAllSteps,
+}
+
+pub struct Workspace {
+    pub(super) document: Document,
+    pub(super) checker: Checker,
+    /// The latest outcome, and what was checked.
+    checked: Option<(Link, Shared<Outcome>)>,
+    /// The user's choices in the answer.
+    property: Option<String>,
+    step: Option<usize>,
+    pub(super) shows_all_steps: bool,
+    /// The query of the address that stands for the document.
+    query: String,
+    pub(super) area: NodeRef,
+    listeners: Option<[EventListener; 2]>,
+}
+
+/// What the page shows of an answer.
+pub(super) struct Shown<'a> {
+    pub link: &'a Link,
+    pub outcome: &'a Shared<Outcome>,
+    pub answer: &'a Answer,
+    pub finding: &'a Finding,
+    pub run: &'a Run,
+    pub selected: usize,
+}
+
+impl Shown<'_> {
+    pub fn step(&self) -> Option<&Step> {
+        self.run.steps.get(self.selected)
+    }
+
+    pub fn session(&self, position: usize) -> String {
+        self.answer.sessions.get(position).cloned().unwrap_or_default()
+    }
+}
+
+/// What every part of the page is rendered from.
+pub(super) struct View<'a> {
+    pub app: &'a AppContext,
+    pub workspace: &'a Workspace,
+    pub scope: &'a Scope<Workspace>,
+}
+
+impl View<'_> {
+    pub fn say(&self, english: &'static str, chinese: &'static str) -> String {
+        self.app.text(&Text::new(english, chinese))
+    }
+
+    /// A callback that changes the options, and checks again.
+    pub fn change<E: 'static>(&self, change: impl Fn(&mut Options, E) + 'static) -> Callback<E> {
+        let options = self.workspace.document.link.options.clone();
+        self.scope.callback(move |event| {
+            let mut options = options.clone();
+            change(&mut options, event);
+            Message::SetOptions(options)
+        })
+    }
+}
+
+impl Workspace {
+    pub(super) fn shown(&self) -> Option<Shown<'_>> {
+        let (link, outcome) = self.checked.as_ref()?;
+        let answer = Result::as_ref(outcome).ok()?;
+        let chosen = answer.findings.iter().find(|finding| Some(&finding.property) == self.property.as_ref());
+        let finding = chosen.or(answer.headline())?;
+        let run = answer.run(finding);
+        Some(Shown { link, outcome, answer, finding, run, selected: self.step.unwrap_or(run.key_step) })
+    }
+
+    pub(super) fn errors(&self) -> &[Error] {
+        self.checked.as_ref().and_then(|(_, outcome)| Result::as_ref(outcome).err()).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether the outcome is that of the document as it is now.
+    pub(super) fn is_current(&self) -> bool {
+        self.checked.as_ref().is_some_and(|(link, _)| *link == self.document.link)
+    }
+
+    fn open_address(&mut self, app: &AppContext) {
+        self.query = app.state.place.sql_query().unwrap_or_default().to_owned();
+        match Document::of_query(&self.query, app.language()) {
+            Ok(document) => self.open(document),
+            Err(error) => {
+                self.checker.stop();
+                self.checked = Some((self.document.link.clone(), Shared::new(Err(vec![error]))));
+            }
+        }
+    }
+
+    fn open(&mut self, document: Document) {
+        self.document = document;
+        self.checked = None;
+        self.property = None;
+        self.checker.start(&self.document.link);
+    }
+
+    /// Puts the document into the address. An embed keeps its author's link.
+    fn write_address(&mut self, app: &AppContext) {
+        if app.state.frame.embedded || self.document.link.source.len() > SOURCE_BYTES_MAX {
+            return;
+        }
+        let address = self.document.link.to_string();
+        self.query = Link::query(&address).unwrap_or_default().to_owned();
+        app.dispatcher.emit(Action::Visit(address));
+    }
+}
+
+impl Component for Workspace {
+    type Message = Message;
+    type Properties = AppProps;
+
+    fn create(context: &Context<Workspace>) -> Workspace {
+        let mut workspace = Workspace {
+            document: Document::new(Link::new("", Options::default())),
+            checker: Checker::new(context.link().callback(Message::Responded)),
+            checked: None,
+            property: None,
+            step: None,
+            shows_all_steps: false,
+            query: String::new(),
+            area: NodeRef::default(),
+            listeners: None,
+        };
+        workspace.open_address(&context.props().app);
+        workspace
+    }
+
+    fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
+        let app = &context.props().app;
+        if app.state.place != before.app.state.place && app.state.place.sql_query() != Some(&self.query) {
+            self.open_address(app);
+        } else if app.language() != before.app.language()
+            && let Some(example) = self.document.example()
+        {
+            self.document.link.source = example.link(app.language()).source;
+            self.checker.start(&self.document.link);
+        }
+        true
+    }
+
+    fn update(&mut self, context: &Context<Workspace>, message: Message) -> bool {
+        let app = &context.props().app;
+        match message {
+            Message::Typed(text) => {
+                self.checker.stop();
+                self.document.edit(text);
+                self.property = None;
+                self.write_address(app);
+            }
+            Message::Choose(choice) => {
+                let example = Example::named(&choice).map(|example| Document::new(example.link(app.language())));
+                let draft = || choice.parse().ok().and_then(Draft::read).map(Document::of_draft);
+                if let Some(document) = example.or_else(draft) {
+                    self.open(document);
+                    self.write_address(app);
+                }
+            }
+            Message::SetOptions(options) => {
+                // The same question is answered under the new options.
+                self.property = self.shown().filter(|_| self.is_current()).map(|shown| shown.finding.property.clone());
+                self.document.set_options(options);
+                self.checker.start(&self.document.link);
+                self.write_address(app);
+            }
+            Message::Check => {
+                self.checker.start(&self.document.link);
+                if environment::matches(STACKED) && !environment::is_framed() {
+                    environment::go_to(answer::ID);
+                }
+            }
+            Message::Stop => self.checker.stop(),
+            Message::Responded(response) => {
+                self.checked = Some((self.document.link.clone(), Shared::new(self.checker.finish(response))));
+                self.step = None;
+            }
+            Message::ShowProperty(property) => {
+                self.property = Some(property);
+                self.step = None;
+            }
+            Message::SelectStep(step) => self.step = Some(step),
+            Message::ToggleAllSteps => {
+                self.shows_all_steps = !self.shows_all_steps;
+                self.step = None;
+            }
+        }
+        true
+    }
+
+    fn view(&self, context: &Context<Workspace>) -> Html {
+        let app = &context.props().app;
+        let view = View { app, workspace: self, scope: context.link() };
+        let question = self.shown().map_or(QUESTION, |shown| Headline::of(shown.answer, shown.finding).question);
+        html! {
+            <main class="page sql-page" id={PAGE_ID}>
+                { style_sheet("playground") }
+                { style_sheet("sql") }
+                <h1 class="question">{ app.text(&question) }</h1>
+                if !app.state.frame.embedded { { pane::documents(&view) }{ pane::pane(&view) } }
+                { answer::answer(&view) }
+            </main>
+        }
+    }
+
+    fn rendered(&mut self, context: &Context<Workspace>, _: bool) {
+        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else {
+            self.listeners = None;
+            return;
+        };
+        editor::write(&area, &self.document.link.source);
+        if self.listeners.is_none() {
+            self.listeners = Some(editor::listen(&area, &context.link().callback(|(text, _)| Message::Typed(text))));
+            editor::load();
+        }
+    }
+}

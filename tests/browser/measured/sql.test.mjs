@@ -1,0 +1,29 @@
+// How long the SQL page takes to verify two sessions of five statements at all of an engine's levels. The target is 2 s.
+// The time is printed, not asserted.
+
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { visiting } from "../lib/search.mjs";
+import { answer, levels, paste, updates } from "../lib/sql.mjs";
+
+/** Sessions that never wait for each other have the most interleavings. */
+const WORKLOADS = {
+  "the same rows": updates([1, 2, 3]),
+  "different rows": updates([4, 5, 6]).replace("(3, 9)", "(3, 9), (4, 9), (5, 9), (6, 9)"),
+};
+
+for (const [engine, count] of Object.entries({ mysql: 4, postgresql: 3 })) {
+  for (const [rows, text] of Object.entries(WORKLOADS)) {
+    test(`${engine}: two sessions that update ${rows}`, (context) =>
+      visiting("1/sql", async (page) => {
+        await answer(page);
+        await paste(page, text);
+
+        const begun = Date.now();
+        await page.getByLabel("Engine").selectOption(engine);
+        await answer(page);
+        context.diagnostic(`${((Date.now() - begun) / 1000).toFixed(2)} s`);
+        assert.equal((await levels(page)).filter((level) => level?.endsWith("Verified")).length, count);
+      }));
+  }
+}

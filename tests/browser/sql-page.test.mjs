@@ -1,0 +1,145 @@
+// The SQL page: errors, drafts, files, indexes, sharing, embeds and accessibility.
+
+import { test } from "node:test";
+import assert from "node:assert/strict";
+import { axe, axeInDark } from "./lib/axe.mjs";
+import { open } from "./lib/browser.mjs";
+import { address, follow } from "./lib/laboratory.mjs";
+import { post, snippet } from "./lib/post.mjs";
+import { visiting } from "./lib/search.mjs";
+import { answer, paste, updates } from "./lib/sql.mjs";
+import { browser, site } from "./lib/stage.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+const DEADLOCK = updates([3, 2, 1]);
+
+/** @type {(link: string, story: (page: Page) => Promise<void>, options?: object) => Promise<void>} */
+const visit = visiting;
+/** @param {Page} page */
+const text = (page) => page.locator("#program-text").inputValue();
+/** @type {(page: Page, name: string | RegExp) => Promise<void>} */
+const press = (page, name) => page.getByRole("button", { name }).click();
+
+test("the front page and its search lead to the page", () =>
+  visit("", async (page) => {
+    assert.equal(await page.locator(".tiles .sql:visible").getAttribute("href"), "#1/sql");
+    await page.locator("#search").fill("deadlock");
+    await page.locator(".onward[href='#1/sql']").click();
+    assert.match(await answer(page), /^Yes/);
+    assert.equal(await page.locator(".sections [aria-current]").innerText(), "Check SQL");
+  }));
+
+test("an error marks its line and leaves no verdict, and a broken link says so", () =>
+  visit("1/sql", async (page) => {
+    await paste(page, DEADLOCK.replace("id = 2", "id = ?"));
+    await page.locator("#check-sql").click();
+    assert.match(await answer(page), /^Line 6: /);
+    assert.match(await page.locator(".cm-line.line-error").innerText(), /id = \?/);
+    assert.equal(await page.locator(".sql-verdicts").count(), 0);
+
+    await follow(page, "1/sql?code=eNoL");
+    await page.locator(".sql-errors", { hasText: "cut off" }).waitFor();
+  }));
+
+test("a draft survives a reload and an example, is in the backup, and is not offered as a program", () =>
+  visit("1/sql", async (page) => {
+    await paste(page, DEADLOCK);
+    await address(page, /code=/);
+    await page.reload();
+    assert.match(await answer(page), /^Yes/);
+    assert.equal(await text(page), DEADLOCK);
+
+    await page.getByLabel("Examples and drafts").selectOption("write-skew");
+    await follow(page, "1/own");
+    assert.doesNotMatch(await page.locator("#programs").innerText(), /CREATE TABLE/);
+    const backup = await page.evaluate(async (url) => (await import(url)).exported(), `${site.url}study/backup.js`);
+    assert.deepEqual(Object.values(JSON.parse(backup).drafts).map((draft) => draft.text), [DEADLOCK]);
+
+    await follow(page, "1/sql");
+    await answer(page);
+    assert.equal(await text(page), DEADLOCK);
+  }));
+
+test("the engine of a file or of pasted SQL is detected, unless the user has chosen one", () =>
+  visit("1/sql", async (page) => {
+    const engine = () => answer(page).then(() => page.getByLabel("Engine").inputValue());
+    await paste(page, DEADLOCK.replace("(1, 9)", "(1, 9::integer)"));
+    await page.locator("#check-sql").click();
+    assert.equal(await engine(), "postgresql");
+
+    const buffer = Buffer.from(DEADLOCK.replaceAll("stock", "`goods`"));
+    await page.locator("input[type=file]").setInputFiles({ name: "goods.sql", mimeType: "text/plain", buffer });
+    await page.locator(".sql-steps", { hasText: "goods" }).waitFor();
+    assert.equal(await engine(), "mysql");
+
+    await page.getByLabel("Engine").selectOption("postgresql");
+    await paste(page, updates([1, 2, 3]));
+    await page.locator("#check-sql").click();
+    assert.equal(await engine(), "postgresql");
+  }));
+
+test("a single session shows its locks, for the index that the user chooses", () =>
+  visit("1/sql?example=which-locks", async (page) => {
+    const modes = () => answer(page).then(() => page.locator("#sql-lock-table td:nth-child(4)").allInnerTexts());
+    assert.deepEqual((await modes()).sort(), ["X", "X,GAP", "X,REC_NOT_GAP"]);
+    assert.match(await page.locator("h1").innerText(), /^Which locks/);
+
+    // A table scan locks all three rows and the end of the index.
+    const index = page.getByLabel("Index for line 13");
+    await index.selectOption(await index.locator("option:not(:checked)").first().getAttribute("value"));
+    assert.deepEqual(await modes(), ["X", "X", "X", "X"]);
+    await address(page, /index\.13=/);
+  }));
+
+test("the script, the image and the link can be copied", () =>
+  visit("1/sql?example=lock-order", async (page) => {
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+    const sentence = await answer(page);
+    await press(page, "Copy image");
+    await page.locator(".notice", { hasText: "Copied" }).waitFor();
+    assert.deepEqual(await page.evaluate(async () => (await navigator.clipboard.read())[0].types), ["image/png"]);
+
+    await press(page, "Replay on my server");
+    await press(page, /^Copy: Script/);
+    assert.match(await clipboard(), /CREATE TABLE.*UPDATE/s);
+
+    await press(page, /^Share/);
+    await press(page, /^Copy: Link/);
+    await page.goto(`${await clipboard()}&utm_source=chat`);
+    await page.reload();
+    assert.equal(await answer(page), sentence);
+  }));
+
+test("the element shows the answer without being played, at its full height", async () => {
+  const blog = await post(site, snippet(site, "1/sql?example=gap-lock"));
+  const { page, close, assertQuiet } = await open(browser, blog.url, { origins: [site.origin] });
+  try {
+    const frame = page.frameLocator("fault-line iframe");
+    assert.match(await answer(frame), /^Yes/);
+    await frame.getByRole("button", { name: "Read committed" }).click();
+    assert.match(await answer(frame), /^No/);
+    await page.frames()[1].waitForFunction(() => document.documentElement.scrollHeight <= innerHeight + 2);
+    assert.equal(await frame.locator("faultline-editor").count(), 0);
+    assertQuiet();
+  } finally {
+    await close();
+    await blog.close();
+  }
+});
+
+for (const [width, locale] of [[1366, "en"], [320, "zh-CN"]]) {
+  test(`every example is answered and fits ${width} px (${locale}), and axe finds nothing in either theme`, () =>
+    visit("1/sql", async (page) => {
+      await answer(page);
+      for (const example of (await page.locator(".sql-documents optgroup option").all()).reverse()) {
+        await page.locator(".sql-documents select").selectOption(await example.getAttribute("value"));
+        const sentence = await answer(page);
+        assert.equal(await page.locator(".sql-steps [aria-current]").count(), 1, sentence);
+        assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), sentence);
+      }
+      assert.deepEqual((await axe(page).analyze()).violations, []);
+      assert.deepEqual((await (await axeInDark(page)).analyze()).violations, []);
+    }, { viewport: { width, height: 740 }, locale }));
+}
