@@ -40,7 +40,7 @@ pub struct Finding {
     /// "Can these transactions deadlock?"
     pub question: Text,
     pub verdict: Verdict,
-    /// "Yes: both lock the gap (10, 20) of idx_no, and then both insert into it."
+    /// "Yes: both lock the gap (10, 20) in idx_no, and then both insert into it."
     pub sentence: Text,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
@@ -115,9 +115,9 @@ pub struct Step {
     /// Whether a compact view can omit it: a `BEGIN`, or what follows a deadlock.
     pub is_minor: bool,
     pub status: Status,
-    /// "no rows", "waits for Bob's gap lock" or "waits for Alice → error 1213, rolled back".
+    /// "returns no rows" or "waits for Alice → error 1213 (deadlock)".
     pub result: Text,
-    /// "locks the gap (10, 20) of idx_no".
+    /// "takes an X gap lock on (10, 20) in idx_no".
     pub lock_summary: Option<Text>,
     /// The locks that it takes or waits for.
     pub locks: Vec<Lock>,
@@ -161,7 +161,9 @@ pub struct Lock {
     pub span: Span,
     pub is_exclusive: bool,
     pub is_waiting: bool,
-    /// For a picture: "X gap", "insert waits".
+    /// InnoDB's lock on a record that the session has written. `data_locks` lists it only once another session asks for it.
+    pub is_implicit: bool,
+    /// For a picture: "X gap", "insert 13 waits".
     pub label: Text,
     /// `LOCK_MODE` in MySQL's `data_locks`, such as `X,GAP`, or PostgreSQL's row lock, such as `FOR KEY SHARE`.
     pub mode: String,

@@ -22,6 +22,21 @@ impl Error {
         Error { line: Some(line), message }
     }
 
+    /// For a statement that must succeed, or that the model cannot run.
+    pub(crate) fn failed(line: u32, error: &faultline_database::Error) -> Error {
+        let why = error.summary();
+        match error {
+            faultline_database::Error::Invalid(_) => Error::at(line, why),
+            _ => Error::at(
+                line,
+                say!(
+                    "This statement fails ({why}). Correct it or the rows.",
+                    "这条语句执行失败（{why:#}）。请修改语句或数据。"
+                ),
+            ),
+        }
+    }
+
     /// The message with its line.
     pub fn text(&self) -> Text {
         let message = &self.message;

@@ -1,19 +1,27 @@
 //! Checks every interleaving of concurrent SQL sessions (`docs/sql.md`).
 
 pub mod answer;
+mod check;
 mod error;
 mod examples;
+mod explain;
 mod link;
 mod options;
+mod run;
+mod runner;
 mod schedule;
+mod search;
 pub mod workload;
 
 pub use answer::{Answer, Verdict};
+pub use check::{check, random_schedule};
 pub use error::Error;
 pub use examples::{EXAMPLES, Example};
 pub use faultline_database::{Engine, Isolation};
 pub use link::Link;
 pub use options::{Budget, Options, engine_word, level_title, level_word, levels};
+pub use run::{Outcome, Reply, Report};
+pub use runner::Runner;
 pub use schedule::{Move, Schedule};
 pub use workload::Workload;
 

@@ -15,6 +15,8 @@ pub enum Move {
     DeadlockTimeout(usize),
     /// `xa`: its connection breaks.
     Disconnect(usize),
+    /// `ia`: it decides to go on with its transaction after MySQL's duplicate-key error.
+    IgnoreError(usize),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,7 +27,8 @@ impl Move {
         let (Move::Statement(session)
         | Move::Step(session)
         | Move::DeadlockTimeout(session)
-        | Move::Disconnect(session)) = self;
+        | Move::Disconnect(session)
+        | Move::IgnoreError(session)) = self;
         session
     }
 }
@@ -38,6 +41,7 @@ impl Schedule {
         while let Some(letter) = letters.next() {
             moves.push(match letter {
                 b't' => Move::DeadlockTimeout(session(letters.next()?)?),
+                b'i' => Move::IgnoreError(session(letters.next()?)?),
                 b'x' => Move::Disconnect(session(letters.next()?)?),
                 b'A'..=b'Z' => Move::Step(session(letter.to_ascii_lowercase())?),
                 _ => Move::Statement(session(letter)?),
@@ -54,6 +58,7 @@ impl fmt::Display for Move {
             Move::Statement(_) => write!(out, "{letter}"),
             Move::Step(_) => write!(out, "{}", letter.to_ascii_uppercase()),
             Move::DeadlockTimeout(_) => write!(out, "t{letter}"),
+            Move::IgnoreError(_) => write!(out, "i{letter}"),
             Move::Disconnect(_) => write!(out, "x{letter}"),
         }
     }

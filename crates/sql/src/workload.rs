@@ -1,7 +1,7 @@
 //! A SQL file with its names resolved, as the parser builds it.
 
 use crate::answer::Note;
-use faultline_database::{Isolation, Query, Schema, Statement};
+use faultline_database::{Advisory, Begin, Isolation, Query, Schema, Statement};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
@@ -9,6 +9,8 @@ pub struct Workload {
     pub schema: Schema,
     /// What fills the tables, in order.
     pub setup: Vec<Setup>,
+    /// A dump may load children before their parents.
+    pub setup_checks_foreign_keys: bool,
     /// The statements that create and fill the tables on a real server, without their `;`.
     pub setup_sql: Vec<String>,
     pub sessions: Vec<Session>,
@@ -92,6 +94,26 @@ impl Command {
     pub fn new(line: u32, sql: &str, statement: Statement) -> Command {
         let replay = vec![Piece::Text(sql.to_owned())];
         Command { line, last_line: line, sql: sql.to_owned(), replay, statement, isolation: None, captures: Vec::new() }
+    }
+
+    /// A command that is implied, and so has no line.
+    pub(crate) fn added(sql: &str, statement: Statement) -> Command {
+        Command::new(0, sql, statement)
+    }
+
+    pub(crate) fn is_added(&self) -> bool {
+        self.line == 0
+    }
+
+    /// Whether it neither affects another session nor is affected by one.
+    pub(crate) fn is_independent(&self) -> bool {
+        matches!(self.statement, Statement::Begin(Begin { takes_snapshot: false, .. }) | Statement::Ping)
+    }
+
+    /// Whether it tries to take an advisory lock, and keeps no variable with which to react to a failure.
+    pub(crate) fn is_unchecked_try_lock(&self) -> bool {
+        matches!(self.statement, Statement::Advisory(Advisory::Lock { waits: false, .. }))
+            && self.captures.iter().all(|it| matches!(it.source, Source::GeneratedKey | Source::RowCount))
     }
 
     pub fn query(&self) -> Option<&Query> {

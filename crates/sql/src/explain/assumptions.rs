@@ -1,0 +1,167 @@
+//! What the verdicts rest on: the assumed indexes, the scope of the search, and notes on what may hide a problem.
+
+use super::words;
+use crate::answer::{Note, Plan};
+use crate::run::{Design, Outcome, Report, Trace, access_name};
+use crate::search::{Conclusion, Results};
+use crate::workload::{Command, Session};
+use faultline_database::{self as database, Access, Action, Datum, Statement};
+use faultline_text::{Text, counted, grouped, say};
+
+/// `alone` has a run of each session by itself, which gives values to its variables.
+pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
+    let mut plans = Vec::new();
+    for (session, own) in design.sessions.iter().enumerate() {
+        for (position, command) in own.commands.iter().enumerate() {
+            let sent = alone
+                .iter()
+                .flat_map(Trace::reports)
+                .find(|(_, it)| (it.session, it.command) == (session, Some(position)));
+            plans.extend(plan(design, command, sent.map_or(&design.variables, |(state, _)| state.variables(session))));
+        }
+    }
+    plans
+}
+
+fn plan(design: &Design, command: &Command, variables: &[Datum]) -> Option<Plan> {
+    let Statement::Query(query) = command.statement.bound(variables) else { return None };
+    if matches!(query.action, Action::Insert(..)) {
+        return None;
+    }
+
+    let table = &design.schema().tables[query.table];
+    let plan = database::Plan::of(design.schema(), &query);
+    let index = access_name(table, plan.access());
+    let description = match plan.access() {
+        Access::TableScan if plan.is_empty() => Text::new("reads no rows", "不读取任何行"),
+        Access::TableScan => Text::new("scans the whole table", "全表扫描"),
+        Access::Index(_) if plan.is_full_scan() => say!("scans all of {index}", "扫描整个 {index} 索引"),
+        Access::Index(_) => say!("uses {index}", "使用 {index} 索引"),
+    };
+
+    let others = database::Plan::alternatives(design.schema(), &query).into_iter().filter(|it| *it != plan.access());
+    let alternatives = others.map(|access| access_name(table, access).to_owned()).collect();
+    Some(Plan { line: command.line, index: index.to_owned(), description, alternatives })
+}
+
+pub(super) fn scope(design: &Design, results: &Results) -> Text {
+    let states = grouped(results.states);
+    let connections = counted(design.faults as u64, "broken connection");
+    let faults = match design.faults {
+        0 => Text::new("no broken connections", "连接不会断开"),
+        count => say!("up to {connections}", "最多 {count} 个连接断开"),
+    };
+
+    let any = |is: fn(&Conclusion) -> bool| results.conclusions.iter().any(is);
+    let extent = if results.states == 0 {
+        Text::new("Checked one run", "只检查了一次运行")
+    } else if any(|it| matches!(it, Conclusion::Unknown | Conclusion::HoldsWithoutRaces)) {
+        say!("Reached a search limit after {states} states", "搜索了 {states} 个状态后达到上限")
+    } else if any(|it| matches!(it, Conclusion::Holds)) {
+        say!(
+            "Searched every interleaving, including races inside statements ({states} states)",
+            "已搜索所有交错顺序，包括语句内部的竞争（{states} 个状态）"
+        )
+    } else {
+        say!("Searched {states} states", "搜索了 {states} 个状态")
+    };
+    say!(
+        "{extent}, with these rows, the assumed indexes and {faults}. Each session runs once, without retries.",
+        "{extent:#}。前提：使用这些数据和假定的索引，{faults:#}；每个会话只执行一次，不重试。"
+    )
+}
+
+pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
+    let mut notes = design.workload.notes.clone();
+    notes.extend((0..design.schema().tables.len()).filter_map(|table| empty_table(design, table)));
+    notes.extend(alone.iter().flat_map(Trace::reports).filter_map(|(_, report)| without_effect(design, report)));
+    notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
+    if design.sessions.len() > 1 {
+        notes.extend(unended(design));
+        notes.extend(design.sessions.iter().filter_map(without_transaction));
+    }
+    notes
+}
+
+fn empty_table(design: &Design, table: usize) -> Option<Note> {
+    let name = words::verbatim(&design.schema().tables[table].name);
+    let command = design
+        .commands()
+        .find(|it| it.query().is_some_and(|it| it.table == table && !matches!(it.action, Action::Insert(..))))?;
+    let text = say!(
+        "{name} starts without rows, and locks depend on the rows. If yours has some, insert a few before the first session.",
+        "{name:#}一开始没有数据，而加哪些锁取决于数据。如果实际的表不是空的，请在第一个会话之前插入几行。"
+    );
+    design.database.committed(table).is_empty().then(|| Note::new(Some(command.line), text))
+}
+
+fn without_effect(design: &Design, report: &Report) -> Option<Note> {
+    let Outcome::Finished(result) = &report.outcome else { return None };
+    let commands = &design.sessions[report.session].commands[report.command?..];
+    let text = match result {
+        Err(error) => {
+            let error = words::error(design.schema().engine, error);
+            say!(
+                "This statement gets {error} even when its session runs alone.",
+                "即使单独执行这个会话，这条语句也会遇到{error:#}。"
+            )
+        }
+        Ok(reply) => {
+            let table = commands[0].query().filter(|_| reply.count == 0)?.table;
+            // Finding nothing is the point of a check before an insert, and an empty table has its own note.
+            let inserts = commands
+                .iter()
+                .filter_map(Command::query)
+                .any(|it| it.table == table && matches!(it.action, Action::Insert(..)));
+            if inserts || design.database.committed(table).is_empty() {
+                return None;
+            }
+            Text::new(
+                "This statement matches no row when its session runs alone. If it should, add that row to the setup.",
+                "单独执行这个会话时，这条语句匹配不到任何行。如果本应匹配，请在初始数据中加上这一行。",
+            )
+        }
+    };
+    Some(Note::new((!commands[0].is_added()).then_some(commands[0].line), text))
+}
+
+fn try_lock(command: &Command) -> Option<Note> {
+    let text = Text::new(
+        "If this lock is not available, the session is assumed to skip the work that it protects.",
+        "假定获取这个锁失败时，会话会跳过它所保护的操作。",
+    );
+    command.is_unchecked_try_lock().then(|| Note::new(Some(command.line), text))
+}
+
+fn own_level(command: &Command) -> Option<Note> {
+    let own = if let Statement::Begin(begin) = command.statement { begin.isolation } else { None };
+    let level = own.or(command.isolation)?.name();
+    let text = say!(
+        "The SQL sets {level} here, whichever level is selected.",
+        "SQL 在这里指定了 {level}，不受所选隔离级别的影响。"
+    );
+    Some(Note::new(Some(command.line), text))
+}
+
+fn unended(design: &Design) -> Option<Note> {
+    let is_unended = |session: &&Session| {
+        session.commands.iter().rev().take_while(|it| it.is_added()).any(|it| it.statement == Statement::Commit)
+    };
+    let names = Text::list(design.sessions.iter().filter(is_unended).map(|it| words::verbatim(&it.name)));
+    let text = say!("A final COMMIT is assumed for {names}.", "{names:#}的事务没有结束，假定最后执行 COMMIT。");
+    (!names.en.is_empty()).then(|| Note::new(None, text))
+}
+
+fn without_transaction(session: &Session) -> Option<Note> {
+    let second = session.commands.iter().filter(|it| it.query().is_some()).nth(1)?;
+    let name = words::verbatim(&session.name);
+    let text = say!(
+        "{name} has no BEGIN, so each statement is a transaction of its own and releases its row locks at once. Add BEGIN if they belong together.",
+        "{name:#}没有 BEGIN，所以每条语句都是独立的事务，执行完立即释放行锁。如果它们属于同一个事务，请加上 BEGIN。"
+    );
+    session
+        .commands
+        .iter()
+        .all(|it| !matches!(it.statement, Statement::Begin(_)))
+        .then(|| Note::new(Some(second.line), text))
+}

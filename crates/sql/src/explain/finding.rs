@@ -1,0 +1,139 @@
+//! A property's question, and the sentence that answers it.
+
+use super::{anomaly, deadlock, run, words};
+use crate::answer::{Finding, Run, Status};
+use crate::error::Error;
+use crate::run::{Design, Trace, committed_rows};
+use crate::schedule::Schedule;
+use crate::search::{Conclusion, Property, Results, evaluate};
+use crate::workload::Assertion;
+use faultline_text::{Text, say};
+
+pub(super) fn of(
+    design: &Design,
+    property: Property,
+    conclusion: &Conclusion,
+    results: &Results,
+) -> Result<Finding, Error> {
+    let name = property.name();
+    let (title, question, violation) = match property {
+        Property::NoDeadlock => (
+            Text::new("No deadlock", "无死锁"),
+            Text::new("Can these transactions deadlock?", "这些事务会死锁吗？"),
+            Text::new("deadlock", "死锁"),
+        ),
+        Property::Serializable => (
+            Text::new("Serializable", "可串行化"),
+            Text::new("Is every outcome serializable?", "每种结果都是可串行化的吗？"),
+            Text::new("anomaly", "并发异常"),
+        ),
+        Property::Assertion(_) => (
+            words::verbatim(name),
+            say!("Does “{name}” always hold?", "“{name}”总是成立吗？"),
+            say!("violation of “{name}”", "违反“{name}”的情况"),
+        ),
+    };
+
+    let mut counterexample = None;
+    let sentence = match conclusion {
+        Conclusion::Violated(schedule) => {
+            let trace = Trace::of(design, schedule)?;
+            let sentence = violated(design, property, &trace, counterexample.insert(run(design, &trace)))?;
+            sentence.unwrap_or_else(|| say!("This run violates “{name}”.", "这次运行违反了“{name}”。"))
+        }
+        Conclusion::Holds => verified(property, results),
+        Conclusion::HoldsWithoutRaces => say!(
+            "No {violation} in any order of whole statements; the search of races inside statements did not finish.",
+            "整条语句无论如何交错，都没有{violation:#}；语句内部的竞争没有搜索完。"
+        ),
+        Conclusion::HoldsInGivenRun => say!(
+            "No {violation} found in this run; other interleavings were not checked.",
+            "这次运行中未发现{violation:#}；没有检查其他交错顺序。"
+        ),
+        Conclusion::Unknown => {
+            say!("No {violation} found, but the search did not finish.", "未发现{violation:#}，但搜索没有完成。")
+        }
+    };
+
+    let verdict = conclusion.verdict();
+    Ok(Finding {
+        property: name.to_owned(),
+        title,
+        question,
+        verdict,
+        sentence,
+        counterexample,
+        other_levels: Vec::new(),
+    })
+}
+
+fn verified(property: Property, results: &Results) -> Text {
+    let name = property.name();
+    let claim = match property {
+        Property::NoDeadlock => Text::new("No: no interleaving deadlocks", "不会：任何交错顺序都不会死锁"),
+        Property::Serializable => {
+            Text::new("Yes: every outcome matches some serial order", "是：每种结果都与某个串行顺序一致")
+        }
+        Property::Assertion(_) => {
+            say!("Yes: “{name}” holds after every interleaving", "是：无论如何交错，“{name}”最终都成立")
+        }
+    };
+
+    let [serialization_failure, ..] = &results.examples;
+    match serialization_failure {
+        Some(_) => say!(
+            "{claim}, but a transaction can get a serialization failure (40001), and must then be retried.",
+            "{claim:#}，但事务可能遇到串行化失败（40001），需要重试。"
+        ),
+        None => say!("{claim}.", "{claim:#}。"),
+    }
+}
+
+/// Also points the run at the step that the sentence is about.
+fn violated(design: &Design, property: Property, trace: &Trace, run: &mut Run) -> Result<Option<Text>, Error> {
+    Ok(match property {
+        Property::NoDeadlock => {
+            if trace.last.is_stuck() {
+                run.key_step =
+                    run.steps.iter().rposition(|step| step.status == Status::Waiting).unwrap_or(run.key_step);
+            }
+            run.steps.iter_mut().skip(run.key_step + 1).for_each(|step| step.is_minor = true);
+            deadlock::sentence(design, trace)
+        }
+        Property::Serializable => anomaly::sentence(design, trace).map(|(sentence, subject)| {
+            let place = subject.map(|it| (it.session, design.command(it.session, it.command).line));
+            let step =
+                run.steps.iter().rposition(|step| step.line.is_some_and(|line| place == Some((step.session, line))));
+            run.key_step = step.unwrap_or(run.key_step);
+            sentence
+        }),
+        Property::Assertion(assertion) => Some(failed_assertion(design, assertion, trace)?),
+    })
+}
+
+fn failed_assertion(design: &Design, assertion: &Assertion, trace: &Trace) -> Result<Text, Error> {
+    let name = &assertion.name;
+    let result = words::rows(&evaluate(design, assertion, &trace.last)?.1.rows);
+    let rows = assertion.commands.iter().find_map(|it| it.query()).map_or(Text::NONE, |query| {
+        let table = words::verbatim(&design.schema().tables[query.table].name);
+        let rows = words::rows(&committed_rows(&trace.last.database, query.table));
+        say!("{table} ends with {rows}, and ", "{table:#}最终为 {rows:#}，")
+    });
+
+    let serial = Trace::of(design, &Schedule::default())?;
+    let failure =
+        trace.reports().find_map(|(_, report)| report.command.and(report.error()).map(|error| (report.session, error)));
+    let circumstance = if Property::Assertion(assertion).is_violated_by(design, &serial)? {
+        Text::new("; it also fails without concurrency", "；即使没有并发，它也不成立")
+    } else if let Some((session, error)) = failure {
+        let session = words::name(design, session);
+        let error = words::error(design.schema().engine, error);
+        say!("; {session} gets {error} and does not retry", "；{session:#}遇到{error:#}，且没有重试")
+    } else {
+        Text::NONE
+    };
+    Ok(say!(
+        "No: {rows}“{name}” returns {result}{circumstance}.",
+        "不是：{rows:#}“{name}”返回 {result:#}{circumstance:#}。"
+    ))
+}

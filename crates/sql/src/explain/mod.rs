@@ -1,0 +1,87 @@
+//! Results as sentences, steps and pictures.
+
+mod anomaly;
+mod assumptions;
+mod deadlock;
+mod finding;
+mod locks;
+mod script;
+mod steps;
+mod words;
+
+pub(crate) use locks::Locks;
+
+use crate::answer::{Answer, Run, Status, Step, TableRows};
+use crate::error::Error;
+use crate::run::{Design, Trace, committed_rows};
+use crate::schedule::Schedule;
+use crate::search::{Property, Results};
+use faultline_database::{Datum, Table};
+use faultline_text::{Text, say};
+
+pub(crate) fn answer(
+    design: &Design,
+    properties: &[Property],
+    results: &Results,
+    given: Option<&Schedule>,
+) -> Result<Answer, Error> {
+    let schedule = given.or(results.examples.iter().flatten().next()).cloned().unwrap_or_default();
+    let trace = Trace::of(design, &schedule)?;
+    let example = run(design, &trace);
+    let findings = properties
+        .iter()
+        .zip(&results.conclusions)
+        .map(|(property, conclusion)| finding::of(design, *property, conclusion, results));
+    let alone: Vec<Trace> =
+        (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect();
+
+    Ok(Answer {
+        engine: design.schema().engine,
+        isolation: design.schema().isolation,
+        sessions: design.sessions.iter().map(|session| session.name.clone()).collect(),
+        findings: findings.collect::<Result<_, _>>()?,
+        lock_summary: (design.sessions.len() == 1).then(|| lock_summary(&example.steps)),
+        example,
+        plans: assumptions::plans(design, &alone),
+        notes: assumptions::notes(design, &alone),
+        scope: assumptions::scope(design, results),
+        states: results.states,
+        transitions: results.transitions,
+        depth: results.depth,
+    })
+}
+
+fn run(design: &Design, trace: &Trace) -> Run {
+    let (steps, deadlock) = steps::of(design, trace);
+    let first = |status| steps.iter().position(|step| step.status == status);
+    let last_locking = steps.iter().rposition(|step| !step.locks.is_empty());
+    let table = |(position, table): (usize, &Table)| TableRows {
+        name: table.name.clone(),
+        columns: table.columns.iter().map(|column| column.name.to_string()).collect(),
+        rows: committed_rows(&trace.last.database, position)
+            .iter()
+            .map(|row| row.iter().map(Datum::literal).collect())
+            .collect(),
+    };
+
+    Run {
+        order: trace.schedule.clone(),
+        key_step: deadlock.or(first(Status::Failed)).or(first(Status::Waiting)).or(last_locking).unwrap_or(0),
+        steps,
+        needs_race: trace.needs_race(),
+        tables: design.schema().tables.iter().enumerate().map(table).collect(),
+        script: script::of(design, trace),
+    }
+}
+
+fn lock_summary(steps: &[Step]) -> Text {
+    let mut locking = steps.iter().filter_map(|step| Some((words::verb(&step.sql), step.lock_summary.as_ref()?)));
+    match (locking.clone().count(), locking.next()) {
+        (_, None) => Text::new("It locks no rows and no gaps.", "它不加行锁，也不加间隙锁。"),
+        (1, Some((verb, locks))) => say!("The {verb} {locks}.", "这条 {verb} {locks:#}。"),
+        (count, Some((verb, locks))) => say!(
+            "{count} statements take locks. First, the {verb} {locks}.",
+            "有 {count} 条语句加锁。首先，{verb} {locks:#}。"
+        ),
+    }
+}

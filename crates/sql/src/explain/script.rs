@@ -1,0 +1,68 @@
+//! A run as a script for a real server, in the user's own SQL.
+
+use crate::run::{Design, Trace, index_name, position};
+use crate::workload::{Command, Piece};
+use faultline_database::script::{Entry, Script, Source};
+use faultline_database::{Access, Database, Datum, Engine, Event, Plan, Schema, Statement};
+use faultline_text::{Language, Text};
+
+pub(super) fn of(design: &Design, trace: &Trace) -> Text {
+    let schema = design.schema();
+    let mut entries = Vec::new();
+    let mut statements = Vec::new();
+    for (before, transition) in &trace.frames {
+        for event in &transition.effects.events {
+            if let Event::Started(connection, statement) = event {
+                let session = position(*connection);
+                let command = transition.reports.iter().find(|it| it.session == session).and_then(|it| it.command);
+                let sql =
+                    command.map(|it| sql(schema, design.command(session, it), statement, before.variables(session)));
+                statements.push(sql.unwrap_or_else(|| "ROLLBACK".to_owned()));
+            }
+            entries.push(Entry::Event(event.clone()));
+        }
+    }
+
+    let rows =
+        |database: &Database| (0..schema.tables.len()).map(|table| database.committed(table)).collect::<Vec<_>>();
+    let script = Script {
+        schema,
+        before: &rows(&design.database),
+        after: &rows(&trace.last.database),
+        entries: &entries,
+        client: &|connection| design.name(position(connection)).to_owned(),
+        source: Some(Source { setup: &design.workload.setup_sql, statements: &statements }),
+    };
+    Text { en: script.write(Language::English).into(), zh: script.write(Language::SimplifiedChinese).into() }
+}
+
+fn sql(schema: &Schema, command: &Command, statement: &Statement, variables: &[Datum]) -> String {
+    let text = |piece: &Piece| match piece {
+        Piece::Text(text) => text.clone(),
+        Piece::Variable(variable) => literal(schema.engine, &variables[*variable]),
+        Piece::IndexHint(alias) => hint(schema, statement, alias).unwrap_or_default(),
+    };
+    command.replay.iter().map(text).collect()
+}
+
+fn literal(engine: Engine, value: &Datum) -> String {
+    let literal = value.literal();
+    match engine {
+        // After a minus sign, it would start a comment.
+        _ if literal.starts_with('-') => format!("({literal})"),
+        Engine::InnoDb => literal.replace('\\', "\\\\"),
+        Engine::Postgres => literal,
+    }
+}
+
+/// Makes MySQL use the index that the model has assumed.
+fn hint(schema: &Schema, statement: &Statement, alias: &str) -> Option<String> {
+    let Statement::Query(query) = statement else { return None };
+    let hint = match Plan::of(schema, query).access() {
+        Access::Index(index) => {
+            format!("INDEX({alias} `{}`)", index_name(&schema.tables[query.table], index).replace('`', "``"))
+        }
+        Access::TableScan => format!("NO_INDEX({alias})"),
+    };
+    (schema.engine == Engine::InnoDb && !hint.contains("*/")).then(|| format!(" /*+ {hint} */"))
+}

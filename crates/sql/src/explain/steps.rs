@@ -1,0 +1,150 @@
+//! A run as steps: what each statement returns, locks and waits for.
+
+use super::locks::{self, Locks, NamedLock};
+use super::words;
+use crate::answer::{Status, Step};
+use crate::run::{Design, Outcome, Report, State, Trace, connection, position};
+use faultline_database::{Begin, Database, Effects, Error, Statement};
+use faultline_text::{Text, say};
+
+/// Consecutive reports about one statement.
+struct Stretch<'t> {
+    /// The last of them.
+    report: &'t Report,
+    /// The state before its first move.
+    start: &'t State,
+    before: &'t Database,
+    after: &'t Database,
+    is_continued: bool,
+}
+
+/// The steps, and the position of the first that a deadlock fails.
+pub(super) fn of(design: &Design, trace: &Trace) -> (Vec<Step>, Option<usize>) {
+    let stretches = stretches(trace);
+    let deadlock = stretches.iter().position(|it| is_victim(it.report));
+    let mut steps: Vec<Step> = stretches.iter().map(|it| it.step(design)).collect();
+
+    let count = steps.first().map_or(0, |step| step.indexes.len());
+    for index in (0..count).rev() {
+        if steps.iter().all(|step| step.indexes[index].locks.is_empty()) {
+            steps.iter_mut().for_each(|step| drop(step.indexes.remove(index)));
+        }
+    }
+    (steps, deadlock)
+}
+
+fn is_victim(report: &Report) -> bool {
+    matches!(report.error(), Some(Error::Deadlock | Error::AdvisoryDeadlock))
+}
+
+fn stretches(trace: &Trace) -> Vec<Stretch<'_>> {
+    let mut all: Vec<Stretch> = Vec::new();
+    for (frame, (start, transition)) in trace.frames.iter().enumerate() {
+        let victim = transition.reports.iter().rposition(is_victim);
+        let end = &trace.after(frame).database;
+
+        for (number, report) in transition.reports.iter().enumerate() {
+            let (before, after) = match &transition.effects.deadlock {
+                Some(deadlock) if Some(number) <= victim => (&start.database, &deadlock.before),
+                Some(deadlock) => (&deadlock.before, end),
+                None => (&start.database, end),
+            };
+            let continues = |it: &Stretch| {
+                report.command.is_some() && (it.report.session, it.report.command) == (report.session, report.command)
+            };
+            let is_continued = all.iter().any(continues);
+            match all.last_mut().filter(|last| continues(last)) {
+                Some(last) => *last = Stretch { report, after, ..*last },
+                None => all.push(Stretch { report, start, before, after, is_continued }),
+            }
+        }
+    }
+    all
+}
+
+impl Stretch<'_> {
+    fn step(&self, design: &Design) -> Step {
+        let session = self.report.session;
+        let command = self.report.command.map(|it| design.command(session, it));
+        let written = command.filter(|it| !it.is_added());
+
+        let uncommitted = self.before_autocommit(design);
+        let before = Locks::of(self.before);
+        let after = Locks::of(uncommitted.as_ref().unwrap_or(self.after));
+        let taken: Vec<&NamedLock> = after.of_session(session).filter(|it| !before.contains(it)).collect();
+        let lock_summary = locks::summary(&taken).map(|locks| match uncommitted {
+            Some(_) => say!("{locks}, until the statement ends", "{locks:#}，语句结束即释放"),
+            None => locks,
+        });
+
+        Step {
+            session,
+            line: written.map(|it| it.line),
+            last_line: written.map(|it| it.last_line),
+            sql: command.map_or("ROLLBACK", |it| &it.sql).to_owned(),
+            is_continued: self.is_continued,
+            is_minor: command.is_some_and(|it| it.is_independent()),
+            status: match self.report.outcome {
+                Outcome::Waits(_) => Status::Waiting,
+                Outcome::Interrupted => Status::Interrupted,
+                Outcome::Finished(Ok(_)) => Status::Done,
+                Outcome::Finished(Err(_)) => Status::Failed,
+            },
+            result: self.result(design, &after),
+            lock_summary,
+            locks: taken.iter().map(|it| it.lock.clone()).collect(),
+            indexes: after.pictures(),
+        }
+    }
+
+    /// A statement that commits by itself has released its locks when it finishes. This repeats it in a transaction.
+    fn before_autocommit(&self, design: &Design) -> Option<Database> {
+        let Report { session, command: Some(position), outcome: Outcome::Finished(_) } = *self.report else {
+            return None;
+        };
+        let command = design.command(session, position);
+        if self.is_continued || design.is_in_transaction(session, position) || command.query()?.locking().is_none() {
+            return None;
+        }
+
+        let mut database = self.start.database.clone();
+        database.set_stepped(false);
+        let begin = Statement::Begin(Begin { isolation: command.isolation, ..Begin::default() });
+        for statement in [begin, command.statement.bound(self.start.variables(session))] {
+            database.execute(connection(session), statement, &mut Effects::default());
+        }
+        (self.start.database.runnable().is_empty() && !is_victim(self.report)).then_some(database)
+    }
+
+    fn result(&self, design: &Design, locks: &Locks) -> Text {
+        let session = self.report.session;
+        let command = self.report.command.map(|it| design.command(session, it));
+        match (&self.report.outcome, command) {
+            (Outcome::Interrupted, _) => Text::new("still running", "尚未执行完"),
+            (Outcome::Waits(blockers), _) => match blockers[..] {
+                [] => Text::new("waits", "等待"),
+                [blocker] => locks.wait(session, blocker, &words::name(design, blocker)),
+                _ => {
+                    let names = words::names(design, blockers);
+                    say!("waits for {names}", "等待{names:#}")
+                }
+            },
+            (Outcome::Finished(Ok(_)), None) => {
+                Text::new("the application gives up the transaction", "应用放弃这个事务")
+            }
+            (Outcome::Finished(Err(_)), None) => Text::new("the connection breaks", "连接断开"),
+            (Outcome::Finished(Ok(_)), Some(command)) if command.is_added() => Text::new("implied", "自动补上"),
+            (Outcome::Finished(Ok(reply)), Some(command)) => words::reply(&command.statement, reply),
+            (Outcome::Finished(Err(error)), Some(_)) => {
+                let error = words::error(design.schema().engine, error);
+                let blockers: Vec<usize> = self.after.blockers(connection(session)).into_iter().map(position).collect();
+                let names = words::names(design, &blockers);
+                if blockers.is_empty() || !is_victim(self.report) {
+                    error
+                } else {
+                    say!("waits for {names} → {error}", "等待{names:#} → {error:#}")
+                }
+            }
+        }
+    }
+}

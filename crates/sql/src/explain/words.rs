@@ -1,0 +1,78 @@
+//! Phrases for names, values and results.
+
+use crate::run::{Design, Reply};
+use faultline_database::{Datum, Engine, Error, Statement};
+use faultline_text::{Text, counted, say};
+
+/// The most rows or locks that a phrase lists.
+const LISTED_MAX: usize = 4;
+
+/// A user's text, which is the same in both languages.
+pub(super) fn verbatim(text: &str) -> Text {
+    Text { en: text.to_owned().into(), zh: text.to_owned().into() }
+}
+
+pub(super) fn name(design: &Design, session: usize) -> Text {
+    verbatim(design.name(session))
+}
+
+pub(super) fn names(design: &Design, sessions: &[usize]) -> Text {
+    Text::list((0..design.sessions.len()).filter(|it| sessions.contains(it)).map(|it| name(design, it)))
+}
+
+/// A statement's first keyword.
+pub(super) fn verb(sql: &str) -> String {
+    sql.split(|letter: char| !letter.is_ascii_alphabetic())
+        .find(|word| !word.is_empty())
+        .unwrap_or(sql)
+        .to_ascii_uppercase()
+}
+
+pub(super) fn literals(values: &[Datum]) -> String {
+    values.iter().map(Datum::literal).collect::<Vec<_>>().join(", ")
+}
+
+/// `1` or `(1, 'a')`.
+pub(super) fn tuple(values: &[Datum]) -> String {
+    if values.len() == 1 { literals(values) } else { format!("({})", literals(values)) }
+}
+
+pub(super) fn abridged(items: &[String]) -> Text {
+    let listed = items[..items.len().min(LISTED_MAX)].join(", ");
+    match items.len().saturating_sub(LISTED_MAX) {
+        0 => verbatim(&listed),
+        more => say!("{listed} and {more} more", "{listed} 等 {} 项", items.len()),
+    }
+}
+
+pub(super) fn rows(rows: &[Vec<Datum>]) -> Text {
+    if rows.is_empty() {
+        Text::new("no rows", "0 行")
+    } else {
+        abridged(&rows.iter().map(|row| tuple(row)).collect::<Vec<_>>())
+    }
+}
+
+/// "returns 10" or "affects 1 row".
+pub(super) fn reply(statement: &Statement, reply: &Reply) -> Text {
+    let values = rows(&reply.rows);
+    let count = counted(reply.count as u64, "row");
+    match statement {
+        Statement::Query(query) if !query.is_select() && query.projection.is_none() => {
+            say!("affects {count}", "影响 {} 行", reply.count)
+        }
+        Statement::Advisory(_) if reply.rows == [[Datum::Null]] => Text::same("OK"),
+        Statement::Query(_) | Statement::Evaluate(_) | Statement::Advisory(_) => {
+            say!("returns {values}", "返回{values:#}")
+        }
+        _ => Text::same("OK"),
+    }
+}
+
+/// "error 1213 (deadlock)".
+pub(super) fn error(engine: Engine, error: &Error) -> Text {
+    let summary = error.summary();
+    error
+        .code(engine)
+        .map_or_else(|| summary.clone(), |code| say!("error {code} ({summary})", "错误 {code}（{summary:#}）"))
+}

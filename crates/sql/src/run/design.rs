@@ -1,0 +1,148 @@
+//! A workload with its options applied and its tables filled.
+
+use super::{execute_alone, transactions};
+use crate::error::Error;
+use crate::options::Options;
+use crate::workload::{Command, Session, Setup, Workload};
+use faultline_database::{Access, Action, Database, Datum, Engine, PRIMARY, Schema, Statement, Table};
+use faultline_text::say;
+use std::sync::Arc;
+
+/// The value of `index.LINE` for no index.
+const TABLE_SCAN: &str = "table-scan";
+
+pub(crate) struct Design<'w> {
+    pub workload: &'w Workload,
+    pub sessions: Vec<Session>,
+    /// After the setup, as are the variables.
+    pub database: Database,
+    pub variables: Vec<Datum>,
+    pub faults: usize,
+    /// Whether sessions react to errors as applications do.
+    pub handles_errors: bool,
+}
+
+impl<'w> Design<'w> {
+    pub fn new(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
+        let mut design = Design { handles_errors: true, ..Design::literal(workload, options)? };
+        for session in &mut design.sessions {
+            session.commands = transactions::completed(workload.schema.engine, &session.commands);
+        }
+        Ok(design)
+    }
+
+    /// Its sessions send exactly what is written.
+    pub fn literal(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
+        let isolation = options.isolation.unwrap_or(workload.schema.isolation);
+        let schema = Arc::new(Schema { isolation, ..workload.schema.clone() });
+        let mut for_setup = schema.clone();
+        if !workload.setup_checks_foreign_keys {
+            Arc::make_mut(&mut for_setup).foreign_keys.clear();
+        }
+
+        let mut design = Design {
+            workload,
+            sessions: workload.sessions.clone(),
+            database: Database::new(for_setup, &vec![Vec::new(); schema.tables.len()]),
+            variables: vec![Datum::Null; workload.variables],
+            faults: options.faults,
+            handles_errors: false,
+        };
+
+        workload.setup.iter().try_for_each(|setup| design.set_up(setup))?;
+        if schema.engine == Engine::InnoDb || *design.schema() != *schema {
+            design.database = purged(schema, &design.database);
+        }
+        options.indexes.iter().try_for_each(|(line, name)| design.force_index(*line, name))?;
+        Ok(design)
+    }
+
+    pub fn schema(&self) -> &Schema {
+        self.database.schema()
+    }
+
+    pub fn name(&self, session: usize) -> &str {
+        &self.sessions[session].name
+    }
+
+    pub fn command(&self, session: usize, command: usize) -> &Command {
+        &self.sessions[session].commands[command]
+    }
+
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.sessions.iter().flat_map(|session| &session.commands)
+    }
+
+    /// Whether a transaction is open after this command.
+    pub fn is_in_transaction(&self, session: usize, command: usize) -> bool {
+        transactions::is_open(&self.sessions[session].commands, command)
+    }
+
+    fn set_up(&mut self, setup: &Setup) -> Result<(), Error> {
+        match setup {
+            Setup::NextKey { table, value } => self.database.set_next_key(*table, *value),
+            Setup::Run(command) => {
+                let result = execute_alone(&mut self.database, command.statement.bound(&self.variables));
+                result.map_err(|error| Error::failed(command.line, &error))?.capture(command, &mut self.variables)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn force_index(&mut self, line: u32, name: &str) -> Result<(), Error> {
+        let mut is_used = false;
+        for command in self.sessions.iter_mut().flat_map(|it| &mut it.commands).filter(|it| it.line == line) {
+            if let Statement::Query(query) = &mut command.statement
+                && !matches!(query.action, Action::Insert(..))
+            {
+                let access = named_access(&self.workload.schema.tables[query.table], name, line)?;
+                Arc::make_mut(query).access = Some(access);
+                is_used = true;
+            }
+        }
+
+        is_used.then_some(()).ok_or_else(|| {
+            Error::new(say!(
+                "“index.{line}” needs a session's SELECT, UPDATE or DELETE that starts on line {line}. Correct the number, or remove the option.",
+                "“index.{line}”要求第 {line} 行是会话中某条 SELECT、UPDATE 或 DELETE 的开头。请改正行号，或删除该选项。"
+            ))
+        })
+    }
+}
+
+/// Without the deleted records that the setup has left in the indexes.
+fn purged(schema: Arc<Schema>, database: &Database) -> Database {
+    let tables = 0..schema.tables.len();
+    let rows: Vec<_> = tables.clone().map(|table| database.committed(table)).collect();
+    let mut purged = Database::new(schema, &rows);
+    tables.for_each(|table| purged.set_next_key(table, database.next_key(table)));
+    purged
+}
+
+fn named_access(table: &Table, name: &str, line: u32) -> Result<Access, Error> {
+    // A partial index could miss rows.
+    let indexes = (usize::from(table.has_hidden_key())..table.indexes().len())
+        .filter(|it| table.indexes()[*it].predicate.is_none());
+    let all = indexes.map(Access::Index).chain([Access::TableScan]);
+    all.clone().find(|access| access_name(table, *access).eq_ignore_ascii_case(name)).ok_or_else(|| {
+        let names = all.map(|access| access_name(table, access)).collect::<Vec<_>>().join(", ");
+        Error::at(
+            line,
+            say!(
+                "This statement cannot use an index “{name}”. Choose one of: {names}.",
+                "这条语句无法使用索引“{name}”。可选：{names}。"
+            ),
+        )
+    })
+}
+
+pub(crate) fn access_name(table: &Table, access: Access) -> &str {
+    match access {
+        Access::Index(index) => index_name(table, index),
+        Access::TableScan => TABLE_SCAN,
+    }
+}
+
+pub(crate) fn index_name(table: &Table, index: usize) -> &str {
+    if index == PRIMARY && table.has_hidden_key() { "GEN_CLUST_INDEX" } else { &table.indexes()[index].name }
+}

@@ -1,0 +1,224 @@
+//! The state of a database and its sessions, and the moves that change it.
+
+use super::client::{Client, Phase};
+use super::{Design, Reply, Transaction, connection, hash, position};
+use crate::error::Error;
+use crate::schedule::Move;
+use faultline_database::{self as database, Database, Datum, Effects, Engine, Event};
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(crate) struct State {
+    pub database: Database,
+    clients: Vec<Arc<Client>>,
+    /// In the order of their commits.
+    pub committed: Vec<Transaction>,
+    faults_left: usize,
+    pub has_ignored_error: bool,
+}
+
+/// What a move has done.
+#[derive(Default)]
+pub(crate) struct Transition {
+    pub effects: Effects,
+    pub reports: Vec<Report>,
+}
+
+/// How far a session's statement has got.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Report {
+    pub session: usize,
+    /// A position among the session's commands. `None` for the rollback after an error or a broken connection.
+    pub command: Option<usize>,
+    pub outcome: Outcome,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// For these sessions.
+    Waits(Vec<usize>),
+    Interrupted,
+    Finished(Result<Reply, database::Error>),
+}
+
+impl Report {
+    pub(crate) fn error(&self) -> Option<&database::Error> {
+        if let Outcome::Finished(Err(error)) = &self.outcome { Some(error) } else { None }
+    }
+}
+
+impl State {
+    pub fn new(design: &Design) -> State {
+        State {
+            database: design.database.clone(),
+            clients: (0..design.sessions.len()).map(|session| Arc::new(Client::new(design, session))).collect(),
+            committed: Vec::new(),
+            faults_left: design.faults,
+            has_ignored_error: false,
+        }
+    }
+
+    pub fn variables(&self, session: usize) -> &[Datum] {
+        &self.clients[session].variables
+    }
+
+    pub fn is_finished(&self) -> bool {
+        self.clients.iter().all(|client| matches!(client.phase, Phase::Finished))
+    }
+
+    /// How many transactions have run a query and not ended.
+    pub fn open_transactions(&self) -> usize {
+        self.clients.iter().filter(|client| !client.uncommitted.is_empty()).count()
+    }
+
+    /// Whether it has sent a statement that has not finished.
+    pub fn is_running(&self, session: usize) -> bool {
+        self.clients.get(session).is_some_and(|client| matches!(client.phase, Phase::Running { .. }))
+    }
+
+    /// Whether the sessions wait for each other in a cycle that the server does not detect.
+    pub fn is_stuck(&self) -> bool {
+        !self.is_finished() && self.default_move().is_none()
+    }
+
+    /// The move that gets on with a run without a further race or fault.
+    pub fn default_move(&self) -> Option<Move> {
+        let sessions = 0..self.clients.len();
+        let runnable = self.database.runnable().first().map(|it| Move::Step(position(*it)));
+        let mut others = sessions.clone().map(Move::DeadlockTimeout).chain(sessions.map(Move::Statement));
+        runnable.or_else(|| others.find(|it| self.allows(*it)))
+    }
+
+    /// A session whose next statement neither affects another session nor is affected by one.
+    pub fn independent_session(&self, design: &Design) -> Option<usize> {
+        self.clients.iter().position(|client| {
+            matches!(client.phase, Phase::Ready) && design.command(client.session, client.position).is_independent()
+        })
+    }
+
+    pub fn allows(&self, next: Move) -> bool {
+        let Some(client) = self.clients.get(next.session()) else { return false };
+        let own = connection(client.session);
+        let is_running = self.is_running(client.session);
+        match next {
+            Move::Statement(_) => client.can_send(),
+            Move::Step(_) => client.can_send() || (is_running && self.database.runnable().contains(&own)),
+            Move::DeadlockTimeout(_) => {
+                is_running && self.database.schema().engine == Engine::Postgres && self.database.cycle(own).is_some()
+            }
+            Move::Disconnect(_) => self.faults_left > 0 && !matches!(client.phase, Phase::Finished),
+            Move::IgnoreError(_) => matches!(client.phase, Phase::Failed { may_ignore: true, .. }),
+        }
+    }
+
+    /// The state must allow the move. It fails if a statement needs something that is not modelled.
+    pub fn apply(&mut self, design: &Design, next: Move) -> Result<Transition, Error> {
+        let mut effects = Effects::default();
+        let mut reports = Vec::new();
+        match next {
+            Move::Statement(session) => {
+                self.database.set_stepped(false);
+                self.proceed(design, session, &mut effects);
+                self.expire_deadlock_timeouts(&mut effects);
+            }
+            Move::Step(session) => {
+                self.database.set_stepped(true);
+                self.proceed(design, session, &mut effects);
+            }
+            Move::DeadlockTimeout(session) => self.database.check_deadlock(connection(session), &mut effects),
+            Move::Disconnect(session) => {
+                self.faults_left -= 1;
+                Arc::make_mut(&mut self.clients[session]).disconnect(design);
+                self.database.close(connection(session), &mut effects);
+                reports.push(Report {
+                    session,
+                    command: None,
+                    outcome: Outcome::Finished(Err(database::Error::Aborted)),
+                });
+            }
+            Move::IgnoreError(session) => {
+                let client = Arc::make_mut(&mut self.clients[session]);
+                client.go_to(design, client.position + 1);
+                self.has_ignored_error = true;
+            }
+        }
+
+        for event in &effects.events {
+            reports.extend(self.deliver(design, event)?);
+        }
+        Ok(Transition { effects, reports })
+    }
+
+    /// With `with_results`, it also tells apart states whose sessions have seen different results.
+    pub fn fingerprint(&self, with_results: bool) -> u64 {
+        let mut out = self.database.encoding();
+        out.bytes.extend([self.faults_left as u8, self.has_ignored_error.into()]);
+        self.clients.iter().for_each(|client| client.encode(&mut out));
+
+        if with_results && !self.has_ignored_error {
+            // A sum, because the order of the commits does not matter.
+            let uncommitted = self.clients.iter().flat_map(|client| &client.uncommitted);
+            let all = self.committed.iter().flat_map(|it| it.iter()).chain(uncommitted);
+            out.bytes.extend(all.map(|it| it.digest).fold(0, u64::wrapping_add).to_le_bytes());
+        }
+        hash(&out.bytes)
+    }
+
+    fn proceed(&mut self, design: &Design, session: usize, effects: &mut Effects) {
+        if self.is_running(session) {
+            return self.database.advance(connection(session), effects);
+        }
+
+        let client = Arc::make_mut(&mut self.clients[session]);
+        let statement = client.send(design);
+        if let Some(isolation) = design.command(session, client.position).isolation {
+            self.database.set_isolation(connection(session), isolation);
+        }
+        self.database.execute(connection(session), statement, effects);
+    }
+
+    /// When statements are typed, only the wait that closes a cycle still has PostgreSQL's deadlock check ahead of it.
+    fn expire_deadlock_timeouts(&mut self, effects: &mut Effects) {
+        let mut next = 0;
+        while let Some(event) = effects.events.get(next).filter(|_| self.database.schema().engine == Engine::Postgres) {
+            if let Event::Waits(waiter, _) = *event {
+                self.database.check_deadlock(waiter, effects);
+            }
+            next += 1;
+        }
+    }
+
+    fn deliver(&mut self, design: &Design, event: &Event) -> Result<Option<Report>, Error> {
+        let (Event::Generated(own, ..) | Event::Waits(own, _) | Event::Paused(own) | Event::Finished(own, ..)) = event
+        else {
+            return Ok(None);
+        };
+        let session = position(*own);
+        let client = &mut self.clients[session];
+        let (command, generated) = match client.phase {
+            Phase::Running { generated } => (Some(client.position), generated),
+            Phase::RollingBack => (None, None),
+            _ => return Ok(None),
+        };
+
+        let outcome = match event {
+            Event::Generated(_, _, key) => {
+                Arc::make_mut(client).phase = Phase::Running { generated: Some(*key) };
+                return Ok(None);
+            }
+            Event::Finished(_, statement, Ok(output)) => {
+                let reply = Reply::of(output, generated);
+                self.committed.extend(Arc::make_mut(client).succeed(design, statement, &reply)?);
+                Outcome::Finished(Ok(reply))
+            }
+            Event::Finished(_, _, Err(error)) => {
+                Arc::make_mut(client).fail(design, error)?;
+                Outcome::Finished(Err(error.clone()))
+            }
+            Event::Waits(_, blockers) => Outcome::Waits(blockers.iter().copied().map(position).collect()),
+            _ => Outcome::Interrupted,
+        };
+        Ok(Some(Report { session, command, outcome }))
+    }
+}

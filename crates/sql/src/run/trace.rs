@@ -1,0 +1,68 @@
+//! One run, with all of its states.
+
+use super::{Design, Report, State, Transition, hash};
+use crate::error::Error;
+use crate::schedule::{Move, Schedule};
+use faultline_database::Event;
+use faultline_text::say;
+
+pub(crate) struct Trace {
+    pub schedule: Schedule,
+    /// For each move, the state before it and what it did.
+    pub frames: Vec<(State, Transition)>,
+    pub last: State,
+}
+
+impl Trace {
+    /// Follows a schedule, and then finishes the sessions one after another.
+    pub fn of(design: &Design, schedule: &Schedule) -> Result<Trace, Error> {
+        let mut given = schedule.0.iter().copied();
+        Trace::choosing(design, &mut |state| given.next().or_else(|| state.default_move()))
+    }
+
+    /// Runs only one session.
+    pub fn alone(design: &Design, session: usize) -> Result<Trace, Error> {
+        Trace::choosing(design, &mut |state| Some(Move::Statement(session)).filter(|it| state.allows(*it)))
+    }
+
+    /// Chooses at random among the moves that each state allows.
+    pub fn random(design: &Design, moves: &[Move], mut seed: u64) -> Result<Trace, Error> {
+        Trace::choosing(design, &mut |state| {
+            let allowed: Vec<Move> = moves.iter().copied().filter(|it| state.allows(*it)).collect();
+            seed = hash(&seed.to_le_bytes());
+            seed.checked_rem(allowed.len() as u64).map(|choice| allowed[choice as usize])
+        })
+    }
+
+    fn choosing(design: &Design, choose: &mut dyn FnMut(&State) -> Option<Move>) -> Result<Trace, Error> {
+        let mut trace = Trace { schedule: Schedule::default(), frames: Vec::new(), last: State::new(design) };
+        while let Some(next) = choose(&trace.last) {
+            if !trace.last.allows(next) {
+                let number = trace.frames.len() + 1;
+                return Err(Error::new(say!(
+                    "Move {number} of “order” ({next}) is not possible with this SQL and these options. Remove “order” to search again.",
+                    "对当前的 SQL 和选项，order 的第 {number} 步（{next}）无法执行。请删除 order 后重新搜索。"
+                )));
+            }
+            trace.frames.push((trace.last.clone(), trace.last.apply(design, next)?));
+            trace.schedule.0.push(next);
+        }
+        Ok(trace)
+    }
+
+    /// The state after the move at this position.
+    pub fn after(&self, frame: usize) -> &State {
+        self.frames.get(frame + 1).map_or(&self.last, |(state, _)| state)
+    }
+
+    /// Each with the state before its move.
+    pub fn reports(&self) -> impl Iterator<Item = (&State, &Report)> {
+        self.frames
+            .iter()
+            .flat_map(|(before, transition)| transition.reports.iter().map(move |report| (before, report)))
+    }
+
+    pub fn needs_race(&self) -> bool {
+        self.frames.iter().flat_map(|(_, it)| &it.effects.events).any(|event| matches!(event, Event::Overtakes(..)))
+    }
+}

@@ -1,0 +1,193 @@
+//! The verdicts at one isolation level. Each stage allows more than the one before, so a counterexample needs a race or an
+//! ignored error only if no simpler one was found.
+
+mod model;
+mod property;
+pub(crate) mod serial;
+
+pub(crate) use property::{Incident, Property, evaluate};
+
+use crate::answer::Verdict;
+use crate::error::Error;
+use crate::run::{Design, Trace};
+use crate::schedule::{Move, Schedule};
+use faultline_check::search::{End, Options, Progress, Search, Watch};
+use faultline_database::{Action, Engine};
+use model::Sessions;
+
+/// A state counts once more against the budget for each this many bytes in the encoding of the initial rows.
+const BYTES_PER_STATE: usize = 2_000;
+/// A search that is cut off may not have reached the end of any run, so it is followed by one random run for each this many states.
+const STATES_PER_SAMPLE: u32 = 200;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Stage {
+    Statements,
+    /// Sessions may also go on after MySQL's duplicate-key error, which leaves a lock.
+    IgnoredErrors,
+    Races,
+}
+
+#[derive(Clone)]
+pub(crate) enum Conclusion {
+    Violated(Schedule),
+    /// In every interleaving.
+    Holds,
+    HoldsWithoutRaces,
+    HoldsInGivenRun,
+    Unknown,
+}
+
+#[derive(Default)]
+pub(crate) struct Results {
+    /// One for each property.
+    pub conclusions: Vec<Conclusion>,
+    /// A run with each of [`Incident::INSTRUCTIVE`], if one was found.
+    pub examples: [Option<Schedule>; 3],
+    pub states: u64,
+    pub transitions: u64,
+    pub depth: u32,
+    /// Whether the caller has stopped the search.
+    pub is_stopped: bool,
+}
+
+impl Stage {
+    pub fn moves(self, design: &Design) -> Vec<Move> {
+        let kinds: &[fn(usize) -> Move] = match self {
+            Stage::Statements => &[Move::Statement, Move::DeadlockTimeout, Move::Disconnect],
+            Stage::IgnoredErrors => &[Move::Statement, Move::IgnoreError, Move::Disconnect],
+            Stage::Races => &[Move::Step, Move::DeadlockTimeout, Move::IgnoreError, Move::Disconnect],
+        };
+        kinds.iter().flat_map(|kind| (0..design.sessions.len()).map(kind)).collect()
+    }
+
+    fn concerns(self, design: &Design, property: Property) -> bool {
+        let inserts = design.commands().filter_map(|it| it.query()).any(|it| matches!(it.action, Action::Insert(..)));
+        self != Stage::IgnoredErrors
+            || (matches!(property, Property::NoDeadlock) && design.schema().engine == Engine::InnoDb && inserts)
+    }
+}
+
+impl Conclusion {
+    pub fn verdict(&self) -> Verdict {
+        match self {
+            Conclusion::Violated(_) => Verdict::Violated,
+            Conclusion::Holds => Verdict::Verified,
+            _ => Verdict::NoViolationFound,
+        }
+    }
+}
+
+impl Results {
+    pub fn of_search(
+        design: &Design,
+        properties: &[Property],
+        budget: u32,
+        watch: &mut Watch,
+    ) -> Result<Results, Error> {
+        let weight = 1 + design.database.encoding().bytes.len() / BYTES_PER_STATE;
+        let states_max = (budget / weight as u32).clamp(1, Options::STATES_MAX);
+        let mut results = Results { conclusions: vec![Conclusion::Unknown; properties.len()], ..Results::default() };
+
+        let mut is_cut_off = false;
+        for stage in [Stage::Statements, Stage::IgnoredErrors, Stage::Races] {
+            // A later stage has more states, so it would be cut off too.
+            is_cut_off = is_cut_off || results.search(design, properties, stage, states_max, watch)? == End::States;
+            if results.is_stopped {
+                break;
+            }
+            if is_cut_off {
+                results.sample(design, properties, stage, states_max / STATES_PER_SAMPLE)?;
+            }
+        }
+        Ok(results)
+    }
+
+    pub fn of_run(design: &Design, properties: &[Property], schedule: &Schedule) -> Result<Results, Error> {
+        let trace = Trace::of(design, schedule)?;
+        let mut results =
+            Results { conclusions: vec![Conclusion::HoldsInGivenRun; properties.len()], ..Results::default() };
+        results.check_run(design, properties, &trace)?;
+        Ok(results)
+    }
+
+    /// The positions of the properties that a stage still has to check.
+    fn open(&self, design: &Design, properties: &[Property], stage: Stage) -> Vec<usize> {
+        let is_open = |it: &usize| {
+            self.conclusions[*it].verdict() != Verdict::Violated && stage.concerns(design, properties[*it])
+        };
+        (0..properties.len()).filter(is_open).collect()
+    }
+
+    fn search(
+        &mut self,
+        design: &Design,
+        properties: &[Property],
+        stage: Stage,
+        states_max: u32,
+        watch: &mut Watch,
+    ) -> Result<End, Error> {
+        let open = self.open(design, properties, stage);
+        if open.is_empty() {
+            return Ok(End::Decided);
+        }
+
+        let properties: Vec<Property> = open.iter().map(|it| properties[*it]).collect();
+        let moves = stage.moves(design);
+        let model = Sessions::new(design, &properties, &moves);
+        let mut search = Search::new(&model, Options { states_max, ..Options::default() });
+        while !self.is_stopped && !model.is_decided() && search.advance() {
+            let progress = search.progress();
+            self.is_stopped = watch(Progress { distinct: self.states + progress.distinct, ..progress }).is_some();
+        }
+        if let Some(error) = model.refusal.get() {
+            return Err(error.clone());
+        }
+
+        let report = search.report();
+        self.states += report.distinct;
+        self.transitions += report.generated;
+        self.depth = self.depth.max(report.depth);
+
+        let mut schedules = report.findings.iter().map(|finding| {
+            finding
+                .outcome
+                .path()
+                .map(|path| Schedule(path.steps.iter().filter_map(|(_, node)| node.reached_by).collect()))
+        });
+        for (position, property) in open.into_iter().enumerate() {
+            let holds = report.end == End::Complete && model.has_held(position);
+            self.conclusions[property] = match (schedules.next().flatten(), stage) {
+                (Some(schedule), _) => Conclusion::Violated(schedule),
+                (None, Stage::Races) if holds => Conclusion::Holds,
+                (None, Stage::Races) => continue,
+                (None, _) if holds => Conclusion::HoldsWithoutRaces,
+                (None, _) => Conclusion::Unknown,
+            };
+        }
+        for (example, found) in self.examples.iter_mut().zip(schedules) {
+            *example = example.take().or(found);
+        }
+        Ok(report.end)
+    }
+
+    fn sample(&mut self, design: &Design, properties: &[Property], stage: Stage, runs: u32) -> Result<(), Error> {
+        let moves = stage.moves(design);
+        for seed in 0..runs {
+            if self.open(design, properties, stage).is_empty() {
+                break;
+            }
+            self.check_run(design, properties, &Trace::random(design, &moves, seed.into())?)?;
+        }
+        Ok(())
+    }
+
+    fn check_run(&mut self, design: &Design, properties: &[Property], trace: &Trace) -> Result<(), Error> {
+        for (conclusion, property) in self.conclusions.iter_mut().zip(properties) {
+            if conclusion.verdict() != Verdict::Violated && property.is_violated_by(design, trace)? {
+                *conclusion = Conclusion::Violated(trace.schedule.clone());
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,131 @@
+//! The sessions as a model for the general checker.
+
+use super::property::{Incident, Property};
+use crate::error::Error;
+use crate::run::{Design, State};
+use crate::schedule::Move;
+use faultline_check::model::{Model, Predicate, StateProperty};
+use faultline_check::property::PropertyKind;
+use std::sync::OnceLock;
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+
+/// The checker's properties are `properties`, followed by the absence of each of [`Incident::INSTRUCTIVE`].
+pub(super) struct Sessions<'a> {
+    design: &'a Design<'a>,
+    properties: &'a [Property<'a>],
+    moves: &'a [Move],
+    /// A bit for each property that some state violates. Evaluating one is costly, so it is not evaluated again.
+    violated: AtomicU32,
+    /// A bit for each property that could not be evaluated in some state.
+    undecided: AtomicU32,
+    /// The first statement that could not be modelled. It voids the search.
+    pub refusal: OnceLock<Error>,
+}
+
+#[derive(Clone)]
+pub(super) struct Node {
+    state: State,
+    /// The move that first reached it, and what happened in that move.
+    pub reached_by: Option<Move>,
+    incident: Option<Incident>,
+    fingerprint: u64,
+}
+
+impl PartialEq for Node {
+    fn eq(&self, other: &Node) -> bool {
+        self.fingerprint == other.fingerprint
+    }
+}
+
+impl Eq for Node {}
+
+impl<'a> Sessions<'a> {
+    pub fn new(design: &'a Design, properties: &'a [Property], moves: &'a [Move]) -> Sessions<'a> {
+        Sessions { design, properties, moves, violated: 0.into(), undecided: 0.into(), refusal: OnceLock::new() }
+    }
+
+    /// Whether searching on can change no verdict.
+    pub fn is_decided(&self) -> bool {
+        self.refusal.get().is_some() || self.violated.load(Relaxed).count_ones() as usize == self.properties.len()
+    }
+
+    /// Whether the property at this position has held in every state so far.
+    pub fn has_held(&self, property: usize) -> bool {
+        (self.violated.load(Relaxed) | self.undecided.load(Relaxed)) & (1 << property) == 0
+    }
+
+    fn node(&self, state: State, reached_by: Option<Move>, incident: Option<Incident>) -> Node {
+        let with_results = self.properties.iter().any(|it| matches!(it, Property::Serializable));
+        // A state that is also reachable without a deadlock must not hide one.
+        let fingerprint = state.fingerprint(with_results) ^ u64::from(incident == Some(Incident::Deadlock));
+        Node { state, reached_by, incident, fingerprint }
+    }
+
+    fn unless_refused<T>(&self, result: Result<T, Error>) -> Option<T> {
+        result.map_err(|error| self.refusal.set(error)).ok()
+    }
+
+    fn is_first_violation(&self, node: &Node, position: usize) -> bool {
+        let bit = 1 << position;
+        if self.violated.load(Relaxed) & bit != 0 {
+            return false;
+        }
+
+        let result =
+            self.properties[position].holds(self.design, &node.state, node.incident == Some(Incident::Deadlock));
+        let holds = self.unless_refused(result).flatten();
+        match holds {
+            Some(true) => return false,
+            Some(false) => self.violated.fetch_or(bit, Relaxed),
+            None => self.undecided.fetch_or(bit, Relaxed),
+        };
+        holds.is_some()
+    }
+}
+
+impl Model for Sessions<'_> {
+    type State = Node;
+    type Action = Move;
+
+    fn initial_states(&self) -> Vec<Node> {
+        vec![self.node(State::new(self.design), None, None)]
+    }
+
+    fn actions(&self, node: &Node, actions: &mut Vec<Move>) {
+        // A `BEGIN` commutes with every other session's moves, so one order of them is enough.
+        let only = node.state.independent_session(self.design);
+        let moves = self.moves.iter().filter(|it| only.is_none_or(|session| it.session() == session));
+        actions.extend(moves.filter(|it| node.state.allows(**it)));
+    }
+
+    fn next_state(&self, node: &Node, action: &Move) -> Option<Node> {
+        let mut state = node.state.clone();
+        let transition = self.unless_refused(state.apply(self.design, *action))?;
+        let incident = Incident::of(&transition, &state);
+        Some(self.node(state, Some(*action), incident))
+    }
+
+    fn properties(&self) -> Vec<StateProperty<Self>> {
+        let property = |bit: usize| StateProperty {
+            id: "",
+            kind: PropertyKind::Always,
+            title: "",
+            holds: Predicate::Mark(1 << bit),
+        };
+        (0..self.properties.len() + Incident::INSTRUCTIVE.len()).map(property).collect()
+    }
+
+    fn marks(&self, node: &Node) -> u32 {
+        let violations = (0..self.properties.len()).map(|position| self.is_first_violation(node, position));
+        let incidents = Incident::INSTRUCTIVE.map(|incident| node.incident == Some(incident));
+        violations.chain(incidents).zip(0..).map(|(is_found, bit)| u32::from(!is_found) << bit).sum()
+    }
+
+    fn fingerprint(&self, node: &Node) -> u64 {
+        node.fingerprint
+    }
+
+    fn action_name(&self, _: &Node, action: &Move) -> String {
+        action.to_string()
+    }
+}

@@ -1,0 +1,125 @@
+//! Serializability: whether the committed transactions, run one at a time in some order, give the same results and rows.
+
+use crate::run::{Design, Executed, Reply, State, Transaction, committed_rows, execute_alone, hash};
+use faultline_database::{Begin, Database, Datum, Encoding, Error, Isolation, Query, Statement, Wait};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The most transactions to run in search of one serial order.
+const ATTEMPTS_MAX: usize = 5_000;
+
+/// The first difference between a serial order and the run.
+pub(crate) enum Difference {
+    /// With the statement's result in the serial order.
+    Result(Arc<Executed>, Result<Reply, Error>),
+    /// With the table's final rows in the serial order.
+    Table(usize, Vec<Vec<Datum>>),
+}
+
+struct Orders<'s> {
+    run: &'s State,
+    is_used: Vec<bool>,
+    dead_ends: BTreeSet<u64>,
+    attempts_left: usize,
+}
+
+/// `None` if there are too many orders to try.
+pub(crate) fn is_serializable(design: &Design, run: &State) -> Option<bool> {
+    if difference(design, run, &run.committed).is_none() {
+        return Some(true);
+    }
+    let is_used = vec![false; run.committed.len()];
+    Orders { run, is_used, dead_ends: BTreeSet::new(), attempts_left: ATTEMPTS_MAX }.can_extend(&design.database)
+}
+
+pub(crate) fn difference(design: &Design, run: &State, order: &[Transaction]) -> Option<Difference> {
+    let mut database = design.database.clone();
+    order.iter().find_map(|transaction| replay(&mut database, transaction)).or_else(|| compare_tables(&database, run))
+}
+
+impl Orders<'_> {
+    fn can_extend(&mut self, database: &Database) -> Option<bool> {
+        let unused: Vec<usize> = (0..self.is_used.len()).filter(|it| !self.is_used[*it]).collect();
+        if unused.is_empty() {
+            return Some(compare_tables(database, self.run).is_none());
+        }
+
+        let mut prefix = database.encoding().bytes;
+        prefix.extend(self.is_used.iter().copied().map(u8::from));
+        if !self.dead_ends.insert(hash(&prefix)) {
+            return Some(false);
+        }
+
+        for next in unused {
+            self.attempts_left = self.attempts_left.checked_sub(1)?;
+            let mut after = database.clone();
+            self.is_used[next] = true;
+            if replay(&mut after, &self.run.committed[next]).is_none() && self.can_extend(&after)? {
+                return Some(true);
+            }
+            self.is_used[next] = false;
+        }
+        Some(false)
+    }
+}
+
+fn replay(database: &mut Database, transaction: &Transaction) -> Option<Difference> {
+    // Alone, a transaction has the same results at every level, and this one takes the fewest locks.
+    let begin = Begin { isolation: Some(Isolation::ReadCommitted), ..Begin::default() };
+    let last = transaction.last()?;
+    let control = |database: &mut Database, statement| {
+        execute_alone(database, statement).err().map(|error| Difference::Result(last.clone(), Err(error)))
+    };
+
+    control(database, Statement::Begin(begin))
+        .or_else(|| transaction.iter().find_map(|executed| repeat(database, executed)))
+        .or_else(|| control(database, Statement::Commit))
+}
+
+fn repeat(database: &mut Database, executed: &Arc<Executed>) -> Option<Difference> {
+    let seen = &executed.reply;
+    if let Statement::Query(query) = &executed.statement {
+        if query.locking().is_some_and(|it| it.wait == Wait::SkipLocked) {
+            return repeat_skipping(database, executed, query);
+        }
+        // Sequences are not transactional, so no order is expected to explain their values.
+        if let Some(key) = seen.generated {
+            database.set_next_key(query.table, key);
+        }
+    }
+
+    let result = execute_alone(database, executed.statement.clone());
+    let is_same = result.as_ref().is_ok_and(|reply| reply.count == seen.count && same_rows(&reply.rows, &seen.rows));
+    (!is_same).then(|| Difference::Result(executed.clone(), result))
+}
+
+/// `SKIP LOCKED` asks for any subset of the matching rows.
+fn repeat_skipping(database: &mut Database, executed: &Arc<Executed>, query: &Query) -> Option<Difference> {
+    let unlimited = Query { limit: None, offset: 0, ..query.clone() };
+    let result = execute_alone(database, Statement::Query(Arc::new(unlimited)));
+    let is_summary = query.projection.as_ref().is_some_and(|it| it.is_summary());
+    let is_subset = result.as_ref().is_ok_and(|all| executed.reply.rows.iter().all(|row| all.rows.contains(row)));
+    (!is_summary && !is_subset).then(|| Difference::Result(executed.clone(), result))
+}
+
+fn compare_tables(serial: &Database, run: &State) -> Option<Difference> {
+    (0..serial.schema().tables.len()).find_map(|table| {
+        let rows = committed_rows(serial, table);
+        (!same_rows(&rows, &committed_rows(&run.database, table))).then_some(Difference::Table(table, rows))
+    })
+}
+
+/// In any order, and exactly: a collation would take 'a' for 'A'.
+pub(crate) fn same_rows(ours: &[Vec<Datum>], theirs: &[Vec<Datum>]) -> bool {
+    let encoded = |row: &Vec<Datum>| {
+        let mut out = Encoding::default();
+        row.iter().for_each(|value| out.add(value));
+        out.bytes
+    };
+    let sorted = |rows: &[Vec<Datum>]| {
+        let mut rows: Vec<_> = rows.iter().map(encoded).collect();
+        rows.sort_unstable();
+        rows
+    };
+    sorted(ours) == sorted(theirs)
+}
