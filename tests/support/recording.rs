@@ -46,8 +46,32 @@ impl Step {
     }
 }
 
-/// The result of a query. Rows are sorted unless the query orders them.
-pub fn describe_rows(sql: &str, rows: impl Iterator<Item = String>) -> String {
+/// A row of `data_locks`.
+pub fn describe_lock(session: char, [table, index, mode, data]: [&str; 4], is_waiting: bool) -> String {
+    let values: Vec<&str> = data.split(", ").map(describe_lock_value).collect();
+    let status = if is_waiting { " waiting" } else { "" };
+    format!("{session} {table}.{index} {mode} ({}){status}", values.join(", "))
+}
+
+fn describe_lock_value(value: &str) -> &str {
+    match value {
+        "supremum pseudo-record" => "supremum",
+        // A hidden row ID has six bytes, and comes from a counter that all tables share.
+        _ if value.strip_prefix("0x").is_some_and(|digits| digits.len() == 12) => "#",
+        _ => value,
+    }
+}
+
+pub fn describe_success(sql: &str, rows: impl Iterator<Item = String>, count: &str) -> String {
+    match sql.split(' ').next().unwrap_or_default() {
+        verb if verb == "SELECT" || sql.contains(" RETURNING ") => describe_rows(sql, rows),
+        "INSERT" | "REPLACE" | "UPDATE" | "DELETE" => format!("count {count}"),
+        _ => "ok".to_owned(),
+    }
+}
+
+/// They are sorted unless the query orders them.
+fn describe_rows(sql: &str, rows: impl Iterator<Item = String>) -> String {
     let mut rows: Vec<String> = rows.map(|row| format!("({row})")).collect();
     if !sql.contains("ORDER BY") {
         rows.sort();

@@ -1,6 +1,6 @@
 //! Runs a schedule on a real server, and notes its results, waits and locks.
 
-use crate::recording::{Engine, Recording, Step, describe_rows};
+use crate::recording::{Engine, Recording, Step, describe_lock, describe_success};
 use crate::slow::database::client::{POLL, Response, SUCCESS, Server, Session, wait_for};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -122,9 +122,7 @@ impl<'a> Recorder<'a> {
         let describe = |[transaction, _, table, index, mode, status, data]: [&str; 7]| {
             let [_, id, ..] = tables.iter().find(|[own, ..]| *own == transaction).expect("an intention lock");
             let (name, _) = self.sessions.iter().find(|(_, session)| session.id == *id).expect("a session's lock");
-            let values: Vec<&str> = data.split(", ").map(describe_lock_value).collect();
-            let waiting = if status == "WAITING" { " waiting" } else { "" };
-            format!("{name} {table}.{index} {mode} ({}){waiting}", values.join(", "))
+            describe_lock(*name, [table, index, mode, data], status == "WAITING")
         };
         records.into_iter().map(describe).collect()
     }
@@ -150,24 +148,13 @@ fn has_cycle(mut waits: BTreeMap<String, Vec<String>>) -> bool {
     !waits.is_empty()
 }
 
-fn describe_lock_value(value: &str) -> &str {
-    match value {
-        "supremum pseudo-record" => "supremum",
-        // A hidden row ID has six bytes, and comes from a counter that all tables share.
-        _ if value.strip_prefix("0x").is_some_and(|digits| digits.len() == 12) => "#",
-        _ => value,
-    }
-}
-
 fn describe(sql: &str, Response { lines, code }: &Response) -> String {
-    let rows = |lines: &[String]| describe_rows(sql, lines.iter().map(|line| line.replace('|', ", ")));
-    let tag = lines.last().map_or("", String::as_str);
-    match sql.split(' ').next().unwrap_or_default() {
-        _ if code != SUCCESS => format!("error {code}"),
-        "SELECT" => rows(lines),
-        _ if sql.contains(" RETURNING ") => rows(&lines[..lines.len() - 1]),
-        "INSERT" | "REPLACE" | "UPDATE" | "DELETE" => format!("count {}", tag.rsplit(' ').next().unwrap_or_default()),
-        "COMMIT" if tag == "ROLLBACK" => "rolled back".to_owned(),
-        _ => "ok".to_owned(),
+    if code != SUCCESS {
+        return format!("error {code}");
     }
+    let (rows, tag) = match lines.split_last() {
+        Some((tag, rows)) if !sql.starts_with("SELECT") => (rows, tag.as_str()),
+        _ => (&lines[..], ""),
+    };
+    describe_success(sql, rows.iter().map(|row| row.replace('|', ", ")), tag.rsplit(' ').next().unwrap_or_default())
 }
