@@ -19,6 +19,8 @@ pub enum Error {
     MissingParent(usize),
     /// A parent row still has children.
     Referenced(usize),
+    /// The same, under `RESTRICT` in PostgreSQL.
+    Restricted(usize),
     /// In MySQL, a cascade has met a duplicate key.
     CascadeDuplicate,
     /// In MySQL, cascades are nested more than 15 deep.
@@ -65,6 +67,7 @@ impl Error {
             Error::LockNotAvailable => ["55P03", "3572"],
             Error::MissingParent(_) => ["23503", "1452"],
             Error::Referenced(_) => ["23503", "1451"],
+            Error::Restricted(_) => ["23001"; 2],
             Error::CascadeDuplicate => ["1761"; 2],
             Error::CascadeTooDeep => ["3008"; 2],
             Error::NotNull(_) => ["23502", "1048"],
@@ -90,7 +93,7 @@ impl Error {
             Error::Serialization(_) => Text::new("serialization failure", "串行化失败"),
             Error::LockNotAvailable => Text::new("lock not available", "无法立即获得锁"),
             Error::MissingParent(_) => Text::new("foreign key violation: no parent row", "违反外键约束：父行不存在"),
-            Error::Referenced(_) => {
+            Error::Referenced(_) | Error::Restricted(_) => {
                 Text::new("foreign key violation: the row is still referenced", "违反外键约束：该行仍被引用")
             }
             Error::CascadeDuplicate => Text::new("duplicate key in a cascade", "级联更新导致唯一键冲突"),

@@ -35,6 +35,7 @@ pub(crate) struct Task<'a> {
 }
 
 /// How far a call may take its statement.
+#[derive(Clone)]
 pub(crate) struct Pace {
     pub is_stepped: bool,
     has_stepped: Cell<bool>,

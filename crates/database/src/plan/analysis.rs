@@ -81,6 +81,20 @@ fn intersection(ours: Vec<Region>, theirs: Vec<Region>) -> Vec<Region> {
     all
 }
 
+/// The column, if a condition only lists values for one. For any other `OR`, PostgreSQL reads in the order of the heap.
+fn listed_column(condition: &Expression) -> Option<&Column> {
+    let Expression::Call(function, parts) = condition else { return None };
+    match (function, &parts[..]) {
+        (Function::Or, [first, rest @ ..]) => {
+            listed_column(first).filter(|column| rest.iter().all(|part| listed_column(part) == Some(column)))
+        }
+        (Function::Compare(Operator::Equal), [Expression::Column(column), _] | [_, Expression::Column(column)]) => {
+            Some(column)
+        }
+        _ => None,
+    }
+}
+
 fn range(region: Region) -> (Range, bool) {
     let mut range = Range::default();
     let mut is_possible = true;
@@ -137,6 +151,12 @@ impl Analysis<'_> {
         let Expression::Call(function, arguments) = condition else { return self.everything() };
 
         let regions = match (function, &arguments[..]) {
+            (Function::And, _) if is_negated && self.engine == Engine::Postgres => None,
+            (Function::Or, _)
+                if !is_negated && self.engine == Engine::Postgres && listed_column(condition).is_none() =>
+            {
+                None
+            }
             (Function::And | Function::Or, parts) => Some(self.combine(
                 parts,
                 (*function == Function::And) != is_negated,

@@ -196,9 +196,9 @@ impl Plan {
                 continue;
             }
 
-            // The model's entries have null first, also in PostgreSQL.
+            let has_null_last = schema.engine == Engine::Postgres && table.is_typed();
             let is_nullable = table.definition(column).map_or(matches!(column, Column::Named(_)), |it| it.is_nullable);
-            let misplaces_nulls = is_nullable && order.nulls_first == order.is_descending;
+            let misplaces_nulls = is_nullable && (order.nulls_first == order.is_descending) != has_null_last;
             if remaining.next() != Some(column)
                 || *direction.get_or_insert(order.is_descending) != order.is_descending
                 || misplaces_nulls

@@ -21,6 +21,8 @@ pub(super) struct Tuple {
     pub xmin: Option<Stamp>,
     /// The transaction that has updated or deleted it.
     pub xmax: Option<Stamp>,
+    /// Whether that write conflicts with `FOR KEY SHARE`: a delete, a change of a key, or any update after `FOR UPDATE`.
+    pub is_key_updated: bool,
     /// The version that the update wrote.
     pub next: Option<usize>,
     /// Versions that differ in no indexed column share their index entries: a HOT chain. Chains are numbered in order.
@@ -31,7 +33,7 @@ pub(super) struct Tuple {
 }
 
 encode_fields!(Heap { tuples });
-encode_fields!(Tuple { table, row, xmin, xmax, next, chain, indexed, lockers });
+encode_fields!(Tuple { table, row, xmin, xmax, is_key_updated, next, chain, indexed, lockers });
 
 impl Tuple {
     pub fn is_visible(&self, reader: Session, snapshot: u32) -> bool {
@@ -49,16 +51,40 @@ impl Tuple {
         self.indexed > index
     }
 
+    pub fn is_created_by(&self, session: Session) -> bool {
+        self.xmin.is_some_and(|stamp| stamp.is_of(session))
+    }
+
+    /// Whether a committed write rules out a lock in this mode.
+    pub fn is_superseded_for(&self, mode: Mode) -> bool {
+        matches!(self.xmax, Some(Stamp::Committed(_))) && self.write_mode().conflicts_with(mode)
+    }
+
+    /// Another open transaction that has created, updated or deleted it.
+    pub fn other_writer(&self, session: Session) -> Option<Session> {
+        [self.xmin, self.xmax].into_iter().flatten().filter_map(Stamp::session).find(|writer| *writer != session)
+    }
+
+    /// The other open transactions whose locks conflict with this mode.
+    pub fn rivals(&self, session: Session, mode: Mode) -> impl Iterator<Item = Session> {
+        self.holders()
+            .filter(move |(holder, held)| *holder != session && held.conflicts_with(mode))
+            .map(|(holder, _)| holder)
+    }
+
+    /// The strongest lock that a session has on it.
+    pub fn mode_of(&self, session: Session) -> Option<Mode> {
+        self.holders().filter(|(holder, _)| *holder == session).map(|(_, mode)| mode).max()
+    }
+
     /// The open transactions that have locked or changed it.
-    pub fn holders(&self) -> impl Iterator<Item = (Session, Mode)> {
-        let writer = self.xmax.map(|stamp| (stamp, Mode::Exclusive));
+    fn holders(&self) -> impl Iterator<Item = (Session, Mode)> {
+        let writer = self.xmax.map(|stamp| (stamp, self.write_mode()));
         self.lockers.iter().copied().chain(writer).filter_map(|(stamp, mode)| Some((stamp.session()?, mode)))
     }
 
-    /// The strongest lock that a session has on it. An uncommitted insert counts as one.
-    pub fn mode_of(&self, session: Session) -> Option<Mode> {
-        let created = self.xmin.filter(|stamp| stamp.is_of(session)).map(|_| Mode::Exclusive);
-        self.holders().filter(|(holder, _)| *holder == session).map(|(_, mode)| mode).chain(created).max()
+    fn write_mode(&self) -> Mode {
+        if self.is_key_updated { Mode::Exclusive } else { Mode::NoKeyExclusive }
     }
 
     fn stamps(&mut self) -> impl Iterator<Item = &mut Stamp> {
@@ -90,7 +116,17 @@ impl Heap {
         let xmin = Some(xmin);
         let chain = position as u32;
         let lockers = Vec::new();
-        self.tuples.push(Tuple { table, row, xmin, xmax: None, next: None, chain, indexed: 0, lockers });
+        self.tuples.push(Tuple {
+            table,
+            row,
+            xmin,
+            xmax: None,
+            is_key_updated: false,
+            next: None,
+            chain,
+            indexed: 0,
+            lockers,
+        });
         position
     }
 
@@ -117,6 +153,7 @@ impl Heap {
             tuple.xmin.take_if(|stamp| is_undone(stamp));
             if tuple.xmax.take_if(|stamp| is_undone(stamp)).is_some() {
                 tuple.next = None;
+                tuple.is_key_updated = false;
             }
             tuple.lockers.retain(|(stamp, _)| !is_undone(stamp));
         }
@@ -140,7 +177,10 @@ impl Heap {
         // A later version has a later position. For a removed tuple, this is the next version that stays.
         let mut moved = vec![None; is_kept.len()];
         let mut count = is_kept.iter().filter(|is_kept| **is_kept).count();
-        for (position, tuple) in self.tuples.iter_mut().enumerate().rev() {
+        for position in (0..self.tuples.len()).rev() {
+            let skips_key_update = self[position].next.is_some_and(|next| !is_kept[next] && self[next].is_key_updated);
+            let tuple = &mut self[position];
+            tuple.is_key_updated |= skips_key_update;
             tuple.next = tuple.next.and_then(|next| moved[next]);
             count -= usize::from(is_kept[position]);
             moved[position] = if is_kept[position] { Some(count) } else { tuple.next };

@@ -12,6 +12,9 @@ pub(super) struct Locks {
     tuple_locks: Vec<TupleLock>,
     /// In the order in which they started to wait.
     waiters: Vec<Waiter>,
+    /// Each waiter with the holders of `FOR KEY SHARE` that it has found. It waits for them even once
+    /// an update of the row has committed.
+    sharers: Vec<(Session, Session)>,
 }
 
 #[derive(Clone)]
@@ -39,7 +42,7 @@ enum Awaited {
     Nothing,
 }
 
-encode_fields!(Locks { tuple_locks, waiters });
+encode_fields!(Locks { tuple_locks, waiters, sharers });
 encode_fields!(TupleLock { session, tuple, mode, is_granted });
 encode_fields!(Waiter { session, tuple, mode, on });
 
@@ -66,10 +69,21 @@ impl Locks {
         Stop::Wait
     }
 
+    pub fn await_sharer(&mut self, session: Session, sharer: Session) {
+        if let Err(position) = self.sharers.binary_search(&(session, sharer)) {
+            self.sharers.insert(position, (session, sharer));
+        }
+    }
+
+    pub fn awaits_sharer(&self, session: Session, sharer: Session) -> bool {
+        self.sharers.contains(&(session, sharer))
+    }
+
     /// Ends the session's wait, and releases its tuple lock.
     pub fn cancel(&mut self, session: Session) {
         self.tuple_locks.retain(|lock| lock.session != session);
-        self.waiters.retain(|waiter| waiter.session != session);
+        self.sharers.retain(|(waiter, _)| *waiter != session);
+        self.end_wait(session);
     }
 
     /// Wakes the sessions that wait for this one's transaction.
@@ -79,9 +93,12 @@ impl Locks {
         }
     }
 
-    pub fn next_woken(&mut self) -> Option<Session> {
-        let position = self.waiters.iter().position(|waiter| self.blockers(waiter.session).is_empty())?;
-        Some(self.waiters.remove(position).session)
+    pub fn woken(&self) -> Vec<Session> {
+        self.waiters.iter().map(|waiter| waiter.session).filter(|session| self.blockers(*session).is_empty()).collect()
+    }
+
+    pub fn end_wait(&mut self, session: Session) {
+        self.waiters.retain(|waiter| waiter.session != session);
     }
 
     pub fn blockers(&self, session: Session) -> Vec<Session> {

@@ -3,20 +3,26 @@
 mod heap;
 mod locks;
 mod query;
+mod row_lock;
+mod scan;
 mod serializable;
+mod triggers;
+mod write;
 
 use crate::database::{Change, Session};
 use crate::error::Error;
 use crate::overview::{IndexOverview, Lock, LockKind, RecordOverview};
+use crate::query::Action;
 use crate::schema::{Isolation, PRIMARY, Schema, sorted};
 use crate::statement::Mode;
-use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage};
+use crate::storage::{BySession, Outcome, Pace, Progress, Stamp, Storage, Task};
 use crate::value::{Datum, Row};
 use heap::{Heap, Tuple};
 use locks::Locks;
 use query::Cursor;
 use serializable::Dependencies;
 use std::sync::Arc;
+use triggers::Triggers;
 
 #[derive(Clone)]
 pub(crate) struct Postgres {
@@ -33,17 +39,20 @@ pub(crate) struct Postgres {
 #[derive(Clone)]
 struct Transaction {
     isolation: Isolation,
+    is_autocommit: bool,
+    is_read_only: bool,
     /// Taken by the first statement. At read committed, a statement finds its rows at once and keeps none.
     snapshot: Option<u32>,
     /// The transaction ID, which the first write or lock assigns.
     xid: Option<u32>,
     savepoints: usize,
-    /// The query that waits.
+    /// The query that has stopped.
     cursor: Option<Cursor>,
+    triggers: Triggers,
 }
 
 encode_fields!(Postgres { heap, transactions, locks, dependencies, commits, next_xid; schema });
-encode_fields!(Transaction { isolation, snapshot, xid, savepoints, cursor });
+encode_fields!(Transaction { isolation, is_autocommit, is_read_only, snapshot, xid, savepoints, cursor, triggers });
 
 impl Postgres {
     pub fn new(schema: Arc<Schema>, rows: &[Vec<Row>]) -> Postgres {
@@ -68,14 +77,11 @@ impl Postgres {
         self.transactions[session].snapshot.unwrap_or(self.commits)
     }
 
-    fn take_snapshot(&mut self, session: Session) {
-        let oldest_xid = self.transactions.iter().filter_map(|(_, other)| other.xid).min().unwrap_or(self.next_xid);
-        let transaction = &mut self.transactions[session];
-        if transaction.isolation >= Isolation::RepeatableRead && transaction.snapshot.is_none() {
-            transaction.snapshot = Some(self.commits);
-            if transaction.isolation == Isolation::Serializable {
-                self.dependencies.begin(session, self.commits, oldest_xid);
-            }
+    fn open(&mut self, &Task { session, query, .. }: &Task) -> Result<Cursor, Error> {
+        self.take_snapshot(session);
+        match query.action {
+            Action::Insert(..) => Ok(Cursor::default()),
+            _ => self.scan(session, query, self.snapshot(session)).map(Cursor::over),
         }
     }
 
@@ -104,21 +110,55 @@ fn renumber(numbers: Vec<&mut u32>) {
 }
 
 impl Storage for Postgres {
-    fn begin(&mut self, session: Session, isolation: Isolation, _is_autocommit: bool, _is_read_only: bool) {
-        self.transactions
-            .insert(session, Transaction { isolation, snapshot: None, xid: None, savepoints: 0, cursor: None });
+    fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool, is_read_only: bool) {
+        let transaction = Transaction {
+            isolation,
+            is_autocommit,
+            is_read_only,
+            snapshot: None,
+            xid: None,
+            savepoints: 0,
+            cursor: None,
+            triggers: Triggers::default(),
+        };
+        self.transactions.insert(session, transaction);
     }
 
-    fn run(&mut self, &crate::storage::Task { session, query, .. }: &crate::storage::Task) -> Progress<Outcome> {
+    fn take_snapshot(&mut self, session: Session) {
+        let oldest_xid = self.transactions.iter().filter_map(|(_, other)| other.xid).min().unwrap_or(self.next_xid);
+        let transaction = &mut self.transactions[session];
+        if transaction.isolation >= Isolation::RepeatableRead && transaction.snapshot.is_none() {
+            transaction.snapshot = Some(self.commits);
+            if transaction.isolation == Isolation::Serializable {
+                self.dependencies.begin(session, self.commits, oldest_xid, transaction.is_read_only);
+            }
+        }
+    }
+
+    fn run(&mut self, task: &Task) -> Progress<Outcome> {
+        let Task { session, query, .. } = *task;
+        // The call's one step: the snapshot, or whatever the query has stopped before.
+        task.pace.step()?;
         let mut cursor = match self.transactions[session].cursor.take() {
             Some(cursor) => cursor,
-            None => self.open(session, query)?,
+            None => self.open(task)?,
         };
-        let progress = self.advance(session, query, &mut cursor);
-        if matches!(progress, Err(Stop::Wait)) {
+
+        let is_committing = self.transactions[session].is_autocommit;
+        let progress =
+            self.advance(task, &mut cursor).and_then(|()| self.fire_triggers(session, &task.pace, is_committing));
+        if let Err(stop) = progress {
             self.transactions[session].cursor = Some(cursor);
+            return Err(stop);
         }
-        progress
+
+        let returned = cursor.results.iter().filter(|_| query.is_select() || query.projection.is_some());
+        Ok(Outcome { rows: returned.map(|tuple| self.heap[*tuple].row.clone()).collect(), count: cursor.results.len() })
+    }
+
+    fn check_deferred(&mut self, session: Session, pace: &Pace) -> Progress<()> {
+        pace.step()?;
+        self.fire_triggers(session, pace, true)
     }
 
     fn commit(&mut self, session: Session, changes: &mut Vec<Change>) -> Result<(), Error> {
@@ -150,20 +190,17 @@ impl Storage for Postgres {
         transaction.savepoints = kept;
         transaction.cursor = None;
         self.heap.undo(session, kept);
+        transaction.triggers.undo(&self.heap);
         self.locks.cancel(session);
         self.locks.wake(session);
     }
 
     fn woken(&self) -> Vec<Session> {
-        self.locks.clone().next_woken().into_iter().collect()
+        self.locks.woken()
     }
 
-    fn take_woken(&mut self, _session: Session) {
-        self.locks.next_woken();
-    }
-
-    fn take_snapshot(&mut self, session: Session) {
-        Postgres::take_snapshot(self, session);
+    fn take_woken(&mut self, session: Session) {
+        self.locks.end_wait(session);
     }
 
     fn blockers(&self, session: Session) -> Vec<Session> {
@@ -180,9 +217,10 @@ impl Storage for Postgres {
         let snapshots = self.transactions.iter().filter_map(|(_, it)| it.snapshot).chain(self.dependencies.snapshots());
         let horizon = snapshots.min().unwrap_or(self.commits);
         let mut references: Vec<&mut usize> = self.locks.tuples().collect();
-        for Transaction { snapshot, cursor, .. } in self.transactions.values_mut() {
+        for Transaction { snapshot, cursor, triggers, .. } in self.transactions.values_mut() {
             *snapshot = snapshot.map(|snapshot| snapshot - horizon);
             references.extend(cursor.iter_mut().flat_map(Cursor::tuples));
+            references.extend(triggers.tuples());
         }
         self.dependencies.rebase(horizon);
         references.extend(self.dependencies.tuples());
@@ -197,7 +235,8 @@ impl Storage for Postgres {
 
     fn overview(&self, table: usize) -> Vec<IndexOverview> {
         let versions = sorted(self.heap.of(table).map(|(position, tuple)| (&tuple.row.key, position)));
-        let records = versions.chunk_by(|one, other| one.0 == other.0).map(|versions| self.record(versions)).collect();
+        let records =
+            versions.chunk_by(|one, other| one.0 == other.0).map(|versions| self.record(table, versions)).collect();
         vec![IndexOverview { table, index: PRIMARY, records, end: Vec::new() }]
     }
 
@@ -208,23 +247,28 @@ impl Storage for Postgres {
 
 impl Postgres {
     /// The versions of one key, by their positions in the heap.
-    fn record(&self, versions: &[(&Datum, usize)]) -> RecordOverview {
+    fn record(&self, table: usize, versions: &[(&Datum, usize)]) -> RecordOverview {
         let tuples = || versions.iter().map(|(_, position)| &self.heap[*position]);
         let value =
             |is_wanted: &dyn Fn(&Tuple) -> bool| tuples().rfind(|it| is_wanted(it)).map(|it| it.row.value.clone());
         let seen = |(session, _)| (session, value(&|tuple| tuple.is_visible(session, self.snapshot(session))));
         let mut locks = Vec::new();
-        for (session, transaction) in self.transactions.iter() {
+        for (session, _) in self.transactions.iter() {
             let lock =
                 |mode, is_waiting| Lock { session, mode, kind: LockKind::Record, is_waiting, is_implicit: false };
-            let held = tuples().filter(|tuple| tuple.is_indexed(PRIMARY)).filter_map(|tuple| tuple.mode_of(session));
-            locks.extend(held.max().map(|mode| lock(mode, false)));
-            let wanted = self.locks.wanted(session).filter(|_| transaction.cursor.is_some());
+            let indexed = || tuples().filter(|tuple| tuple.is_indexed(PRIMARY));
+            // An uncommitted insert blocks like a lock. An update's lock is on the old version.
+            let inserted = indexed().any(|tuple| tuple.is_created_by(session)).then_some(Mode::Exclusive);
+            let held = indexed().filter_map(|tuple| tuple.mode_of(session)).max();
+            let is_update = indexed().any(|it| !it.is_created_by(session) && it.mode_of(session).is_some());
+            locks.extend(held.max(inserted.filter(|_| !is_update)).map(|mode| lock(mode, false)));
+
+            let wanted = self.locks.wanted(session);
             let wanted = wanted.filter(|(tuple, _)| versions.iter().any(|(_, position)| position == tuple));
             locks.extend(wanted.map(|(_, mode): (usize, Mode)| lock(mode, true)));
         }
         RecordOverview {
-            entry: vec![versions[0].0.clone()],
+            entry: self.schema.tables[table].entry(PRIMARY, &self.heap[versions[0].1].row).to_vec(),
             is_deleted: tuples().all(|tuple| tuple.xmax.is_some()),
             committed: value(&|tuple| tuple.is_committed_by(self.commits)),
             seen: self.transactions.iter().map(seen).collect(),

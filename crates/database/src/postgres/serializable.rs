@@ -5,8 +5,7 @@
 
 use crate::database::Session;
 use crate::encoding::{Encode, Encoding};
-use crate::error::Cause;
-use crate::error::Error;
+use crate::error::{Cause, Error};
 use crate::storage::Stamp;
 
 /// `max_pred_locks_per_page`: more locks on tuples become one on their page.
@@ -31,8 +30,10 @@ struct Transaction {
     locks: Vec<Target>,
     /// The writers whose writes it has missed.
     missed: Vec<usize>,
-    /// Whether one of those committed before it did.
-    has_missed_commit: bool,
+    /// The earliest commit of one of those, if it came before its own.
+    missed_commit: Option<u32>,
+    /// Whether it was declared `READ ONLY`.
+    is_read_only: bool,
     has_written: bool,
     /// It fails at its next read, write or commit.
     is_doomed: bool,
@@ -55,7 +56,8 @@ encode_fields!(Transaction {
     finished_before,
     locks,
     missed,
-    has_missed_commit,
+    missed_commit,
+    is_read_only,
     has_written,
     is_doomed
 });
@@ -67,7 +69,8 @@ impl Transaction {
 
     /// Whether it can be the start of a dangerous structure whose last writer has this commit.
     fn can_precede(&self, commit: u32) -> bool {
-        self.commit().is_none_or(|own| commit <= own && (self.has_written || commit <= self.snapshot))
+        let may_write = self.has_written || (self.commit().is_none() && !self.is_read_only);
+        self.commit().is_none_or(|own| commit <= own) && (may_write || commit <= self.snapshot)
     }
 
     fn overlaps(&self, xmin: u32) -> bool {
@@ -76,7 +79,7 @@ impl Transaction {
 }
 
 impl Dependencies {
-    pub fn begin(&mut self, session: Session, snapshot: u32, xmin: u32) {
+    pub fn begin(&mut self, session: Session, snapshot: u32, xmin: u32, is_read_only: bool) {
         self.transactions.push(Transaction {
             status: Stamp::Open(session, 0),
             snapshot,
@@ -84,7 +87,8 @@ impl Dependencies {
             finished_before: None,
             locks: Vec::new(),
             missed: Vec::new(),
-            has_missed_commit: false,
+            missed_commit: None,
+            is_read_only,
             has_written: false,
             is_doomed: false,
         });
@@ -174,7 +178,7 @@ impl Dependencies {
         let from = &self.transactions[reader];
         let to = &self.transactions[writer];
         let mut later_commits = to.missed.iter().filter_map(|last| self.transactions[*last].commit());
-        let writer_is_pivot = to.has_missed_commit
+        let writer_is_pivot = to.missed_commit.is_some_and(|commit| !from.is_read_only || commit <= from.snapshot)
             || later_commits.any(|commit| from.can_precede(commit) && to.commit().is_none_or(|own| commit <= own));
         let reader_is_pivot = to
             .commit()
@@ -188,19 +192,19 @@ impl Dependencies {
         let is_open = |it: &Transaction| it.commit().is_none() && !it.is_doomed;
         let pivots: Vec<usize> = self.readers(own).filter(|(_, it)| is_open(it)).map(|(pivot, _)| pivot).collect();
         for pivot in pivots {
-            let is_doomed = self.readers(pivot).any(|(_, first)| is_open(first));
+            let is_doomed = self.readers(pivot).any(|(_, first)| is_open(first) && !first.is_read_only);
             self.transactions[pivot].is_doomed = is_doomed;
         }
-        let is_committed: Vec<bool> = self.transactions.iter().map(|it| it.commit().is_some()).collect();
+        let commits: Vec<Option<u32>> = self.transactions.iter().map(Transaction::commit).collect();
         for committed in self.transactions.iter_mut().filter(|it| it.commit().is_some()) {
             committed.missed.retain(|writer| *writer != own);
         }
         let transaction = &mut self.transactions[own];
         transaction.status = Stamp::Committed(number);
         transaction.finished_before = Some(next_xid);
-        transaction.has_missed_commit =
-            transaction.has_written && transaction.missed.iter().any(|it| is_committed[*it]);
-        transaction.missed.retain(|writer| !is_committed[*writer]);
+        transaction.missed_commit =
+            transaction.missed.iter().filter_map(|writer| commits[*writer]).min().filter(|_| transaction.has_written);
+        transaction.missed.retain(|writer| commits[*writer].is_none());
         Ok(())
     }
 
@@ -234,6 +238,7 @@ impl Dependencies {
     pub fn rebase(&mut self, horizon: u32) {
         for transaction in &mut self.transactions {
             transaction.snapshot -= horizon;
+            transaction.missed_commit = transaction.missed_commit.map(|commit| commit.saturating_sub(horizon));
             transaction.status.rebase(horizon);
         }
     }
