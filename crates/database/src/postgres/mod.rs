@@ -39,6 +39,7 @@ pub(crate) struct Postgres {
 #[derive(Clone)]
 struct Transaction {
     isolation: Isolation,
+    /// Cleared once only the commit is left.
     is_autocommit: bool,
     is_read_only: bool,
     /// Taken by the first statement. At read committed, a statement finds its rows at once and keeps none.
@@ -83,6 +84,17 @@ impl Postgres {
             Action::Insert(..) => Ok(Cursor::default()),
             _ => self.scan(session, query, self.snapshot(session)).map(Cursor::over),
         }
+    }
+
+    fn end_statement(&mut self, session: Session, pace: &Pace) -> Progress<()> {
+        self.fire_triggers(session, pace, self.transactions[session].is_autocommit)?;
+
+        // Other sessions can meet its locks before it commits.
+        let transaction = &mut self.transactions[session];
+        if std::mem::take(&mut transaction.is_autocommit) && transaction.xid.is_some() {
+            pace.step()?;
+        }
+        Ok(())
     }
 
     fn assign_xid(&mut self, session: Session) {
@@ -144,10 +156,7 @@ impl Storage for Postgres {
             None => self.open(task)?,
         };
 
-        let is_committing = self.transactions[session].is_autocommit;
-        let progress =
-            self.advance(task, &mut cursor).and_then(|()| self.fire_triggers(session, &task.pace, is_committing));
-        if let Err(stop) = progress {
+        if let Err(stop) = self.advance(task, &mut cursor).and_then(|()| self.end_statement(session, &task.pace)) {
             self.transactions[session].cursor = Some(cursor);
             return Err(stop);
         }
