@@ -1,1 +1,100 @@
-//! Reads a SQL file (`docs/sql.md`). It is a crate of its own, so that the page does not compile the parser.
+//! Reads a SQL file (`docs/sql-syntax.md`). It is a crate of its own, so that the page does not compile the parser.
+//!
+//! `script` splits the text into statements, `syntax` tokenises and parses them, `schema` collects the DDL, and `resolve`
+//! turns queries into the engines' types. Whatever could change locks or results and is not modelled is an error.
+
+mod block;
+mod document;
+mod limits;
+mod notes;
+mod refusal;
+mod replay;
+mod resolve;
+mod schema;
+mod script;
+mod session;
+mod settings;
+mod setup;
+mod syntax;
+mod variables;
+
+use faultline_database::Engine;
+use faultline_sql::workload::{Assertion, Session};
+use faultline_sql::{Error, SOURCE_BYTES_MAX, Workload};
+
+use block::Block;
+use document::{Document, Section};
+use refusal::{At, invalid};
+use resolve::Place;
+use script::Script;
+use script::marker::{self, Marker};
+use syntax::Lexemes;
+
+/// Reads a file for an engine, or for the one whose syntax it uses.
+///
+/// # Errors
+///
+/// The first error of the setup, or else the first of each session and assertion. Later ones often only follow from these.
+pub fn parse(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
+    let only = |error| vec![error];
+    limits::enforce(source.len(), SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数").map_err(only)?;
+    let script = Script::split(source, engine).map_err(only)?;
+    let dialect = script.dialect;
+    let engine = engine.unwrap_or(dialect);
+
+    let document = Document::of(script).map_err(only)?;
+    let mut notes = notes::of(&document, engine, dialect);
+    let setup = setup::read(document.setup, engine, dialect, &mut notes).map_err(only)?;
+
+    let mut errors = Vec::new();
+    let mut variables = 0;
+    let mut commands = |section: &Section, place| {
+        let mut block = Block::new(&setup.catalog, setup.variables.clone(), place);
+        let outcome =
+            if place == Place::Session { session::read(section, &mut block) } else { assertion(section, &mut block) };
+        errors.extend(outcome.err().map(|error| error.at(section.name.line)));
+        variables = block.variables.count().max(variables);
+        block.commands
+    };
+    let session = |section: Section| Session { commands: commands(&section, Place::Session), name: section.name.text };
+    let sessions = document.sessions.into_iter().map(session).collect();
+    let assertion =
+        |section: Section| Assertion { commands: commands(&section, Place::Assertion), name: section.name.text };
+    let assertions = document.assertions.into_iter().map(assertion).collect();
+
+    if !errors.is_empty() {
+        return Err(errors);
+    }
+    Ok(Workload {
+        schema: setup.catalog.schema,
+        setup: setup.steps,
+        setup_sql: setup.sql,
+        setup_checks_foreign_keys: setup.checks_foreign_keys,
+        sessions,
+        assertions,
+        variables,
+        notes,
+    })
+}
+
+/// Whether a text has a line that begins a session, as opposed to a migration or a dump.
+pub fn has_sessions(text: &str) -> bool {
+    text.split(['\n', '\r']).any(|line| matches!(marker::read(line), Ok(Some(Marker::Session(_)))))
+}
+
+fn assertion(section: &Section, block: &mut Block) -> Result<(), Error> {
+    match &section.entries[..] {
+        [entry] if entry.lexemes.begin("SELECT") => {
+            let command = block.query(entry).map_err(|error| error.at(entry.line))?;
+            block.commands.push(command);
+            Ok(())
+        }
+        entries => {
+            let error = invalid(
+                "An assertion is exactly one SELECT. Begin another with `-- assert NAME`, or a session with `-- session NAME`.",
+                "一个断言只能是一条 SELECT。请用 `-- assert 名称` 开始新的断言，或用 `-- session 名称` 开始会话。",
+            );
+            Err(error.at(entries.get(1).map_or(section.name.line, |entry| entry.line)))
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The limits on a SQL file, which `docs/sql-syntax.md` states. Others are in `faultline_sql`.
+
+use faultline_sql::Error;
+use faultline_text::{Text, say};
+
+use crate::refusal::Result;
+
+pub(crate) const TABLES: usize = 64;
+/// In one table.
+pub(crate) const COLUMNS: usize = 200;
+/// In one table.
+pub(crate) const INDEXES: usize = 32;
+/// Inserted by the setup, or by one session.
+const ROWS: usize = 1000;
+/// In one session.
+pub(crate) const STATEMENTS: usize = 50;
+/// The recursion depth of `sqlparser`, whose stack frames are large in unoptimised code.
+pub(crate) const RECURSION: usize = 24;
+/// Brackets within brackets.
+pub(crate) const NESTING: usize = 12;
+/// The operators and keywords on one path through a statement. `sqlparser` builds a chain without recursion, but the
+/// resulting tree is dropped recursively.
+pub(crate) const OPERATORS: usize = 256;
+/// The height of an expression, which the engines evaluate recursively. A chain of `AND` or `OR` counts once.
+pub(crate) const HEIGHT: usize = 32;
+/// The size of an expression, after `BETWEEN` and `CASE` have repeated their operands.
+pub(crate) const TERMS: usize = 2000;
+
+pub(crate) fn enforce(count: usize, limit: usize, en: &'static str, zh: &'static str) -> Result<()> {
+    if count <= limit {
+        return Ok(());
+    }
+    let what = Text::new(en, zh);
+    Err(Error::new(say!(
+        "The limit is {limit} {what}. Keep only what the race needs.",
+        "{what:#}的上限是 {limit}。请只保留重现问题所需的部分。"
+    )))
+}
+
+pub(crate) fn rows(count: usize) -> Result<()> {
+    enforce(count, ROWS, "inserted rows in the setup or in a session", "初始化部分或单个会话插入行数")
+}

@@ -1,0 +1,61 @@
+//! The assumptions that a file's statements rely on, for the answer to state.
+
+use faultline_database::Engine;
+use faultline_sql::answer::Note;
+use faultline_text::{Text, say};
+
+use crate::document::{Document, Entry};
+use crate::resolve::CLOCKS;
+use crate::syntax::Lexemes;
+
+/// A pattern, and what the model assumes about it.
+const ASSUMPTIONS: [(&str, Text); 4] = [
+    (
+        CLOCKS,
+        Text::new(
+            "The clock is fixed: 2030-01-01 12:00:00 in the setup and in defaults, and one second later in the sessions.",
+            "时钟是固定的：初始化部分和默认值取 2030-01-01 12:00:00，会话中的时间晚一秒。",
+        ),
+    ),
+    (
+        "GET_LOCK|innodb_lock_wait_timeout",
+        Text::new("A wait for a lock is assumed never to time out.", "假定锁等待不会超时。"),
+    ),
+    (
+        "ROW_COUNT()",
+        Text::new(
+            "ROW_COUNT() counts the matched rows of an UPDATE, as with CLIENT_FOUND_ROWS.",
+            "ROW_COUNT() 按 UPDATE 匹配的行数计算，相当于启用了 CLIENT_FOUND_ROWS。",
+        ),
+    ),
+    ("hashtext", Text::new("Different strings are assumed to have different hashes.", "假定不同字符串的哈希值不同。")),
+];
+
+pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<Note> {
+    let mut notes = Vec::new();
+    if engine != dialect {
+        let [engine, dialect] = [engine, dialect].map(Engine::name);
+        let text = say!(
+            "This SQL is written for {dialect}. It is checked with the nearest types and the default collation of {engine}; the replay script keeps its DDL as written.",
+            "这段 SQL 是按 {dialect} 语法写的。检查时使用 {engine} 中最接近的类型和默认排序规则；重放脚本中的 DDL 保持原样。"
+        );
+        notes.push(Note::new(None, text));
+    }
+
+    let mut concurrent = document.sessions.iter().flat_map(|session| &session.entries);
+    let asserted = document.assertions.iter().flat_map(|assertion| &assertion.entries);
+    let all: Vec<&Entry> = document.setup.iter().chain(concurrent.clone()).chain(asserted).collect();
+    for (pattern, text) in ASSUMPTIONS {
+        let first = all.iter().find_map(|entry| entry.lexemes.get(entry.lexemes.locate(pattern)?));
+        notes.extend(first.map(|lexeme| Note::new(Some(lexeme.line), text)));
+    }
+
+    if let Some(entry) = concurrent.find(|entry| entry.is_inspection()) {
+        let text = Text::new(
+            "Statements that only show the server's state are skipped.",
+            "已跳过只用于查看服务器状态的语句。",
+        );
+        notes.push(Note::new(Some(entry.line), text));
+    }
+    notes
+}

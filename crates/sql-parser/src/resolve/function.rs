@@ -1,0 +1,188 @@
+//! Scalar functions and aggregates.
+
+use faultline_database::Expression::{self, Constant};
+use faultline_database::{Aggregate, Arithmetic, Datum, Engine, Function, Type};
+use faultline_text::say;
+use sqlparser::ast::{
+    self, CeilFloorKind, DateTimeField, DuplicateTreatment, Expr, FunctionArg, FunctionArgExpr, FunctionArgumentList,
+    FunctionArguments,
+};
+
+use super::expression::without_aggregate;
+use super::{Resolver, absent};
+use crate::refusal::{At, Result, Unsupported, excerpt};
+use crate::syntax::Name;
+
+/// The functions that return the current time or date.
+pub(crate) const CLOCKS: &str = "now|current_timestamp|localtimestamp|sysdate|utc_timestamp|transaction_timestamp|\
+    statement_timestamp|clock_timestamp|current_date|curdate|utc_date|unix_timestamp";
+
+pub(super) struct Call<'t> {
+    /// In lower case.
+    pub name: String,
+    pub line: u32,
+    /// `COUNT(*)` has none.
+    pub arguments: Vec<&'t Expr>,
+    is_distinct: bool,
+    filter: Option<&'t Expr>,
+}
+
+impl<'t> Call<'t> {
+    pub fn of(tree: &'t Expr) -> Result<Call<'t>> {
+        let Expr::Function(ast::Function {
+            name,
+            uses_odbc_syntax: _,
+            parameters: FunctionArguments::None,
+            args,
+            within_group,
+            filter,
+            null_treatment: None,
+            over: None,
+        }) = tree
+        else {
+            return Err(Unsupported::Expression.into());
+        };
+        let Name { text, line } = Name::last(name)?;
+        let mut call = Call {
+            name: text.to_ascii_lowercase(),
+            line,
+            arguments: Vec::new(),
+            is_distinct: false,
+            filter: filter.as_deref(),
+        };
+
+        match args {
+            FunctionArguments::None => {}
+            FunctionArguments::Subquery(_) => return Err(Unsupported::Subquery.at(line)),
+            FunctionArguments::List(FunctionArgumentList { duplicate_treatment, args, clauses }) => {
+                absent(&[within_group.len(), clauses.len()])?;
+                call.is_distinct = matches!(duplicate_treatment, Some(DuplicateTreatment::Distinct));
+                if call.name != "count" || !matches!(args[..], [FunctionArg::Unnamed(FunctionArgExpr::Wildcard)]) {
+                    call.arguments = plain_arguments(args)?;
+                }
+            }
+        }
+        if call.aggregate().is_none() && (call.is_distinct || call.filter.is_some()) {
+            return Err(call.unknown());
+        }
+        Ok(call)
+    }
+
+    fn aggregate(&self) -> Option<Aggregate> {
+        Some(match (&*self.name, self.arguments.len()) {
+            ("count", 0 | 1) => Aggregate::Count,
+            ("sum", 1) => Aggregate::Sum,
+            ("min" | "bool_and" | "every", 1) => Aggregate::Min,
+            ("max" | "bool_or", 1) => Aggregate::Max,
+            ("avg", 1) => Aggregate::Average,
+            _ => return None,
+        })
+    }
+
+    fn scalar(&self, engine: Engine) -> Option<Function> {
+        Some(match (&*self.name, self.arguments.len()) {
+            ("coalesce", 1..) | ("ifnull", 2) => Function::Coalesce,
+            ("if", 3) => Function::Case,
+            ("nullif", 2) => Function::NullIf,
+            ("isnull", 1) => Function::IsNull,
+            ("greatest", 1..) => Function::Greatest,
+            ("least", 1..) => Function::Least,
+            ("abs", 1) => Function::Abs,
+            ("ceiling", 1) => Function::Ceiling,
+            ("round", 1 | 2) => Function::Round,
+            ("mod", 2) => Function::Arithmetic(Arithmetic::Remainder),
+            ("date_add", 2) => Function::Arithmetic(Arithmetic::Add),
+            ("date_sub", 2) => Function::Arithmetic(Arithmetic::Subtract),
+            ("lower" | "lcase", 1) => Function::Lower,
+            ("upper" | "ucase", 1) => Function::Upper,
+            ("length", 1) if engine == Engine::InnoDb => Function::OctetLength,
+            ("length" | "char_length" | "character_length", 1) => Function::CharLength,
+            ("octet_length", 1) => Function::OctetLength,
+            ("concat", 1..) if engine == Engine::InnoDb => Function::Concat,
+            _ => return None,
+        })
+    }
+
+    pub fn unknown(&self) -> faultline_sql::Error {
+        let name = excerpt(&self.name);
+        say!(
+            "This call of `{name}` is not modelled. Write the value that it returns.",
+            "未建模对 `{name}` 的这种调用。请直接写出它的返回值。"
+        )
+        .at(self.line)
+    }
+}
+
+pub(super) fn plain_arguments(arguments: &[FunctionArg]) -> Result<Vec<&Expr>> {
+    let plain = arguments.iter().map(|argument| match argument {
+        FunctionArg::Unnamed(FunctionArgExpr::Expr(value)) => Ok(value),
+        _ => Err(Unsupported::Expression.into()),
+    });
+    plain.collect()
+}
+
+impl Resolver<'_> {
+    pub(super) fn function(&mut self, tree: &Expr) -> Result<Expression> {
+        let call = match tree {
+            Expr::Floor { expr, field: CeilFloorKind::DateTimeField(DateTimeField::NoDateTime) } => {
+                return self.call(Function::Floor, &[expr]);
+            }
+            Expr::Ceil { expr, field: CeilFloorKind::DateTimeField(DateTimeField::NoDateTime) } => {
+                return self.call(Function::Ceiling, &[expr]);
+            }
+            _ => Call::of(tree)?,
+        };
+        if let Some(function) = call.scalar(self.engine) {
+            return self.call(function, &call.arguments);
+        }
+        if let Some(function) = call.aggregate() {
+            return self.aggregate(function, &call);
+        }
+
+        let now = Constant(self.place.now());
+        match (&*call.name, &call.arguments[..]) {
+            ("current_date" | "curdate" | "utc_date", []) => Ok(self.folded(Expression::Cast(now.into(), Type::Date))),
+            ("unix_timestamp", []) => Ok(Constant(Datum::Int(self.place.unix_time()))),
+            ("unix_timestamp", _) => Err(call.unknown()),
+            (name, [] | [Expr::Value(_)]) if CLOCKS.split('|').any(|clock| clock == name) => Ok(now),
+            ("date", [value]) => Ok(Expression::Cast(self.expression(value)?.into(), Type::Date)),
+            // Every timing is searched anyway.
+            ("sleep" | "pg_sleep", [Expr::Value(_)]) if self.relation.is_none() => Ok(Constant(Datum::Int(0))),
+            ("concat", [_, ..]) => self.concatenation(&call.arguments),
+            ("values", [column]) if self.proposed.is_some() => match self.copied(column)? {
+                Expression::Column(column) => Ok(Expression::Proposed(column)),
+                _ => Err(call.unknown()),
+            },
+            _ if call.is_advisory() => Err(Unsupported::Advisory.at(call.line)),
+            _ => Err(call.unknown()),
+        }
+    }
+
+    fn aggregate(&mut self, function: Aggregate, call: &Call) -> Result<Expression> {
+        let mut argument =
+            call.arguments.first().map_or(Ok(Constant(Datum::Int(1))), |value| self.expression(value))?;
+        if let Some(filter) = call.filter {
+            argument = Expression::Call(Function::Case, vec![self.expression(filter)?, argument]);
+        } else if matches!(&*call.name, "bool_and" | "bool_or" | "every") {
+            // Unlike MIN and MAX, these never read just one end of an index.
+            argument = argument.negated().negated();
+        }
+        Ok(Expression::Aggregate {
+            function,
+            argument: without_aggregate(argument)?.into(),
+            is_distinct: call.is_distinct,
+        })
+    }
+
+    /// PostgreSQL's `concat` skips nulls.
+    fn concatenation(&mut self, arguments: &[&Expr]) -> Result<Expression> {
+        let mut parts = Vec::new();
+        for argument in arguments {
+            parts.push(Expression::Call(
+                Function::Coalesce,
+                vec![self.expression(argument)?, Constant(self.engine.text(""))],
+            ));
+        }
+        Ok(Expression::Call(Function::Concat, parts))
+    }
+}

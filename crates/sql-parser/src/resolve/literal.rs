@@ -1,0 +1,189 @@
+//! Literals, variables, casts and intervals.
+
+use faultline_database::Expression::{self, Constant};
+use faultline_database::{Collation, Datum, Engine, Scope, Type};
+use faultline_text::say;
+use sqlparser::ast::{CastKind, DataType, Expr, Interval, TypedString, Value, ValueWithSpan};
+
+use super::Resolver;
+use crate::refusal::{At, Result, Unsupported, excerpt, invalid};
+use crate::schema::Class;
+
+const SECOND: i64 = 1_000_000;
+
+impl Resolver<'_> {
+    pub(super) fn literal(&mut self, tree: &Expr) -> Result<Expression> {
+        match tree {
+            Expr::Value(value) => self.value(value),
+            Expr::Prefixed { prefix, value } if prefix.value.to_ascii_lowercase().starts_with("_utf8") => {
+                self.expression(value)
+            }
+            Expr::TypedString(TypedString { data_type, value, uses_odbc_syntax: _ }) => {
+                self.cast(self.value(value)?, data_type)
+            }
+            Expr::Cast {
+                kind: _,
+                expr,
+                data_type: DataType::Interval { fields: None, precision: None },
+                format: None,
+            } => duration(string(expr).unwrap_or_default()),
+            Expr::Cast { kind: CastKind::Cast | CastKind::DoubleColon, expr, data_type, format: None } => {
+                self.expression(expr).and_then(|value| self.cast(value, data_type))
+            }
+            Expr::Interval(Interval {
+                value,
+                leading_field,
+                leading_precision: None,
+                last_field: None,
+                fractional_seconds_precision: None,
+            }) => {
+                let amount = match string(value) {
+                    Some(text) => text.to_owned(),
+                    None => self.integer(value)?.to_string(),
+                };
+                duration(&leading_field.iter().fold(amount, |amount, unit| format!("{amount} {unit}")))
+            }
+            _ => Err(Unsupported::Expression.into()),
+        }
+    }
+
+    fn value(&self, ValueWithSpan { value, span }: &ValueWithSpan) -> Result<Expression> {
+        let line = span.start.line as u32;
+        Ok(Constant(match value {
+            Value::Null => Datum::Null,
+            Value::Boolean(truth) => self.boolean(*truth),
+            Value::SingleQuotedString(text) => self.engine.text(text),
+            Value::Number(digits, false) => Datum::number(digits).ok_or_else(|| {
+                let digits = excerpt(digits);
+                say!(
+                    "The number {digits} is outside the modelled range. Use fewer digits.",
+                    "数字 {digits} 超出了模型的范围。请减少位数。"
+                )
+                .at(line)
+            })?,
+            Value::Placeholder(name) => {
+                return self.variables.get(name).map(Expression::Variable).map_err(|error| error.at(line));
+            }
+            _ => return Err(Unsupported::Expression.at(line)),
+        }))
+    }
+
+    /// The value of a literal whose meaning depends on the column that it is stored in or compared with.
+    pub(super) fn literal_for(&self, table: usize, column: usize, tree: &Expr) -> Option<Datum> {
+        let class = self.catalog.traits[table][column].class;
+        let is_integer = matches!(self.catalog.schema.tables[table].columns[column].kind, Type::Integer { .. });
+        let (value, is_binary) = match tree {
+            Expr::Value(value) => (&value.value, false),
+            Expr::Prefixed { prefix, value } if prefix.value.eq_ignore_ascii_case("_binary") => {
+                let Expr::Value(value) = &**value else { return None };
+                (&value.value, true)
+            }
+            Expr::Cast { kind: _, expr, data_type: _, format: None } if class == Class::Opaque => {
+                return string(expr).map(|text| self.engine.text(text));
+            }
+            _ => return None,
+        };
+
+        let is_translated = self.catalog.is_translated();
+        let bytes = match value {
+            Value::Boolean(truth) if is_translated && is_integer => return Some(Datum::Int((*truth).into())),
+            Value::Number(text, _) | Value::SingleQuotedString(text) if is_translated && class == Class::Boolean => {
+                let truth = Type::Boolean.stored(Engine::Postgres, Engine::Postgres.text(text)).ok()?;
+                return Some(self.boolean(truth == Datum::Bool(true)));
+            }
+            Value::SingleQuotedByteStringLiteral(bits) if is_integer => {
+                return i64::from_str_radix(bits, 2).ok().map(Datum::Int);
+            }
+            Value::HexStringLiteral(digits) => {
+                let byte = |start| u8::from_str_radix(digits.get(start..start + 2)?, 16).ok();
+                (0..digits.len()).step_by(2).map(byte).collect::<Option<_>>()?
+            }
+            Value::SingleQuotedString(text)
+                if class == Class::Bytes || is_binary && text.chars().all(char::is_control) =>
+            {
+                text.as_bytes().to_vec()
+            }
+            _ => return None,
+        };
+
+        if is_integer {
+            return bytes
+                .iter()
+                .try_fold(0_i64, |number, byte| number.checked_mul(256)?.checked_add((*byte).into()))
+                .map(Datum::Int);
+        }
+        let text: String = bytes.into_iter().map(char::from).collect();
+        matches!(class, Class::Bytes | Class::Opaque).then(|| Datum::Collated(text.into(), Collation::Binary))
+    }
+
+    fn cast(&self, value: Expression, declared: &DataType) -> Result<Expression> {
+        // In MySQL, a cast to CHAR has no length.
+        let is_unbounded = matches!(declared, DataType::Char(None)) && self.engine == Engine::InnoDb;
+        let (kind, class) = self.catalog.types.resolve(if is_unbounded { &DataType::Text } else { declared })?;
+        if matches!(class, Class::Opaque | Class::Serial) {
+            return Err(Unsupported::Expression.into());
+        }
+
+        // PostgreSQL only relabels text as text, so the column keeps its collation and its indexes.
+        if let (Expression::Column(column), Some(relation), DataType::Text) = (&value, &self.relation, declared)
+            && let Some(definition) = self.catalog.schema.tables[relation.table].definition(column)
+            && matches!(
+                definition.kind,
+                Type::Text { is_fixed: false, collation: Collation::English | Collation::Binary, .. }
+            )
+        {
+            return Ok(value);
+        }
+        Ok(self.folded(Expression::Cast(value.into(), kind)))
+    }
+
+    pub(super) fn boolean(&self, truth: bool) -> Datum {
+        if self.engine == Engine::InnoDb { Datum::Int(truth.into()) } else { Datum::Bool(truth) }
+    }
+
+    /// Its value, if that is known already.
+    pub(super) fn folded(&self, expression: Expression) -> Expression {
+        if expression.contains(&|part| !matches!(part, Constant(_) | Expression::Call(..) | Expression::Cast(..))) {
+            return expression;
+        }
+        expression.evaluate(&Scope::new(self.engine)).map_or(expression, Constant)
+    }
+
+    pub(super) fn integer(&mut self, tree: &Expr) -> Result<i64> {
+        let expression = self.expression(tree)?;
+        match self.folded(expression) {
+            Constant(Datum::Int(number)) => Ok(number),
+            _ => Err(invalid(
+                "A limit, offset, timeout, interval or series needs a constant integer. Write the number itself.",
+                "LIMIT、OFFSET、超时、时间间隔和数列都需要整数常量。请直接写出数字。",
+            )),
+        }
+    }
+}
+
+pub(super) fn string(tree: &Expr) -> Option<&str> {
+    match tree {
+        Expr::Value(ValueWithSpan { value: Value::SingleQuotedString(text), span: _ }) => Some(text),
+        _ => None,
+    }
+}
+
+/// Reads `1 day 2 hours`.
+fn duration(text: &str) -> Result<Expression> {
+    let text = text.to_ascii_lowercase();
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let total = words.chunks(2).try_fold(0_i64, |total, part| {
+        let unit = match part.get(1)?.trim_end_matches('s') {
+            "microsecond" => 1,
+            "millisecond" => 1000,
+            "second" | "sec" => SECOND,
+            "minute" | "min" => 60 * SECOND,
+            "hour" => 3600 * SECOND,
+            "day" => 24 * 3600 * SECOND,
+            "week" => 7 * 24 * 3600 * SECOND,
+            _ => return None,
+        };
+        total.checked_add(part[0].parse::<i64>().ok()?.checked_mul(unit)?)
+    });
+    Ok(Constant(Datum::Duration(total.filter(|_| !words.is_empty()).ok_or(Unsupported::Interval)?)))
+}

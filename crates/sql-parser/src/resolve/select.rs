@@ -1,0 +1,367 @@
+//! `SELECT`, and the clauses that other statements share with it.
+
+use std::sync::Arc;
+
+use faultline_database::{Action, Datum, Engine, Expression, Function, Order, PRIMARY, Projection, Query, Statement};
+use sqlparser::ast::{
+    self, Distinct, Expr, Fetch, GroupByExpr, LimitClause, OrderBy, OrderByExpr, OrderByKind, OrderByOptions,
+    OrderBySort, Select, SelectFlavor, SelectItem, SelectItemQualifiedWildcardKind, SelectModifiers, SetExpr,
+    WildcardAdditionalOptions,
+};
+
+use super::expression::{has_aggregate, without_aggregate};
+use super::function::Call;
+use super::relation::{FromItem, from_item, reference};
+use super::{Place, Resolver, absent};
+use crate::limits;
+use crate::refusal::{Result, Unsupported, invalid};
+use crate::syntax::{LockingClause, Name};
+
+/// The modelled clauses around a query's body.
+pub(super) struct Outer<'t> {
+    pub body: &'t SetExpr,
+    order: &'t [OrderByExpr],
+    limit: Option<&'t LimitClause>,
+    fetch: Option<&'t Fetch>,
+}
+
+/// The modelled clauses of a body that is a `SELECT`.
+pub(super) struct Core<'t> {
+    pub items: &'t [SelectItem],
+    pub from: Option<FromItem<'t>>,
+    filter: Option<&'t Expr>,
+    group_by: &'t [Expr],
+    having: Option<&'t Expr>,
+    is_distinct: bool,
+}
+
+impl<'t> Outer<'t> {
+    pub fn of(query: &'t ast::Query) -> Result<Outer<'t>> {
+        let ast::Query {
+            with: None,
+            body,
+            order_by,
+            limit_clause,
+            fetch,
+            locks,
+            for_clause: None,
+            settings: None,
+            format_clause: None,
+            pipe_operators,
+        } = query
+        else {
+            return Err(Unsupported::Clause.into());
+        };
+        absent(&[locks.len(), pipe_operators.len()])?;
+
+        let order = match order_by {
+            None => &[][..],
+            Some(OrderBy { kind: OrderByKind::Expressions(items), interpolate: None }) => items,
+            Some(_) => return Err(Unsupported::Clause.into()),
+        };
+        Ok(Outer { body, order, limit: limit_clause.as_ref(), fetch: fetch.as_ref() })
+    }
+
+    pub fn is_bare(&self) -> bool {
+        self.order.is_empty() && self.limit.is_none() && self.fetch.is_none()
+    }
+}
+
+impl<'t> Core<'t> {
+    pub fn of(body: &'t SetExpr) -> Result<Core<'t>> {
+        let SetExpr::Select(select) = body else { return Err(Unsupported::Subquery.into()) };
+        let Select {
+            select_token: _,
+            optimizer_hints,
+            distinct: distinct @ (None | Some(Distinct::All | Distinct::Distinct)),
+            select_modifiers,
+            top: None,
+            top_before_distinct: _,
+            projection,
+            exclude: None,
+            into: None,
+            from,
+            lateral_views,
+            prewhere: None,
+            selection,
+            connect_by,
+            group_by: GroupByExpr::Expressions(group_by, rollups),
+            cluster_by,
+            distribute_by,
+            sort_by,
+            having,
+            named_window,
+            qualify: None,
+            window_before_qualify: _,
+            value_table_mode: None,
+            flavor: SelectFlavor::Standard,
+        } = &**select
+        else {
+            return Err(Unsupported::Clause.into());
+        };
+        absent(&[optimizer_hints.len(), lateral_views.len(), connect_by.len(), rollups.len()])?;
+        absent(&[cluster_by.len(), distribute_by.len(), sort_by.len(), named_window.len()])?;
+        if select_modifiers
+            .as_ref()
+            .is_some_and(|it| *it != SelectModifiers { sql_no_cache: true, ..Default::default() })
+        {
+            return Err(Unsupported::Clause.into());
+        }
+
+        let is_distinct = matches!(distinct, Some(Distinct::Distinct));
+        Ok(Core {
+            items: projection,
+            from: from_item(from)?,
+            filter: selection.as_ref(),
+            group_by,
+            having: having.as_ref(),
+            is_distinct,
+        })
+    }
+
+    pub fn is_bare(&self) -> bool {
+        self.filter.is_none() && self.group_by.is_empty() && self.having.is_none() && !self.is_distinct
+    }
+}
+
+/// An item of a select list and the name of its column, unless it is a wildcard.
+pub(super) fn labelled(item: &SelectItem) -> Option<(&Expr, String)> {
+    match item {
+        SelectItem::ExprWithAlias { expr, alias } => Some((expr, alias.value.clone())),
+        SelectItem::UnnamedExpr(expr) => {
+            let name = reference(expr).map(|(_, name)| name.text).or_else(|| Some(Call::of(expr).ok()?.name));
+            Some((expr, name.unwrap_or_default()))
+        }
+        _ => None,
+    }
+}
+
+impl Resolver<'_> {
+    pub(super) fn select(&mut self, tree: &ast::Query, locking: Option<&LockingClause>) -> Result<Statement> {
+        let outer = Outer::of(tree)?;
+        let core = Core::of(outer.body)?;
+        let Some(from) = &core.from else {
+            return if outer.is_bare() && core.is_bare() {
+                self.without_table(core.items)
+            } else {
+                Err(Unsupported::Clause.into())
+            };
+        };
+
+        let mut query = self.scan(from, core.filter)?;
+        let items = self.items(core.items)?;
+        let mut group_by = Vec::new();
+        for key in core.group_by {
+            // Unlike ORDER BY, it prefers a column to an alias.
+            let key =
+                if self.named_column(key).is_some() { self.expression(key)? } else { self.sort_key(key, &items)? };
+            group_by.push(without_aggregate(key)?);
+        }
+        query.order = self.order(outer.order, &items)?;
+        self.window(&mut query, &outer)?;
+
+        let having = core.having.map(|condition| self.expression(condition)).transpose()?;
+        let projection = Projection { items, group_by, having, is_distinct: core.is_distinct };
+        self.check_groups(&query, &projection)?;
+        if let Some(LockingClause { locking, of }) = locking {
+            of.as_ref().map(|table| self.qualified(table)).transpose()?;
+            if projection.is_summary() && self.engine == Engine::Postgres {
+                return Err(invalid(
+                    "PostgreSQL allows no locking clause with aggregates, GROUP BY or DISTINCT. Lock the rows in a separate SELECT.",
+                    "PostgreSQL 不允许加锁子句与聚合函数、GROUP BY 或 DISTINCT 同时使用。请用单独的 SELECT 加锁。",
+                ));
+            }
+            query.action = Action::Select(Some(*locking));
+        }
+        Ok(Statement::Query(Query { projection: Some(projection), ..query }.into()))
+    }
+
+    fn without_table(&mut self, items: &[SelectItem]) -> Result<Statement> {
+        if let [item] = items
+            && let Some((tree, label)) = labelled(item)
+            && let Some(call) = Call::of(tree).ok().filter(Call::is_advisory)
+            && self.place == Place::Session
+        {
+            self.labels.push(label);
+            return self.advisory(&call).map(Statement::Advisory);
+        }
+        self.scalar_items(items).map(Statement::Evaluate)
+    }
+
+    pub(super) fn scalar_items(&mut self, items: &[SelectItem]) -> Result<Vec<Expression>> {
+        self.items(items)?.into_iter().map(without_aggregate).collect()
+    }
+
+    fn items(&mut self, items: &[SelectItem]) -> Result<Vec<Expression>> {
+        let mut values = Vec::new();
+        for item in items {
+            if let Some((tree, label)) = labelled(item) {
+                values.push(self.copied(tree)?);
+                self.labels.push(label);
+            } else {
+                let columns = &self.catalog.schema.tables[self.wildcard(item)?].columns;
+                values.extend(columns.iter().map(|definition| Expression::Column(definition.column())));
+                self.labels.extend(columns.iter().map(|definition| definition.name.to_string()));
+            }
+            limits::enforce(values.len(), limits::COLUMNS, "columns in a result", "结果列数")?;
+        }
+        Ok(values)
+    }
+
+    /// The table of `*` or `t.*`.
+    fn wildcard(&self, item: &SelectItem) -> Result<usize> {
+        let (table, options) = match (item, &self.relation) {
+            (SelectItem::Wildcard(options), Some(relation)) => (relation.table, options),
+            (SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), options), _) => {
+                (self.qualified(&Name::last(name)?)?, options)
+            }
+            _ => return Err(Unsupported::Clause.into()),
+        };
+        match options {
+            WildcardAdditionalOptions {
+                wildcard_token: _,
+                opt_ilike: None,
+                opt_exclude: None,
+                opt_except: None,
+                opt_replace: None,
+                opt_rename: None,
+                opt_alias: None,
+            } => Ok(table),
+            _ => Err(Unsupported::Clause.into()),
+        }
+    }
+
+    pub(super) fn order(&mut self, keys: &[OrderByExpr], items: &[Expression]) -> Result<Vec<Order>> {
+        let mut order = Vec::new();
+        for OrderByExpr { expr, options: OrderByOptions { sort, nulls_first }, with_fill } in keys {
+            if with_fill.is_some() || matches!(sort, Some(OrderBySort::Using(_))) {
+                return Err(Unsupported::Clause.into());
+            }
+            let key = Order::new(self.engine, self.sort_key(expr, items)?, matches!(sort, Some(OrderBySort::Desc)));
+            // Django writes ORDER BY NULL for no order.
+            if !matches!(key.expression, Expression::Constant(_)) {
+                order.push(Order { nulls_first: nulls_first.unwrap_or(key.nulls_first), ..key });
+            }
+        }
+        Ok(order)
+    }
+
+    /// An expression, or the label or number of an item of the select list.
+    fn sort_key(&mut self, key: &Expr, items: &[Expression]) -> Result<Expression> {
+        let position = match key {
+            Expr::Identifier(name) => self.labels.iter().position(|label| Name::of(name).is(label)),
+            Expr::Value(value) if matches!(value.value, ast::Value::Number(..)) => {
+                Some(self.count(key)?.wrapping_sub(1))
+            }
+            _ => None,
+        };
+        let Some(position) = position else { return self.expression(key) };
+        let item = items.get(position).ok_or_else(|| {
+            invalid(
+                "The select list has no item with this number. Write the column's name.",
+                "查询列表中没有这个序号的项。请写列名。",
+            )
+        })?;
+        if let (Expression::Column(column), Some(relation)) = (item, &self.relation) {
+            self.catalog.check_comparable(relation.table, column)?;
+        }
+        Ok(item.clone())
+    }
+
+    fn window(&mut self, query: &mut Query, outer: &Outer) -> Result<()> {
+        let (limit, offset) = match outer.limit {
+            None => (None, None),
+            Some(LimitClause::OffsetCommaLimit { offset, limit }) => (Some(limit), Some(offset)),
+            Some(LimitClause::LimitOffset { limit, offset, limit_by }) => {
+                absent(&[limit_by.len()])?;
+                (limit.as_ref(), offset.as_ref().map(|offset| &offset.value))
+            }
+        };
+        query.offset = offset.map_or(Ok(0), |offset| self.count(offset))?;
+        query.limit = match (limit, outer.fetch) {
+            (limit, None) => limit.map(|limit| self.count(limit)).transpose()?,
+            (None, Some(Fetch { with_ties: false, percent: false, quantity })) => {
+                Some(quantity.as_ref().map_or(Ok(1), |limit| self.count(limit))?)
+            }
+            _ => return Err(Unsupported::Clause.into()),
+        };
+        Ok(())
+    }
+
+    /// A number of rows. It is capped far above any table's size, so that it is the same on every platform.
+    pub(super) fn count(&mut self, tree: &Expr) -> Result<usize> {
+        let count = self.integer(tree)?.min(i32::MAX.into());
+        count.try_into().map_err(|_| {
+            invalid("A number of rows cannot be negative. Write 0 or more.", "行数不能为负。请写 0 或正整数。")
+        })
+    }
+
+    /// Both servers refuse a column that has several values in a group.
+    fn check_groups(&self, query: &Query, projection: &Projection) -> Result<()> {
+        let keys = &projection.group_by;
+        let mut results =
+            projection.items.iter().chain(&projection.having).chain(query.order.iter().map(|key| &key.expression));
+        let primary = &self.catalog.schema.tables[query.table].indexes()[PRIMARY].columns;
+        if keys.is_empty() && !results.clone().any(has_aggregate)
+            || primary.iter().all(|column| keys.contains(&Expression::Column(column.clone())))
+            || results.all(|result| is_grouped(result, keys))
+        {
+            return Ok(());
+        }
+        Err(invalid(
+            "A column here is neither grouped nor aggregated. Add it to GROUP BY, or remove it.",
+            "这里有一列既未分组也未聚合。请把它加入 GROUP BY，或去掉它。",
+        ))
+    }
+
+    pub(super) fn subquery(&mut self, tree: &ast::Query) -> Result<Expression> {
+        match self.inner_query(tree)? {
+            (statement, 1) => Ok(self.hoist(statement)),
+            _ => Err(invalid(
+                "This subquery must return one column. Remove the others.",
+                "这个子查询只能返回一列。请去掉其他列。",
+            )),
+        }
+    }
+
+    pub(super) fn exists(&mut self, tree: &ast::Query) -> Result<Expression> {
+        let (Statement::Query(mut shared), _) = self.inner_query(tree)? else {
+            return Err(Unsupported::Subquery.into());
+        };
+        let query = Arc::make_mut(&mut shared);
+        query.limit = Some(query.limit.unwrap_or(1).min(1));
+        query.projection.get_or_insert_default().items.insert(0, Expression::Constant(Datum::Int(1)));
+        Ok(Expression::Call(Function::IsNull, vec![self.hoist(Statement::Query(shared))]).negated())
+    }
+
+    /// Returns it with its number of columns. It can run as a statement of its own only where nothing is concurrent.
+    fn inner_query(&mut self, tree: &ast::Query) -> Result<(Statement, usize)> {
+        if matches!(self.place, Place::Session | Place::Schema) || self.series.is_some() {
+            return Err(Unsupported::Subquery.into());
+        }
+        let mut inner = Resolver {
+            height: self.height,
+            terms: self.terms,
+            ..Resolver::new(self.catalog, self.variables, self.place)
+        };
+        let statement = inner.select(tree, None)?;
+        self.terms = inner.terms;
+        self.subqueries.append(&mut inner.subqueries);
+        Ok((statement, inner.labels.len()))
+    }
+
+    fn hoist(&mut self, statement: Statement) -> Expression {
+        let variable = self.variables.temporary();
+        self.subqueries.push((statement, variable));
+        Expression::Variable(variable)
+    }
+}
+
+fn is_grouped(expression: &Expression, keys: &[Expression]) -> bool {
+    match expression {
+        _ if keys.contains(expression) => true,
+        Expression::Aggregate { .. } => true,
+        Expression::Column(_) => false,
+        _ => expression.arguments().iter().all(|argument| is_grouped(argument, keys)),
+    }
+}

@@ -1,0 +1,290 @@
+//! Resolves the collected definitions, and adds the keys and names that an engine creates implicitly.
+
+use faultline_database::{
+    Column, Datum, Definition, Engine, Expression, ForeignKey, Index, Initial, Operator, PRIMARY, Reference, Schema,
+    Table, Type,
+};
+use faultline_sql::answer::Note;
+use faultline_text::Text;
+
+use super::column::{ColumnDraft, Origin};
+use super::constraint::{Constraint, Foreign, Key, Rule, Strength};
+use super::{Catalog, Class, Draft, TableDraft, Traits};
+use crate::limits;
+use crate::refusal::{At, Result, Unsupported, foreign, invalid};
+use crate::resolve::{Place, Resolver};
+use crate::syntax::Name;
+use crate::variables::Variables;
+
+impl Draft {
+    pub fn build(mut self, notes: &mut Vec<Note>) -> Result<Catalog> {
+        let engine = self.types.engine;
+        let schema =
+            Schema { engine, isolation: engine.default_isolation(), tables: Vec::new(), foreign_keys: Vec::new() };
+        let mut catalog = Catalog { schema, types: self.types.clone(), traits: Vec::new() };
+
+        for (position, draft) in self.tables.iter().enumerate() {
+            self.add_table(&mut catalog, draft)?;
+            catalog.add_expressions(position, draft)?;
+            catalog.add_indexes(position, draft).map_err(|error| error.at(draft.name.line))?;
+        }
+
+        // PostgreSQL checks foreign keys in the order of their creation.
+        let mut keys = Vec::new();
+        for (table, draft) in self.tables.iter().enumerate() {
+            for constraint in &draft.constraints {
+                if let Rule::Foreign(key) = &constraint.rule {
+                    keys.push((table, constraint, key));
+                }
+            }
+        }
+        keys.sort_by_key(|(_, constraint, _)| constraint.line);
+        for (table, constraint, key) in keys {
+            catalog.add_foreign_key(table, constraint, key).map_err(|error| error.at(constraint.line))?;
+        }
+
+        notes.append(&mut self.notes);
+        if let Some(column) =
+            self.tables.iter().flat_map(|table| &table.columns).find(|it| it.class == Class::Approximate)
+        {
+            let text = Text::new("Floating-point columns are treated as exact decimals.", "浮点列按精确的小数处理。");
+            notes.push(Note::new(Some(column.name.line), text));
+        }
+        Ok(catalog)
+    }
+
+    fn add_table(&self, catalog: &mut Catalog, draft: &TableDraft) -> Result<()> {
+        if draft.columns.is_empty() {
+            return Err(
+                invalid("This table has no columns. Add one.", "这张表没有列。请至少添加一列。").at(draft.name.line)
+            );
+        }
+
+        let mut table = Table::new(&draft.name.text);
+        let mut traits: Vec<Traits> = Vec::new();
+        for column in &draft.columns {
+            let mut definition = self.definition(draft, column);
+            let sequence = if let Origin::Sequence(sequence) = &column.origin { Some(sequence.clone()) } else { None };
+            if let Some(sequence) = &sequence {
+                let is_shared = catalog.owner(&Name { text: sequence.name.clone(), line: column.name.line }).is_some();
+                if is_shared || traits.iter().any(|other| other.sequence.is_some()) {
+                    return Err(Unsupported::Sequence.at(column.name.line));
+                }
+                definition.initial = Initial::Generated;
+                definition.is_nullable = false;
+                table.next_key = draft.next_key.unwrap_or(sequence.start);
+            }
+            if column.is_unsigned && matches!(column.kind, Type::Decimal(_)) {
+                let check = Expression::test(definition.column(), Operator::GreaterOrEqual, Datum::Int(0));
+                table.checks.push((format!("{} UNSIGNED", definition.name), check));
+            }
+            table.columns.push(definition);
+            traits.push(Traits { class: column.class, default_error: None, sequence });
+        }
+
+        catalog.schema.tables.push(table);
+        catalog.traits.push(traits);
+        Ok(())
+    }
+
+    fn definition(&self, table: &TableDraft, column: &ColumnDraft) -> Definition {
+        let mut definition = Definition::new(&column.name.text, column.kind.clone());
+        let is_primary = |constraint: &Constraint| matches!(&constraint.rule, Rule::Key(key) if key.strength == Strength::Primary && key.columns.iter().any(|name| name.is(&column.name.text)));
+        definition.is_nullable = column.is_nullable && !table.constraints.iter().any(is_primary);
+        definition.on_update = column.is_stamped_on_update.then(|| Place::Session.now());
+
+        // After a translation, comparisons follow the engine's default.
+        if let (Type::Text { collation, .. }, Class::Characters) = (&mut definition.kind, column.class)
+            && self.types.engine == self.types.dialect
+        {
+            *collation = column.collation.or(table.collation).or(self.collation).unwrap_or(*collation);
+        }
+        definition
+    }
+}
+
+impl Catalog {
+    fn resolve<T>(&self, table: usize, line: u32, resolve: impl FnOnce(&mut Resolver) -> Result<T>) -> Result<T> {
+        let mut variables = Variables::default();
+        let mut resolver = Resolver::new(self, &mut variables, Place::Schema);
+        resolver.enter(table, None);
+        resolve(&mut resolver).map_err(|error| error.at(line))
+    }
+
+    fn add_expressions(&mut self, table: usize, draft: &TableDraft) -> Result<()> {
+        for (position, column) in draft.columns.iter().enumerate() {
+            let line = column.name.line;
+            let initial = match &column.origin {
+                Origin::Null | Origin::Sequence(_) => continue,
+                Origin::Computed(value) => Initial::Computed(self.resolve(table, line, |it| it.scalar(value))?),
+                Origin::Default(value) => match self.resolve(table, line, |it| it.inserted(table, position, value)) {
+                    Ok(value) => Initial::Default(value),
+                    Err(error) => {
+                        self.traits[table][position].default_error = Some(error);
+                        continue;
+                    }
+                },
+            };
+            self.schema.tables[table].columns[position].initial = initial;
+        }
+
+        for constraint in &draft.constraints {
+            let Rule::Check(condition) = &constraint.rule else { continue };
+            let condition = self.resolve(table, constraint.line, |it| it.scalar(condition))?;
+            let table = &mut self.schema.tables[table];
+            let name = constraint.name_or(|| format!("{}_chk_{}", table.name, table.checks.len() + 1));
+            table.checks.push((name, condition));
+        }
+        Ok(())
+    }
+
+    fn add_indexes(&mut self, position: usize, draft: &TableDraft) -> Result<()> {
+        let is_mysql = self.schema.engine == Engine::InnoDb;
+        let mut primary = None;
+        let mut indexes: Vec<Index> = Vec::new();
+        for constraint in &draft.constraints {
+            let key = match &constraint.rule {
+                Rule::Key(key) => key,
+                Rule::Foreign(key) if is_mysql && !draft.has_index_on(&key.columns) => {
+                    &Key::new(Strength::Plain, key.columns.clone())
+                }
+                Rule::Foreign(_) | Rule::Check(_) => continue,
+            };
+            let index = self.resolve_index(position, constraint, key, &indexes)?;
+            if key.strength == Strength::Primary {
+                if primary.replace(index).is_some() {
+                    return Err(Name { text: "PRIMARY KEY".to_owned(), line: constraint.line }.repeated());
+                }
+            } else if matches!(constraint.rule, Rule::Key(_))
+                || !indexes.iter().any(|it| it.columns.starts_with(&index.columns))
+            {
+                indexes.push(index);
+                limits::enforce(indexes.len(), limits::INDEXES, "secondary indexes on a table", "单表二级索引数量")?;
+            }
+        }
+
+        let table = &mut self.schema.tables[position];
+        if is_mysql {
+            // MySQL puts unique indexes without nulls first. Without a primary key, InnoDB clusters by the first of them.
+            let is_required = |column: &Column| table.definition(column).is_some_and(|it| !it.is_nullable);
+            let is_candidate = |index: &Index| index.is_unique && index.columns.iter().all(is_required);
+            let (mut candidates, others): (Vec<Index>, Vec<Index>) = indexes.into_iter().partition(is_candidate);
+            if primary.is_none() && !candidates.is_empty() {
+                primary = Some(candidates.remove(0));
+            }
+            indexes = [candidates, others].concat();
+        }
+        if let Some(primary) = primary {
+            table.set_primary_key(&primary.name, primary.columns);
+        }
+        indexes.into_iter().for_each(|index| table.add_index(index));
+        Ok(())
+    }
+
+    fn resolve_index(&self, table: usize, constraint: &Constraint, key: &Key, earlier: &[Index]) -> Result<Index> {
+        let engine = self.schema.engine;
+        let columns = self.key_columns(table, &key.columns)?;
+        let is_taken = |name: &str| earlier.iter().any(|index| index.name.eq_ignore_ascii_case(name));
+        let name = match &constraint.name {
+            _ if engine == Engine::InnoDb && key.strength == Strength::Primary => "PRIMARY".to_owned(),
+            Some(name) if is_taken(&name.text) => return Err(name.repeated()),
+            Some(name) => name.text.clone(),
+            None => (0..)
+                .map(|attempt| self.implicit_name(table, key, attempt))
+                .find(|name| !is_taken(name))
+                .unwrap_or_default(),
+        };
+
+        let mut index = Index::new(&name, columns, key.strength != Strength::Plain);
+        if let Some(predicate) = &key.predicate {
+            if engine == Engine::InnoDb {
+                return Err(foreign(engine, "CREATE INDEX … WHERE", "GENERATED ALWAYS AS (…)").at(constraint.line));
+            }
+            index.predicate = Some(self.resolve(table, constraint.line, |it| it.scalar(predicate))?);
+        }
+        Ok(index)
+    }
+
+    fn implicit_name(&self, table: usize, key: &Key, attempt: usize) -> String {
+        let table = &self.schema.tables[table].name;
+        let number = if attempt == 0 { String::new() } else { attempt.to_string() };
+        match (self.schema.engine, key.strength) {
+            (Engine::InnoDb, _) if attempt == 0 => key.columns[0].text.clone(),
+            (Engine::InnoDb, _) => format!("{}_{}", key.columns[0].text, attempt + 1),
+            (Engine::Postgres, Strength::Primary) => format!("{table}_pkey{number}"),
+            (Engine::Postgres, Strength::Unique) => format!("{table}_{}_key{number}", joined(&key.columns)),
+            (Engine::Postgres, Strength::Plain) => format!("{table}_{}_idx{number}", joined(&key.columns)),
+        }
+    }
+
+    pub fn key_columns(&self, table: usize, names: &[Name]) -> Result<Vec<Column>> {
+        let mut columns = Vec::new();
+        for name in names {
+            let column = self.comparable(table, name)?;
+            if columns.contains(&column) {
+                return Err(name.repeated());
+            }
+            columns.push(column);
+        }
+        Ok(columns)
+    }
+
+    fn add_foreign_key(&mut self, table: usize, constraint: &Constraint, key: &Foreign) -> Result<()> {
+        if key.is_deferred && self.schema.engine == Engine::InnoDb {
+            return Err(foreign(Engine::InnoDb, "INITIALLY DEFERRED", "FOREIGN KEY (…) REFERENCES …"));
+        }
+
+        let child = Reference { table, columns: self.key_columns(table, &key.columns)? };
+        let parent = self.table(&key.parent)?;
+        let indexes = self.schema.tables[parent].indexes();
+        let columns = match &key.parent_columns {
+            Some(names) => self.key_columns(parent, names)?,
+            None => indexes[PRIMARY].columns.clone(),
+        };
+        let is_key =
+            indexes.iter().any(|index| index.is_unique && index.predicate.is_none() && index.columns == columns);
+        if !is_key || columns == [Column::Key] || columns.len() != child.columns.len() {
+            return Err(invalid(
+                "A foreign key must reference all columns of a primary or unique key, in order. Add that key to the parent table.",
+                "外键必须按顺序引用主键或唯一键的全部列。请在父表上添加该键。",
+            ));
+        }
+
+        let own = &self.schema.tables[table].name;
+        let number = self.schema.foreign_keys.iter().filter(|other| other.child.table == table).count() + 1;
+        let name = constraint.name_or(|| match self.schema.engine {
+            Engine::InnoDb => format!("{own}_ibfk_{number}"),
+            Engine::Postgres => format!("{own}_{}_fkey", joined(&key.columns)),
+        });
+        let parent = Reference { table: parent, columns };
+        self.schema.foreign_keys.push(ForeignKey {
+            name,
+            child,
+            parent,
+            on_delete: key.on_delete,
+            on_update: key.on_update,
+            is_deferred: key.is_deferred,
+        });
+        Ok(())
+    }
+}
+
+impl TableDraft {
+    fn has_index_on(&self, columns: &[Name]) -> bool {
+        self.constraints.iter().any(|constraint| {
+            let Rule::Key(key) = &constraint.rule else { return false };
+            key.columns.len() >= columns.len()
+                && key.columns.iter().zip(columns).all(|(own, other)| own.is(&other.text))
+        })
+    }
+}
+
+impl Constraint {
+    fn name_or(&self, implicit: impl FnOnce() -> String) -> String {
+        self.name.as_ref().map_or_else(implicit, |name| name.text.clone())
+    }
+}
+
+fn joined(names: &[Name]) -> String {
+    Vec::from_iter(names.iter().map(|name| &*name.text)).join("_")
+}

@@ -1,0 +1,37 @@
+//! Recognises the engine for which a text was written.
+
+use faultline_database::Engine;
+
+use super::{Item, begins, is_in_word, transcript};
+
+const MYSQL: &str = "`|AUTO_INCREMENT|INNODB|UNSIGNED|TINYINT|MEDIUMINT|LONGTEXT|INT(|BIGINT(|UNIQUE KEY|\
+    LOCK IN SHARE MODE|ON DUPLICATE KEY|INSERT IGNORE|REPLACE INTO|FORCE INDEX|GET_LOCK|LAST_INSERT_ID|\
+    CONSISTENT SNAPSHOT|SET AUTOCOMMIT|SET SESSION TRANSACTION";
+
+const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|SERIAL PRIMARY|SERIAL NOT|SERIAL,|BIGSERIAL|AS IDENTITY|TIMESTAMPTZ|\
+    TIME ZONE|JSONB|BYTEA|CHARACTER VARYING|TEXT PRIMARY KEY|UUID PRIMARY KEY|ON CONFLICT|RETURNING|FOR KEY SHARE|\
+    FOR NO KEY UPDATE|FROM STDIN|GENERATE_SERIES|BEGIN ISOLATION|BEGIN TRANSACTION|SET LOCAL|CREATE INDEX ON|\
+    TABLE \"|FROM \"|UPDATE \"|INTO \"";
+
+/// The number of places, outside comments and strings, where the text has syntax that only this engine accepts.
+pub(super) fn evidence(engine: Engine, items: &[Item], lines: &[&str]) -> usize {
+    let prompts = lines.iter().filter_map(|line| transcript::prompt(line));
+    let mut count = prompts.filter(|prompt| prompt.client == engine).count();
+
+    for item in items {
+        let Item::Statement(source) = item else { continue };
+        let phrases = if engine == Engine::InnoDb { MYSQL } else { POSTGRES };
+        count += phrases.split('|').filter(|phrase| contains(&source.outline, phrase)).count();
+        if engine == Engine::Postgres && (source.gset.is_some() || source.outline.contains("_ADVISORY_")) {
+            count += 1;
+        }
+    }
+    count
+}
+
+fn contains(outline: &str, phrase: &str) -> bool {
+    outline.match_indices(phrase).any(|(start, _)| {
+        let is_inside_word = phrase.starts_with(is_in_word) && outline[..start].ends_with(is_in_word);
+        !is_inside_word && begins(&outline[start..], phrase)
+    })
+}

@@ -1,0 +1,56 @@
+//! The comments `-- session NAME` and `-- assert NAME`.
+
+use faultline_text::{Text, say};
+
+use super::is_in_word;
+
+const NAME_LENGTH: usize = 64;
+
+pub(crate) enum Marker {
+    Session(String),
+    Assertion(String),
+}
+
+/// Reads a line that is only a comment. One that may or may not be a marker is an error, because ignoring it would merge
+/// two sessions or drop an assertion.
+pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
+    let Some(comment) = comment(line) else { return Ok(None) };
+
+    if let Some(rest) = after(comment, "session").or_else(|| after(comment, "会话")) {
+        return name(rest, "session Alice").map(|name| Some(Marker::Session(name)));
+    }
+    let rest = after(comment, "assert").or_else(|| after(comment, "断言"));
+    rest.map(|rest| name(rest, "assert no-overdraft").map(Marker::Assertion)).transpose()
+}
+
+/// The text of a comment, without decoration such as `==== … ====`.
+fn comment(line: &str) -> Option<&str> {
+    let is_blank = |letter: char| letter.is_whitespace() || matches!(letter, '\u{FEFF}' | '\u{200B}');
+    let line = line.trim_matches(is_blank);
+    let block = || line.strip_prefix("/*")?.strip_suffix("*/").filter(|inside| !inside.contains("*/"));
+    let text = ["--", "－－", "#", "//"].iter().find_map(|opener| line.strip_prefix(opener)).or_else(block)?;
+    Some(text.trim_matches(|letter| is_blank(letter) || "-=*#[]【】".contains(letter)))
+}
+
+/// What follows the keyword. `session1`, `sessionA` and `会话一` have a name, but `sessions` and `会话表` are other words.
+fn after<'a>(comment: &'a str, keyword: &str) -> Option<&'a str> {
+    let (_, rest) = comment.split_at_checked(keyword.len()).filter(|(start, _)| start.eq_ignore_ascii_case(keyword))?;
+    let joined = rest.trim_start_matches(['_', '-']);
+    let suffix = joined.split(|letter| !is_in_word(letter)).next().unwrap_or_default();
+    let is_number = suffix.chars().all(|letter| letter.is_numeric() || "一二三四五六七八".contains(letter));
+    let is_letter = suffix.len() == 1 && !suffix.eq_ignore_ascii_case("s");
+    (is_number || is_letter)
+        .then(|| joined.trim_start_matches(|letter: char| letter.is_whitespace() || ":：#".contains(letter)))
+}
+
+fn name(text: &str, example: &str) -> Result<String, Text> {
+    let end = text.find(|letter| !is_in_word(letter) && letter != '-').unwrap_or(text.len());
+    let (name, remark) = text.split_at(end);
+    if (1..=NAME_LENGTH).contains(&name.chars().count()) && !remark.trim_start().starts_with(is_in_word) {
+        return Ok(name.to_owned());
+    }
+    Err(say!(
+        "The name must be one word of up to {NAME_LENGTH} characters, as in `-- {example}`; a remark may follow a colon. If this is an ordinary comment, begin it with another word.",
+        "名称必须是一个词，最多 {NAME_LENGTH} 个字符，例如 `-- {example}`；说明可以写在冒号之后。如果这只是普通注释，请换一个词开头。"
+    ))
+}

@@ -1,0 +1,81 @@
+//! Splits pasted text into statements and the comments that begin sessions and assertions.
+//!
+//! This is the work of a database's client. `sqlparser` cannot do it, because prompts and printed results are not SQL.
+
+mod boundary;
+mod detect;
+pub(crate) mod marker;
+mod scanner;
+mod transcript;
+
+use faultline_database::Engine;
+
+use crate::refusal::Result;
+use marker::Marker;
+use scanner::Scanner;
+
+pub(crate) struct Script {
+    /// The engine for whose quoting and types the text was written. It may be checked on the other one.
+    pub dialect: Engine,
+    pub items: Vec<Item>,
+}
+
+pub(crate) enum Item {
+    Marker { line: u32, marker: Marker },
+    Statement(Source),
+}
+
+/// One statement, with what follows it in a dump or a transcript.
+#[derive(Default)]
+pub(crate) struct Source {
+    pub line: u32,
+    /// Without prompts and comments, except for optimizer hints. It keeps its line breaks.
+    pub text: String,
+    /// In upper case, with single spaces and only the closing quote of each quoted text.
+    outline: String,
+    /// The prefix of `\gset`, if that ends the statement.
+    pub gset: Option<String>,
+    /// The data of `COPY`, or the header and rows of a printed result.
+    pub records: Vec<Record>,
+}
+
+pub(crate) struct Record {
+    pub line: u32,
+    /// `None` is `NULL`.
+    pub fields: Vec<Option<String>>,
+}
+
+impl Script {
+    /// `engine` decides the dialect of a text that shows no preference.
+    pub fn split(text: &str, engine: Option<Engine>) -> Result<Script> {
+        let text = text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n");
+        let lines: Vec<&str> = text.lines().collect();
+
+        let scan = |dialect| {
+            let mut scanner = Scanner::new(dialect);
+            let outcome = scanner.scan(&lines);
+            let evidence = detect::evidence(dialect, &scanner.items, &lines);
+            let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));
+            (rank, outcome.map(|()| Script { dialect, items: scanner.items }))
+        };
+        let (mysql_rank, mysql) = scan(Engine::InnoDb);
+        let (postgres_rank, postgres) = scan(Engine::Postgres);
+        if mysql_rank > postgres_rank { mysql } else { postgres }
+    }
+}
+
+/// Whether `text` begins with `phrase`, in any case, and no word continues past it.
+fn begins(text: &str, phrase: &str) -> bool {
+    text.split_at_checked(phrase.len()).is_some_and(|(start, rest)| {
+        start.eq_ignore_ascii_case(phrase) && !(phrase.ends_with(is_in_word) && rest.starts_with(is_in_word))
+    })
+}
+
+/// [`begins`] for alternatives that are separated by `|`.
+fn begins_any(text: &str, phrases: &str) -> bool {
+    phrases.split('|').any(|phrase| begins(text, phrase))
+}
+
+fn is_in_word(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_'
+}
