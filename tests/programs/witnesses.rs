@@ -124,10 +124,16 @@ fn delays_that_only_reorder_messages_are_labelled() {
 
 #[test]
 fn sql_that_is_not_modelled_is_never_verified() {
-    for file in ["declared-key.py", "where-list.py", "change-key.py"] {
-        let verdicts = verdicts_of(&design(file), "", 20_000);
-        assert_eq!(headline(&verdicts), Verdict::NotChecked, "{file}");
-        assert!(!verdicts.warnings.is_empty(), "{file}");
+    let verdicts = verdicts_of(&design("where-list.py"), "", 20_000);
+    assert_eq!(headline(&verdicts), Verdict::NotChecked);
+    assert!(!verdicts.warnings.is_empty());
+}
+
+#[test]
+fn foreign_keys_lists_and_key_changes_take_effect() {
+    let with_in = design("where-list.py").replace(r#""state": ["#, r#""state in": ["#);
+    for source in [&design("declared-key.py"), &design("change-key.py"), &with_in] {
+        assert_eq!(headline(&verdicts_of(source, "", 20_000)), Verdict::Violated, "{source}");
     }
 }
 

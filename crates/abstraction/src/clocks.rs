@@ -5,9 +5,9 @@
 
 use crate::design::Design;
 use faultline_database::{
-    Action, Assignment, Column, Datum, Engine, Event, Expression, NewRow, Query, Schema, Statement,
+    Action, Advisory, Assignment, Column, Database, Datum, Engine, Event, Expression, NewRow, Query, Schema, Statement,
 };
-use faultline_lang::{Body, Component, Message, Report};
+use faultline_lang::{Body, Component, Message, Process, Report};
 
 pub const REDIS_NOW: i64 = 0;
 const PROGRAM_NOW: i64 = 1 << 60;
@@ -21,7 +21,13 @@ pub fn is_deadline(micros: i64) -> bool {
 }
 
 /// The line at which an event has depended on the time, if it has. `message` is the one that it handled.
-pub fn dependence(design: &Design, node: u8, message: Option<&Message>, report: &Report) -> Option<u16> {
+pub fn dependence(
+    design: &Design,
+    node: u8,
+    message: Option<&Message>,
+    process: &Process,
+    report: &Report,
+) -> Option<u16> {
     let system = &design.system;
     let spec = &system.nodes[usize::from(node)];
     let depends = match (spec.component, &spec.schema) {
@@ -35,7 +41,11 @@ pub fn dependence(design: &Design, node: u8, message: Option<&Message>, report: 
             reads_ttl || sends_expired || report.used_time.is_some_and(|used| !is_deadline(used.micros))
         }
         (_, Some(schema)) => report.statements.events.iter().any(|event| match event {
-            Event::Started(_, Statement::Query(query)) => system.module.reads_clock && compares_times(schema, query),
+            Event::Started(_, Statement::Query(query)) => {
+                system.module.reads_clock
+                    && (compares_times(schema, query) || process.database().is_some_and(|it| sorts_times(it, query)))
+            }
+            Event::Started(_, Statement::Advisory(Advisory::Lock { key, .. })) => key.iter().any(mentions_time),
             _ => false,
         }),
         _ => report.used_time.is_some(),
@@ -71,6 +81,16 @@ fn compares_times(schema: &Schema, query: &Query) -> bool {
     query.conditions.iter().any(mentions_time)
         || matches!(&query.action, Action::Insert(rows, _) if rows.iter().any(inserts_time))
         || query.assignments().iter().any(assigns_time)
+}
+
+/// Whether `ORDER BY` or an aggregate uses a column that holds times.
+fn sorts_times(database: &Database, query: &Query) -> bool {
+    let holds_times = |part: &Expression| match part {
+        Expression::Column(column) => database.versions(query.table).iter().any(|row| has_time(column.of(row))),
+        _ => false,
+    };
+    let items = query.projection.iter().flat_map(|projection| &projection.items);
+    query.order.iter().map(|order| &order.expression).chain(items).any(|it| it.contains(&holds_times))
 }
 
 fn mentions_time(expression: &Expression) -> bool {

@@ -203,7 +203,8 @@ impl Locals {
 
     fn note_obstacle(&mut self, id: LocalId, input: Input, process: &Process, report: &Report) {
         let message = if let Input::Deliver(message) = input { Some(&self.messages[message].message) } else { None };
-        let clock = clocks::dependence(&self.design, self.states[id].node, message, report).map(Obstacle::Clock);
+        let clock =
+            clocks::dependence(&self.design, self.states[id].node, message, process, report).map(Obstacle::Clock);
         let limit = process.error().filter(|_| process.is_at_limit()).map(|_| Obstacle::Limit(id, input));
         self.obstacle = self.obstacle.or(clock).or(limit);
     }

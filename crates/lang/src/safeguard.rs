@@ -8,9 +8,12 @@ use crate::syntax::walk::{expressions, statements};
 use faultline_text::{Text, say};
 
 /// The keyword arguments that are safeguards, each with the value that turns it off.
-const OPTIONS: [(&str, &str); 10] = [
+const OPTIONS: [(&str, &str); 13] = [
     ("for_update", "False"),
     ("for_share", "False"),
+    ("for_no_key_update", "False"),
+    ("for_key_share", "False"),
+    ("foreign_keys", "None"),
     ("isolation", "None"),
     ("unique", "[]"),
     ("nx", "False"),

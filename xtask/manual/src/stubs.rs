@@ -29,7 +29,7 @@ const DECLARED: [(&str, &str); 12] = [
     ("Failed", "class Failed(Exception)"),
     (
         "Database",
-        "def __init__(self, engine: Any = ..., isolation: Any = ..., indexes: Any = ..., unique: Any = ..., **tables: Any) -> None",
+        "def __init__(self, engine: Any = ..., isolation: Any = ..., indexes: Any = ..., unique: Any = ..., primary_keys: Any = ..., foreign_keys: Any = ..., **tables: Any) -> None",
     ),
     (
         "transaction",

@@ -154,6 +154,10 @@ impl AdvisoryLocks {
         self.queue.iter().find(|it| it.key == own.key && blocks(it, own) && blocks(own, it)).map(|it| it.session)
     }
 
+    pub fn holder(&self, is_wanted: &dyn Fn(Session) -> bool) -> Option<Session> {
+        self.held.iter().map(|it| it.session).find(|session| is_wanted(*session))
+    }
+
     fn is_held(&self, request: &Request) -> bool {
         self.ahead(request, 0).next().is_some()
     }

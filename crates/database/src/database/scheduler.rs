@@ -61,6 +61,13 @@ impl Database {
         self.settle(effects);
     }
 
+    /// Closes the sessions that have nothing left but advisory locks, for clients that connect for one transaction.
+    pub fn close_idle(&mut self, effects: &mut Effects) {
+        while let Some(session) = self.advisory.holder(&|session| self.connections.get(session).is_none()) {
+            self.close(session, effects);
+        }
+    }
+
     /// What a PostgreSQL session does once in each wait, after `deadlock_timeout`. InnoDB looks for cycles by itself.
     pub fn check_deadlock(&mut self, session: Session, effects: &mut Effects) {
         if self.cycle(session).is_none() {

@@ -130,12 +130,24 @@ impl<'a> Compiler<'a> {
     }
 
     /// The symbols of the methods that released programs have, in their released order.
-    fn first_symbols(library: &[(Component, Block)], program: &'a [Statement]) -> Vec<String> {
+    fn first_symbols(library: &'a [(Component, Block)], program: &'a [Statement]) -> Vec<String> {
         let mut scratch = Compiler::default();
         library.iter().flat_map(|(component, _)| component.released_names()).for_each(|name| _ = scratch.intern(name));
         // The errors are found again by the real declarations.
         program.iter().for_each(|statement| scratch.attempt(&mut |this| this.declare(statement, None)));
-        scratch.module.symbols
+
+        let declared = scratch.module.symbols.len();
+        for (component, block) in library {
+            block.iter().for_each(|statement| _ = scratch.declare(statement, Some(*component)));
+        }
+
+        let mut symbols = scratch.module.symbols;
+        for added in Component::ADDED_NAMES.split(' ') {
+            if let Some(position) = symbols[declared..].iter().position(|name| name == added) {
+                symbols.remove(declared + position);
+            }
+        }
+        symbols
     }
 
     fn declare(&mut self, statement: &'a Statement, component: Option<Component>) -> Result<()> {

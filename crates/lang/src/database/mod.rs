@@ -1,14 +1,17 @@
 //! `Database` in the terms of `faultline_database`: its options as a schema, its calls as statements, and its results as values.
 
+mod columns;
+mod keys;
+pub(crate) mod mentions;
 mod options;
 pub(crate) mod probe;
 mod request;
 pub(crate) mod response;
-pub(crate) mod spelling;
+mod spelling;
 pub(crate) mod unmodelled;
 mod values;
 
-pub(crate) use options::schema;
+pub(crate) use options::{is_table, schema};
 pub(crate) use request::Request;
 
 use crate::bytecode::Op;
@@ -54,11 +57,11 @@ impl System {
     /// The statement that a request to a `Database` makes, unless it is invalid.
     pub fn statement(&self, message: &Message, to: u8) -> Option<Statement> {
         let Body::Request { arguments, .. } = &message.body else { return None };
-        self.nodes[usize::from(to)].schema.as_ref()?;
+        let schema = self.nodes[usize::from(to)].schema.as_ref()?;
 
         let mut heap = self.heap(limits::STEPS);
         let arguments = heap.unpack(arguments);
-        Request::new(self, to, message.method, &arguments).statement(&heap, None).ok()
+        Request::new(self, to, message.method, &arguments).statement(&heap, schema, None).ok()
     }
 
     /// Whether a node's methods, or the functions that they may call, have a transaction.

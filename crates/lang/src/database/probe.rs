@@ -4,6 +4,7 @@
 //! and changes no run.
 
 use super::Request;
+use super::columns::has_column;
 use super::unmodelled::{Feature, has_operator};
 use super::values::collection_tag;
 use crate::error::{Error, Location};
@@ -47,15 +48,6 @@ fn operator(column: &Column) -> Option<&Datum> {
     }
 }
 
-/// Unlike [`Column::of`], it tells a column that is `None` from a missing one.
-fn has_column(row: &Row, name: &Datum) -> bool {
-    matches!(&row.value, Datum::Columns(columns) if columns.iter().any(|(own, _)| own == name))
-}
-
-fn adds_to_key(assignment: &Assignment) -> bool {
-    matches!(assignment, Assignment::Add(column, _) if *column == Column::named(Column::KEY))
-}
-
 /// Such as `"qty + 1"` for the column `qty`.
 fn is_arithmetic(value: &Datum, column: &str) -> bool {
     let Datum::Text(text) = value else { return false };
@@ -65,10 +57,8 @@ fn is_arithmetic(value: &Datum, column: &str) -> bool {
 /// Why a statement that does not fit the rows is no mistake of the design.
 pub(super) fn excuse(statement: &Statement) -> Option<Text> {
     let Statement::Query(query) = statement else { return None };
-    match query.tests().into_iter().find_map(|(column, ..)| operator(column)) {
-        Some(name) => Some(Feature::Operator.message(&name.to_string())),
-        None => query.assignments().iter().any(adds_to_key).then(|| Feature::KeyChange.message(Column::KEY)),
-    }
+    let name = query.tests().into_iter().find_map(|(column, ..)| operator(column))?;
+    Some(Feature::Operator.message(&name.to_string()))
 }
 
 /// Not inlined, so that a program without a database does not load this code.
@@ -135,21 +125,12 @@ impl StatementProbe {
         };
         let any_target = |is_wanted: &dyn Fn(&Row) -> bool| rows().iter().any(|row| is_target(row) && is_wanted(row));
 
-        if adds_to_key(assignment) && is_new(&Datum::text(Column::KEY)) && any_target(&|_| true) {
-            self.record((line, Feature::KeyChange, String::new()), false);
-        }
-
         let Assignment::Merge(Datum::Columns(changes)) = assignment else { return };
         for (name, value) in changes.iter() {
             let Datum::Text(column) = name else { continue };
-            // A row that is no dict is replaced, and a record with an ID is a plausible replacement.
-            let is_moved =
-                |row: &Row| row.key != *value && (changes.len() == 1 || matches!(row.value, Datum::Columns(_)));
             let is_number = |row: &Row| matches!(Column::Named(name.clone()).of(row), Datum::Int(_));
 
-            if **column == *Column::KEY && is_new(name) && any_target(&is_moved) {
-                self.record((line, Feature::KeyChange, String::new()), false);
-            } else if (column.ends_with(['+', '-', '=']) || column.starts_with('$')) && is_new(name) {
+            if (column.ends_with(['+', '-', '=']) || column.starts_with('$')) && is_new(name) {
                 self.record((line, Feature::Expression, name.to_string()), false);
             } else if is_arithmetic(value, column) && any_target(&is_number) {
                 self.record((line, Feature::Expression, value.to_string()), false);

@@ -1,7 +1,8 @@
 //! A call of one of `Database`'s methods as a statement.
 
-use super::options::{column, isolation};
-use super::spelling::split_condition;
+use super::columns::Columns;
+use super::options::{isolation, strings};
+use super::spelling::split_order;
 use super::{tables, unmodelled};
 use crate::bytecode::Symbol;
 use crate::runtime::exception::Outcome;
@@ -9,10 +10,18 @@ use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use crate::system::System;
 use faultline_database::{
-    Action, Assignment, Begin, Column, Database, Datum, Expression, Locking, Mode, NewRow, OnConflict, Operator,
-    PRIMARY, Query, Row, Statement, Wait,
+    Action, Advisory, Aggregate, Assignment, Begin, Column, Database, Datum, Engine, Expression, Level, Locking, Mode,
+    NewRow, OnConflict, Operator, Order, PRIMARY, Projection, Query, Row, Schema, Statement, Wait,
 };
 use std::sync::Arc;
+
+/// The options of a locking read, the strongest first.
+const LOCKS: [(&str, Mode); 4] = [
+    ("for_update", Mode::Exclusive),
+    ("for_no_key_update", Mode::NoKeyExclusive),
+    ("for_share", Mode::Shared),
+    ("for_key_share", Mode::KeyShared),
+];
 
 pub struct Request<'a> {
     system: &'a System,
@@ -48,8 +57,9 @@ impl<'a> Request<'a> {
 
     /// The locking option that has a word for its value, as in `for_update="nowait"`.
     pub(super) fn worded_lock(&self) -> Option<&'static str> {
-        ["for_update", "for_share"]
+        LOCKS
             .into_iter()
+            .map(|(name, _)| name)
             .find(|name| matches!(self.argument(name), Value::Str(word) if word.length > 0))
     }
 
@@ -59,7 +69,7 @@ impl<'a> Request<'a> {
     }
 
     /// Without the database, a column `id` is taken for the key.
-    pub fn statement(&self, heap: &Heap, database: Option<&Database>) -> Outcome<Statement> {
+    pub fn statement(&self, heap: &Heap, schema: &Schema, database: Option<&Database>) -> Outcome<Statement> {
         let savepoint = || match self.transaction(heap)? {
             Some(_) => Ok(heap.int(self.argument("name"))? as u32),
             None => fatal!(
@@ -79,7 +89,10 @@ impl<'a> Request<'a> {
             "release_savepoint" => Statement::Release(savepoint()?),
             "rollback_to_savepoint" => Statement::RollbackTo(savepoint()?),
             "next_id" => Statement::Ping,
-            _ => Statement::Query(Arc::new(self.query(heap, database)?)),
+            "advisory_lock" | "try_advisory_lock" | "advisory_unlock" => {
+                Statement::Advisory(self.advisory(heap, schema.engine)?)
+            }
+            _ => Statement::Query(Arc::new(self.query(heap, schema, database)?)),
         })
     }
 
@@ -96,84 +109,126 @@ impl<'a> Request<'a> {
         })
     }
 
-    fn query(&self, heap: &Heap, database: Option<&Database>) -> Outcome<Query> {
-        let table = self.table(heap)?;
-        let datum = |name| heap.datum_of(self.argument(name));
-        let key = Some(self.argument("key")).filter(|key| *key != Value::Unset);
-        key.map_or(Ok(()), |key| heap.check_hashable(key, 0))?;
+    fn advisory(&self, heap: &Heap, engine: Engine) -> Outcome<Advisory> {
+        let [is_shared, is_session] = ["shared", "session"].map(|name| heap.truth(self.argument(name)));
+        if self.option("_tx").is_none() {
+            fatal!(
+                "An advisory lock needs a connection. Call it on tx, inside “with db.transaction() as tx:”.",
+                "咨询锁需要一个连接。请在“with db.transaction() as tx:”里通过 tx 调用。"
+            );
+        }
+        if is_shared && engine == Engine::InnoDb {
+            fatal!(
+                "MySQL's GET_LOCK is always exclusive. Remove “shared”.",
+                "MySQL 的 GET_LOCK 只有排他模式。请删除 shared。"
+            );
+        }
 
-        let insert = |on_conflict| {
-            let row = Row { key: datum("key")?, value: datum("row")? };
-            Ok(Query::new(table, Action::Insert(vec![NewRow::Whole(row)], on_conflict)))
+        let key = vec![Expression::Constant(heap.datum_of(self.argument("key"))?)];
+        let mode = if is_shared { Mode::Shared } else { Mode::Exclusive };
+        let level = if is_session || engine == Engine::InnoDb { Level::Session } else { Level::Transaction };
+        Ok(match self.method {
+            "advisory_unlock" => Advisory::Unlock { key, mode },
+            method => Advisory::Lock { key, mode, level, waits: method == "advisory_lock" },
+        })
+    }
+
+    fn query(&self, heap: &Heap, schema: &Schema, database: Option<&Database>) -> Outcome<Query> {
+        let table = self.table(heap)?;
+        let columns = Columns {
+            table: &schema.tables[table],
+            rows: &|| database.map(|it| it.versions(table)).unwrap_or_default(),
         };
-        let update = |assignments| OnConflict::Update { target: Some(PRIMARY), assignments, condition: None };
+        let datum = |name| heap.datum_of(self.argument(name));
 
         let mut conditions = Vec::new();
-        if key.is_some() {
-            conditions.push(Expression::test(Column::Key, Operator::Equal, datum("key")?));
+        if self.has_key() {
+            heap.check_hashable(self.argument("key"), 0)?;
+            conditions = columns.lookup(&datum("key")?)?;
         }
-        conditions.extend(self.conditions(heap, &|| database.map(|it| it.versions(table)).unwrap_or_default())?);
+        if self.option("where").is_some() {
+            conditions.extend(columns.conditions(&datum("where")?)?);
+        }
+
+        let update = |assignments| OnConflict::Update { target: Some(PRIMARY), assignments, condition: None };
+        let insert = |on_conflict| {
+            let row = Row { key: datum("key")?, value: datum("row")? };
+            columns.check(&row)?;
+            Ok(Query::new(table, Action::Insert(vec![NewRow::Whole(row)], on_conflict)))
+        };
 
         let action = match self.method {
             "insert" if heap.truth(self.argument("if_absent")) => return insert(OnConflict::Ignore { target: None }),
             "insert" => return insert(OnConflict::Fail),
             "put" => return insert(update(vec![Assignment::Replace(datum("row")?)])),
-            "upsert" => return insert(update(self.assignments(heap)?)),
-            "update" => Action::Update(vec![Assignment::Merge(datum("changes")?)]),
-            "update_where" => Action::Update(self.assignments(heap)?),
-            "add" => {
-                let column = self.option("column").map(|name| heap.datum_of(name).map(Column::Named)).transpose()?;
-                let column = column.unwrap_or(Column::named(Column::VALUE));
-                let amount = datum("amount")?;
-                if let Some(minimum) = self.option("minimum") {
-                    let Some(value) = heap.datum_of(minimum)?.minus(&amount) else {
-                        return Err(heap.expected("int", minimum));
-                    };
-                    conditions.push(Expression::test(column.clone(), Operator::GreaterOrEqual, value));
-                }
-                Action::Update(vec![Assignment::Add(column, amount)])
-            }
+            "upsert" => return insert(update(self.assignments(heap, &columns, &conditions)?)),
+            "update" => Action::Update(columns.changes(datum("changes")?, &conditions)),
+            "update_where" => Action::Update(self.assignments(heap, &columns, &conditions)?),
+            "add" => Action::Update(vec![self.addition(heap, &columns, &mut conditions)?]),
             "delete" | "delete_where" => Action::Delete,
-            _ => Action::Select(self.locking(heap)?),
+            _ => return Ok(Query { conditions, ..self.read(heap, schema.engine, table, &columns)? }),
         };
-        Ok(Query { conditions, limit: self.limit(heap)?, ..Query::new(table, action) })
+        Ok(Query { conditions, ..Query::new(table, action) })
     }
 
-    fn conditions(&self, heap: &Heap, rows: &dyn Fn() -> Vec<Row>) -> Outcome<Vec<Expression>> {
-        let condition = |(name, value): &(Datum, Datum)| {
-            let (column, operator) = match name {
-                Datum::Text(text) => {
-                    let (name, operator) = split_condition(text);
-                    (column(name, rows), operator)
-                }
-                other => (Column::Named(other.clone()), Operator::Equal),
-            };
+    /// Without its conditions.
+    fn read(&self, heap: &Heap, engine: Engine, table: usize, columns: &Columns) -> Outcome<Query> {
+        let locking = self.locking(heap, engine)?;
+        let projection = self.aggregate(heap, columns)?.map(|item| Projection::of(vec![item]));
+        if engine == Engine::Postgres && locking.is_some() && projection.is_some() {
+            fatal!(
+                "PostgreSQL cannot lock the rows of an aggregate. Lock them with scan(), and compute on its result.",
+                "PostgreSQL 不允许对聚合查询加锁。请用 scan() 加锁，再基于其结果计算。"
+            );
+        }
 
-            if *value == Datum::Null && operator.is_ordering() {
+        let mut order = Vec::new();
+        for (name, is_descending) in strings(heap, self.option("order_by"))?.iter().flat_map(|it| split_order(it)) {
+            if name.is_empty() || name.starts_with('-') || name.contains([' ', '(']) {
                 fatal!(
-                    "Nothing is less or greater than None. Check the value for “{column}”.",
-                    "None 不能比较大小。请检查“{column}”的条件值。"
+                    "order_by lists columns. Write it as in order_by=\"due desc, id\".",
+                    "order_by 只能列出列名。请写成 order_by=\"due desc, id\" 的形式。"
                 );
             }
-            Ok(Expression::test(column, operator, value.clone()))
-        };
-
-        match self.option("where").map(|value| heap.datum_of(value)).transpose()? {
-            Some(Datum::Columns(columns)) => columns.iter().map(condition).collect(),
-            Some(whole) => Ok(vec![condition(&(Datum::text(Column::VALUE), whole))?]),
-            None => Ok(Vec::new()),
+            order.push(Order::new(engine, Expression::Column(columns.named(name)), is_descending));
         }
+        Ok(Query { order, projection, limit: self.limit(heap)?, ..Query::new(table, Action::Select(locking)) })
+    }
+
+    fn aggregate(&self, heap: &Heap, columns: &Columns) -> Outcome<Option<Expression>> {
+        let column = || heap.owned(self.argument("column")).map(|name| Expression::Column(columns.named(&name)));
+        let (function, argument) = match self.method {
+            "count" => (Aggregate::Count, Expression::Constant(Datum::Int(1))),
+            "sum" => (Aggregate::Sum, column()?),
+            "min" => (Aggregate::Min, column()?),
+            "max" => (Aggregate::Max, column()?),
+            _ => return Ok(None),
+        };
+        Ok(Some(Expression::Aggregate { function, argument: Box::new(argument), is_distinct: false }))
+    }
+
+    /// The assignment of `add`, whose `minimum` is one more condition.
+    fn addition(&self, heap: &Heap, columns: &Columns, conditions: &mut Vec<Expression>) -> Outcome<Assignment> {
+        let name = self.option("column").map(|name| heap.datum_of(name)).transpose()?;
+        let column = name.map_or_else(|| Column::named(Column::VALUE), |name| columns.written(&name));
+        let amount = heap.datum_of(self.argument("amount"))?;
+
+        if let Some(minimum) = self.option("minimum") {
+            let least = heap.datum_of(minimum)?.minus(&amount).ok_or_else(|| heap.expected("int", minimum))?;
+            conditions.push(Expression::test(column.clone(), Operator::GreaterOrEqual, least));
+        }
+        Ok(Assignment::Add(column, amount))
     }
 
     /// `changes` and `add`.
-    fn assignments(&self, heap: &Heap) -> Outcome<Vec<Assignment>> {
-        let mut all = Vec::new();
-        all.extend(self.option("changes").map(|changes| heap.datum_of(changes).map(Assignment::Merge)).transpose()?);
+    fn assignments(&self, heap: &Heap, columns: &Columns, conditions: &[Expression]) -> Outcome<Vec<Assignment>> {
+        let changes = self.option("changes").map(|changes| heap.datum_of(changes)).transpose()?;
+        let mut all = changes.map(|changes| columns.changes(changes, conditions)).unwrap_or_default();
 
         match self.option("add") {
             Some(amounts) if heap.kind(amounts) == Some(Kind::Dict) => {
                 all.extend(
-                    heap.rows_of(amounts)?.into_iter().map(|it| Assignment::Add(Column::Named(it.key), it.value)),
+                    heap.rows_of(amounts)?.into_iter().map(|it| Assignment::Add(columns.written(&it.key), it.value)),
                 );
             }
             Some(amount) => all.push(Assignment::Add(Column::named(Column::VALUE), heap.datum_of(amount)?)),
@@ -186,21 +241,31 @@ impl<'a> Request<'a> {
         Ok(all)
     }
 
-    fn locking(&self, heap: &Heap) -> Outcome<Option<Locking>> {
-        match ["for_update", "for_share", "skip_locked"].map(|name| heap.truth(self.argument(name))) {
-            [true, _, skips_locked] => Ok(Some(Locking {
-                mode: Mode::Exclusive,
-                wait: if skips_locked { Wait::SkipLocked } else { Wait::Block },
-            })),
-            [_, true, skips_locked] => Ok(Some(Locking {
-                mode: Mode::Shared,
-                wait: if skips_locked { Wait::SkipLocked } else { Wait::Block },
-            })),
-            [_, _, true] => fatal!(
-                "skip_locked applies only to a locking read. Add for_update=True.",
-                "skip_locked 只适用于加锁读。请加上 for_update=True。"
+    fn locking(&self, heap: &Heap, engine: Engine) -> Outcome<Option<Locking>> {
+        let is_on = |name| heap.truth(self.argument(name));
+        let (option, wait) = match ["skip_locked", "nowait"].map(is_on) {
+            [true, true] => fatal!(
+                "skip_locked and nowait exclude each other. Remove one.",
+                "skip_locked 和 nowait 不能同时使用。请删除一个。"
             ),
-            _ => Ok(None),
+            [true, _] => ("skip_locked", Wait::SkipLocked),
+            [_, true] => ("nowait", Wait::NoWait),
+            _ => ("", Wait::Block),
+        };
+
+        match LOCKS.into_iter().find(|(name, _)| is_on(name)).map(|(_, mode)| mode) {
+            None if wait != Wait::Block => fatal!(
+                "{option} applies only to a locking read. Add for_update=True.",
+                "{option} 只适用于加锁读。请加上 for_update=True。"
+            ),
+            Some(mode @ (Mode::KeyShared | Mode::NoKeyExclusive)) if engine == Engine::InnoDb => {
+                let clause = mode.clause();
+                fatal!(
+                    "MySQL has no {clause}. Use for_share or for_update.",
+                    "MySQL 没有 {clause}。请改用 for_share 或 for_update。"
+                )
+            }
+            mode => Ok(mode.map(|mode| Locking { mode, wait })),
         }
     }
 

@@ -33,7 +33,12 @@ pub fn exception(heap: &mut Heap, schema: &Schema, statement: &Statement, error:
             return message
                 .map_or_else(|limit| limit, |message| heap.raise_text(ExceptionKind::DuplicateKey, &message));
         }
-        Error::Deadlock => (ExceptionKind::Deadlock, "deadlock detected"),
+        Error::LockNotAvailable => (ExceptionKind::LockNotAvailable, "the row is locked"),
+        Error::MissingParent(_) => (ExceptionKind::ForeignKeyViolation, "the parent row does not exist"),
+        Error::Referenced(_) | Error::Restricted(_) => {
+            (ExceptionKind::ForeignKeyViolation, "the row is still referenced")
+        }
+        Error::Deadlock | Error::AdvisoryDeadlock => (ExceptionKind::Deadlock, "deadlock detected"),
         Error::Serialization(Cause::ConcurrentWrite) => (ExceptionKind::SerializationFailure, "concurrent update"),
         Error::Serialization(Cause::Dependencies) => (ExceptionKind::SerializationFailure, "read/write dependencies"),
         Error::Aborted => (ExceptionKind::Failed, "the transaction was rolled back"),

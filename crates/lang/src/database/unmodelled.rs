@@ -21,8 +21,8 @@ const OPERATORS: &str =
 const HANDLES: &str = "tx txn transaction db database conn cursor";
 
 const SCHEMA: Text = Text::new(
-    "Foreign keys, checks, triggers and other settings are not modelled: write their reads and locks as statements. The options are engine=\"mysql\", isolation=\"serializable\", indexes=[\"orders(user)\"] and unique=[\"users(email)\"]",
-    "模型不包含外键、CHECK 约束、触发器和其他设置：请把它们的读取和加锁写成语句。可用的选项有 engine=\"mysql\"、isolation=\"serializable\"、indexes=[\"orders(user)\"] 和 unique=[\"users(email)\"]",
+    "A program has no checks, triggers or other settings: write their reads and locks as statements. The options are engine=\"mysql\", isolation=\"serializable\", indexes=[\"orders(user)\"], unique=[\"users(email)\"], primary_keys=[\"seats(show, seat)\"] and foreign_keys={\"orders.user\": \"users\"}",
+    "程序不支持 CHECK 约束、触发器和其他设置：请把它们的读取和加锁写成语句。可用的选项有 engine=\"mysql\"、isolation=\"serializable\"、indexes=[\"orders(user)\"]、unique=[\"users(email)\"]、primary_keys=[\"seats(show, seat)\"] 和 foreign_keys={\"orders.user\": \"users\"}",
 );
 
 fn is_among(words: &str, word: &str) -> bool {
@@ -40,7 +40,6 @@ pub enum Feature {
     Operator,
     /// In the value of a condition.
     Operand,
-    KeyChange,
     Expression,
     LockMode,
 }
@@ -50,8 +49,8 @@ impl Feature {
     pub(super) fn message(self, subject: &str) -> Text {
         let subject = excerpt(subject);
         let conditions = Text::new(
-            "IN, OR, LIKE, BETWEEN, ORDER BY and SQL expressions are not modelled. Write conditions as in {\"qty >=\": 1, \"owner\": None}, or filter the result of scan()",
-            "模型不包含 IN、OR、LIKE、BETWEEN、ORDER BY 和 SQL 表达式。条件请写成 {\"qty >=\": 1, \"owner\": None} 的形式，或对 scan() 的结果做过滤",
+            "A program has no LIKE or other SQL expressions. Write conditions as in {\"qty >=\": 1, \"owner\": None, \"state in\": [\"new\", \"paid\"], \"or\": [{…}, {…}]}, or filter the result of scan()",
+            "程序不支持 LIKE 等 SQL 表达式。条件请写成 {\"qty >=\": 1, \"owner\": None, \"state in\": [\"new\", \"paid\"], \"or\": [{…}, {…}]} 的形式，或对 scan() 的结果做过滤",
         );
 
         match self {
@@ -62,17 +61,13 @@ impl Feature {
                 "“{subject}” is compared with this value as a whole, and no row has such a value. {conditions}.",
                 "“{subject}”会与这个值整体比较，但没有任何一行有这样的值。{conditions:#}。"
             ),
-            Feature::KeyChange => say!(
-                "Changing a primary key is not modelled: “id” would be a new column. Delete the row and insert it with the new key, in one transaction.",
-                "模型不支持修改主键：“id”会被当作新的一列。请在同一个事务中删除该行，再用新主键插入。"
-            ),
             Feature::Expression => say!(
                 "SQL expressions are not modelled, so “{subject}” is stored as it is written. To add to a column, write update_where(…, add={{\"qty\": 1}}).",
                 "模型不包含 SQL 表达式，“{subject}”会被原样写入。要增减某一列，请写 update_where(…, add={{\"qty\": 1}})。"
             ),
             Feature::LockMode => say!(
-                "NOWAIT, FOR KEY SHARE and FOR NO KEY UPDATE are not modelled, and any string counts as True. Write {subject}=True, with skip_locked=True to avoid waiting.",
-                "模型不包含 NOWAIT、FOR KEY SHARE 和 FOR NO KEY UPDATE，任何字符串都会被当作 True。请写 {subject}=True；不想等锁可加上 skip_locked=True。"
+                "Any string counts as True. Write {subject}=True; the other options are nowait, skip_locked, for_key_share and for_no_key_update.",
+                "任何字符串都会被当作 True。请写 {subject}=True；其他选项有 nowait、skip_locked、for_key_share 和 for_no_key_update。"
             ),
         }
     }
@@ -118,6 +113,8 @@ pub fn check_tables(arguments: &[Argument], all: &[&Expression], warnings: &mut 
         let Some(name) = keyword else { continue };
         let text = &name.text;
         let is_dict = matches!(value.form, Form::Collection(Kind::Dict, _) | Form::Comprehension(Some(Kind::Dict), ..));
+        let is_no_string = |it: &&Expression| matches!(it.form, Form::Collection(..));
+        let is_dict = is_dict && (text != "foreign_keys" || value.form.children().iter().any(is_no_string));
         // Any other keyword is a table whatever its form, or the top level would have failed.
         let is_table = is_dict || !crate::Component::Database.options().contains(&&**text);
         let is_used = all.iter().any(|it| matches!(&it.form, Form::Str(own) | Form::Attribute(_, own) if own == text));
@@ -142,8 +139,8 @@ pub fn is_handle(receiver: &Expression) -> bool {
 #[inline(never)]
 pub fn method(list: &str) -> Text {
     say!(
-        "Its methods are {list}. Raw SQL, joins, aggregates, table locks and advisory locks are not modelled: compute on the result of scan(), or lock a row with get(…, for_update=True)",
-        "可用的方法有 {list}。模型不包含原生 SQL、JOIN、聚合、表锁和咨询锁：请基于 scan() 的结果计算，或用 get(…, for_update=True) 锁住一行"
+        "Its methods are {list}. Raw SQL, joins and table locks are not available in a program: compute on the result of scan(), or lock a row with get(…, for_update=True)",
+        "可用的方法有 {list}。程序不支持原生 SQL、JOIN 和表锁：请基于 scan() 的结果计算，或用 get(…, for_update=True) 锁住一行"
     )
 }
 
@@ -159,8 +156,8 @@ pub fn clause(module: &Module, database: &Class, function: u16, keywords: &[Symb
     let method = module.name(*method);
     let parameters = parameters.join(", ");
     Some(say!(
-        "Unexpected argument “{name}”. The signature is {method}({parameters}). ORDER BY, NOWAIT, RETURNING and other clauses are not modelled: sort the result, use skip_locked=True, or read the row again.",
-        "多余的参数“{name}”。函数签名是 {method}({parameters})。模型不包含 ORDER BY、NOWAIT、RETURNING 等子句：请对结果排序、使用 skip_locked=True，或再读一次该行。"
+        "Unexpected argument “{name}”. The signature is {method}({parameters}). For GROUP BY, RETURNING or another clause, compute on the result of scan(), or read the row again.",
+        "多余的参数“{name}”。函数签名是 {method}({parameters})。需要 GROUP BY、RETURNING 等子句时，请基于 scan() 的结果计算，或再读一次该行。"
     ))
 }
 

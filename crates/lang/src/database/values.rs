@@ -18,6 +18,18 @@ pub(super) fn collection_tag(datum: &Datum) -> Option<u32> {
     (!matches!(Kind::of_tag(tag), Kind::Record { .. } | Kind::Exception(_))).then_some(opaque.tag)
 }
 
+/// The items of a list, a tuple, a set or a group.
+pub(super) fn items(datum: &Datum) -> Outcome<&[Datum]> {
+    let is_listed = |tag| [Kind::List, Kind::Tuple, Kind::Set, Kind::Group].iter().any(|it| u32::from(it.tag()) == tag);
+    match datum {
+        Datum::Opaque(opaque) if is_listed(opaque.tag) => Ok(&opaque.parts),
+        _ => fatal!(
+            "“in” and “or” need a list, a tuple or a set. Write […] or list(…).",
+            "in 和 or 的值必须是列表、元组或集合。请写成 […] 或 list(…)。"
+        ),
+    }
+}
+
 impl Heap<'_> {
     pub(crate) fn datum_of(&self, value: Value) -> Outcome<Datum> {
         self.datum_at(value, 0)

@@ -2,8 +2,8 @@
 class Database(Node):
     _sequence = durable(0)
 
-    def get(self, table, key, for_update=False, _tx=None, for_share=False, skip_locked=False): pass
-    def scan(self, table, where=None, _tx=None, for_update=False, for_share=False, skip_locked=False, limit=None): pass
+    def get(self, table, key, for_update=False, _tx=None, for_share=False, skip_locked=False, nowait=False, for_key_share=False, for_no_key_update=False): pass
+    def scan(self, table, where=None, _tx=None, for_update=False, for_share=False, skip_locked=False, limit=None, order_by=None, nowait=False, for_key_share=False, for_no_key_update=False): pass
     def insert(self, table, key, row, if_absent=False, _tx=None): pass
     def put(self, table, key, row, _tx=None): pass
     def upsert(self, table, key, row, changes=None, add=None, _tx=None): pass
@@ -19,3 +19,10 @@ class Database(Node):
     def savepoint(self, name, _tx=None): pass
     def release_savepoint(self, name, _tx=None): pass
     def rollback_to_savepoint(self, name, _tx=None): pass
+    def count(self, table, where=None, _tx=None, for_update=False, for_share=False): pass
+    def sum(self, table, column, where=None, _tx=None, for_update=False, for_share=False): pass
+    def min(self, table, column, where=None, _tx=None, for_update=False, for_share=False): pass
+    def max(self, table, column, where=None, _tx=None, for_update=False, for_share=False): pass
+    def advisory_lock(self, key, _tx=None, shared=False, session=False): pass
+    def try_advisory_lock(self, key, _tx=None, shared=False, session=False): pass
+    def advisory_unlock(self, key, _tx=None, shared=False): pass

@@ -5,6 +5,10 @@
 use super::Component;
 
 impl Component {
+    /// The names that the components have gained most recently. They get the last symbols, so that no released method's moves.
+    pub(crate) const ADDED_NAMES: &str = "nowait for_key_share for_no_key_update order_by count sum min max \
+                                          advisory_lock shared session try_advisory_lock advisory_unlock";
+
     /// The names that its released source declared. They get the first symbols, and the program's names the next.
     pub(crate) fn released_names(self) -> impl Iterator<Item = &'static str> {
         let names = match self {

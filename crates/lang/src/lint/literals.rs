@@ -2,22 +2,21 @@
 
 use super::properties;
 use crate::bytecode::{Binary, Comparison};
-use crate::database::spelling::{split_condition, split_index};
-use crate::database::unmodelled;
+use crate::compiler::defines;
+use crate::database::{mentions, unmodelled};
 use crate::error::{Error, Location};
-use crate::syntax::ast::{Argument, Block, Expression, Form, Item, StatementKind};
+use crate::syntax::ast::{Argument, Block, Expression, Form, StatementKind};
 use crate::syntax::walk::{expressions, keyword, statements};
-use faultline_database::Column;
 use faultline_text::say;
 
 /// What produces strings that the source does not spell out.
 const PRODUCERS: &str = "str repr unique name Redis join split rsplit partition replace format strip lstrip rstrip upper \
                          lower removeprefix removesuffix auto";
 
-type Literal<'a> = (&'a str, Location);
+pub type Literal<'a> = (&'a str, Location);
 
 /// The literal itself, or those in a collection.
-fn literals(expression: &Expression) -> Vec<Literal<'_>> {
+pub fn literals(expression: &Expression) -> Vec<Literal<'_>> {
     match &expression.form {
         Form::Str(text) if !text.is_empty() => vec![(text, expression.at)],
         Form::Collection(..) => expression.form.children().into_iter().flat_map(literals).collect(),
@@ -25,20 +24,11 @@ fn literals(expression: &Expression) -> Vec<Literal<'_>> {
     }
 }
 
-fn condition(expression: &Expression) -> Option<&Expression> {
+pub fn condition(expression: &Expression) -> Option<&Expression> {
     match expression.call()? {
-        ("update_where" | "delete_where", [_, Argument { keyword: None, value }, ..]) => Some(value),
+        ("update_where" | "delete_where" | "count", [_, Argument { keyword: None, value }, ..]) => Some(value),
         (_, arguments) => keyword(arguments, "where"),
     }
-}
-
-/// The columns that the indexes of a `Database` name.
-fn indexed_columns(expression: &Expression) -> Vec<Literal<'_>> {
-    let Some(("Database", arguments)) = expression.call() else { return Vec::new() };
-    let declarations =
-        ["indexes", "unique"].into_iter().filter_map(|option| keyword(arguments, option)).flat_map(literals);
-    let declarations = declarations.filter_map(|(text, at)| Some((split_index(text)?.1, at)));
-    declarations.flat_map(|(columns, at)| columns.map(move |column| (column, at))).collect()
 }
 
 /// The literals that an expression compares with, or looks up in a dict.
@@ -71,10 +61,14 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         }
     }
 
+    let has_database = all.iter().any(|it| it.name() == Some("Database")) && !defines(program, "Database");
+    let (columns, known) = if has_database { mentions::columns(&all) } else { Default::default() };
+    let names_column = |at: Location| columns.iter().any(|(_, own)| *own == at);
+
     // Tables and the keywords of `dict(…)` are written without quotes.
     let keywords = all.iter().filter_map(|it| it.call()).flat_map(|(_, arguments)| arguments);
     let spelled = all.iter().filter(|it| matches!(it.form, Form::Str(_))).flat_map(|it| literals(it));
-    let produced: Vec<&str> = (spelled.filter(|it| !wanted.contains(it)).map(|(text, _)| text))
+    let produced: Vec<&str> = (spelled.filter(|it| !wanted.contains(it) && !names_column(it.1)).map(|(text, _)| text))
         .chain(keywords.filter_map(|argument| Some(&*argument.keyword.as_ref()?.text)))
         .collect();
     let is_open = all.iter().any(|it| match &it.form {
@@ -86,21 +80,9 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         _ => false,
     });
 
-    // Conditions and indexes name columns. Every table has the key and the value.
-    let items = all.iter().filter_map(|it| condition(it)).flat_map(|it| match &it.form {
-        Form::Collection(_, items) => &items[..],
-        _ => &[],
-    });
-    let mut columns: Vec<Location> =
-        items.filter_map(|item| if let Item::Pair(key, _) = item { Some(key.at) } else { None }).collect();
-    for (text, _) in wanted.iter_mut().filter(|(_, at)| columns.contains(at)) {
-        *text = split_condition(text).0;
-    }
-    for (column, at) in all.iter().flat_map(|expression| indexed_columns(expression)) {
-        wanted.push((column, at));
-        columns.push(at);
-    }
-    wanted.retain(|(text, at)| !columns.contains(at) || ![Column::KEY, Column::VALUE].contains(text));
+    // The literal that names a column may also have an operator or a table in it.
+    wanted.retain(|(_, at)| !names_column(*at));
+    wanted.extend(columns.iter().filter(|(column, _)| !known.contains(column)));
 
     // A string may be computed, so a missing one is reported only if it resembles another, names a column, or is in a
     // property of a program that computes no strings.
@@ -108,7 +90,7 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
         properties::all(program).flat_map(|it| expressions(&it.body)).map(|it| it.at).collect();
     for (text, at) in wanted.into_iter().filter(|(text, _)| !produced.contains(text)) {
         let near = produced.iter().find(|other| is_near(text, other));
-        let is_column = columns.contains(&at);
+        let is_column = names_column(at);
         if near.is_none() && !is_column && (is_open || !observed.contains(&at)) {
             continue;
         }

@@ -1,7 +1,7 @@
 //! Warnings about code that runs, but cannot mean what its author intended. A search of such a program proves nothing.
 
 mod definitions;
-mod literals;
+pub(crate) mod literals;
 mod properties;
 mod statements;
 

@@ -73,6 +73,7 @@ impl Turn<'_> {
             }
         }
 
+        database.close_idle(&mut effects);
         for change in std::mem::take(&mut effects.changes) {
             self.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
         }
@@ -100,7 +101,7 @@ impl Turn<'_> {
         let me = self.process.me;
         let request = Request::new(self.system, me, task.method, arguments);
         let transaction = request.transaction(heap)?;
-        let statement = request.statement(heap, Some(database))?;
+        let statement = request.statement(heap, database.schema(), Some(database))?;
         let session = database::session(task.sender.unwrap_or(me), transaction, task.slot);
 
         if let Statement::Query(query) = &statement {

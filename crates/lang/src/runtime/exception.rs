@@ -19,12 +19,14 @@ pub enum ExceptionKind {
     AssertionError,
     SerializationFailure,
     StopIteration,
+    ForeignKeyViolation,
+    LockNotAvailable,
     /// The index among the program's types.
     Own(u8),
 }
 
 impl ExceptionKind {
-    const ALL: [ExceptionKind; 12] = {
+    const ALL: [ExceptionKind; 14] = {
         use ExceptionKind::*;
         [
             Exception,
@@ -39,10 +41,12 @@ impl ExceptionKind {
             AssertionError,
             SerializationFailure,
             StopIteration,
+            ForeignKeyViolation,
+            LockNotAvailable,
         ]
     };
     pub(crate) const NAMES: &str = "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError \
-                                    AssertionError SerializationFailure StopIteration";
+                                    AssertionError SerializationFailure StopIteration ForeignKeyViolation LockNotAvailable";
     /// The codes of a program's own classes. Released digests fix them, so a later built-in class follows them.
     const OWN_CODES: std::ops::Range<u8> = 10..10 + crate::limits::TYPES as u8;
 
@@ -54,8 +58,9 @@ impl ExceptionKind {
     pub(crate) fn code(self) -> u8 {
         match self {
             ExceptionKind::Own(class) => ExceptionKind::OWN_CODES.start + class,
-            ExceptionKind::SerializationFailure => ExceptionKind::OWN_CODES.end,
-            ExceptionKind::StopIteration => ExceptionKind::OWN_CODES.end + 1,
+            _ if self.position() >= usize::from(ExceptionKind::OWN_CODES.start) => {
+                (self.position() + ExceptionKind::OWN_CODES.len()) as u8
+            }
             _ => self.position() as u8,
         }
     }

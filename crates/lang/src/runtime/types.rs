@@ -145,9 +145,11 @@ impl<'a> Heap<'a> {
     pub fn is_caught_by(&self, kind: ExceptionKind, class: ExceptionKind) -> bool {
         let base = match kind {
             _ if kind == class || class == ExceptionKind::Exception => return true,
-            ExceptionKind::DuplicateKey | ExceptionKind::Deadlock | ExceptionKind::SerializationFailure => {
-                ExceptionKind::Failed
-            }
+            ExceptionKind::DuplicateKey
+            | ExceptionKind::Deadlock
+            | ExceptionKind::SerializationFailure
+            | ExceptionKind::ForeignKeyViolation
+            | ExceptionKind::LockNotAvailable => ExceptionKind::Failed,
             ExceptionKind::Own(own) => match self.class(own).shape {
                 Shape::Exception(base) => base,
                 _ => return false,

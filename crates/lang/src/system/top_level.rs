@@ -75,7 +75,7 @@ impl<'a> TopLevel<'a> {
         for (keyword, value) in keywords {
             let text = module.name(*keyword);
             match (component, fields.iter().position(|field| field.name == *keyword)) {
-                (Some(Component::Database), None) if heap.kind(*value) == Some(Kind::Dict) => {
+                (Some(Component::Database), None) if database::is_table(heap, text, *value) => {
                     fields.push(field(*keyword, true));
                     values.push(*value);
                 }

@@ -8,6 +8,7 @@ mod lints;
 mod mutations;
 mod network;
 mod python;
+mod relational;
 mod tasks;
 mod unmodelled;
 

@@ -45,33 +45,26 @@ fn a_misread_condition_has_a_warning_on_its_line() {
         ("jobs", "{'qty': '> 0'}"),
         ("jobs", "{'state': 'que%'}"),
         ("jobs", "{'owner': 'is null'}"),
-        ("jobs", "{'state in': ['queued']}"),
         ("jobs", "{'state LIKE': 'q'}"),
         ("jobs", "{'owner is not': None}"),
         ("jobs", "{'qty__gt': 0}"),
-        ("jobs", "{'or': [{'qty': 1}, {'qty': 2}]}"),
         ("jobs", "[{'qty': 1}, {'qty': 2}]"),
         ("jobs", "'qty = 1'"),
         ("plain", "['queued', 'running']"),
-        ("plain", "{'value in': ['queued']}"),
+        ("plain", "{'value in': 'queued'}"),
         ("lists", "{'id': [7]}"),
     ] {
         let body = format!("condition = {condition}\ndb.delete_where('{table}', condition)");
-        assert_only(&observed(&body), 5, "IN, OR, LIKE");
+        assert_only(&observed(&body), 5, "no LIKE");
     }
 }
 
 #[test]
 fn a_misread_change_or_lock_has_a_warning_on_its_line() {
     for (body, expected) in [
-        ("db.update_where('jobs', {'qty': 1}, {'id': 2})", "Changing a primary key"),
-        ("for n in (2, 3): db.update('jobs', 1, {'id': n}, wait=False)", "Changing a primary key"),
-        ("db.upsert('jobs', 1, {}, changes={'id': 2})", "Changing a primary key"),
-        ("db.update('plain', 1, {'id': 2})", "Changing a primary key"),
-        ("db.add('jobs', 1, 1, column='id')", "Changing a primary key"),
         ("db.update('jobs', 1, {'qty': 'qty + 1'})", "“qty + 1” is stored"),
         ("db.update('jobs', 1, {'qty +=': 1})", "“qty +=” is stored"),
-        ("db.get('jobs', 1, for_update='nowait')", "NOWAIT"),
+        ("db.get('jobs', 1, for_update='nowait')", "nowait"),
     ] {
         assert_only(&observed(body), 4, expected);
     }
@@ -96,13 +89,13 @@ fn legitimate_statements_have_no_warning() {
 #[test]
 fn the_source_shows_options_and_operators() {
     for (body, options, line, expected) in [
-        ("pass", "foreign_keys={'t.parent': 't'}", 5, "Foreign keys"),
-        ("pass", "triggers=dict(t='audit')", 5, "Foreign keys"),
-        ("pass", "checks={'t': 'n > 0'}", 5, "Foreign keys"),
-        ("pass", "relations={'t.parent': 't'}", 5, "Foreign keys"),
+        ("pass", "foreign_keys={'t': {'parent': 't'}}", 5, "The options are"),
+        ("pass", "triggers=dict(t='audit')", 5, "The options are"),
+        ("pass", "checks={'t': 'n > 0'}", 5, "The options are"),
+        ("pass", "relations={'t.parent': 't'}", 5, "The options are"),
         ("pass", "unique=['t(lower(email))']", 5, "SQL expressions"),
-        ("pass", "indexes=['t(n desc)']", 5, "ORDER BY"),
-        ("db.scan('t', where={'n in': [1]})", "", 4, "IN, OR, LIKE"),
+        ("pass", "indexes=['t(n desc)']", 5, "SQL expressions"),
+        ("db.scan('t', where={'n like': 1})", "", 4, "no LIKE"),
     ] {
         let source = with_main(body, &format!("db = Database(t={{}}, {options})"));
         assert!(build(&source).is_ok(), "{source}");
@@ -115,7 +108,7 @@ fn the_source_shows_options_and_operators() {
 
 #[test]
 fn an_unknown_option_is_not_taken_for_a_table() {
-    for option in ["foreign_keys=['t.parent']", "primary_key='id'", "lock_timeout=seconds(1)"] {
+    for option in ["references=['t.parent']", "primary_key='id'", "lock_timeout=seconds(1)"] {
         let errors = crate::errors(&with_main("pass", &format!("db = Database(t={{}}, {option})")));
         assert_only(&errors.iter().map(shown).collect::<Vec<_>>(), 5, "Database has no option");
     }
@@ -127,10 +120,9 @@ fn an_unknown_method_or_clause_names_the_limit() {
     let worker = "class Worker(Node):\n    def execute(self, job): pass";
     for (call, expected) in [
         ("execute('SELECT 1')", "Raw SQL"),
-        ("advisory_lock(1)", "advisory locks"),
-        ("count('jobs')", "aggregates"),
-        ("scan('jobs', order_by='qty')", "ORDER BY"),
-        ("get('jobs', 1, for_update=True, nowait=True)", "NOWAIT"),
+        ("lock_table('jobs')", "table locks"),
+        ("scan('jobs', group_by='qty')", "GROUP BY"),
+        ("delete('jobs', 1, returning=True)", "RETURNING"),
     ] {
         for receiver in ["db", "t"] {
             let body = format!("with db.transaction() as t:\n    {receiver}.{call}");

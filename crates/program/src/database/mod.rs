@@ -52,7 +52,7 @@ pub(crate) fn response_label(system: &System, message: &Message) -> Option<Text>
             let records: Option<Vec<String>> = found.iter().map(record).collect();
             Some(literal(excerpt(&records?.join(", "), RECORDS_MAX)))
         }
-        ("get" | "next_id", _) => None,
+        ("get" | "next_id" | "count" | "sum" | "min" | "max" | "try_advisory_lock" | "advisory_unlock", _) => None,
         (_, Observed::Bool(has_matched)) => Some(rows(has_matched.into())),
         (_, Observed::Int(count)) => Some(rows(count as usize)),
         _ => None,
@@ -78,7 +78,7 @@ fn rows(count: usize) -> Text {
 /// The SQL of one of `Database`'s methods, for menus of messages.
 pub(crate) fn verb(method: &str) -> Option<&'static str> {
     Some(match method {
-        "get" | "scan" => "SELECT",
+        "get" | "scan" | "count" | "sum" | "min" | "max" => "SELECT",
         "insert" | "put" | "upsert" => "INSERT",
         "update" | "add" | "update_where" => "UPDATE",
         "delete" | "delete_where" => "DELETE",

@@ -111,7 +111,9 @@ fn outcome(result: &Result<Output, Error>) -> Text {
         }
         Err(Error::Aborted) => Text::new("an error, because the transaction was aborted", "报错（事务此前已失败）"),
         Err(Error::LockNotAvailable) => Text::new("an error, because the row is locked", "报错（该行已被锁定）"),
-        Err(Error::MissingParent(_) | Error::Referenced(_)) => Text::new("a foreign key violation", "违反外键约束"),
+        Err(Error::MissingParent(_) | Error::Referenced(_) | Error::Restricted(_)) => {
+            Text::new("a foreign key violation", "违反外键约束")
+        }
         Err(_) => Text::new("an error", "报错"),
     }
 }

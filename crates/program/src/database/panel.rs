@@ -25,7 +25,7 @@ pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
     let (node, schema) = databases().find(is_busy).or(databases().next()).filter(|_| !clients.is_empty())?;
     let deadlock = node.report.as_ref().and_then(|report| report.statements.deadlock.as_deref());
     let overview = deadlock.map(|deadlock| &deadlock.before).or(node.process.database()).map(|it| it.overview());
-    let Overview { indexes, transactions, .. } = overview.unwrap_or_default();
+    let Overview { indexes, transactions, advisory, .. } = overview.unwrap_or_default();
 
     let mut lanes: Vec<(u8, Option<&TransactionOverview>)> = Vec::new();
     for node in 0..nodes.len() as u8 {
@@ -48,7 +48,11 @@ pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
         node: NodeId(node.me),
         engine: Text::same(schema.engine.name()),
         isolation: level(schema.isolation),
-        indexes: indexes.iter().map(|overview| index(overview, schema, &sessions)).collect(),
+        indexes: indexes
+            .iter()
+            .map(|overview| index(overview, schema, &sessions))
+            .chain(advisory_locks(&advisory, &sessions))
+            .collect(),
         lanes: lanes.iter().map(lane).collect(),
         clients: clients.len() as u8,
         deadlock: deadlock.map(|deadlock| positions(&deadlock.cycle)).unwrap_or_default(),
@@ -83,11 +87,36 @@ fn index(overview: &IndexOverview, schema: &Schema, sessions: &[Option<Session>]
     let records =
         overview.records.iter().enumerate().filter(|(position, it)| *position < RECORDS_MAX || !it.locks.is_empty());
     let end = sessions.iter().map(|session| mark(&overview.end, *session, LockKind::Record));
+    let width = schema.tables[overview.table].indexes()[overview.index].columns.len();
     TableIndex {
         name: text(schema.tables[overview.table].index_name(overview.index)),
-        records: records.map(|(_, it)| record(it, overview.index == 0, sessions)).collect(),
+        records: records.map(|(_, it)| record(it, overview.index == 0, width, sessions)).collect(),
         end: (schema.engine == Engine::InnoDb).then(|| end.collect()),
     }
+}
+
+/// As a table with a record for each key.
+fn advisory_locks(locks: &[(Datum, Lock)], sessions: &[Option<Session>]) -> Option<TableIndex> {
+    let mut keys: Vec<&Datum> = locks.iter().filter(|(_, lock)| !lock.is_waiting).map(|(key, _)| key).collect();
+    keys.dedup();
+
+    let record = |key: &&Datum| {
+        let own: Vec<Lock> = locks.iter().filter(|(own, _)| own == *key).map(|(_, lock)| *lock).collect();
+        let claim = |session: &Option<Session>| RecordAccess {
+            record: mark(&own, *session, LockKind::Gap),
+            gap: None,
+            sees: None,
+            differs: false,
+        };
+        IndexRecord {
+            key: text(key),
+            value: Text::same(""),
+            is_committed: true,
+            claims: sessions.iter().map(claim).collect(),
+        }
+    };
+    let records = keys.iter().take(RECORDS_MAX).map(record).collect();
+    (!keys.is_empty()).then_some(TableIndex { name: Text::new("advisory locks", "咨询锁"), records, end: None })
 }
 
 /// A session's strongest lock, leaving out those of one kind.
@@ -109,7 +138,8 @@ fn mark(locks: &[Lock], session: Option<Session>, other: LockKind) -> Option<Loc
     })
 }
 
-fn record(record: &RecordOverview, is_primary: bool, sessions: &[Option<Session>]) -> IndexRecord {
+/// `width` is the number of the index's own columns.
+fn record(record: &RecordOverview, is_primary: bool, width: usize, sessions: &[Option<Session>]) -> IndexRecord {
     let RecordOverview { entry, is_deleted, committed, seen, locks } = record;
     let versions: Vec<&Datum> = committed.iter().chain(seen.iter().filter_map(|(_, it)| it.as_ref())).collect();
     let claim = |session: &Option<Session>| {
@@ -126,20 +156,17 @@ fn record(record: &RecordOverview, is_primary: bool, sessions: &[Option<Session>
             differs,
         }
     };
-    let key = entry.last().map(Datum::to_string).unwrap_or_default();
-    let values = &entry[..entry.len().saturating_sub(1)];
+    let list = |values: &[Datum]| values.iter().map(Datum::to_string).collect::<Vec<_>>().join(", ");
+    let (values, key) = entry.split_at(width);
     let value = match committed {
         Some(row) => brief(row, &versions),
         None if *is_deleted => Text::new("deleted", "已删除"),
         None if is_primary => Text::new("new", "未提交"),
-        None => text(format!("id {key}")),
+        None if key.is_empty() => Text::same(""),
+        None => text(format!("id {}", list(key))),
     };
     IndexRecord {
-        key: if is_primary {
-            text(key)
-        } else {
-            text(values.iter().map(Datum::to_string).collect::<Vec<_>>().join(", "))
-        },
+        key: text(list(values)),
         value,
         is_committed: if is_primary { committed.is_some() } else { !is_deleted },
         claims: sessions.iter().map(claim).collect(),

@@ -41,6 +41,30 @@ client = Client()
 db = Database(engine=ENGINE, t={key: {"n": 1, "m": 1, "s": "a"} for key in (1, 2)}, plain={1: 0})
 "#;
 
+/// Composite and foreign keys, `IN`, `OR`, an order, aggregates, `NOWAIT` and an advisory lock.
+const RELATIONAL: &str = r#"
+class Client(Node):
+    def main(self):
+        sleep(ms(100) * self.number)
+        try:
+            db.get("shows", "a", for_update=True, nowait=True)
+            db.insert("seats", ("z", 1), {"price": 1})
+        except (LockNotAvailable, ForeignKeyViolation):
+            pass
+        with db.transaction() as tx:
+            if not tx.try_advisory_lock("it's"):
+                tx.advisory_lock("it's", session=True)
+            tx.upsert("seats", ("a", self.number), {"price": 5}, add={"price": 1})
+            tx.scan("seats", where={"or": [{"seat in": [1, 2]}, {"price >": 7, "show": "b"}]}, order_by="price desc", limit=2)
+            tx.update("shows", "b", {"id": "c"})
+            tx.count("seats", {"show not in": ["a"]})
+            tx.sum("seats", "price")
+            sleep(ms(500))
+clients = many(Client, 2)
+db = Database(engine=ENGINE, seats={("b", 3): {"price": 9}}, shows={"a": 0, "b": 0},
+              primary_keys=["seats(show, seat)"], foreign_keys={"seats.show": "shows on update cascade"})
+"#;
+
 fn export(link: &str) -> String {
     let (code, script) = cli(&["export", link, "--as", "sql"]);
     assert_eq!(code, FINE, "{link}: {script}");
@@ -135,7 +159,9 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
     all.push(export(&format!("1/database-gap-locks?engine={engine}&isolation=read-committed&workload=two-rows")));
     all.push(counterexample(&format!("1/database-locks?engine={engine}&lock=for-update")));
     all.push(script_of(&AWKWARD.replace("ENGINE", &format!("'{engine}'")), Some("crash=client2@1s")));
-    all.push(script_of(&SET_AND_ADD.replace("ENGINE", &format!("'{engine}'")), None));
+    all.extend(
+        [SET_AND_ADD, RELATIONAL].map(|source| script_of(&source.replace("ENGINE", &format!("'{engine}'")), None)),
+    );
 
     let count =
         std::env::var("FAULTLINE_SQL_PROGRAMS").map_or(RANDOM_PROGRAMS, |count| count.parse().expect("a number"));
