@@ -40,10 +40,10 @@ impl Link {
     /// Reads a link or a whole URL. It may name an example instead of having code; `1/sql` alone is the first example.
     /// `language` is that of an example's comments.
     pub fn parse(text: &str, language: Language) -> Result<Link, Error> {
-        let query = Link::query(text).ok_or_else(corrupted)?;
+        let query = &Link::query(text).ok_or_else(corrupted)?.replace("&amp;", "&").replace("\\&", "&");
         let value = |name: &str| pairs(query).find(|(key, _)| *key == name).map(|(_, value)| value);
-        let mut options =
-            pairs(query).filter(|(key, _)| !["code", "example"].contains(key) && !VIEW_KEYS.contains(key));
+        let mut options = pairs(query)
+            .filter(|(key, _)| !["code", "example"].contains(key) && !VIEW_KEYS.contains(key) && !is_tracking(key));
 
         let mut link = match (value("code"), value("example")) {
             (Some(code), _) => Link::new(unpacked(code).ok_or_else(corrupted)?, Options::default()),
@@ -94,6 +94,11 @@ pub(crate) fn unescaped(value: &str) -> String {
 
 pub(crate) fn pairs(query: &str) -> impl Iterator<Item = (&str, &str)> {
     query.split('&').filter(|pair| !pair.is_empty()).map(|pair| pair.split_once('=').unwrap_or((pair, "")))
+}
+
+/// Sites append these to the links that they show.
+fn is_tracking(key: &str) -> bool {
+    key.starts_with("utm_") || key.ends_with("clid")
 }
 
 fn corrupted() -> Error {

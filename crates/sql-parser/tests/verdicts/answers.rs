@@ -1,0 +1,175 @@
+//! What an answer says and shows.
+
+use super::{TABLE, answer, checked, example, file, one_level};
+use faultline_sql::answer::{Run, Status};
+use faultline_sql::{Budget, Verdict};
+
+fn sentence(source: &str, query: &str) -> String {
+    answer(source, query).headline().unwrap().sentence.to_string()
+}
+
+fn counterexample(source: &str, query: &str) -> Run {
+    answer(source, query).headline().unwrap().counterexample.clone().unwrap()
+}
+
+#[test]
+fn the_gap_deadlock_is_shown_in_four_steps() {
+    let answer = checked(&example("gap-lock"), "", Budget::PAGE).unwrap();
+    let finding = answer.headline().unwrap();
+    assert_eq!(finding.sentence.en, "Yes: both lock the gap (10, 20) in idx_no, and then both insert into it.");
+    let others: Vec<_> = finding.other_levels.iter().map(|it| it.verdict).collect();
+    assert_eq!(others, [Verdict::Verified, Verdict::Verified, Verdict::Violated]);
+
+    let run = answer.run(finding);
+    let steps: Vec<_> = run.steps.iter().filter(|it| !it.is_minor).map(|it| (it.session, &*it.result.en)).collect();
+    assert_eq!(
+        steps,
+        [
+            (0, "returns no rows"),
+            (1, "returns no rows"),
+            (0, "waits for Bob's X gap lock on (10, 20) in idx_no"),
+            (1, "waits for Alice → error 1213 (deadlock)"),
+        ]
+    );
+
+    let index = run.steps[run.key_step].indexes.iter().find(|it| it.name == "idx_no").unwrap();
+    let labels: Vec<_> = index.locks.iter().map(|it| &*it.label.en).collect();
+    assert_eq!(labels, ["X gap", "X gap", "insert 13 waits", "insert 17 waits"]);
+}
+
+#[test]
+fn a_deadlock_names_its_locks() {
+    assert_eq!(
+        sentence(&example("foreign-key"), "engine=mysql"),
+        "Yes: both hold a shared lock on row 1 of posts, and then both need an exclusive one."
+    );
+    assert_eq!(
+        sentence(&example("lock-order"), "engine=mysql"),
+        "Yes: Alice waits for Bob's X record lock on row 2 of accounts, and Bob waits for Alice's X record lock on row 1 of accounts."
+    );
+}
+
+#[test]
+fn a_counterexample_needs_a_race_only_if_it_cannot_be_typed() {
+    for (id, needs_race) in [("lock-order", false), ("two-indexes", true)] {
+        let run = counterexample(&example(id), "engine=mysql");
+        assert_eq!((run.needs_race, run.script.en.to_lowercase().contains("race")), (needs_race, needs_race), "{id}");
+    }
+}
+
+#[test]
+fn an_anomaly_is_named_only_if_the_run_shows_it() {
+    let read = "SELECT v FROM t WHERE id = 1;";
+    let twice = |read: &str| format!("BEGIN; {read} {read} COMMIT;");
+    let skewed = format!("BEGIN; {read} SELECT v FROM t WHERE id = 2; COMMIT;");
+    let cases = [
+        (example("lost-update"), "repeatable-read", "No, a lost update: Bob reads units = 10, Alice changes it to 9,"),
+        (example("write-skew"), "repeatable-read", "No, write skew:"),
+        (file(TABLE, &[read, "BEGIN; UPDATE t SET v = 0; ROLLBACK;"]), "read-uncommitted", "No, a dirty read:"),
+        (file(TABLE, &[&twice(read), "UPDATE t SET v = 0;"]), "read-committed", "No, a non-repeatable read:"),
+        (
+            file(TABLE, &[&twice("SELECT v FROM t;"), "INSERT INTO t VALUES (3, 0);"]),
+            "read-committed",
+            "No, a phantom read:",
+        ),
+        (file(TABLE, &[&skewed, "UPDATE t SET v = 0;"]), "read-committed", "No: A's SELECT returns 10, but"),
+        (example("lost-update").replace("= @units", "= units"), "read-committed", "No: Bob's SELECT returns 10, but"),
+    ];
+
+    for (source, level, expected) in cases {
+        let sentence = sentence(&source, &format!("engine=mysql&isolation={level}&property=serializable"));
+        assert!(sentence.starts_with(expected), "{sentence}");
+    }
+}
+
+#[test]
+fn a_proof_mentions_and_shows_a_serialization_failure() {
+    let answer = answer(&example("lost-update"), "engine=postgresql&isolation=repeatable-read");
+    assert_eq!(answer.verdict(), Verdict::Verified);
+    assert!(answer.findings.iter().all(|it| it.sentence.en.contains("must then be retried")));
+    assert_eq!(answer.example.steps[answer.example.key_step].status, Status::Failed);
+}
+
+#[test]
+fn a_single_statement_shows_its_locks_with_or_without_begin() {
+    for source in [example("which-locks"), example("which-locks").replace("BEGIN;", "")] {
+        let answer = answer(&source, "engine=mysql");
+        let locks = &answer.example.steps[answer.example.key_step].locks;
+        let locks: Vec<_> =
+            locks.iter().map(|it| format!("{} | {} | {} | {}", it.index, it.mode, it.data, it.interval)).collect();
+        assert_eq!(
+            locks,
+            ["PRIMARY | X,REC_NOT_GAP | 5 | 5", "idx_age | X | 30, 5 | (20, 30]", "idx_age | X,GAP | 40, 9 | (30, 40)"]
+        );
+        assert!(
+            answer.lock_summary.unwrap().en.starts_with("The SELECT takes an X next-key lock on (20, 30] in idx_age,")
+        );
+    }
+}
+
+#[test]
+fn another_index_changes_the_verdict_and_the_script() {
+    let source = example("two-indexes");
+    let plan = answer(&source, "engine=mysql").plans.remove(0);
+    assert_eq!((&*plan.index, plan.alternatives), ("idx_user", vec!["table-scan".to_owned()]));
+
+    let scanning = answer(&source, &format!("engine=mysql&index.{}=table-scan", plan.line));
+    assert_eq!(scanning.verdict(), Verdict::Verified);
+    assert_eq!(scanning.plans[0].alternatives, ["idx_user"]);
+    assert!(scanning.example.script.en.contains("DELETE /*+ NO_INDEX("));
+}
+
+#[test]
+fn a_broken_connection_is_explored_only_on_request() {
+    let source = example("duplicate-key").replace("ROLLBACK", "COMMIT");
+    assert_eq!(answer(&source, "engine=mysql").verdict(), Verdict::Verified);
+    assert!(sentence(&source, "engine=mysql&faults=1").starts_with("Yes, if Alice's connection breaks:"));
+}
+
+#[test]
+fn a_search_that_is_cut_off_verifies_nothing() {
+    let mut budget = one_level();
+    budget.states = 5;
+    let answer = checked(&example("job-queue"), "", budget).unwrap();
+    assert!(answer.findings.iter().all(|it| it.verdict == Verdict::NoViolationFound));
+    assert!(answer.scope.en.contains("limit after 5 states"));
+}
+
+#[test]
+fn what_may_hide_a_problem_gets_a_note() {
+    let cases = [
+        ("CREATE TABLE t (id INT PRIMARY KEY);", "DELETE FROM t;", "starts without rows"),
+        (TABLE, "DELETE FROM t WHERE id = 7;", "matches no row"),
+        (TABLE, "INSERT INTO t VALUES (1, 0);", "even when its session runs alone"),
+        (TABLE, "BEGIN; DELETE FROM t;", "COMMIT is assumed for A and B"),
+        (TABLE, "SELECT v FROM t; DELETE FROM t;", "has no BEGIN"),
+    ];
+    for (setup, session, expected) in cases {
+        let notes = answer(&file(setup, &[session; 2]), "engine=mysql").notes;
+        assert!(notes.iter().any(|it| it.text.en.contains(expected)), "{expected}: {notes:?}");
+    }
+}
+
+#[test]
+fn what_cannot_run_is_refused_on_its_line() {
+    let line = |source: String| checked(&source, "engine=mysql", one_level()).unwrap_err().line;
+    assert_eq!(line(file(&TABLE.replace("(2,", "(1,"), &["SELECT 1;"])), Some(1));
+    assert_eq!(line(file(TABLE, &["SELECT id INTO @id FROM t WHERE v = 10;", "UPDATE t SET v = 10;"])), Some(3));
+}
+
+#[test]
+fn five_statements_in_each_of_two_sessions_need_few_states() {
+    let setup = "CREATE TABLE t (id INT PRIMARY KEY, k INT, v INT); CREATE INDEX k ON t (k); \
+        INSERT INTO t VALUES (10, 10, 0), (20, 20, 0), (30, 30, 0), (60, 60, 0), (70, 70, 0), (80, 80, 0);";
+    let session = |key: u32| {
+        let new = key + 1;
+        format!(
+            "BEGIN; SELECT * FROM t WHERE k = {key} FOR UPDATE; UPDATE t SET v = 1 WHERE k = {key}; INSERT INTO t VALUES ({new}, {new}, 0); \
+            SELECT * FROM t WHERE id = {key}; DELETE FROM t WHERE k = {new}; COMMIT;"
+        )
+    };
+
+    let answer = answer(&file(setup, &[&session(20), &session(70)]), "engine=mysql");
+    assert_eq!(answer.verdict(), Verdict::Verified);
+    assert!(answer.states < 2_000, "{}", answer.states);
+}
