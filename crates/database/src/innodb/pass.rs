@@ -30,10 +30,16 @@ impl<'p> Pass<'p> {
     /// A query's pass with this number, if it has that many.
     pub fn nth(number: usize, table: &Table, query: &Query, plan: &'p Plan) -> Option<Pass<'p>> {
         let index = plan.index;
-        let range = plan.ranges.get(number)?;
-        if plan.is_extremum {
-            return Some(Pass { index, range, is_descending: plan.is_descending, method: Method::Extremum });
+        if plan.extrema.is_some() {
+            let range = plan.ranges.first().filter(|_| number < plan.limit)?;
+            return Some(Pass {
+                index,
+                range,
+                is_descending: plan.is_descending || number > 0,
+                method: Method::Extremum,
+            });
         }
+        let range = plan.ranges.get(number)?;
 
         // Equal entries are read forwards even by a descending scan, unless it is also ordered by the primary key.
         let columns = &table.indexes()[index].columns;

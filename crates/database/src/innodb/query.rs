@@ -4,7 +4,7 @@ use super::insert::Insertion;
 use super::scan::Scan;
 use super::write::Write;
 use super::{InnoDb, Record};
-use crate::plan::Plan;
+use crate::plan::{Plan, is_ordered};
 use crate::query::{Action, Locking, Query};
 use crate::schema::{Isolation, PRIMARY};
 use crate::statement::Mode;
@@ -90,7 +90,7 @@ impl InnoDb {
     /// its rows again.
     fn scans_first(&self, query: &Query, plan: &Plan) -> bool {
         let mut columns = self.schema.tables[query.table].entry_columns(plan.index);
-        let is_ordered_update = query.action != Action::Delete && !query.order.is_empty();
+        let is_ordered_update = query.action != Action::Delete && is_ordered(&self.schema, query);
         plan.needs_sort || is_ordered_update || columns.any(|column| query.may_change(&self.schema, column))
     }
 

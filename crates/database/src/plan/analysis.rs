@@ -2,7 +2,8 @@
 
 use super::{Bound, Range};
 use crate::expression::{Expression, Function, Operator, Scope, pattern};
-use crate::schema::{Column, Engine};
+use crate::query::Query;
+use crate::schema::{Column, Engine, Schema};
 use crate::table::Table;
 use crate::value::{Collation, Datum, Type};
 use std::cmp::Ordering;
@@ -28,7 +29,7 @@ pub(super) struct Analysis<'a> {
 
 impl Interval {
     fn of(operator: Operator, value: Datum) -> Interval {
-        let bound = Some(Bound { value, is_inclusive: operator.accepts(Ordering::Equal) });
+        let bound = Some(Bound::new(value, operator.accepts(Ordering::Equal)));
         Interval {
             lower: bound.clone().filter(|_| !operator.accepts(Ordering::Less)),
             upper: bound.filter(|_| !operator.accepts(Ordering::Greater)),
@@ -44,6 +45,11 @@ impl Interval {
             lower: tighter(&self.lower, &other.lower, Ordering::Greater),
             upper: tighter(&self.upper, &other.upper, Ordering::Less),
         }
+    }
+
+    fn contains(&self, value: &Datum) -> bool {
+        let admits = |bound: &Option<Bound>, side| bound.as_ref().is_none_or(|it| it.admits(value, side));
+        admits(&self.lower, Ordering::Greater) && admits(&self.upper, Ordering::Less)
     }
 
     /// If it has at most one value: that, and whether it has it.
@@ -108,10 +114,58 @@ fn range(region: Region) -> (Range, bool) {
     (range, is_possible)
 }
 
-impl Analysis<'_> {
+/// Continues an inclusive bound with the loosest bound that the next column has there. The range is on this side of it.
+fn extend(bound: &mut Bound, side: Ordering, prefix: &[Datum], regions: &[Region]) {
+    let values = [prefix, std::slice::from_ref(&bound.value)].concat();
+    let next = |region: &Region| match (region.get(values.len())?, side) {
+        (Interval { lower, upper }, Ordering::Greater) => lower.clone().or(upper.as_ref().map(|_| Bound::NOT_NULL)),
+        (Interval { upper, .. }, _) => upper.clone(),
+    };
+
+    let touching = regions.iter().filter(|region| region.iter().zip(&values).all(|(it, value)| it.contains(value)));
+    let looser = |one: Bound, other: Bound| if one.admits(&other.value, side) { one } else { other };
+    let loosest = touching.map(next).reduce(|one, other| Some(looser(one?, other?))).flatten();
+    if let Some(mut next) = loosest.filter(|_| bound.is_inclusive) {
+        extend(&mut next, side, &values, regions);
+        bound.next = Some(Box::new(next));
+    }
+}
+
+impl<'a> Analysis<'a> {
+    pub fn of_column(schema: &'a Schema, query: &Query, column: &'a Column) -> Analysis<'a> {
+        Analysis { engine: schema.engine, table: &schema.tables[query.table], columns: std::slice::from_ref(column) }
+    }
+
+    /// Whether it follows MySQL's range optimiser in detail. A program's tables keep a simpler rule.
+    pub fn is_mysql(&self) -> bool {
+        self.engine == Engine::InnoDb && self.table.is_typed()
+    }
+
     /// Ranges that may overlap, each with whether any entry can be in it.
-    pub fn ranges(&self, conditions: &[Expression]) -> impl Iterator<Item = (Range, bool)> {
-        self.combine(conditions, true, &|condition| self.regions(condition, false)).into_iter().map(range)
+    pub fn ranges(&self, conditions: &[Expression]) -> Vec<(Range, bool)> {
+        self.allowed(conditions).into_iter().map(range).collect()
+    }
+
+    /// MySQL joins ranges that touch, and starts `a >= 1 AND b >= 2` at `(1, 2)`.
+    pub fn refine(&self, ranges: &mut Vec<Range>, conditions: &[Expression]) {
+        ranges.dedup_by(|next, first| first.followed_by(next).map(|both| *first = both).is_some());
+        if !ranges.iter().any(Range::is_range) {
+            return;
+        }
+
+        let regions = self.allowed(conditions);
+        for Range { prefix, lower, upper, .. } in ranges.iter_mut().filter(|it| it.is_range()) {
+            let is_nullable = self.table.definition(&self.columns[prefix.len()]).is_some_and(|it| it.is_nullable);
+            // Such a bound excludes nothing.
+            lower.take_if(|it| upper.is_none() && it.value.is_null() && (it.is_inclusive || !is_nullable));
+
+            lower.iter_mut().for_each(|bound| extend(bound, Ordering::Greater, prefix, &regions));
+            upper.iter_mut().for_each(|bound| extend(bound, Ordering::Less, prefix, &regions));
+        }
+    }
+
+    fn allowed(&self, conditions: &[Expression]) -> Vec<Region> {
+        self.combine(conditions, true, &|condition| self.regions(condition, false))
     }
 
     fn everything(&self) -> Vec<Region> {
@@ -200,11 +254,19 @@ impl Analysis<'_> {
     fn comparison(&self, left: &Expression, operator: Operator, right: &Expression) -> Option<Vec<Region>> {
         let Expression::Column(column) = left else { return None };
         let value = match (self.constant(right)?, self.table.definition(column).map(|it| &it.kind)) {
+            (Datum::Null, _) if self.is_mysql() && !self.columns.contains(column) => return None,
             (Datum::Null, _) => return Some(Vec::new()),
             (_, Some(Type::Enum(_))) if operator.is_ordering() => return None,
             (value, Some(kind)) => kind.sought(self.engine, &value)?,
             (value, None) => value,
         };
+
+        // MySQL sees that a column of numbers cannot hold `20.5`, or a value beyond its type.
+        let is_number = matches!(value, Datum::Int(_) | Datum::Decimal(_));
+        let fits = || self.table.stored(self.engine, column, value.clone()).is_ok_and(|stored| stored == value);
+        if self.is_mysql() && operator == Operator::Equal && is_number && !fits() {
+            return Some(Vec::new());
+        }
 
         let only = |operator| self.only(column, Interval::of(operator, value.clone()));
         match operator {
@@ -226,7 +288,7 @@ impl Analysis<'_> {
         }
 
         let last = if is_whole { prefix.clone() } else { format!("{prefix}{}", char::MAX) };
-        let bound = |text: String| Some(Bound { value: Datum::Collated(text.into(), collation), is_inclusive: true });
+        let bound = |text: String| Some(Bound::new(Datum::Collated(text.into(), collation), true));
         self.only(column, Interval { lower: bound(prefix), upper: bound(last) })
     }
 }

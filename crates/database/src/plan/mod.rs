@@ -1,15 +1,16 @@
 //! The index that a query scans, and the ranges of it. A real planner estimates costs; this one follows a fixed rule.
 
 mod analysis;
+mod order;
 mod range;
 
+pub(crate) use order::is_ordered;
 pub(crate) use range::{Bound, Range};
 
-use crate::expression::{Aggregate, Expression, Scope};
-use crate::projection::Projection;
+use crate::expression::{Expression, Operator, Scope};
 use crate::query::{Access, Action, Query};
 use crate::schema::{Column, Engine, PRIMARY, Schema};
-use crate::value::{Datum, Row, Type};
+use crate::value::{Datum, Row};
 use analysis::Analysis;
 use std::borrow::Cow;
 
@@ -25,9 +26,16 @@ pub struct Plan {
     pub(crate) limit: usize,
     /// Whether it is a read, and a secondary index has every column that it uses.
     pub(crate) is_covering: bool,
-    /// Whether it reads one end of its range, for `MIN` or `MAX`.
-    pub(crate) is_extremum: bool,
+    /// If it reads only these ends of its range.
+    pub(crate) extrema: Option<Extrema>,
     merit: Merit,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Extrema {
+    Min,
+    Max,
+    Both,
 }
 
 /// The reasons to choose an index, the strongest first. Of equal ones, the earliest is chosen.
@@ -46,8 +54,21 @@ struct Merit {
 
 impl Plan {
     pub fn of(schema: &Schema, query: &Query) -> Plan {
+        let mut plan = Plan::choose(schema, query);
+        if is_contradictory(schema, query) {
+            plan.ranges.clear();
+        }
+        plan
+    }
+
+    fn choose(schema: &Schema, query: &Query) -> Plan {
         let first = match query.access {
-            Some(Access::Index(index)) if is_usable(schema, query, index) => return Plan::on(schema, query, index),
+            Some(Access::Index(index)) if is_usable(schema, query, index) => {
+                let plan = Plan::on(schema, query, index);
+                // MySQL scans the table if a forced index is of no use.
+                let is_useless = schema.engine == Engine::InnoDb && plan.merit == Merit::default();
+                return if is_useless { Plan::table_scan(schema, query) } else { plan };
+            }
             Some(Access::TableScan) => return Plan::table_scan(schema, query),
             _ => Plan::on(schema, query, PRIMARY),
         };
@@ -122,13 +143,13 @@ impl Plan {
         let table = &schema.tables[query.table];
         let own = &table.indexes()[index];
         let is_innodb = schema.engine == Engine::InnoDb;
-        // InnoDB extends an index that is not unique with the primary key.
-        let columns = match is_innodb && !own.is_unique {
+        // InnoDB's entries end with the primary key. MySQL searches by that too, unless the index is unique.
+        let columns = match is_innodb && index != PRIMARY {
             true => Cow::Owned(table.entry_columns(index).cloned().collect()),
             false => Cow::Borrowed(&own.columns[..]),
         };
 
-        let searched = if table.is_typed() { &columns[..] } else { &own.columns };
+        let searched = if table.is_typed() && !own.is_unique { &columns[..] } else { &own.columns };
         let mut plan = Plan { index, is_covering: is_covering(schema, query, index), ..Plan::default() };
         plan.narrow(&Analysis { engine: schema.engine, table, columns: searched }, query);
         plan.arrange(schema, query, &columns);
@@ -149,94 +170,36 @@ impl Plan {
             }
         }
 
+        if analysis.is_mysql() {
+            analysis.refine(&mut self.ranges, &query.conditions);
+            merit.is_narrowed &= !self.is_full_scan();
+            // `k = 1 OR k IS NULL` is two lookups, the null last.
+            if let [null, other] = &self.ranges[..]
+                && null.is_null_variant_of(other)
+                && query.is_select()
+                && query.order.is_empty()
+            {
+                self.ranges.reverse();
+            }
+        }
+
         merit.is_impossible = table.is_typed() && self.is_empty();
         merit.finds_one_row = merit.is_unique && self.ranges.len() <= 1;
         merit.narrows_primary_key = !table.is_typed() && self.index == PRIMARY && merit.is_narrowed;
         merit.is_narrowed |= table.indexes()[self.index].predicate.is_some();
         self.merit = merit;
     }
+}
 
-    /// Decides the direction, the sort and the limit. The entries are in the order of these columns.
-    fn arrange(&mut self, schema: &Schema, query: &Query, columns: &[Column]) {
-        if query.projection.as_ref().is_some_and(Projection::is_summary) {
-            self.limit = if query.limit == Some(0) { 0 } else { usize::MAX };
-            return self.read_one_end(schema, query, columns);
-        }
-
-        self.limit = query.limit.map_or(usize::MAX, |limit| limit.saturating_add(query.offset));
-        if query.order.is_empty() || self.merit.finds_one_row {
-            return;
-        }
-
-        let direction = self.direction(schema, query, columns);
-        let is_worthwhile =
-            self.index == PRIMARY || self.merit.is_narrowed || self.is_covering || query.limit.is_some();
-        self.needs_sort = direction.is_none();
-        self.is_descending = direction == Some(true);
-        self.merit.saves_sort = direction.is_some() && is_worthwhile;
-        if self.is_descending {
-            self.ranges.reverse();
-        }
-    }
-
-    /// Whether the scan must descend to give the query's order. `None` if neither direction gives it.
-    fn direction(&self, schema: &Schema, query: &Query, columns: &[Column]) -> Option<bool> {
-        let table = &schema.tables[query.table];
-        let is_fixed = |column: &Column| {
-            let analysis = Analysis { engine: schema.engine, table, columns: std::slice::from_ref(column) };
-            let ranges: Vec<_> = analysis.ranges(&query.conditions).collect();
-            ranges.iter().all(|(range, _)| !range.prefix.is_empty() && range.prefix == ranges[0].0.prefix)
-        };
-
-        let mut remaining = columns.iter().filter(|column| !is_fixed(column));
-        let mut direction = None;
-        for order in &query.order {
-            let Expression::Column(column) = &order.expression else { return None };
-            if is_fixed(column) {
-                continue;
-            }
-
-            let has_null_last = schema.engine == Engine::Postgres && table.is_typed();
-            let is_nullable = table.definition(column).map_or(matches!(column, Column::Named(_)), |it| it.is_nullable);
-            let misplaces_nulls = is_nullable && (order.nulls_first == order.is_descending) != has_null_last;
-            if remaining.next() != Some(column)
-                || *direction.get_or_insert(order.is_descending) != order.is_descending
-                || misplaces_nulls
-            {
-                return None;
-            }
-        }
-        direction.or(Some(false))
-    }
-
-    fn read_one_end(&mut self, schema: &Schema, query: &Query, columns: &[Column]) {
-        let ([range], Some(projection)) = (&mut self.ranges[..], &query.projection) else { return };
-        let Some(used @ [.., column]) = columns.get(..=range.prefix.len()) else { return };
-        let definition = schema.tables[query.table].definition(column);
-        let is_only = |function| {
-            let wanted = Expression::Aggregate {
-                function,
-                argument: Box::new(Expression::Column(column.clone())),
-                is_distinct: false,
-            };
-            let has =
-                |is_wanted: &dyn Fn(&Expression) -> bool| projection.expressions().any(|it| it.contains(is_wanted));
-            has(&|it| *it == wanted) && !has(&|it| matches!(it, Expression::Aggregate { .. }) && *it != wanted)
-        };
-
-        self.is_extremum = (is_only(Aggregate::Min) || is_only(Aggregate::Max))
-            && projection.group_by.is_empty()
-            && !definition.is_some_and(|it| matches!(it.kind, Type::Enum(_)))
-            && query.conditions.iter().all(|it| it.reads_only(&|read| used.contains(read)));
-        if self.is_extremum {
-            self.is_descending = is_only(Aggregate::Max);
-            self.limit = self.limit.min(1);
-            self.merit.saves_sort = true;
-            if definition.map_or(self.index != PRIMARY, |it| it.is_nullable) {
-                range.lower.get_or_insert(Bound::NOT_NULL);
-            }
-        }
-    }
+/// MySQL substitutes an equality into the other conditions, whether or not its column has an index.
+fn is_contradictory(schema: &Schema, query: &Query) -> bool {
+    let conjuncts = query.conjuncts();
+    let mut tests = conjuncts.iter().filter(|_| conjuncts.len() > 1).filter_map(|it| it.as_test());
+    tests.any(|(column, operator, value)| {
+        let analysis = Analysis::of_column(schema, query, column);
+        let is_equality = analysis.is_mysql() && operator == Operator::Equal && !value.is_null();
+        is_equality && analysis.ranges(&query.conditions).iter().all(|(_, is_possible)| !is_possible)
+    })
 }
 
 /// A partial index serves a query that repeats its predicate.

@@ -7,7 +7,7 @@ use std::cmp::Ordering;
 pub(crate) struct Range {
     /// The values of the index's leading columns.
     pub prefix: Vec<Datum>,
-    /// The bounds of its next column. With either, null is outside.
+    /// The bounds of its next column. With only an upper one, null is outside.
     pub lower: Option<Bound>,
     pub upper: Option<Bound>,
     /// Whether it gives every column of a unique index.
@@ -18,6 +18,8 @@ pub(crate) struct Range {
 pub(crate) struct Bound {
     pub value: Datum,
     pub is_inclusive: bool,
+    /// The bound of the next column, for the entries that are on this one.
+    pub next: Option<Box<Bound>>,
 }
 
 /// A sequence of these is a place between two entries.
@@ -29,7 +31,11 @@ enum Mark<'a> {
 }
 
 impl Bound {
-    pub const NOT_NULL: Bound = Bound { value: Datum::Null, is_inclusive: false };
+    pub const NOT_NULL: Bound = Bound { value: Datum::Null, is_inclusive: false, next: None };
+
+    pub fn new(value: Datum, is_inclusive: bool) -> Bound {
+        Bound { value, is_inclusive, next: None }
+    }
 
     /// Whether a value is on this side of the bound, or on an inclusive bound.
     pub fn admits(&self, value: &Datum, side: Ordering) -> bool {
@@ -54,13 +60,14 @@ impl Range {
 
     /// Whether an index entry is before the range, in it or after it.
     pub fn locate(&self, entry: &[Datum]) -> Ordering {
-        let (leading, rest) = entry.split_at(self.prefix.len());
-        let excludes = |bound: &Option<Bound>, value, side| bound.as_ref().is_some_and(|it| !it.admits(value, side));
-        leading.cmp(&self.prefix).then_with(|| match rest.first().filter(|_| self.is_range()) {
-            Some(value) if value.is_null() || excludes(&self.lower, value, Ordering::Greater) => Ordering::Less,
-            Some(value) if excludes(&self.upper, value, Ordering::Less) => Ordering::Greater,
-            _ => Ordering::Equal,
-        })
+        let place = |side| entry.iter().map(Mark::Value).chain([side]);
+        if place(Mark::After).le(self.start()) {
+            Ordering::Less
+        } else if place(Mark::Before).ge(self.end()) {
+            Ordering::Greater
+        } else {
+            Ordering::Equal
+        }
     }
 
     /// Whether its lower end is inclusive, and has every value of this entry.
@@ -74,8 +81,9 @@ impl Range {
     }
 
     fn place<'a>(&'a self, bound: Option<&'a Bound>, is_end: bool) -> impl Iterator<Item = Mark<'a>> {
-        let side = if bound.is_none_or(|it| it.is_inclusive) == is_end { Mark::After } else { Mark::Before };
-        self.prefix.iter().chain(bound.map(|it| &it.value)).map(Mark::Value).chain([side])
+        let bounds = || std::iter::successors(bound, |it| it.next.as_deref());
+        let side = if bounds().all(|it| it.is_inclusive) == is_end { Mark::After } else { Mark::Before };
+        self.prefix.iter().chain(bounds().map(|it| &it.value)).map(Mark::Value).chain([side])
     }
 
     fn start(&self) -> impl Iterator<Item = Mark<'_>> {
@@ -93,6 +101,28 @@ impl Range {
             self = self.union(ranges.remove(position));
         }
         ranges.insert(position, self);
+    }
+
+    /// Whether both are lookups, and it has a null in place of the other's last value.
+    pub(super) fn is_null_variant_of(&self, other: &Range) -> bool {
+        let ([ours @ .., Datum::Null], [theirs @ .., _]) = (&self.prefix[..], &other.prefix[..]) else { return false };
+        ours == theirs && !self.is_range() && !other.is_range()
+    }
+
+    /// One range for both, if the next starts where it ends, as in `k < 5 OR k = 5`.
+    pub(super) fn followed_by(&self, next: &Range) -> Option<Range> {
+        if self.end().ne(next.start()) {
+            return None;
+        }
+
+        let prefix = if self.prefix.len() < next.prefix.len() { &self.prefix } else { &next.prefix };
+        let outer = |range: &Range, bound: &Option<Bound>| match &range.prefix[prefix.len()..] {
+            [] => Some(bound.clone()),
+            [value] if !range.is_range() => Some(Some(Bound::new(value.clone(), true))),
+            _ => None,
+        };
+        let lower = outer(self, &self.lower)?.or(Some(Bound::NOT_NULL));
+        Some(Range { prefix: prefix.clone(), lower, upper: outer(next, &next.upper)?, is_unique: false })
     }
 
     /// Of two that overlap, one contains the other unless their prefixes are equal.

@@ -46,7 +46,8 @@ impl Postgres {
         // A program's read has an implicit ORDER BY: the index's columns, and then the key.
         let has_implicit_order = query.is_select() && !self.schema.tables[query.table].is_typed();
         let is_sequential = plan.access() == Access::TableScan && !has_implicit_order;
-        let sorts_entries = has_implicit_order && plan.index != PRIMARY && query.order.is_empty() && !plan.is_extremum;
+        let sorts_entries =
+            has_implicit_order && plan.index != PRIMARY && query.order.is_empty() && plan.extrema.is_none();
 
         let visit = |(tuple, _)| Visit { tuple, is_visible: self.heap[tuple].is_visible(session, snapshot) };
         let mut pending: Vec<Visit> = self.heap.of(query.table).map(visit).collect();
