@@ -152,8 +152,8 @@ fn it_reaches_the_sampled_states_of_each_part_of_the_semantics() {
 #[test]
 fn a_narrow_proof_reaches_the_sampled_states_within_its_bounds() {
     let mut narrow = 0;
-    for source in cases() {
-        let scenario = link_of(&source, "").scenario;
+    for source in cases().into_iter().chain([source_of("pay.py").to_owned()]) {
+        let scenario = fixed(&source).scenario;
         let mut prover = prover(&scenario, 0, 300_000, None);
         while !prover.is_done() && prover.proof().is_none() {
             prover.advance();

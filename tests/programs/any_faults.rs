@@ -116,7 +116,7 @@ class Server(Node):
     charges = 0
     def pay(self):
         if self.charges == 0:
-            sleep(seconds(1))
+            sleep(ms(100))
             self.charges += 1
 client, server = Client(), Server()
 @always

@@ -18,6 +18,7 @@ mod mutation;
 mod outcomes;
 mod outlines;
 mod pictures;
+mod races;
 mod readme;
 mod runs;
 mod sampling;

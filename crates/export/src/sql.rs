@@ -1,6 +1,7 @@
 //! SQL export: the schema, the rows and each connection's statements (`docs/databases.md`). The first line is the run's link.
 
 use super::Export;
+use faultline_scenario::program::PREEMPT;
 use faultline_scenario::sql::scripts;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
@@ -9,6 +10,8 @@ use faultline_text::{Text, say};
 /// Whether the order of the statements shows all that a fault does to a database.
 fn only_delays(fault: &Fault) -> bool {
     matches!(fault, Fault::Pause { .. } | Fault::Delay { .. } | Fault::SlowLink { .. } | Fault::First { .. })
+        // The script says where that makes statements race.
+        || matches!(fault, Fault::Intervention { key: PREEMPT, .. })
 }
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {

@@ -28,6 +28,7 @@ mod view;
 pub use bytecode::{Module, Property, PropertyKind, Symbol};
 pub use compiler::errors;
 pub use database::client;
+pub use database::preemption::Preemption;
 pub use error::{Error, Location};
 pub use inspect::{Inspector, Observed, Queries};
 pub use interface::Interface;

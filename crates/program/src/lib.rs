@@ -13,6 +13,7 @@ mod parameters;
 mod past;
 mod payload;
 mod picture;
+pub mod preemption;
 mod program;
 mod properties;
 pub mod specification;

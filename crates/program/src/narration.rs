@@ -5,7 +5,7 @@ use crate::node::ProgramNode;
 use crate::payload::Item;
 use crate::picture;
 use crate::properties::stopped;
-use faultline_lang::{Body, Uncaught, Wait, excerpt};
+use faultline_lang::{Body, TimerKind, Uncaught, Wait, excerpt};
 use faultline_protocol::EventContext;
 use faultline_protocol::card::literal;
 use faultline_sim::trace::StepKind;
@@ -66,6 +66,9 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
                 Wait::Sleep => say!("wakes up", "结束休眠"),
                 Wait::Condition if system.component(node.me) == Some(faultline_lang::Component::Redis) => {
                     say!("checks for expired keys", "检查过期的键")
+                }
+                Wait::Statement(_) if timer.kind == TimerKind::Sleep => {
+                    say!("resumes the preempted statement", "继续执行被抢占的语句")
                 }
                 Wait::Statement(_) => say!("checks for a deadlock", "检测死锁"),
                 wait => {

@@ -7,9 +7,10 @@ use crate::description::render::Presentation;
 use crate::names::Kinds;
 use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
+use crate::preemption::PREEMPT;
 use crate::properties::at_limit;
 use faultline_lang::{
-    Call, Changes, Component, Event, Memory, Packed, Process, Report, Snapshot, Symbol, System, Task, Wait,
+    Call, Changes, Component, Event, Memory, Packed, Preemption, Process, Report, Snapshot, Symbol, System, Task, Wait,
 };
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
@@ -216,7 +217,13 @@ impl Node for ProgramNode {
         self.handle(now, Event::Disconnected(peer.0), effects);
     }
 
-    fn intervene(&mut self, now: Now, key: &str, _arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
+    fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
+        if let (PREEMPT, &[step, millis], Some(_)) = (key, arguments, self.process.database()) {
+            let micros = Span::millis(millis.into()).as_micros();
+            self.handle(now, Event::Preempt(Preemption { step, micros }), effects);
+            return true;
+        }
+
         let own = &self.system().nodes[usize::from(self.me)].actions;
         let action = self.instance.actions.iter().find(|(action, name)| *name == key && own.contains(action));
         let Some(&(action, _)) = action.filter(|_| self.process.memory().is_some()) else { return false };

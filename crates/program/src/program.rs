@@ -180,6 +180,10 @@ impl Protocol for Program {
         self.compiled().custom_faults
     }
 
+    fn operations(&self) -> &'static [CustomFault] {
+        if self.compiled().has_database { crate::preemption::OPERATIONS } else { &[] }
+    }
+
     fn requests(&self) -> &'static [&'static str] {
         self.compiled().actions
     }

@@ -64,7 +64,9 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
 }
 
 fn needs_sandbox(run: &Run, key: &str) -> bool {
-    !run.scenario.values.is_sandbox() && run.scenario.protocol.operations().iter().any(|it| it.key == key)
+    let protocol = run.scenario.protocol;
+    let is_operation = protocol.source().is_none() && protocol.operations().iter().any(|it| it.key == key);
+    is_operation && !run.scenario.values.is_sandbox()
 }
 
 const EVENT_MISSING: Text =

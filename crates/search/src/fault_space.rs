@@ -5,6 +5,7 @@ use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::{Breach, breach, free_actions};
+use faultline_scenario::program::PREEMPT;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::Anchor;
@@ -24,6 +25,11 @@ pub(crate) struct FaultSpace {
     /// How many actions a run may have before each further one counts as a fault.
     pub free_actions: u8,
     actions: &'static [&'static str],
+}
+
+/// Whether a fault only chooses the order of steps inside a `Database`.
+pub(crate) fn is_preemption(fault: &Fault) -> bool {
+    matches!(fault, Fault::Intervention { key: PREEMPT, .. })
 }
 
 impl FaultSpace {
@@ -88,9 +94,10 @@ impl FaultSpace {
         self.assumptions.clients.contains(node)
     }
 
-    /// How many faults these are. Recoveries, postponements and the first actions are free.
+    /// How many faults these are. Recoveries, postponements, preemptions and the first actions are free.
     pub fn count(&self, faults: &[Fault]) -> u8 {
-        let counted = faults.iter().filter(|fault| !fault.is_recovery() && !self.is_postponement(fault)).count();
+        let is_free = |fault: &Fault| fault.is_recovery() || self.is_postponement(fault) || is_preemption(fault);
+        let counted = faults.iter().filter(|fault| !is_free(fault)).count();
         let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));
         let free = faults.iter().filter(is_action).count().min(self.free_actions.into());
         (counted - free).min(u8::MAX.into()) as u8

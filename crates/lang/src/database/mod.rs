@@ -4,6 +4,7 @@ mod columns;
 mod keys;
 pub(crate) mod mentions;
 mod options;
+pub(crate) mod preemption;
 pub(crate) mod probe;
 mod request;
 pub(crate) mod response;

@@ -1,8 +1,9 @@
 //! A `Database` node. Each unfinished statement is a task without code, which has its call and its deadlock timer.
 
 use super::turn::{Turn, between_tasks};
-use super::{Call, TimerKind, Wait};
+use super::{Call, Task, TimerKind, Wait};
 use crate::bytecode::Symbol;
+use crate::database::preemption::{self, Preemption};
 use crate::database::{self, Request, response};
 use crate::error::{Location, Result};
 use crate::limits;
@@ -25,12 +26,22 @@ const SEQUENCE: usize = 0;
 pub(super) struct Server {
     pub database: Database,
     pub encoding: Encoding,
+    /// Those whose step has not come yet.
+    preemptions: Vec<Preemption>,
 }
 
 pub(super) enum Input<'a> {
     Start,
-    Request { method: Symbol, arguments: &'a [Value], from: u8, call: Option<Call>, line: u16 },
-    DeadlockTimeout(Session),
+    Request {
+        method: Symbol,
+        arguments: &'a [Value],
+        from: u8,
+        call: Option<Call>,
+        line: u16,
+    },
+    /// A deadlock timeout, or the end of a preemption.
+    Timer(Session, TimerKind),
+    Preempt(Preemption),
     Disconnected(u8),
 }
 
@@ -53,19 +64,27 @@ impl Turn<'_> {
             (None, None) => return Ok(()),
         };
 
+        let mut preemptions = self.process.server.as_ref().map_or(Vec::new(), |server| server.preemptions.clone());
+        let mut held: Vec<Session> = self.process.tasks.iter().filter_map(Task::preempted).collect();
+        let is_stepped = !preemptions.is_empty() || !held.is_empty();
+        database.set_stepped(is_stepped);
+
         let mut effects = Effects::default();
         match input {
             Input::Start => {}
             Input::Request { method, arguments, from, call, line } => {
                 self.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
                 self.current = self.process.tasks.len() - 1;
-                match self.submit(&mut machine.heap, &mut database, arguments, line, &mut effects) {
-                    Ok(true) => {}
-                    Ok(false) => self.finish(machine, self.current, Ok(Value::None))?,
+                match self.accept(&mut machine.heap, &mut database, arguments, line, &mut effects) {
+                    Ok(Some((session, statement))) if is_stepped => database.submit(session, statement),
+                    Ok(Some((session, statement))) => database.execute(session, statement, &mut effects),
+                    Ok(None) => self.finish(machine, self.current, Ok(Value::None))?,
                     Err(exception) => self.finish(machine, self.current, Err((exception, Location::default())))?,
                 }
             }
-            Input::DeadlockTimeout(session) => database.check_deadlock(session, &mut effects),
+            Input::Preempt(preemption) => preemptions.push(preemption),
+            Input::Timer(session, TimerKind::Sleep) => database.advance(session, &mut effects),
+            Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
             Input::Disconnected(client) => {
                 let sessions: Vec<Session> =
                     database.transactions().filter(|it| database::client(*it) == client).collect();
@@ -73,30 +92,53 @@ impl Turn<'_> {
             }
         }
 
-        database.close_idle(&mut effects);
+        // A new transaction can take over the session of one that has just been closed.
+        held.retain(|session| !effects.events.contains(&Event::Closed(*session)));
+        let preempted = preemption::run(&mut database, &mut preemptions, held, &mut effects);
+
         for change in std::mem::take(&mut effects.changes) {
             self.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
         }
         self.respond(machine, &database, &effects.events)?;
+        self.hold(&preempted).map_err(between_tasks(machine))?;
 
-        let encoding = database.encoding();
+        let mut encoding = database.encoding();
+        for Preemption { step, micros } in &preemptions {
+            encoding.bytes.extend(step.to_le_bytes().into_iter().chain(micros.to_le_bytes()));
+        }
         check_size(&machine.heap, &encoding).map_err(between_tasks(machine))?;
         // Nothing tells whether a condition or an index has compared a time with a duration, which counts from the start.
         self.process.has_used_epoch |= self.system.module.reads_clock && encoding.has_durations;
-        self.process.server = Some(Arc::new(Server { database, encoding }));
+        self.process.server = Some(Arc::new(Server { database, encoding, preemptions }));
         self.report.statements = effects;
         Ok(())
     }
 
-    /// Hands the current task's statement to the database. Returns whether the task must wait for its result.
-    fn submit(
+    /// Starts the timer that ends each preemption.
+    fn hold(&mut self, preempted: &[(Session, u64)]) -> Outcome<()> {
+        for (session, micros) in preempted {
+            let Some(task) = self.task_of(*session) else { continue };
+            self.current = task;
+            self.cancel_timer();
+            self.suspend(Wait::Statement(*session), Some((TimerKind::Sleep, *micros)))?;
+        }
+        Ok(())
+    }
+
+    /// The task of a session's oldest statement.
+    fn task_of(&self, session: Session) -> Option<usize> {
+        self.process.tasks.iter().position(|task| matches!(task.wait, Wait::Statement(own) if own == session))
+    }
+
+    /// The statement whose result the current task must wait for, if there is one.
+    fn accept(
         &mut self,
         heap: &mut Heap,
         database: &mut Database,
         arguments: &[Value],
         line: u16,
         effects: &mut Effects,
-    ) -> Outcome<bool> {
+    ) -> Outcome<Option<(Session, Statement)>> {
         let task = &self.process.tasks[self.current];
         let me = self.process.me;
         let request = Request::new(self.system, me, task.method, arguments);
@@ -117,7 +159,7 @@ impl Turn<'_> {
             _ => {}
         }
         match &statement {
-            Statement::Rollback => return Ok(false),
+            Statement::Rollback => return Ok(None),
             Statement::Query(query) if query.tests().iter().any(|(.., value)| matches!(value, Datum::Duration(_))) => {
                 self.process.has_used_epoch |= self.system.module.reads_clock;
             }
@@ -125,8 +167,7 @@ impl Turn<'_> {
         }
 
         self.process.tasks[self.current].wait = Wait::Statement(session);
-        database.execute(session, statement, effects);
-        Ok(true)
+        Ok(Some((session, statement)))
     }
 
     /// Puts a committed row into the table's field, which properties read and the disk keeps.
@@ -149,8 +190,7 @@ impl Turn<'_> {
     fn respond(&mut self, machine: &mut Machine, database: &Database, events: &[Event]) -> Result<()> {
         for (position, event) in events.iter().enumerate() {
             let (Event::Finished(session, ..) | Event::Waits(session, _)) = event else { continue };
-            let is_own = |wait: &Wait| matches!(wait, Wait::Statement(own) if own == session);
-            let Some(task) = self.process.tasks.iter().position(|task| is_own(&task.wait)) else { continue };
+            let Some(task) = self.task_of(*session) else { continue };
             self.current = task;
 
             if let Event::Finished(_, statement, result) = event {

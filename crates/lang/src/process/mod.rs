@@ -13,6 +13,7 @@ mod untimed;
 pub use message::{Body, Call, Message};
 
 use crate::bytecode::Symbol;
+use crate::database::preemption::Preemption;
 use crate::error::Error;
 use crate::limits;
 use crate::runtime::heap::UsedTime;
@@ -111,11 +112,18 @@ pub struct Timer {
 
 #[derive(Clone, Copy)]
 pub enum Event<'a> {
-    Start { disk: &'a Packed },
-    Message { from: u8, message: &'a Message },
+    Start {
+        disk: &'a Packed,
+    },
+    Message {
+        from: u8,
+        message: &'a Message,
+    },
     Timer(Timer),
     Disconnected(u8),
     Action(Symbol),
+    /// For a `Database`.
+    Preempt(Preemption),
 }
 
 /// What an event did.
@@ -346,6 +354,14 @@ impl Task {
     /// The node whose request has started it.
     pub fn sender(&self) -> Option<u8> {
         self.sender
+    }
+
+    /// In a `Database`: its session, while its statement is preempted.
+    pub fn preempted(&self) -> Option<Session> {
+        match (&self.wait, self.timer) {
+            (Wait::Statement(session), Some(TimerKind::Sleep)) => Some(*session),
+            _ => None,
+        }
     }
 
     fn has(&self, timer: Timer) -> bool {

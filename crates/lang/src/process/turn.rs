@@ -110,6 +110,10 @@ impl Turn<'_> {
                 database::serve(self, machine, Input::Disconnected(peer))?;
             }
             Event::Disconnected(_) => self.report.is_ignored = true,
+            Event::Preempt(preemption) => {
+                self.unpack(&mut machine.heap);
+                database::serve(self, machine, Input::Preempt(preemption))?;
+            }
             Event::Action(action) => {
                 self.unpack(&mut machine.heap);
                 self.spawn(&machine.heap, action, Vec::new(), None, None).map_err(between_tasks(machine))?;
@@ -221,7 +225,7 @@ impl Turn<'_> {
         let input = match self.process.tasks[index].wait {
             Wait::Condition => Ok(Value::Bool(true)),
             Wait::Response { .. } => self.give_up(&mut machine.heap, index),
-            Wait::Statement(session) => return database::serve(self, machine, Input::DeadlockTimeout(session)),
+            Wait::Statement(session) => return database::serve(self, machine, Input::Timer(session, timer.kind)),
             Wait::Ready | Wait::Sleep => Ok(Value::None),
         };
         self.run(machine, index, Some(input))

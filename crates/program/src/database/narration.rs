@@ -24,7 +24,21 @@ pub(crate) fn locking(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Vec<Text
         let blockers = Text::list(blockers.iter().map(|it| name(client(*it))));
         Some(say!("makes {waiter} wait for {blockers}", "让{waiter:#}等待{blockers:#}"))
     });
-    deadlock.into_iter().chain(waits).collect()
+    deadlock.into_iter().chain(waits).chain(preemptions(node, name)).collect()
+}
+
+/// A clause for each statement that the latest event has preempted.
+fn preemptions(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Vec<Text> {
+    let Some(report) = &node.report else { return Vec::new() };
+    let sessions = report.timers.iter().filter_map(|(timer, _)| node.process.task_of(*timer)?.preempted());
+    let clause = |session| {
+        let who = name(client(session));
+        match report.statements.events.contains(&Event::Paused(session)) {
+            true => say!("preempts {who}’s statement before its next lock", "在{who:#}的语句加下一把锁之前暂停它"),
+            false => say!("preempts {who}’s statement", "暂停{who:#}的语句"),
+        }
+    };
+    sessions.map(clause).collect()
 }
 
 /// The events, without the waits that have ended within them.

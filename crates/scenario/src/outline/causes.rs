@@ -4,6 +4,7 @@ use super::labels::joined;
 use super::order::{Item, Part};
 use super::{Source, fields};
 use crate::Scenario;
+use crate::program::PREEMPT;
 use crate::run::Run;
 use crate::words::{clock_jump, span};
 use faultline_check::Verdict;
@@ -139,6 +140,7 @@ fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
         }
         Fault::ClockRate { .. } => say!("{name}'s clock drifts", "{name:#}的时钟漂移"),
         Fault::Intervention { key, .. } if *key == STALL => say!("{name}'s disk stalls", "{name:#}的磁盘卡住"),
+        Fault::Intervention { key: PREEMPT, .. } => say!("{name} preempts a statement", "{name:#}的一条语句被抢占"),
         Fault::Intervention { key, .. } if *key == "failover" => {
             say!("a failover promotes {name}", "{name:#}被提升为主库")
         }

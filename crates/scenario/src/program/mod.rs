@@ -9,6 +9,7 @@ use crate::notation::Notation;
 use crate::parsing::{InputSlice, Read};
 use crate::window::long_enough;
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
+pub use faultline_program::preemption::PREEMPT;
 pub use faultline_program::specification::Specification;
 pub use faultline_program::{Error, ID, Location, NO_ERRORS};
 use faultline_protocol::Protocol;

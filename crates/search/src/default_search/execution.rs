@@ -99,6 +99,10 @@ impl Setup {
         self.scenario.protocol.source().is_some()
     }
 
+    pub fn has_database(&self) -> bool {
+        self.scenario.protocol.source().is_some_and(|source| source.has_database())
+    }
+
     /// The nodes that the scenario's own faults take down.
     pub fn crashed_nodes(&self) -> Vec<NodeId> {
         let is_crash = |fault: &&Fault| matches!(fault.kind(), Some(FaultKind::Crash | FaultKind::PowerLoss));

@@ -1,7 +1,7 @@
 //! The search that needs no choices: every kind of fault inside the assumptions, against all properties.
 //!
 //! Its input is a scenario's nodes, properties and assumptions, and a budget. The budget counts simulation steps and
-//! transitions, so the result does not depend on the machine. Five stages [share](schedule) it:
+//! transitions, so the result does not depend on the machine. Six stages [share](schedule) it:
 //!
 //! - The [plan](planner) injects single faults at the steps of the scenario's own run, and derives shorter durations and
 //!   pairs from the runs that behave in a new way. It finds most bugs in milliseconds, with the simplest faults.
@@ -9,6 +9,7 @@
 //! - An [abstraction](any_faults) tries to verify a program's invariants for any number of faults.
 //! - The [model checker](crate::checker) tries to verify the rest for the assumed number.
 //! - [Random walks](crate::random_walk) reach violations that take many faults, such as several elections.
+//! - [Races](races) inside SQL statements come last, because typing cannot reproduce them.
 
 mod any_faults;
 mod candidate;
@@ -17,6 +18,7 @@ mod execution;
 mod findings;
 mod frontier;
 mod planner;
+mod races;
 mod report;
 mod request;
 mod rows;

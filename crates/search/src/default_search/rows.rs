@@ -6,6 +6,7 @@ use super::report::Status;
 use super::search::Search;
 use crate::checker::{End, Proof};
 use crate::fault_injection::{Counterexample, Found};
+use crate::fault_space::is_preemption;
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::{Parameter, Value};
@@ -177,16 +178,23 @@ impl Search {
     }
 
     fn parenthesis(&self, gaps: Option<Text>) -> Text {
-        let has_database = self.setup.scenario.protocol.source().is_some_and(|source| source.has_database());
-        let statements = has_database.then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
+        let statements =
+            self.setup.has_database().then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
 
         let clauses =
             gaps.into_iter().chain(statements).reduce(|all, next| say!("{all}; {next}", "{}；{}", all.zh, next.zh));
         clauses.map_or(Text::NONE, |clauses| say!(" ({clauses})", "（{}）", clauses.zh))
     }
 
-    /// The model checker's counterexample forces an order of events with entries that look like faults.
+    /// A counterexample may force an order of events with entries that look like faults.
     fn reordering(&self, found: &Found) -> Option<Text> {
+        if found.added.iter().any(is_preemption) {
+            return Some(Text::new(
+                "A race between statements: the database runs another session while one is preempted. That needs no fault.",
+                "语句之间的竞争：一个会话被抢占时，数据库执行了另一个会话。这不需要任何故障。",
+            ));
+        }
+
         let space = &self.setup.space;
         let is_forced = space.count(&found.added) > space.budget.in_all()
             || found.added.iter().any(|fault| matches!(fault, Fault::First { .. }));
@@ -250,7 +258,17 @@ impl Search {
         let reason = self.any_faults.note().filter(|_| lacks_proof && !self.has_counterexample());
 
         let scope = has_proof.then(|| self.workload()).into_iter().chain(self.outside_the_bounds());
-        scope.chain(reason).chain(gaps).chain(partition).collect()
+        scope.chain(self.races_tried()).chain(reason).chain(gaps).chain(partition).collect()
+    }
+
+    fn races_tried(&self) -> Option<Text> {
+        let count = Some(self.races.runs).filter(|runs| *runs > 0)?;
+        let runs = counted(count, "run");
+        Some(say!(
+            "Races inside SQL statements were tried in {runs}, without further faults.",
+            "另用 {} 次运行尝试了 SQL 语句内部的竞争（未叠加其他故障）。",
+            grouped(count)
+        ))
     }
 
     /// What the model checker adds to the proofs for any number of faults that have bounds.

@@ -8,6 +8,8 @@ pub(super) const STEP_COST: u64 = 2;
 
 /// Without a proof, the sampler takes one step for this many of the budget.
 const SAMPLES_SHARE: u64 = 3;
+/// The same for races inside statements.
+const RACES_SHARE: u64 = 32;
 
 /// In steps of a timed run.
 #[derive(Default)]
@@ -17,6 +19,7 @@ pub(super) struct Spent {
     pub beyond: u64,
     pub samples: u64,
     pub walks: u64,
+    pub races: u64,
 }
 
 #[derive(Clone, Copy)]
@@ -26,6 +29,7 @@ pub(super) enum Work {
     Walk,
     Prove,
     Check,
+    Race,
 }
 
 impl Search {
@@ -78,6 +82,7 @@ impl Search {
             (has_samples, samples.saturating_sub(self.samples_min()), Work::Sample),
             (has_beyond, u64::MAX, Work::Run(Section::Beyond)),
             (has_walks, u64::MAX, Work::Walk),
+            (self.wants_races(), u64::MAX, Work::Race),
         ];
         let wanted = turns.into_iter().filter(|(is_wanted, ..)| *is_wanted);
         wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work)
@@ -98,6 +103,10 @@ impl Search {
 
     pub(super) fn wants_walks(&self) -> bool {
         !matches!(self.walker, Walker::Done) && !self.is_verified()
+    }
+
+    fn wants_races(&self) -> bool {
+        self.races.has_more() && self.spent.races < self.request.steps_max / RACES_SHARE
     }
 
     fn wants_check(&self) -> bool {
@@ -147,7 +156,7 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.spent.walks) * STEP_COST + self.any_faults.work + self.checker_work()
+        (self.steps() + self.spent.walks + self.spent.races) * STEP_COST + self.any_faults.work + self.checker_work()
     }
 
     /// How much of the budget is used, in percent. A search may end before it has used all of it.

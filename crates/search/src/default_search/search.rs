@@ -5,6 +5,7 @@ use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::findings::{Finding, Findings};
 use super::planner::{Planner, Scope, Section};
+use super::races::Races;
 use super::report::Status;
 use super::request::{Options, Outage, OutageKind, Request};
 use super::sampler::Sampler;
@@ -67,6 +68,7 @@ pub struct Search {
     pub(super) checker: Option<Checker>,
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
+    pub(super) races: Races,
     pub(super) walker: Walker,
     /// Their budget, in steps of a timed run.
     pub(super) walks_max: u64,
@@ -137,7 +139,10 @@ impl Search {
         let walks_max = if is_initial { walks_max(&setup, request, &base) } else { 0 };
         let is_checkable = is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0;
         let is_provable = is_checkable && options.faults.is_none();
+        let has_races = setup.has_database() && request.only.is_none();
+        let races = has_races.then(|| Races::new(&setup, &base, request.from.unwrap_or(Instant::START)));
         let mut search = Search {
+            races: races.unwrap_or_default(),
             any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
@@ -247,6 +252,7 @@ impl Search {
                     self.any_faults.advance(&self.setup, self.planner.scope, &mut self.findings, self.options.checker)
                 }
                 Some(Work::Check) => self.check(),
+                Some(Work::Race) => self.race(),
                 None => self.stop(),
             }
             self.update_status();
@@ -335,6 +341,21 @@ impl Search {
         self.note_lengths(&run, &candidate.faults);
         self.learn_durations(&run.durations);
         self.latest = candidate.faults;
+    }
+
+    fn race(&mut self) {
+        let Some(race) = self.races.next() else { return };
+        let faults = race.faults();
+        if self.setup.scenario.faults.len() + faults.len() > FAULTS_MAX {
+            return;
+        }
+
+        let scope = self.planner.scope;
+        let run = self.setup.execute(&faults, scope.to, &self.findings.unsettled());
+        self.spent.races += RUN_OVERHEAD_STEPS + run.steps();
+        if self.races.learn(race, &run) {
+            self.spent.races += self.findings.examine(&self.setup, scope, &faults, &run, false);
+        }
     }
 
     /// The run with a candidate's faults and their aftermath, and its cost in steps.
@@ -459,7 +480,8 @@ impl Search {
     /// A proof that nothing has refuted so far. A narrow one only adds to the model checker's.
     pub(super) fn provisional_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
         let proof = self.any_faults.proof(&self.setup, index)?;
-        (!self.findings.0[index].is_refuted() && (!proof.is_narrow || self.is_proved(index))).then_some(proof)
+        let covers_duplicates = !proof.is_narrow || (self.is_proved(index) && self.setup.space.budget.in_all() > 0);
+        (covers_duplicates && !self.findings.0[index].is_refuted()).then_some(proof)
     }
 
     /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
