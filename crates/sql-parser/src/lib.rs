@@ -16,6 +16,7 @@ mod session;
 mod settings;
 mod setup;
 mod syntax;
+mod translation;
 mod variables;
 
 use faultline_database::Engine;

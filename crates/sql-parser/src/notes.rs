@@ -36,8 +36,8 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
     if engine != dialect {
         let [engine, dialect] = [engine, dialect].map(Engine::name);
         let text = say!(
-            "This SQL is written for {dialect}. It is checked with the nearest types and the default collation of {engine}; the replay script keeps its DDL as written.",
-            "这段 SQL 是按 {dialect} 语法写的。检查时使用 {engine} 中最接近的类型和默认排序规则；重放脚本中的 DDL 保持原样。"
+            "This SQL is written for {dialect}. It is checked with the nearest types and the default collation of {engine}.",
+            "这段 SQL 是按 {dialect} 语法写的。检查时使用 {engine} 中最接近的类型和默认排序规则。"
         );
         notes.push(Note::new(None, text));
     }
@@ -50,6 +50,13 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
         notes.extend(first.map(|lexeme| Note::new(Some(lexeme.line), text)));
     }
 
+    if let Some(entry) = document.setup.iter().find(|entry| entry.lexemes.begin("BEGIN|START TRANSACTION")) {
+        let text = Text::new(
+            "This transaction is part of the setup, so it commits before any session starts.",
+            "这个事务属于初始化部分，会在所有会话开始之前提交。",
+        );
+        notes.push(Note::new(Some(entry.line), text));
+    }
     if let Some(entry) = concurrent.find(|entry| entry.is_inspection()) {
         let text = Text::new(
             "Statements that only show the server's state are skipped.",

@@ -69,8 +69,8 @@ impl From<Unsupported> for Error {
                 "未建模窗口函数。请直接查询行，或使用普通的聚合函数。",
             ),
             Unsupported::Expression => (
-                "This statement has an operator or literal that is not modelled. Use comparisons, arithmetic, AND, OR, NOT, IN, BETWEEN, LIKE, IS NULL or CASE, or write the resulting value.",
-                "这条语句含有未建模的运算符或字面量。请使用比较、四则运算、AND、OR、NOT、IN、BETWEEN、LIKE、IS NULL 或 CASE，或直接写出结果值。",
+                "This expression has an operator or literal that is not modelled. Use comparisons, arithmetic, AND, OR, NOT, IN, BETWEEN, LIKE, IS NULL or CASE, or write the resulting value.",
+                "这个表达式含有未建模的运算符或字面量。请使用比较、四则运算、AND、OR、NOT、IN、BETWEEN、LIKE、IS NULL 或 CASE，或直接写出结果值。",
             ),
             Unsupported::Interval => (
                 "Only constant intervals of a fixed length are modelled. Write a whole number of seconds, minutes, hours, days or weeks.",
@@ -129,8 +129,8 @@ impl From<Unsupported> for Error {
                 "未建模可延迟的唯一键、SET CONSTRAINTS 和 DEFERRABLE 事务。如果问题与这个子句无关，请去掉它。",
             ),
             Unsupported::Sequence => (
-                "A table can have one generated key, with its own sequence that counts in steps of 1. Insert explicit values instead.",
-                "每张表只能有一个自增列，且须独占一个步长为 1 的序列。请改为插入具体的值。",
+                "A sequence must belong to the only generated key of one table, in steps of 1. Check its name, or insert explicit values instead.",
+                "序列必须专属于某张表唯一的自增列，且步长为 1。请检查序列名，或改为插入具体的值。",
             ),
             Unsupported::Copy => (
                 "COPY is read only as pg_dump writes it: in the setup, FROM stdin, with tabs between fields. Use INSERT instead.",

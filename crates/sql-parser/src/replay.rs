@@ -72,6 +72,9 @@ pub(crate) fn portable(lexemes: &[Lexeme], engine: Engine) -> Vec<Lexeme> {
         let text = match (lexeme.string(), lexeme.word()) {
             (Some(text), _) if names_sequence => string_literal(text.rsplit('.').next().unwrap_or(text), engine),
             (Some(text), _) => string_literal(text, engine),
+            (_, Some(name)) if engine == Engine::Postgres && lexeme.text.starts_with('`') => {
+                quoted(&name.to_ascii_lowercase(), engine)
+            }
             (_, Some(name)) if name != lexeme.text => quoted(name, engine),
             _ => lexeme.text.clone(),
         };

@@ -2,22 +2,22 @@
 //!
 //! The DDL is read first and the rows afterwards, because a dump adds keys after its rows.
 
-use faultline_database::{Action, Datum, Engine, Expression, Initial, Isolation, NewRow, Query};
+use faultline_database::{Action, Assignment, Column, Engine, Isolation, OnConflict, Schema};
 use faultline_sql::answer::Note;
 use faultline_sql::workload::{self, Command};
 use faultline_text::Text;
 
 use crate::block::{self, Block, WRITES};
 use crate::document::Entry;
-use crate::limits;
 use crate::refusal::{At, Result, Unsupported, invalid};
 use crate::replay::{portable, quoted};
 use crate::resolve::Place;
 use crate::schema::{Catalog, Draft, sequence_name};
 use crate::script::Record;
 use crate::settings::{self, Extent, Modes, Setting};
-use crate::syntax::{Cursor, Lexeme, Lexemes, Name, Noun, screen, string_literal};
+use crate::syntax::{Cursor, Lexeme, Lexemes, Name, screen, string_literal};
 use crate::variables::Variables;
+use crate::{limits, translation};
 
 /// Statements that leave nothing behind that a session could notice.
 const IRRELEVANT: &str = "USE|COMMENT ON|GRANT|REVOKE|ANALYZE|VACUUM|BEGIN|START TRANSACTION|COMMIT|END|LOCK TABLES|\
@@ -96,6 +96,11 @@ impl Reader<'_> {
         } else if block::is_query(lexemes) && !has_system_variable {
             self.query(entry);
             Ok(())
+        } else if cursor.sees("ROLLBACK|SAVEPOINT") {
+            Err(invalid(
+                "The setup cannot roll back. Put a `-- session NAME` line before this transaction.",
+                "初始化部分不能回滚。请在这个事务之前加一行 `-- session 名称`。",
+            ))
         } else if cursor.eat("SET") {
             settings::read(cursor, self.dialect)?
                 .into_iter()
@@ -202,9 +207,7 @@ impl Reader<'_> {
             }
             // mysqldump saves these in variables, changes them, and restores them at its end.
             Setting::Other { name, value } if extent == Extent::Session => match (&*name, value.as_deref()) {
-                ("foreign_key_checks", Some(_)) => {
-                    self.checks_foreign_keys = false;
-                }
+                ("foreign_key_checks", Some(_)) => self.checks_foreign_keys = false,
                 ("sql_mode", Some("no_auto_value_on_zero")) => self.keeps_zero_keys = true,
                 ("unique_checks", _) | ("foreign_key_checks" | "sql_mode" | "time_zone" | "autocommit", None) => {}
                 _ if name.starts_with('@') => {}
@@ -215,53 +218,86 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn finish(mut self) -> Result<Setup> {
-        let mut catalog = self.draft.build(self.notes)?;
+    fn finish(self) -> Result<Setup> {
+        let Reader { draft, mut sql, checks_foreign_keys, .. } = self;
+        let mut catalog = draft.build(self.notes)?;
         catalog.schema.isolation = self.isolation.unwrap_or(catalog.schema.isolation);
+        let schema = &catalog.schema;
 
-        let mut block = Block::new(&catalog, Variables::default(), Place::Setup);
-        // Each with the number of commands before it.
-        let mut next_keys = Vec::new();
-        for step in self.steps {
-            match step {
-                Step::Query(entry) => {
-                    let command = block.query(&entry).map_err(|error| error.at(entry.line))?;
-                    if self.keeps_zero_keys && inserts_zero_key(&catalog, &command) {
-                        let error = invalid(
-                            "A stored 0 in an AUTO_INCREMENT column is not modelled. Give the row another key.",
-                            "未建模自增列中存储的 0。请给这一行换一个键值。",
-                        );
-                        return Err(error.at(entry.line));
-                    }
-                    block.commands.push(command);
-                }
-                Step::NextKey { table, value } => next_keys.push((block.commands.len(), table, value)),
-                Step::Restart { sequence, value } => {
-                    let table = catalog.owner(&sequence).ok_or_else(|| sequence.unknown(Noun::Sequence, &[]))?;
-                    next_keys.push((block.commands.len(), table, value));
-                }
+        let (mut steps, variables) = resolve(&catalog, self.steps)?;
+        for step in &steps {
+            let workload::Setup::Run(command) = step else { continue };
+            if self.keeps_zero_keys {
+                refuse_zero_key(schema, command)?;
+            }
+            if !checks_foreign_keys {
+                refuse_cascade(schema, command)?;
             }
         }
 
-        let Block { commands, variables, .. } = block;
-        let mut steps = Vec::from_iter(commands.into_iter().map(workload::Setup::Run));
-        for (position, table, value) in next_keys.into_iter().rev() {
-            steps.insert(position, workload::Setup::NextKey { table, value });
+        if catalog.is_translated() {
+            if self.engine == Engine::Postgres {
+                steps = translation::advance_sequences(schema, steps);
+            }
+            sql = translation::setup_sql(schema, &steps, checks_foreign_keys);
+        } else if !checks_foreign_keys && self.engine == Engine::InnoDb {
+            sql.insert(0, "SET foreign_key_checks = 0".to_owned());
+            sql.push("SET foreign_key_checks = 1".to_owned());
         }
-        if !self.checks_foreign_keys && self.engine == Engine::InnoDb {
-            self.sql.insert(0, "SET foreign_key_checks = 0".to_owned());
-            self.sql.push("SET foreign_key_checks = 1".to_owned());
-        }
-        Ok(Setup { catalog, steps, sql: self.sql, variables, checks_foreign_keys: self.checks_foreign_keys })
+        Ok(Setup { catalog, steps, sql, variables, checks_foreign_keys })
     }
 }
 
-fn inserts_zero_key(catalog: &Catalog, command: &Command) -> bool {
-    let Some(Query { table, action: Action::Insert(rows, _), .. }) = command.query() else { return false };
-    let Some(key) = catalog.schema.tables[*table].columns.iter().find(|column| column.initial == Initial::Generated)
-    else {
-        return false;
+fn resolve(catalog: &Catalog, steps: Vec<Step>) -> Result<(Vec<workload::Setup>, Variables)> {
+    let mut block = Block::new(catalog, Variables::default(), Place::Setup);
+    // Each with the number of commands before it.
+    let mut next_keys = Vec::new();
+    for step in steps {
+        match step {
+            Step::Query(entry) => {
+                let command = block.query(&entry).map_err(|error| error.at(entry.line))?;
+                block.commands.push(command);
+            }
+            Step::NextKey { table, value } => next_keys.push((block.commands.len(), table, value)),
+            Step::Restart { sequence, value } => {
+                let table = catalog.owner(&sequence).ok_or_else(|| Unsupported::Sequence.at(sequence.line))?;
+                next_keys.push((block.commands.len(), table, value));
+            }
+        }
+    }
+
+    let mut steps = Vec::from_iter(block.commands.into_iter().map(workload::Setup::Run));
+    for (position, table, value) in next_keys.into_iter().rev() {
+        steps.insert(position, workload::Setup::NextKey { table, value });
+    }
+    Ok((steps, block.variables))
+}
+
+fn refuse_zero_key(schema: &Schema, command: &Command) -> Result<()> {
+    if translation::inserted_keys(schema, command).iter().all(|(_, key)| *key != Some(0)) {
+        return Ok(());
+    }
+    let error = invalid(
+        "A stored 0 in an AUTO_INCREMENT column is not modelled. Give the row another key.",
+        "未建模自增列中存储的 0。请给这一行换一个键值。",
+    );
+    Err(error.at(command.line))
+}
+
+/// The whole setup runs with or without foreign keys, so a change of a parent after a dump would not cascade.
+fn refuse_cascade(schema: &Schema, command: &Command) -> Result<()> {
+    let Some(query) = command.query() else { return Ok(()) };
+    let deletes = matches!(query.action, Action::Delete | Action::Insert(_, OnConflict::Replace));
+    let sets = |columns: &[Column]| {
+        query.assignments().iter().any(|it| matches!(it, Assignment::Set(column, _) if columns.contains(column)))
     };
-    let zero = (key.column(), Expression::Constant(Datum::Int(0)));
-    rows.iter().any(|row| matches!(row, NewRow::Values(values) if values.contains(&zero)))
+    if !schema.foreign_keys.iter().any(|key| key.parent.table == query.table && (deletes || sets(&key.parent.columns)))
+    {
+        return Ok(());
+    }
+    let error = invalid(
+        "This setup loads rows without checking foreign keys, so it cannot remove a referenced key. Edit the inserted rows instead.",
+        "这段初始化在加载数据时不检查外键，因此不能删除或修改被引用的键。请直接修改插入的数据。",
+    );
+    Err(error.at(command.line))
 }

@@ -36,10 +36,17 @@ impl Spelling for Plain<'_> {
     fn literal(&self, _column: &Column, value: &Datum) -> String {
         if matches!(value.plain(), Datum::Text(_) | Datum::Opaque(_)) {
             format!("'{value}'")
+        } else if matches!(value, Datum::Collated(..) | Datum::Label(..) | Datum::Date(_) | Datum::Timestamp(_)) {
+            value.literal()
         } else {
             value.to_string()
         }
     }
+}
+
+/// An expression with unquoted names and without its casts.
+pub fn expression(expression: &Expression) -> String {
+    expression::text(expression, None, &Plain(""))
 }
 
 /// A string literal on one line.

@@ -2,13 +2,14 @@
 
 use faultline_database::Expression::{self, Call, Constant};
 use faultline_database::{Arithmetic, Datum, Engine, Function, Operator};
-use sqlparser::ast::{Array, BinaryOperator, CaseWhen, Expr, InTarget, UnaryOperator};
+use sqlparser::ast::{Array, BinaryOperator, CaseWhen, Expr, InTarget, SetExpr, UnaryOperator, Value};
 
 use super::Resolver;
 use super::literal::string;
 use super::relation::reference;
 use crate::limits;
-use crate::refusal::{Result, Unsupported, invalid};
+use crate::refusal::{At, Result, Unsupported, invalid};
+use crate::schema::Class;
 use crate::syntax::screen;
 
 impl Resolver<'_> {
@@ -39,7 +40,7 @@ impl Resolver<'_> {
         self.height += 1;
         let expression = self.operation(tree);
         self.height -= 1;
-        expression
+        expression.map_err(|error| first_line(tree).into_iter().fold(error, At::at))
     }
 
     pub(super) fn call(&mut self, function: Function, arguments: &[&Expr]) -> Result<Expression> {
@@ -171,7 +172,16 @@ impl Resolver<'_> {
     }
 
     fn compared(&mut self, value: &Expr, other: &Expr) -> Result<Expression> {
-        match self.named_column(other).and_then(|(table, column)| self.literal_for(table, column, value)) {
+        let Some((table, column)) = self.named_column(other) else { return self.expression(value) };
+        let is_number = matches!(value, Expr::Value(it) if matches!(it.value, Value::Number(..)));
+        if is_number && self.engine == Engine::Postgres && self.catalog.traits[table][column].class == Class::Characters
+        {
+            return Err(invalid(
+                "PostgreSQL does not compare text with a number. Put the number in quotes.",
+                "PostgreSQL 不允许字符串与数字比较。请给数字加上引号。",
+            ));
+        }
+        match self.literal_for(table, column, value) {
             Some(value) => Ok(Constant(value)),
             None => self.expression(value),
         }
@@ -229,6 +239,30 @@ impl Resolver<'_> {
         arguments.extend(otherwise.map(|result| self.expression(result)).transpose()?);
         Ok(Call(Function::Case, arguments))
     }
+}
+
+/// `Spanned::span` would link a traversal of every kind of node.
+fn first_line(mut tree: &Expr) -> Option<u32> {
+    let span = loop {
+        tree = match tree {
+            Expr::Identifier(name) => break name.span,
+            Expr::CompoundIdentifier(names) => break names.first()?.span,
+            Expr::Value(value) => break value.span,
+            Expr::Function(call) => break call.name.0.first()?.as_ident()?.span,
+            Expr::Subquery(query) | Expr::Exists { subquery: query, .. } => {
+                let SetExpr::Select(select) = &*query.body else { return None };
+                break select.select_token.0.span;
+            }
+            Expr::BinaryOp { left, .. } | Expr::AnyOp { left, .. } | Expr::AllOp { left, .. } => left,
+            Expr::UnaryOp { expr, .. } | Expr::In { expr, .. } | Expr::Cast { expr, .. } | Expr::Nested(expr) => expr,
+            Expr::Like { expr, .. } | Expr::ILike { expr, .. } | Expr::RLike { expr, .. } => expr,
+            Expr::Collate { expr, .. } | Expr::Substring { expr, .. } | Expr::Trim { expr, .. } => expr,
+            Expr::Interval(interval) => &interval.value,
+            Expr::Tuple(items) => items.first()?,
+            _ => return None,
+        };
+    };
+    span.start.line.try_into().ok()
 }
 
 pub(super) fn has_aggregate(expression: &Expression) -> bool {

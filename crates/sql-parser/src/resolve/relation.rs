@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use faultline_database::{Access, Action, Datum, Expression, Query, Statement};
+use faultline_database::{Access, Action, Datum, Engine, Expression, Query, Statement};
+use faultline_text::say;
 use sqlparser::ast::{
     Expr, Ident, ObjectName, TableAlias, TableFactor, TableIndexDirective, TableIndexHintType, TableIndexHints,
     TableWithJoins,
@@ -142,6 +143,14 @@ impl Resolver<'_> {
         let is_proposed = qualifier.zip(self.proposed.as_ref()).is_some_and(|(qualifier, row)| qualifier.is(row));
         let table = match (qualifier, &self.relation) {
             (Some(qualifier), _) if !is_proposed => self.qualified(qualifier)?,
+            (None, Some(relation)) if self.proposed.is_some() && self.engine == Engine::Postgres => {
+                let [table, column] = [&relation.name, &name.text];
+                let message = say!(
+                    "`{column}` is ambiguous here. Write `{table}.{column}` or `excluded.{column}`.",
+                    "`{column}` 在这里有歧义。请写 `{table}.{column}` 或 `excluded.{column}`。"
+                );
+                return Err(message.at(name.line));
+            }
             (_, Some(relation)) => relation.table,
             (_, None) => return Err(name.unknown(Noun::Column, &[])),
         };

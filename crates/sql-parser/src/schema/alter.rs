@@ -9,14 +9,10 @@ use crate::syntax::{Cursor, Lexeme, Lexemes, Name, Noun};
 impl Draft {
     /// Whether a statement only removes what does not exist yet, as at the start of a dump.
     pub fn is_cleanup(&self, statement: &[Lexeme]) -> bool {
-        let is_constraint = |word| {
-            self.tables.iter().flat_map(|table| &table.constraints).flat_map(|it| &it.name).any(|name| name.is(word))
-        };
-        let is_known = |word| self.position(word).is_some() || is_constraint(word);
         if statement.begin("DROP INDEX|DROP DATABASE|DROP SCHEMA|ALTER TABLE") {
             return self.tables.is_empty() && statement.include("DROP");
         }
-        statement.begin("DROP") && !statement.iter().filter_map(Lexeme::word).any(is_known)
+        statement.begin("DROP") && !statement.iter().filter_map(Lexeme::word).any(|word| self.position(word).is_some())
     }
 
     /// Reads what follows `ALTER TABLE`. Returns the table's next key, if the statement sets it.

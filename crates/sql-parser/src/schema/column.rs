@@ -9,7 +9,7 @@ use sqlparser::parser::Parser;
 use super::constraint::{self, Constraint, Key, Rule, Strength};
 use super::{Class, Draft, Sequence, sequence_name, types};
 use crate::refusal::{At, Result, Unsupported};
-use crate::syntax::{Cursor, Lexeme, Name, Noun};
+use crate::syntax::{Cursor, Lexeme, Name};
 
 /// What ends the expression of `DEFAULT` or `ON UPDATE`.
 const OPTIONS: &str = ",|NOT|NULL|DEFAULT|ON|COMMENT|COLLATE|CHARACTER SET|PRIMARY|UNIQUE|KEY|CHECK|CONSTRAINT|REFERENCES|\
@@ -99,10 +99,8 @@ impl Draft {
             let name = sequence_name(cursor.read(Lexeme::string)?, cursor.line());
             cursor.expect(")|:: REGCLASS )")?;
             // A table's definition is often copied without its sequence.
-            let known = name.find(Noun::Sequence, self.sequences.iter().map(|sequence| &*sequence.name));
-            Origin::Sequence(
-                known.map_or_else(|_| Sequence::new(name.text), |position| self.sequences[position].clone()),
-            )
+            let known = self.sequences.iter().find(|sequence| name.is(&sequence.name)).cloned();
+            Origin::Sequence(known.unwrap_or_else(|| Sequence::new(name.text)))
         } else if cursor.eat("DEFAULT") {
             let mut value = cursor.until(OPTIONS)?;
             let expression = value.parse(Parser::parse_expr)?;

@@ -17,8 +17,11 @@ pub(super) fn precedes(outline: &str, line: &str) -> bool {
         return false;
     }
 
-    if begins(outline, "USE") || begins_any(line, OPENERS) {
+    if begins_any(line, OPENERS) {
         true
+    } else if begins_any(outline, "USE|SHOW|SET NAMES") {
+        // These are skipped, and must not take the next statement with them.
+        !begins_any(line, "LIKE|WHERE|FROM")
     } else if begins(line, "SELECT") {
         let has_rows = [" VALUES", ")VALUES", " SELECT ", " SET "].iter().any(|word| outline.contains(word));
         has_rows || !begins_any(outline, "INSERT|REPLACE")

@@ -2,11 +2,11 @@
 
 use faultline_database::Engine;
 
-use super::{Item, begins, is_in_word, transcript};
+use super::{Item, begins, begins_any, is_in_word, transcript};
 
 const MYSQL: &str = "`|AUTO_INCREMENT|INNODB|UNSIGNED|TINYINT|MEDIUMINT|LONGTEXT|INT(|BIGINT(|UNIQUE KEY|\
     LOCK IN SHARE MODE|ON DUPLICATE KEY|INSERT IGNORE|REPLACE INTO|FORCE INDEX|GET_LOCK|LAST_INSERT_ID|\
-    CONSISTENT SNAPSHOT|SET AUTOCOMMIT|SET SESSION TRANSACTION";
+    CONSISTENT SNAPSHOT|SET AUTOCOMMIT|SET SESSION TRANSACTION|DATETIME NOT|DATETIME DEFAULT";
 
 const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|SERIAL PRIMARY|SERIAL NOT|SERIAL,|BIGSERIAL|AS IDENTITY|TIMESTAMPTZ|\
     TIME ZONE|JSONB|BYTEA|CHARACTER VARYING|TEXT PRIMARY KEY|UUID PRIMARY KEY|ON CONFLICT|RETURNING|FOR KEY SHARE|\
@@ -22,11 +22,24 @@ pub(super) fn evidence(engine: Engine, items: &[Item], lines: &[&str]) -> usize 
         let Item::Statement(source) = item else { continue };
         let phrases = if engine == Engine::InnoDb { MYSQL } else { POSTGRES };
         count += phrases.split('|').filter(|phrase| contains(&source.outline, phrase)).count();
-        if engine == Engine::Postgres && (source.gset.is_some() || source.outline.contains("_ADVISORY_")) {
-            count += 1;
-        }
+        count += usize::from(match engine {
+            Engine::InnoDb => has_inline_index(&source.outline),
+            Engine::Postgres => source.gset.is_some() || source.outline.contains("_ADVISORY_"),
+        });
     }
     count
+}
+
+/// `KEY name (column)`, as opposed to a column such as `key varchar(20)`.
+fn has_inline_index(outline: &str) -> bool {
+    begins(outline, "CREATE TABLE")
+        && outline.split(',').any(|element| {
+            element.trim_start().split_once('(').is_some_and(|(head, columns)| {
+                begins_any(head, "KEY|INDEX")
+                    && head.split_whitespace().count() <= 2
+                    && columns.trim_start().starts_with(char::is_alphabetic)
+            })
+        })
 }
 
 fn contains(outline: &str, phrase: &str) -> bool {

@@ -276,6 +276,8 @@ impl Scanner {
 
         match letter {
             '\\' => return self.client_command(rest),
+            // In `id<@x`, the tokenizer would find the operator `<@`.
+            '@' if self.pending.text.ends_with('<') => self.push(' '),
             '(' => self.open_parentheses += 1,
             ')' => self.open_parentheses = self.open_parentheses.saturating_sub(1),
             _ => {}

@@ -6,8 +6,8 @@ use faultline_database::Engine;
 
 use super::{begins, begins_any, is_in_word};
 
-const MESSAGES: &str = "Query OK|Empty set|Records:|Rows matched:|Database changed|No query specified|ERROR:|DETAIL:|\
-    HINT:|CONTEXT:|NOTICE:|WARNING:|Time:|You are now connected|Reading table information|You can turn off this|\
+const MESSAGES: &str = "Query OK|Empty set|Records: |Rows matched:|Database changed|No query specified|ERROR: |DETAIL: |\
+    HINT: |CONTEXT: |NOTICE: |WARNING: |Time: |You are now connected|Reading table information|You can turn off this|\
     错误:|描述:|提示:|背景:|时间：|+--|***|```";
 
 /// Messages with numbers, each of which is written as 0.

@@ -4,13 +4,19 @@ use std::any::TypeId;
 
 use faultline_database::Engine;
 use sqlparser::dialect::{Dialect, MySqlDialect};
-use sqlparser::tokenizer::{Location, Token, Tokenizer, Whitespace};
+use sqlparser::keywords::Keyword;
+use sqlparser::tokenizer::{Location, Token, Tokenizer, Whitespace, Word};
 
 use crate::refusal::{At, Result, Unsupported, invalid};
 
 /// The functions of a session's state are read as variables with these names.
 pub(crate) const LAST_INSERT_ID: &str = "LAST_INSERT_ID()";
 pub(crate) const ROW_COUNT: &str = "ROW_COUNT()";
+
+const FOREIGN_KEYWORDS: [Keyword; 10] = {
+    use Keyword::*;
+    [TOP, MINUS, SORT, CLUSTER, VIEW, EXCLUDE, DIRECTORY, SETTINGS, FORMAT, SAMPLE]
+};
 
 #[derive(Clone)]
 pub(crate) struct Lexeme {
@@ -110,13 +116,16 @@ pub(crate) fn lex(text: &str, first_line: u32, dialect: Engine) -> Result<Vec<Le
     Ok(lexemes)
 }
 
-/// Leaves one kind of string.
+/// Leaves one kind of string, and makes names of other databases' keywords.
 fn normalised(token: Token) -> Token {
     match token {
         Token::DoubleQuotedString(text) | Token::NationalStringLiteral(text) | Token::EscapedStringLiteral(text) => {
             Token::SingleQuotedString(text)
         }
         Token::DollarQuotedString(text) => Token::SingleQuotedString(text.value),
+        Token::Word(word) if FOREIGN_KEYWORDS.contains(&word.keyword) => {
+            Token::Word(Word { keyword: Keyword::NoKeyword, ..word })
+        }
         token => token,
     }
 }

@@ -18,7 +18,6 @@ pub(crate) enum Noun {
     Table,
     Column,
     Index,
-    Sequence,
     Savepoint,
 }
 
@@ -65,7 +64,6 @@ impl Noun {
             Noun::Table => Text::new("table", "表"),
             Noun::Column => Text::new("column", "列"),
             Noun::Index => Text::new("index", "索引"),
-            Noun::Sequence => Text::new("sequence", "序列"),
             Noun::Savepoint => Text::new("savepoint", "保存点"),
         }
     }

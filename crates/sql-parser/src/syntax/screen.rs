@@ -14,7 +14,7 @@ use crate::refusal::{At, Result, Unsupported, excerpt, foreign};
 
 const CLAUSES: [(&str, Unsupported); 5] = [
     ("JOIN|STRAIGHT_JOIN", Unsupported::Join),
-    ("UNION|INTERSECT|EXCEPT|MINUS SELECT|MINUS (|MINUS ALL|MINUS DISTINCT", Unsupported::Compound),
+    ("UNION|INTERSECT|EXCEPT", Unsupported::Compound),
     (") OVER", Unsupported::Window),
     ("UPDATE IGNORE|DELETE IGNORE|LOW_PRIORITY|HIGH_PRIORITY|INSERT DELAYED", Unsupported::Modifier),
     ("WHERE CURRENT OF", Unsupported::Prepared),
@@ -53,7 +53,7 @@ pub(crate) fn complexity(lexemes: &[Lexeme]) -> Result<()> {
             }
             Token::Word(word) if word.keyword == Keyword::NoKeyword => {}
             // A chain of set operations continues past the commas of its select lists.
-            Token::Word(word) if matches!(word.keyword, Keyword::SELECT | Keyword::VALUES | Keyword::VALUE) => {
+            Token::Word(word) if matches!(word.keyword, Keyword::UNION | Keyword::INTERSECT | Keyword::EXCEPT) => {
                 queries += 1
             }
             Token::Number(..) | Token::SingleQuotedString(_) | Token::Period => {}
@@ -81,6 +81,11 @@ pub(crate) fn too_deep() -> Error {
 
 /// For a `SELECT`, `INSERT`, `UPDATE` or `DELETE`.
 pub(crate) fn clauses(lexemes: &[Lexeme], engine: Engine) -> Result<()> {
+    if lexemes.begin("UPDATE")
+        && lexemes.locate("SET").is_some_and(|end| lexemes[..end].iter().any(|it| it.depth == 0 && it.is(",")))
+    {
+        return Err(Unsupported::Join.into());
+    }
     for (pattern, feature) in CLAUSES {
         if let Some(index) = lexemes.locate(pattern) {
             return Err(feature.at(lexemes[index].line));
