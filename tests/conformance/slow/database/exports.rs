@@ -2,8 +2,9 @@
 
 use super::client::Server;
 use super::cluster::Running;
+use super::examples::assert_examples_replay;
 use super::mysql::MySql;
-use super::replay::difference;
+use super::replay::{assert_all_replay, difference};
 use crate::command::cli;
 use crate::slow::sequence::Choices;
 use faultline::command::FINE;
@@ -13,6 +14,7 @@ use faultline::scenario::program::compile;
 use faultline::scenario::run::Run;
 use faultline::scenario::sql::scripts;
 use faultline::text::Language;
+use faultline_sql::Engine;
 
 /// For each isolation level. `FAULTLINE_SQL_PROGRAMS` overrides it.
 const RANDOM_PROGRAMS: u64 = 15;
@@ -154,6 +156,9 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
         let workloads = ["deposit", "rollback", "reread", "recount", "interest", "withdraw"];
         let link = |workload| format!("1/database-isolation?engine={engine}&isolation={level}&workload={workload}");
         all.extend(workloads.map(|workload| export(&link(workload))));
+
+        let settings = format!("ENGINE = '{engine}'\nISOLATION = '{level}'\n");
+        all.push(script_of(&(settings + include_str!("constraints.py")), None));
     }
     all.push(counterexample(&format!("1/database-isolation?engine={engine}&workload=withdraw&bob-starts=1s")));
     all.push(export(&format!("1/database-gap-locks?engine={engine}&isolation=read-committed&workload=two-rows")));
@@ -173,15 +178,7 @@ fn assert_exports_replay(server: &dyn Server, name: &str, engine: &str, levels: 
     for seen in ["waits for", "(deadlock)", "(duplicate key)", "ROLLBACK TO", "Cancel step"] {
         assert!(all.iter().any(|script| script.contains(seen)), "no script has “{seen}”");
     }
-    let differences: Vec<String> =
-        all.iter().filter_map(|script| Some(format!("{}\n\nof\n\n{script}", difference(server, script)?))).collect();
-    assert!(
-        differences.is_empty(),
-        "{} of {} scripts differ:\n{}",
-        differences.len(),
-        all.len(),
-        differences.join("\n====\n")
-    );
+    assert_all_replay(server, &all);
 
     let correct = export(&format!("1/database-isolation?engine={engine}&isolation=read-committed&for-update=on"));
     for (stated, wrong) in [("=> (1, 100)", "=> (1, 99)"), ("=> 1 row", "=> 0 rows"), (" FOR UPDATE", "")] {
@@ -212,6 +209,7 @@ fn exported_scripts_replay_on_postgresql() {
     let Some(server) = Running::start() else { return };
     assert_keywords_replay(&server, "postgresql", "SELECT word FROM pg_get_keywords()");
     assert_exports_replay(&server, "PostgreSQL", "postgresql", &["read-committed", "repeatable-read", "serializable"]);
+    assert_examples_replay(&server, Engine::Postgres);
 }
 
 #[test]
@@ -221,6 +219,7 @@ fn exported_scripts_replay_on_mysql() {
     let levels = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
     assert_keywords_replay(&server, "mysql", "SELECT LOWER(word) FROM information_schema.keywords");
     assert_exports_replay(&server, "MySQL", "mysql", &levels);
+    assert_examples_replay(&server, Engine::InnoDb);
 
     let settings = "\n-- Step 99: bob\nSELECT @@innodb_lock_wait_timeout;\n-- => (3600)\n";
     assert_eq!(difference(&server, &(export("1/database-isolation?engine=mysql") + settings)), None);

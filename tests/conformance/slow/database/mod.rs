@@ -6,6 +6,7 @@
 
 mod client;
 mod cluster;
+mod examples;
 mod exports;
 mod mysql;
 mod participant;

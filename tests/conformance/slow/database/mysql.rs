@@ -30,13 +30,20 @@ const DIALECT: Dialect = Dialect {
 /// The verbose client prints each statement between two such lines, and then its rows and a summary.
 const RULE: &str = "--------------";
 
+/// Counts are those of a connection with `CLIENT_FOUND_ROWS`, which the client cannot set.
 fn normalize(Response { lines, .. }: Response) -> Response {
     let printed = lines.split(|line| line == RULE).step_by(2).flatten();
+    let is_upsert = lines.iter().any(|line| line.contains("ON DUPLICATE KEY UPDATE"));
+    let number = |text: &str| text.parse::<usize>().expect("a number");
     let mut rows = Vec::new();
     let mut code = SUCCESS;
     for line in printed.filter(|line| !line.is_empty()) {
         match line.split(' ').collect::<Vec<_>>()[..] {
             ["ERROR", number, ..] => code = number,
+            ["Query", "OK,", "0", ..] if is_upsert => rows = vec!["OK 1".to_owned()],
+            ["Records:", all, "", "Duplicates:", changed, ..] if is_upsert => {
+                rows = vec![format!("OK {}", number(all) + number(changed))];
+            }
             ["Query", "OK,", count, ..] | ["Rows", "matched:", count, ..] => rows = vec![format!("OK {count}")],
             [_, "row" | "rows", "in", "set" | "set,", ..] | ["Empty", "set" | "set,", ..] | ["Records:", ..] => {}
             _ => rows.push(line.replace('\t', "|")),

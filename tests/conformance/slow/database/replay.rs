@@ -11,6 +11,18 @@ struct Replay<'a> {
     running: BTreeMap<&'a str, (&'a str, &'a str)>,
 }
 
+pub fn assert_all_replay(server: &dyn Server, all: &[String]) {
+    let differences: Vec<String> =
+        all.iter().filter_map(|script| Some(format!("{}\n\nof\n\n{script}", difference(server, script)?))).collect();
+    assert!(
+        differences.is_empty(),
+        "{} of {} scripts differ:\n{}",
+        differences.len(),
+        all.len(),
+        differences.join("\n====\n")
+    );
+}
+
 /// The first difference between the script's comments and what the server does.
 pub fn difference(server: &dyn Server, script: &str) -> Option<String> {
     let mut observer = server.connect();

@@ -10,9 +10,15 @@ use std::time::{Duration, Instant};
 const DETECTION_MAX: Duration = Duration::from_secs(1);
 /// The server's views of its locks are not atomic, so they must show the same waits this many times.
 const CONFIRMATIONS: usize = 2;
-const LOCKS: &str = "SELECT ENGINE_TRANSACTION_ID, PROCESSLIST_ID, OBJECT_NAME, INDEX_NAME, LOCK_MODE, LOCK_STATUS, \
-                     LOCK_DATA FROM performance_schema.data_locks LEFT JOIN performance_schema.threads USING (THREAD_ID) \
-                     WHERE OBJECT_SCHEMA = 'test'";
+/// `LOCK_STATUS` can say `WAITING` for a waiter's implicit lock that another transaction has made explicit.
+const LOCKS: &str = "SELECT ENGINE_TRANSACTION_ID, PROCESSLIST_ID, OBJECT_NAME, INDEX_NAME, LOCK_MODE, \
+                     ENGINE_LOCK_ID IN (SELECT REQUESTING_ENGINE_LOCK_ID FROM performance_schema.data_lock_waits), \
+                     LOCK_DATA FROM performance_schema.data_locks \
+                     LEFT JOIN performance_schema.threads USING (THREAD_ID) WHERE OBJECT_SCHEMA = 'test'";
+/// Even with `FORCE INDEX`, MySQL scans all of a tiny index instead of a few ranges of it.
+const LARGE_TABLES: &str = "UPDATE mysql.innodb_table_stats SET n_rows = 100000, clustered_index_size = 1000; \
+                            UPDATE mysql.innodb_index_stats SET stat_value = 100000 WHERE stat_name LIKE 'n_diff%'; \
+                            FLUSH TABLES";
 
 pub struct Recorder<'a> {
     server: &'a dyn Server,
@@ -25,7 +31,11 @@ pub struct Recorder<'a> {
 
 impl<'a> Recorder<'a> {
     pub fn new(server: &'a dyn Server, engine: Engine) -> Recorder<'a> {
-        Recorder { server, engine, observer: server.connect(), sessions: BTreeMap::new(), running: BTreeMap::new() }
+        let mut observer = server.connect();
+        if engine == Engine::MySql {
+            observer.query("SET GLOBAL innodb_stats_auto_recalc = OFF");
+        }
+        Recorder { server, engine, observer, sessions: BTreeMap::new(), running: BTreeMap::new() }
     }
 
     /// The earliest unsent step whose session is not waiting goes next.
@@ -61,6 +71,7 @@ impl<'a> Recorder<'a> {
                  SET default_transaction_isolation = '{level}'"
             ),
             Engine::MySql => {
+                self.observer.query(LARGE_TABLES);
                 // An open snapshot holds off the purge.
                 self.observer.query("START TRANSACTION WITH CONSISTENT SNAPSHOT");
                 format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}")
@@ -119,10 +130,10 @@ impl<'a> Recorder<'a> {
         let rows = rows.map(|row| <[&str; 7]>::try_from(row).expect("seven columns"));
         let (tables, records): (Vec<_>, _) = rows.partition(|[_, _, _, index, ..]| *index == "NULL");
 
-        let describe = |[transaction, _, table, index, mode, status, data]: [&str; 7]| {
+        let describe = |[transaction, _, table, index, mode, waits, data]: [&str; 7]| {
             let [_, id, ..] = tables.iter().find(|[own, ..]| *own == transaction).expect("an intention lock");
             let (name, _) = self.sessions.iter().find(|(_, session)| session.id == *id).expect("a session's lock");
-            describe_lock(*name, [table, index, mode, data], status == "WAITING")
+            describe_lock(*name, [table, index, mode, data], waits == "1")
         };
         records.into_iter().map(describe).collect()
     }
