@@ -44,7 +44,9 @@ impl<'a> Block<'a> {
         let engine = self.catalog.schema.engine;
         screen::clauses(&entry.lexemes, engine)?;
         let extensions = Extensions::extract(&entry.lexemes, engine)?;
-        let tree = parse(&mut Cursor::new(&extensions.standard, engine))?;
+        // The replay script has a translation of the setup, but sends the other statements as they are.
+        let grammar = if self.place == Place::Setup { self.catalog.types.dialect } else { engine };
+        let tree = parse(&mut Cursor::new(&extensions.standard, grammar))?;
 
         self.capture_status(&extensions.standard)?;
         let resolved = Resolver::new(self.catalog, &mut self.variables, self.place).statement(&tree, &extensions)?;

@@ -19,6 +19,8 @@ mod syntax;
 mod translation;
 mod variables;
 
+use std::{panic, thread};
+
 use faultline_database::Engine;
 use faultline_sql::workload::{Assertion, Session};
 use faultline_sql::{Error, SOURCE_BYTES_MAX, Workload};
@@ -37,6 +39,19 @@ use syntax::Lexemes;
 ///
 /// The first error of the setup, or else the first of each session and assertion. Later ones often only follow from these.
 pub fn parse(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
+    let read = || workload(source, engine);
+    if cfg!(target_family = "wasm") {
+        return read();
+    }
+
+    // Native builds leave `sqlparser` unoptimised, and then it needs more stack than the caller's thread may have.
+    thread::scope(|scope| match thread::Builder::new().stack_size(limits::STACK_BYTES).spawn_scoped(scope, read) {
+        Ok(reader) => reader.join().unwrap_or_else(|payload| panic::resume_unwind(payload)),
+        Err(_) => read(),
+    })
+}
+
+fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
     let only = |error| vec![error];
     limits::enforce(source.len(), SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数").map_err(only)?;
     let script = Script::split(source, engine).map_err(only)?;

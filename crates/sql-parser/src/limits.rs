@@ -16,6 +16,8 @@ const ROWS: usize = 1000;
 pub(crate) const STATEMENTS: usize = 50;
 /// The recursion depth of `sqlparser`, whose stack frames are large in unoptimised code.
 pub(crate) const RECURSION: usize = 24;
+/// At that depth, unoptimised code needs up to 3 MB.
+pub(crate) const STACK_BYTES: usize = 8 << 20;
 /// Brackets within brackets.
 pub(crate) const NESTING: usize = 12;
 /// The operators and keywords on one path through a statement. `sqlparser` builds a chain without recursion, but the

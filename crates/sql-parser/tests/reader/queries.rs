@@ -1,0 +1,106 @@
+//! The meaning of queries and expressions.
+
+use faultline_database::{Access, Locking, Mode, Plan, Wait};
+
+use super::*;
+
+fn check(engine: Engine, table: &str) {
+    for (session, rows) in cases(table) {
+        assert_eq!(result(engine, &format!("{START}{session}")), rows, "{session}");
+    }
+}
+
+#[test]
+fn standard_sql_has_the_same_results_on_both_engines() {
+    let table = r"
+        SELECT id FROM t WHERE n NOT BETWEEN 5 AND 15 OR n IS NULL ORDER BY id DESC => 3; 2
+        SELECT count(*) FROM t WHERE id NOT IN (1, NULL) => 0
+        SELECT id FROM t WHERE NOT id = 1 AND n > -1 => 2
+        SELECT id FROM t WHERE (n > 10) IS NOT TRUE ORDER BY 1 => 1; 3
+        SELECT id FROM t WHERE (id, n) IN ((1, 20), (2, 20)) => 2
+        SELECT -id AS id FROM t ORDER BY id LIMIT 1 OFFSET 1 => -2
+        SELECT CASE id WHEN 3 THEN coalesce(n, 5) ELSE 0 END FROM t ORDER BY t.id => 0; 0; 5
+        SELECT id%2, sum(id) FROM t GROUP BY 1 HAVING count(*) > 1 => 1, 4
+        SELECT count(n), max(n), count(DISTINCT id % 2) FROM t => 2, 20, 2
+        SELECT 0.1 + 0.2, 2-3-4, -2*-3, floor(1.5), ceil(1.5) => 0.3, -5, 6, 1, 2
+        SELECT id FROM t WHERE id>-1 AND id<>-2 AND n=+10 AND s LIKE 'a%' => 1
+        SELECT date(now() - INTERVAL '2' DAY) => '2029-12-30'
+        SELECT n, s INTO @n, @s FROM t WHERE id = 1; SELECT @N+1, @s => 11, 'a'
+        SELECT n FROM t WHERE id = 2 FOR UPDATE INTO @n; SELECT id FROM t WHERE n=@n AND id<@n => 2
+        SELECT id, @x:=n FROM t WHERE id = 2; SET @x = @x + 1; SELECT @x => 21
+        SET @a = 1, @b := 2; SET @a = (SELECT n FROM t WHERE id = 9); SELECT @a, @b => NULL, 2
+        SELECT max(n), min(id) AS low FROM t \gset p_; SELECT :p_max, :'p_low' => 20, 1
+        UPDATE t SET n = DEFAULT WHERE id < 3; SELECT ROW_COUNT(), count(n) FROM t => 2, 0
+        INSERT INTO t (s, id) SELECT 'z', 4; SELECT * FROM t WHERE id = 4 => 4, NULL, 'z'";
+    check(MYSQL, table);
+    check(POSTGRES, table);
+}
+
+#[test]
+fn mysql_has_its_own_syntax_and_comparisons() {
+    let table = "
+        SELECT id FROM t WHERE s = 'b' => 2
+        SELECT id FROM t WHERE s = 7 && n <=> NULL => 3
+        SELECT 1--1, 7 DIV 2 + 1, if(true, 1, 2), concat('a', NULL), CAST(12 AS CHAR) FROM DUAL => 2, 4, 1, NULL, '12'
+        SELECT id FROM t ORDER BY n LIMIT 1, 1 => 1
+        INSERT t VALUE (1, 5, '') ON DUPLICATE KEY UPDATE n = n + VALUES(n); SELECT min(n) FROM t => 15
+        INSERT INTO t SET id = 1, n = 6 AS new ON DUPLICATE KEY UPDATE n = new.n; SELECT min(n) FROM t => 6
+        INSERT IGNORE INTO t (id) VALUES (1); REPLACE t (id) VALUES (2); SELECT sum(n) FROM t => 10
+        DELETE FROM t ORDER BY id DESC LIMIT 1; DELETE x FROM t x WHERE x.id = 1; SELECT id FROM t => 2
+        DO SLEEP(1); SELECT GET_LOCK('a', -1); SELECT RELEASE_LOCK('a') => 1";
+    check(MYSQL, table);
+}
+
+#[test]
+fn postgres_has_its_own_syntax_and_comparisons() {
+    let table = "
+        SELECT count(*) FILTER (WHERE s = 'b'), concat('a', NULL) || 'b' FROM t => 0, 'ab'
+        SELECT id FROM t WHERE n IS DISTINCT FROM 10 AND id > 2 => 3
+        SELECT id FROM t ORDER BY n NULLS FIRST FETCH FIRST ROW ONLY => 3
+        SELECT id FROM t ORDER BY id FOR NO KEY UPDATE SKIP LOCKED LIMIT 1 => 1
+        INSERT INTO t AS o VALUES (1, 5) ON CONFLICT (id) DO UPDATE SET n = o.n + EXCLUDED.n RETURNING n => 15
+        INSERT INTO t VALUES (1), (4) ON CONFLICT ON CONSTRAINT t_pkey DO NOTHING RETURNING id => 4
+        UPDATE t SET (n, s) = (1, 'x') WHERE id = 1 RETURNING s INTO @s; SELECT @s => 'x'
+        INSERT INTO t SELECT i, i * 2 FROM generate_series(5, 6) g(i) RETURNING n => 10; 12
+        SELECT pg_try_advisory_xact_lock(hashtext('a')) => TRUE";
+    check(POSTGRES, table);
+}
+
+#[test]
+fn every_locking_clause_is_read() {
+    for (engine, sql, mode, wait) in [
+        (MYSQL, "SELECT * FROM t LOCK IN SHARE MODE", Mode::Shared, Wait::Block),
+        (MYSQL, "SELECT * FROM t FOR UPDATE SKIP LOCKED", Mode::Exclusive, Wait::SkipLocked),
+        (MYSQL, "SET @n = (SELECT max(n) FROM t)", Mode::Shared, Wait::Block),
+        (POSTGRES, "SELECT * FROM t FOR KEY SHARE NOWAIT", Mode::KeyShared, Wait::NoWait),
+        (POSTGRES, "SELECT * FROM t FOR NO KEY UPDATE OF t", Mode::NoKeyExclusive, Wait::Block),
+    ] {
+        let [Statement::Query(query)] = &statements(engine, sql)[..] else { panic!("{sql}") };
+        assert_eq!(query.locking(), Some(Locking { mode, wait }), "{sql}");
+    }
+}
+
+#[test]
+fn hints_and_conversions_decide_the_index() {
+    for (sql, access) in [
+        ("DELETE FROM t WHERE s = '7'", Access::Index(1)),
+        ("DELETE FROM t WHERE s = 7", Access::TableScan),
+        ("DELETE FROM t WHERE id = '1'", Access::Index(0)),
+        ("DELETE /*+ INDEX(t by_s) */ FROM t WHERE id = 1 AND s = 'a'", Access::Index(1)),
+        ("UPDATE t FORCE INDEX (by_s) SET n = 0 WHERE id = 1 AND s = 'a'", Access::Index(1)),
+        ("SELECT * FROM t FORCE INDEX (PRIMARY) WHERE id > 0 AND s = 'a'", Access::Index(0)),
+    ] {
+        let workload = read(MYSQL, &format!("{START}{sql}"));
+        let query = workload.sessions[0].commands[0].query().unwrap();
+        assert_eq!(Plan::of(&workload.schema, query).access(), access, "{sql}");
+    }
+}
+
+#[test]
+fn subqueries_run_first_where_nothing_is_concurrent() {
+    let query =
+        "SELECT (SELECT max(n) FROM t) = 20, EXISTS (SELECT n FROM t WHERE id > 2), NOT EXISTS (SELECT * FROM t)";
+    let setup = START.replace("-- session", &format!("{query} INTO @a, @b, @c;\n-- session"));
+    assert_eq!(result(MYSQL, &format!("{setup}SELECT @a, @b, @c")), "1, 1, 0");
+    assert_eq!(read(MYSQL, &format!("{START}BEGIN\n-- assert all\n{query}")).assertions[0].commands.len(), 4);
+}
