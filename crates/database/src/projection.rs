@@ -127,7 +127,7 @@ impl Query {
         Ok(())
     }
 
-    pub(crate) fn output(&self, engine: Engine, Outcome { rows, count }: Outcome) -> Result<Output, Error> {
+    pub(crate) fn output(&self, engine: Engine, Outcome { rows, count, .. }: Outcome) -> Result<Output, Error> {
         Ok(match &self.projection {
             Some(projection) => Output::Values(self.window(projection.apply(engine, rows, &self.order)?)),
             None if self.is_select() => Output::Rows(self.window(rows)),

@@ -31,6 +31,8 @@ pub(crate) struct Task<'a> {
     pub query: &'a Query,
     /// An insert's rows, with their defaults and keys. They have yet to pass [`Table::check`](crate::Table::check).
     pub rows: &'a [Row],
+    /// A typed table's counter, from which InnoDB takes the generated keys that are 0 in those rows.
+    pub next_key: Option<&'a Cell<i64>>,
     pub pace: Pace,
 }
 
@@ -60,6 +62,8 @@ pub(crate) struct Outcome {
     pub rows: Vec<Row>,
     /// Of a write.
     pub count: usize,
+    /// The first key that the engine has generated for an inserted row.
+    pub generated: Option<i64>,
 }
 
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.

@@ -113,6 +113,16 @@ impl Table {
         self.columns.iter().find(|definition| definition.name == *name)
     }
 
+    /// Its `AUTO_INCREMENT`, `SERIAL` or identity column.
+    pub(crate) fn generated(&self) -> Option<&Definition> {
+        self.columns.iter().find(|definition| definition.initial == Initial::Generated)
+    }
+
+    /// A row's value in that column.
+    pub(crate) fn generated_key(&self, row: &Row) -> Option<i64> {
+        if let Datum::Int(key) = self.generated()?.column().of(row) { Some(*key) } else { None }
+    }
+
     /// `orders` for the primary key, and otherwise `orders(user)`.
     pub fn index_name(&self, index: usize) -> String {
         match self.indexes.get(index).filter(|_| index != PRIMARY) {

@@ -10,6 +10,7 @@ use crate::statement::{Begin, Mode, Output, Statement};
 use crate::storage::{Pace, Progress, Task};
 use crate::value::Row;
 use faultline_text::say;
+use std::cell::Cell;
 
 #[derive(Clone, Default)]
 pub(super) struct Connection {
@@ -128,14 +129,9 @@ impl Database {
                 Ok(Output::Values(vec![vec![self.advisory.run(engine, session, connection.savepoints.len(), call)?]]))
             }
             (Statement::Query(query), _) => {
-                let outcome = self.storage.run(&Task { session, query, rows: &connection.rows, pace })?;
-                let table = &self.schema.tables[query.table];
-                if engine == Engine::InnoDb && table.is_typed() && !query.assignments().is_empty() {
-                    self.storage
-                        .versions(query.table)
-                        .iter()
-                        .for_each(|row| self.counters[query.table].observe(engine, table, row));
-                }
+                let next_key = self.counters.get_mut(query.table).map(|it| Cell::from_mut(&mut it.key));
+                let outcome = self.storage.run(&Task { session, query, rows: &connection.rows, next_key, pace })?;
+                effects.events.extend(outcome.generated.map(|key| Event::Generated(session, query.table, key)));
                 Ok(query.output(engine, outcome)?)
             }
             _ => Ok(Output::Done),

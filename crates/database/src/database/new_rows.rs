@@ -27,17 +27,9 @@ fn take(counter: &mut i64) -> i64 {
 impl Counters {
     pub fn new(engine: Engine, table: &Table, rows: &[Row]) -> Counters {
         let row_number = rows.iter().filter(|_| table.has_hidden_key()).map(|row| after(&row.key)).fold(1, i64::max);
-        let mut counters = Counters { key: table.next_key, row_number };
-        rows.iter().for_each(|row| counters.observe(engine, table, row));
-        counters
-    }
-
-    /// `AUTO_INCREMENT` skips past a value that is written explicitly. A sequence does not.
-    pub fn observe(&mut self, engine: Engine, table: &Table, row: &Row) {
-        for definition in table.columns.iter().filter(|it| engine == Engine::InnoDb && it.initial == Initial::Generated)
-        {
-            self.key = self.key.max(after(definition.column().of(row)));
-        }
+        // `AUTO_INCREMENT` skips past a value that is written explicitly. A sequence does not.
+        let keys = rows.iter().filter(|_| engine == Engine::InnoDb).filter_map(|row| table.generated_key(row));
+        Counters { key: keys.map(|key| key.saturating_add(1)).fold(table.next_key, i64::max), row_number }
     }
 
     /// Also adds the key to `generated`, if it generates one.
@@ -56,9 +48,9 @@ impl Counters {
             let stored = |expression: &Expression| definition.kind.stored(engine, expression.evaluate(&scope)?);
             let own = given.iter().find(|(column, _)| *column == definition.column());
             let value = match (own.map(|(_, value)| stored(value)).transpose()?, &definition.initial) {
-                (value @ (None | Some(Datum::Null | Datum::Int(0))), Initial::Generated)
-                    if is_mysql || value.is_none() =>
-                {
+                // InnoDB replaces this when it reaches the row.
+                (None | Some(Datum::Null), Initial::Generated) if is_mysql => Datum::Int(0),
+                (None, Initial::Generated) => {
                     generated.push(self.key);
                     definition.kind.stored(engine, Datum::Int(take(&mut self.key)))?
                 }
@@ -75,7 +67,6 @@ impl Counters {
         let key = if table.has_hidden_key() { Datum::Int(take(&mut self.row_number)) } else { Datum::Null };
         let mut row = Row { key, value: Datum::Columns(columns.into()) };
         table.derive(engine, &mut row)?;
-        self.observe(engine, table, &row);
         Ok(row)
     }
 }

@@ -1,5 +1,6 @@
 //! `INSERT`, row by row, and what `IGNORE`, `ON DUPLICATE KEY UPDATE` and `REPLACE` do about a duplicate.
 
+use super::auto_increment::Keys;
 use super::query::Cursor;
 use super::write::Write;
 use super::{InnoDb, Record};
@@ -7,17 +8,17 @@ use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
 use crate::overview::LockKind;
 use crate::query::OnConflict;
-use crate::schema::{Engine, Entry};
+use crate::schema::{Engine, Entry, Schema};
 use crate::statement::Mode;
 use crate::storage::{Progress, Stop, Task};
 use crate::value::Row;
-use faultline_text::say;
 
 #[derive(Clone, Default)]
 pub(super) struct Insertion {
     /// The number of rows that it has dealt with.
     finished: usize,
     attempt: Attempt,
+    pub keys: Keys,
 }
 
 #[derive(Clone, Default)]
@@ -30,11 +31,20 @@ enum Attempt {
     Conflict(usize, Entry),
 }
 
-encode_fields!(Insertion { finished, attempt });
+encode_fields!(Insertion { finished, attempt, keys });
 
 impl Insertion {
     fn finish_row(&mut self) {
-        *self = Insertion { finished: self.finished + 1, attempt: Attempt::Next };
+        self.finished += 1;
+        self.attempt = Attempt::Next;
+    }
+
+    fn row(&mut self, task: &Task, schema: &Schema) -> Result<Row, Error> {
+        self.keys.complete(task, &schema.tables[task.query.table], self.finished)
+    }
+
+    fn consume_key(&mut self, task: &Task, schema: &Schema) {
+        self.keys.consume(task, &schema.tables[task.query.table], self.finished);
     }
 }
 
@@ -47,7 +57,7 @@ impl InnoDb {
                     self.start_row(task, on_conflict, row, cursor)?;
                 }
                 Attempt::Writing(undo_start) => self.write_row(task, on_conflict, undo_start, cursor)?,
-                Attempt::Conflict(index, entry) => self.resolve(task, on_conflict, row, (index, &entry), cursor)?,
+                Attempt::Conflict(index, entry) => self.resolve(task, on_conflict, (index, &entry), cursor)?,
             }
         }
         self.flush(task, &mut cursor.writes)
@@ -64,16 +74,10 @@ impl InnoDb {
         match (self.schema.tables[table].check(Engine::InnoDb, row), on_conflict) {
             (Ok(()), _) => {
                 self.locks.lock_table(task.session, table, Mode::Exclusive);
-                cursor.writes.extend(Write::new(table, None, Some(row.clone())));
+                cursor.writes.extend(Write::new(table, None, Some(cursor.insertion.row(task, &self.schema)?)));
                 cursor.insertion.attempt = Attempt::Writing(self.transactions[task.session].undo.len());
             }
             (Err(Error::Check(_)), OnConflict::Ignore { .. }) => cursor.insertion.finish_row(),
-            (Err(Error::NotNull(column)), OnConflict::Ignore { .. }) => {
-                return Err(Error::invalid(say!(
-                    "INSERT IGNORE would replace the NULL in “{column}” with an implicit default, which is not modelled. Give a value.",
-                    "INSERT IGNORE 会把“{column}”的 NULL 替换为隐式默认值，模型不支持这种行为。请给出一个值。"
-                )));
-            }
             (Err(error), _) => return Err(error),
         }
         Ok(())
@@ -89,6 +93,7 @@ impl InnoDb {
         let error = match self.flush(task, &mut cursor.writes) {
             Ok(()) => {
                 cursor.count += 1;
+                cursor.insertion.consume_key(task, &self.schema);
                 cursor.insertion.finish_row();
                 return Ok(());
             }
@@ -117,7 +122,6 @@ impl InnoDb {
         &mut self,
         task: &Task,
         on_conflict: &OnConflict,
-        proposed: &Row,
         (index, entry): (usize, &Entry),
         cursor: &mut Cursor,
     ) -> Progress<()> {
@@ -127,8 +131,11 @@ impl InnoDb {
         cursor.insertion.attempt = Attempt::Next;
 
         let Some(old) = self.record(&position).and_then(Record::newest) else { return Ok(()) };
+        let proposed = &cursor.insertion.row(task, &self.schema)?;
         let new = match on_conflict {
-            OnConflict::Replace => self.replacement(table, index, &old, proposed),
+            OnConflict::Replace => self
+                .replacement(table, index, &old, proposed)
+                .inspect(|_| cursor.insertion.consume_key(task, &self.schema)),
             _ => Some(task.query.updated(&self.schema, &old, Some(proposed))?),
         };
         if new.is_some() {

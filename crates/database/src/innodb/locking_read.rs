@@ -118,7 +118,9 @@ impl Scanner<'_> {
             Wait::SkipLocked => Ok(false),
             Wait::NoWait => Err(Error::LockNotAvailable.into()),
             Wait::Block => {
-                self.scan.place = Place::At(entry.clone());
+                if position.index == self.pass.index {
+                    self.scan.place = Place::At(entry.clone());
+                }
                 Err(self.engine.locks.wait(request, position, blocker))
             }
         }

@@ -1,5 +1,6 @@
 //! InnoDB: versions in the primary key's records, and locks on index records and on the gaps between them.
 
+mod auto_increment;
 mod foreign_keys;
 mod insert;
 mod locking_read;

@@ -1,15 +1,16 @@
 //! How MySQL reads a plan's ranges from InnoDB. The calls that it makes decide what is locked at a range's ends.
 
-use crate::expression::Expression;
-use crate::plan::{Plan, Range};
+use super::scan::Scan;
+use crate::plan::{Extrema, Plan, Range, is_ordered_beyond};
 use crate::query::Query;
-use crate::schema::PRIMARY;
-use crate::table::Table;
+use crate::schema::{PRIMARY, Schema};
+use crate::value::Datum;
+use std::borrow::Cow;
 
 /// One traversal of an index, from an end of a range.
 pub(super) struct Pass<'p> {
     pub index: usize,
-    pub range: &'p Range,
+    pub range: Cow<'p, Range>,
     pub is_descending: bool,
     pub method: Method,
 }
@@ -20,6 +21,8 @@ pub(super) enum Method {
     Filter,
     /// Index condition pushdown: InnoDB evaluates the conditions on an entry before it locks the row.
     Pushdown,
+    /// A descending `ref` in `EXPLAIN`. It filters too, but starts by looking for equal values.
+    ReverseLookup,
     /// `const` in `EXPLAIN`: the optimiser reads the only row that can match, and never unlocks it.
     Constant,
     /// `MIN` or `MAX`: the optimiser reads one row, without telling InnoDB where the range ends.
@@ -27,42 +30,57 @@ pub(super) enum Method {
 }
 
 impl<'p> Pass<'p> {
-    /// A query's pass with this number, if it has that many.
-    pub fn nth(number: usize, table: &Table, query: &Query, plan: &'p Plan) -> Option<Pass<'p>> {
-        let index = plan.index;
-        if plan.extrema.is_some() {
-            let range = plan.ranges.first().filter(|_| number < plan.limit)?;
-            return Some(Pass {
-                index,
-                range,
-                is_descending: plan.is_descending || number > 0,
-                method: Method::Extremum,
-            });
+    /// The pass that a scan has reached, unless it has made them all.
+    pub fn of(scan: &Scan, schema: &Schema, query: &Query, plan: &'p Plan) -> Option<Pass<'p>> {
+        if let Some(extrema) = plan.extrema {
+            return Pass::for_extrema(scan, extrema, plan);
         }
-        let range = plan.ranges.get(number)?;
+
+        let table = &schema.tables[query.table];
+        let index = plan.index;
+        let range = plan.ranges.get(scan.pass)?;
 
         // Equal entries are read forwards even by a descending scan, unless it is also ordered by the primary key.
         let columns = &table.indexes()[index].columns;
-        let is_own = |expression: &Expression| expression.reads_only(&|column| columns.contains(column));
-        let is_tied = range.prefix.len() >= columns.len() && query.order.iter().all(|it| is_own(&it.expression));
-        let is_descending = plan.is_descending && !range.is_unique && !is_tied;
+        let is_descending =
+            plan.is_descending && (range.prefix.len() < columns.len() || is_ordered_beyond(schema, query, columns));
 
         let is_lookup = query.is_select() && plan.ranges.len() == 1 && !range.is_range();
         let is_single = range.is_unique || range.prefix.len() == table.entry_columns(index).count();
         let can_push = query.is_select() && index != PRIMARY && !plan.is_covering && !range.is_full_scan();
         let method = if is_lookup && is_single {
             Method::Constant
-        } else if can_push && !(is_lookup && is_descending) {
+        } else if is_lookup && is_descending {
+            Method::ReverseLookup
+        } else if can_push {
             Method::Pushdown
         } else {
             Method::Filter
         };
-        Some(Pass { index, range, is_descending, method })
+        Some(Pass { index, range: Cow::Borrowed(range), is_descending, method })
+    }
+
+    /// `MIN` skips the nulls, but reads one if it has found nothing else.
+    fn for_extrema(scan: &Scan, extrema: Extrema, plan: &'p Plan) -> Option<Pass<'p>> {
+        let range = plan.ranges.first()?;
+        let pass =
+            Pass { index: plan.index, range: Cow::Borrowed(range), is_descending: false, method: Method::Extremum };
+        let skips_only_nulls = range.upper.is_none() && range.lower.as_ref().is_some_and(|it| it.value.is_null());
+
+        match (extrema, scan.pass, scan.matches) {
+            (Extrema::Min | Extrema::Both, 0, _) => Some(pass),
+            (Extrema::Min | Extrema::Both, 1, 0) if skips_only_nulls => {
+                let nulls = Range { prefix: [&range.prefix[..], &[Datum::Null]].concat(), ..Range::default() };
+                Some(Pass { range: Cow::Owned(nulls), method: Method::Constant, ..pass })
+            }
+            (Extrema::Max, 0, _) | (Extrema::Both, 1 | 2, 1) => Some(Pass { is_descending: true, ..pass }),
+            _ => None,
+        }
     }
 
     /// Whether InnoDB knows that at most one row can match.
     pub fn is_unique(&self) -> bool {
-        self.range.is_unique && self.method != Method::Extremum
+        self.range.is_unique && !self.is_descending && self.method != Method::Extremum
     }
 
     pub fn reads_one_row(&self) -> bool {
@@ -76,6 +94,10 @@ impl<'p> Pass<'p> {
 
     /// Whether InnoDB compares a record with the values that it looks for before it locks the record.
     pub fn is_exact(&self, has_read_row: bool) -> bool {
-        !(self.range.is_range() || self.method == Method::Extremum || (self.is_descending && has_read_row))
+        match self.method {
+            Method::Extremum => false,
+            Method::ReverseLookup => !has_read_row,
+            _ => !self.range.is_range() && !self.is_descending,
+        }
     }
 }

@@ -4,7 +4,7 @@ use super::insert::Insertion;
 use super::scan::Scan;
 use super::write::Write;
 use super::{InnoDb, Record};
-use crate::plan::{Plan, is_ordered};
+use crate::plan::{Plan, is_ordered_beyond};
 use crate::query::{Action, Locking, Query};
 use crate::schema::{Isolation, PRIMARY};
 use crate::statement::Mode;
@@ -41,7 +41,16 @@ impl InnoDb {
             Action::Select(_) => self.collect(task, &Plan::of(&self.schema, query), cursor)?,
             Action::Update(_) | Action::Delete => self.modify(task, &Plan::of(&self.schema, query), cursor)?,
         }
-        Ok(Outcome { rows: std::mem::take(&mut cursor.rows), count: cursor.count })
+
+        // Its commit follows at once, but `NOWAIT` and `SKIP LOCKED` can still meet its locks.
+        if self.transactions[task.session].is_autocommit && self.locking(task).is_some() {
+            task.pace.step()?;
+        }
+        Ok(Outcome {
+            rows: std::mem::take(&mut cursor.rows),
+            count: cursor.count,
+            generated: cursor.insertion.keys.first_used,
+        })
     }
 
     /// How a query locks what it reads. At serializable, the plain reads of a transaction take share locks.
@@ -90,7 +99,7 @@ impl InnoDb {
     /// its rows again.
     fn scans_first(&self, query: &Query, plan: &Plan) -> bool {
         let mut columns = self.schema.tables[query.table].entry_columns(plan.index);
-        let is_ordered_update = query.action != Action::Delete && is_ordered(&self.schema, query);
+        let is_ordered_update = query.action != Action::Delete && is_ordered_beyond(&self.schema, query, &[]);
         plan.needs_sort || is_ordered_update || columns.any(|column| query.may_change(&self.schema, column))
     }
 

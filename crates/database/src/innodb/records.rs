@@ -176,7 +176,7 @@ impl InnoDb {
         for Undo { table, index, entry, before } in undone.into_iter().rev() {
             let Ok(offset) = self.find(table, index, &entry) else { continue };
             let position = self.position(table, index, offset);
-            let is_insert = before.is_none_or(|(is_deleted, _)| is_deleted && index != PRIMARY);
+            let is_insert = before.is_none_or(|(is_deleted, _)| is_deleted);
             // So a failed insert leaves a gap lock behind.
             if is_insert && is_partial && self.locks_gaps(session) {
                 self.make_explicit(&position);

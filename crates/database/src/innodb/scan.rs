@@ -12,7 +12,7 @@ use crate::value::Row;
 /// Where a scan goes on.
 #[derive(Clone, Default)]
 pub(super) struct Scan {
-    pass: usize,
+    pub pass: usize,
     pub place: Place,
     /// In this pass, whether or not the row matched.
     pub has_read_row: bool,
@@ -26,7 +26,7 @@ pub(super) enum Place {
     Start,
     /// The record that it has stopped at, which may be gone.
     At(Entry),
-    /// It has paused with a new lock on this entry of a secondary index, and will lock the row next.
+    /// It has stopped with a new lock on this entry of a secondary index, and will lock the row next.
     Locked(Entry),
     After(Entry),
 }
@@ -63,7 +63,7 @@ impl InnoDb {
         let limit = if plan.needs_sort && plan.limit > 0 { usize::MAX } else { plan.limit };
 
         while scan.matches < limit
-            && let Some(pass) = Pass::nth(scan.pass, &schema.tables[task.query.table], task.query, plan)
+            && let Some(pass) = Pass::of(scan, schema, task.query, plan)
         {
             let Visit { row, ends_pass } = Scanner { engine: self, schema, task, plan, pass, scan }.step(locking)?;
             if ends_pass {
@@ -108,7 +108,7 @@ impl Scanner<'_> {
 
     /// The number of records below the point that the scan has reached.
     fn boundary(&self) -> usize {
-        let Pass { index, range, is_descending, .. } = self.pass;
+        let Pass { index, ref range, is_descending, .. } = self.pass;
         self.engine.tables[self.task.query.table][index].partition_point(|record| {
             let (order, includes_equal) = match &self.scan.place {
                 Place::Start => (range.locate(&record.entry), is_descending),

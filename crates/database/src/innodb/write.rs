@@ -1,7 +1,7 @@
 //! The change of a row, index by index, with the checks of unique indexes.
 
-use super::InnoDb;
 use super::foreign_keys::Children;
+use super::{InnoDb, auto_increment};
 use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
 use crate::overview::LockKind;
@@ -120,6 +120,10 @@ impl InnoDb {
                 }
                 (_, _, None) => write.finish_index(),
             }
+        }
+
+        if let (Some(new), None) = (&write.new, write.cause) {
+            auto_increment::observe(task, table, new);
         }
         Ok(None)
     }

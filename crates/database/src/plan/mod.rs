@@ -4,7 +4,7 @@ mod analysis;
 mod order;
 mod range;
 
-pub(crate) use order::is_ordered;
+pub(crate) use order::is_ordered_beyond;
 pub(crate) use range::{Bound, Range};
 
 use crate::expression::{Expression, Operator, Scope};

@@ -25,14 +25,15 @@ impl Plan {
         }
 
         // MySQL sorts the rows of a write that has neither a range nor a limit.
+        let is_ordered = is_ordered_beyond(schema, query, &[]);
         let is_partial = self.merit.is_narrowed || query.limit.is_some();
-        let can_scan = is_partial || query.is_select() || !is_ordered(schema, query);
+        let can_scan = is_partial || query.is_select() || !is_ordered;
         let direction = direction(schema, query, columns).filter(|_| can_scan);
         self.needs_sort = direction.is_none();
         self.is_descending = direction == Some(true);
 
         let is_worthwhile = self.index == PRIMARY || is_partial || self.is_covering || query.access.is_some();
-        self.merit.saves_sort = direction.is_some() && is_worthwhile && is_ordered(schema, query);
+        self.merit.saves_sort = direction.is_some() && is_worthwhile && is_ordered;
         if self.is_descending {
             self.ranges.reverse();
         }
@@ -66,9 +67,12 @@ impl Plan {
     }
 }
 
-/// Whether a query has an `ORDER BY` that its conditions do not make trivial.
-pub(crate) fn is_ordered(schema: &Schema, query: &Query) -> bool {
-    !query.order.iter().all(|order| order.expression.reads_only(&|column| is_fixed(schema, query, column)))
+/// Whether a query's `ORDER BY` uses a column that is neither one of these nor fixed by its conditions.
+pub(crate) fn is_ordered_beyond(schema: &Schema, query: &Query, columns: &[Column]) -> bool {
+    !query
+        .order
+        .iter()
+        .all(|order| order.expression.reads_only(&|column| columns.contains(column) || is_fixed(schema, query, column)))
 }
 
 fn is_fixed(schema: &Schema, query: &Query, column: &Column) -> bool {

@@ -162,7 +162,11 @@ impl Storage for Postgres {
         }
 
         let returned = cursor.results.iter().filter(|_| query.is_select() || query.projection.is_some());
-        Ok(Outcome { rows: returned.map(|tuple| self.heap[*tuple].row.clone()).collect(), count: cursor.results.len() })
+        Ok(Outcome {
+            rows: returned.map(|tuple| self.heap[*tuple].row.clone()).collect(),
+            count: cursor.results.len(),
+            generated: None,
+        })
     }
 
     fn check_deferred(&mut self, session: Session, pace: &Pace) -> Progress<()> {
