@@ -1,12 +1,12 @@
 name: Faultline
-description: Search design documents and programs for counterexamples, and report them on the lines of a pull request.
+description: Search design documents, programs and SQL files for counterexamples, and report them on the lines of a pull request.
 
 inputs:
   package:
     description: The URL or the path of Faultline's npm tarball.
     required: true
   paths:
-    description: Markdown files, programs and folders, one on each line.
+    description: Markdown files, programs, SQL files and folders, one on each line.
     default: .
   base:
     description: The URL of a Faultline site, on which the links open.

@@ -104,7 +104,8 @@ export class Embedder {
     // A program may have a parameter of that name, which takes precedence.
     const isTaken = capture(["link", withDefault(link, "picture", "steps")]).code !== 0;
     const isSandbox = /^[^?]*-sandbox(\?|$)/.test(link);
-    const shown = withDefault(withDefault(link, "picture", isTaken || isSandbox ? undefined : "steps"), "lang", this.#lang);
+    const isSql = link.startsWith("1/sql?");
+    const shown = withDefault(withDefault(link, "picture", isTaken || isSandbox || isSql ? undefined : "steps"), "lang", this.#lang);
     const { code, output: picture, errors } = capture(["export", shown, "--as", "svg"]);
     if (code !== 0) return errors;
     const [, width = "", height = ""] = /width="(\d+)" height="(\d+)"/.exec(picture) ?? [];

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { block, execute, post, project } from "./lib/package.mjs";
+import { block, execute, post, project, repository } from "./lib/package.mjs";
 import { dist, filesIn } from "./lib/server.mjs";
 
 const own = await project("renderers", {});
@@ -99,6 +99,17 @@ test("an embed shows the steps, unless its link names a picture or a sandbox", a
   const pages = await renderAll("VitePress", links.map((link) => `<https://example.org/#${link}>`));
 
   assert.deepEqual(pages.flatMap(embedsIn), ["1/2pc-all-yes?picture=steps", "1/2pc-all-yes?picture=live", "1/raft-sandbox"]);
+});
+
+test("a SQL block that is marked fails embeds its counterexample, with a picture", async () => {
+  const sql = await readFile(join(repository, "tests/programs/documents/orders.sql"), "utf8");
+  const texts = ["sql faultline fails", "sql faultline?isolation=read-committed fails", "sql"].map((info) => `~~~${info}\n${sql}~~~\n`);
+  const [failing, passing, plain] = await renderAll("VitePress", texts, { lang: "zh" });
+
+  assert.match(embedsIn(failing)[0], /^1\/sql\?lang=zh&engine=mysql&.*order=/);
+  assert.match(failing, /<img [^>]*width="\d+" height="\d+" alt="[^"]*间隙/);
+  assert.match(passing, /document\.md:1: the block is marked `fails`/);
+  assert.deepEqual(embedsIn(plain), []);
 });
 
 test("neither the package's site nor the whole site has a Markdown file, which a generator would compile", async () => {

@@ -13,6 +13,7 @@ const broken = payments.replace(" fails=charged-once", "");
 const own = await project("command", {
   "docs/payments.md": payments,
   "docs/设计 2.md": Buffer.from(`\uFEFF${broken.replaceAll("\n", "\r\n")}`, "utf16le"),
+  "docs/orders.sql": await inRepository("tests/programs/documents/orders.sql"),
   "typo.py": "class A(Node):\n    x = missing\n",
   "answers/starter.py": (await faultline("exercises", "charge-once")).output,
   "history.edn": await inRepository("tests/histories/lost-write.edn"),
@@ -32,6 +33,7 @@ const commands = [
   ["check", "3pc", "--faults", "crash=1", "--threads", "1"], ["model", "two-phase", "--set", "rms=4", "--threads", "1", "--json"],
   ["sweep", "1/own", "--vary", "latency=1ms,2ms"], ["mutate", "1/own"], ["linearizable", "history.edn"], ["schedule", "schedules.jsonl"],
   ["shop"], ["exercises", "--lang", "zh"], ["grade", "charge-once", "answers"], ["pick", "--help"], ["link", "docs/payments.md"], ["source", "1/own"],
+  ["explore", "docs/orders.sql?isolation=serializable"], ["sweep", "1/sql?example=lost-update", "--vary", "engine"], ["export", "docs/orders.sql", "--as", "svg"],
   ["export", "raft", "--as", "svg"], ["explore", "typo.py"], ["explore", "absent.md"], ["linearizable", "docs"], ["run", "1/2pc?crash=c@12"], ["explode"],
 ];
 

@@ -11,7 +11,7 @@ const PAYMENTS: &str = include_str!("documents/payments.md");
 const FENCE: usize = 9;
 const RETURN: usize = 35;
 
-fn outcomes(arguments: &[&str]) -> (i32, Vec<String>) {
+pub fn outcomes(arguments: &[&str]) -> (i32, Vec<String>) {
     let (code, out, _) = streams(&[&["explore", "--json"], arguments].concat());
     let outcome = |line| serde_json::from_str::<Value>(line).unwrap()["outcome"].as_str().unwrap().to_owned();
     (code, out.lines().map(outcome).collect())

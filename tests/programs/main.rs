@@ -24,6 +24,7 @@ mod runs;
 mod sampling;
 mod searches;
 mod soundness;
+mod sql;
 mod ttl;
 mod verdicts;
 mod views;

@@ -1,4 +1,4 @@
-//! The example at the top of each README.
+//! The examples in each README.
 
 use crate::command::cli;
 use crate::folder::Folder;
@@ -26,6 +26,18 @@ fn the_example_and_its_fix_print_what_the_readmes_show() {
             for line in shown.lines().filter(|line| !line.starts_with('$')) {
                 assert!(printed.any(|it| it == line), "“{line}” is not in:\n{output}");
             }
+        }
+    }
+}
+
+#[test]
+fn the_sql_example_deadlocks_at_repeatable_read_but_not_at_read_committed() {
+    let folder = Folder::new("readme-sql");
+    for readme in READMES {
+        let file = folder.write("orders.sql", block(readme, "sql"));
+        for (level, verdict) in [("repeatable-read", "✗ no-deadlock"), ("read-committed", "✓ no-deadlock")] {
+            let (_, output) = cli(&["check", &format!("{file}?engine=mysql&isolation={level}")]);
+            assert!(output.contains(verdict), "{output}");
         }
     }
 }

@@ -102,6 +102,11 @@ fn parse_link(link: &str) -> Result<(), String> {
     }
     let parsed = match path {
         "1/history/" => Ok(()),
+        "1/sql" => {
+            let mut error = Vec::new();
+            let exit_code = command::main(KNOWN, &["link".to_owned(), link.to_owned()], &mut io::sink(), &mut error);
+            return if exit_code == command::FINE { Ok(()) } else { Err(String::from_utf8(error).unwrap()) };
+        }
         "1/shop" => Design::read(link).map(drop),
         "1/talk" => match Talk::read(link, KNOWN) {
             Ok(talk) => {
@@ -144,7 +149,8 @@ fn parse_command(line: &str) -> Result<(), String> {
     if error.contains("For more information") || (arguments[0] == "help" && exit_code != command::FINE) {
         return Err(error);
     }
-    let is_link = |word: &str| !word.starts_with('-') && !word.ends_with(".md") && !Path::new(ROOT).join(word).is_dir();
+    let is_file = |word: &str| word.ends_with(".md") || word.contains(".sql");
+    let is_link = |word: &str| !word.starts_with('-') && !is_file(word) && !Path::new(ROOT).join(word).is_dir();
     match arguments[0].as_str() {
         "run" | "next" | "sample" | "explore" | "sweep" | "check" | "export" if is_link(&arguments[1]) => {
             parse_link(&arguments[1])

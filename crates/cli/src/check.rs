@@ -42,7 +42,7 @@ pub(super) fn command() -> Command {
     Command::new("check")
         .about("Model check a protocol: explore all interleavings within a fault budget")
         .args([
-            options::scenario(),
+            options::scenario_or_sql(),
             options::set("Set a parameter of the protocol"),
             options::property(),
             options::faults(),
@@ -64,7 +64,9 @@ pub(super) fn command() -> Command {
                  unless it finds a counterexample to a property that must not rely on expiry, such as `cache-agrees`.\n\
                  Both reductions skip liveness properties. `--symmetry` needs interchangeable nodes, such as Paxos's acceptors.\n\
                  Pauses need a bound such as `--states`, because other nodes can send to a paused node forever.\n\n{}\n\
-                 In the untimed model, `delay` and `jump` are not available.",
+                 In the untimed model, `delay` and `jump` are not available.\n\n\
+                 SQL is checked as by `explore`, but at one isolation level and with ten times the states, on one thread.\n\
+                 `--set` sets its options. Those that select the untimed model do not apply.",
                 options::faults_syntax()
             ),
             &[

@@ -3,7 +3,7 @@
 use super::memory::Memory;
 use super::options::{self, Parsed};
 use super::verdicts::Requirement;
-use super::{Failure, checked_property, default_search, designs, help, open_searchable, random_walk, verdicts};
+use super::{Failure, checked_property, default_search, designs, help, open_searchable, random_walk, sql, verdicts};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -67,7 +67,7 @@ pub(super) fn command() -> Command {
         .about("Search for a run that violates a property, or verify that there is none")
         .args([
             options::scenario().required(false).required_unless_present("from").num_args(1..).action(ArgAction::Append).help(
-                "A scenario ID, a protocol ID, a link, a .py file, a Markdown file or a folder; or several of these",
+                "A scenario ID, a protocol ID, a link, a .py or .sql file, a Markdown file or a folder; or several of these",
             ),
             options::property(),
             options::faults(),
@@ -88,8 +88,11 @@ pub(super) fn command() -> Command {
                  and random faults come first, then the proofs. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
-                 In a Markdown file, it searches each fenced block marked `python faultline`. A block that is also marked `fails`\n\
-                 must have a violation. With several designs, `--json` prints one line for each. docs/ci.md has the details.\n\n\
+                 For SQL, it searches every interleaving of the sessions at each of the engine's isolation levels; the chosen level\n\
+                 gives the exit code. `--steps` limits the states of each search (by default {}), and `order=` is ignored.\n\
+                 docs/sql.md describes the file and its options.\n\n\
+                 In a Markdown file, it searches each fenced block marked `python faultline` or `sql faultline`. One that is also marked\n\
+                 `fails` must have a violation. With several designs, `--json` prints one line for each. docs/ci.md has the details.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\
                  dropped messages) after the link's `t=`, against safety properties unless others are named. It stops\n\
                  {STEPS_AFTER_VIOLATION} steps after its latest violation, unless `--steps` or `--require-complete` is given.\n\
@@ -98,10 +101,12 @@ pub(super) fn command() -> Command {
                  that retry, such as Raft. It starts from the initial state, ignores the link's faults, and does not take\n\
                  `--faults`, `--at-most` or `--from`.\n\n{}\n\
                  `--at-most` defaults to the sum of the counts, or to 2 if a kind has no count.",
+                sql::budget(None).states,
                 options::faults_syntax()
             ),
             &[
                 ("Find a fault that breaks a Redis lock (exits with 1)", "explore 'redis-lock-pause?faults=none'"),
+                ("Find a deadlock between two SQL transactions (exits with 1)", "explore '1/sql?example=gap-lock'"),
                 ("Break three-phase commit with one crash (exits with 1)", "explore 3pc --faults crash:c=1"),
                 (
                     "Elect two leaders in a Raft that votes twice (exits with 1)",
@@ -223,6 +228,9 @@ pub(super) fn explore(
     let options = Options::read(arguments);
     if designs::are_asked_for(arguments, catalogue) {
         return designs::explore(&options, arguments, catalogue, out, err);
+    }
+    if options.scenario.into_iter().chain(options.from).any(sql::is_named) {
+        return sql::explore(&options, arguments, out);
     }
     match options.method {
         Method::Default => default_search::explore(&options, catalogue, out),

@@ -12,7 +12,7 @@ use faultline_text::{Language, Text};
 use std::io::Write;
 
 #[derive(Clone, Copy)]
-enum Format {
+pub(super) enum Format {
     Text(Form),
     Png,
     Gif,
@@ -23,13 +23,14 @@ pub(super) fn command() -> Command {
     let formats = options::one_of(texts.chain([("png", Format::Png), ("gif", Format::Gif)]));
     Command::new("export")
         .about("Export a run as a picture, an animation, a sequence diagram, a log, a table or SQL")
-        .arg(options::scenario())
+        .arg(options::scenario_or_sql())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
              event, unless the link's `play=` selects a time range. A sandbox, or a link with `picture=live`, \
              shows Live. The link's `lang=` selects the language. `sql` gives \
-             the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.",
+             the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.\n\n\
+             A SQL file exports as `svg`, `png`, `sql` or `json`: the run of its `order=`, or else its first counterexample, or else an example run.",
             &[
                 ("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid"),
                 ("Print the statements of a deadlock", "export database-gap-locks-deadlock --as sql"),
@@ -42,7 +43,7 @@ pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -
     let export = Export::of(&run, link).map_err(failure)?;
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
-        Format::Png => png(&export)?,
+        Format::Png => png(&export.write(Form::Picture).map_err(failure)?, export.language, &export.address)?,
         Format::Gif => gif(&export)?,
     };
     out.write_all(&file)?;
@@ -65,10 +66,12 @@ fn failure(message: Text) -> Failure {
 }
 
 /// The SVG picture at twice its size, with its link inside.
-fn png(export: &Export) -> Result<Vec<u8>, Failure> {
-    let (width, height, pixels) = render(export.language, &export.write(Form::Picture).map_err(failure)?, 2.0)?;
-    let file = faultline_export::carrier::write(width, height, &pixels, &export.address);
-    file.ok_or_else(|| Failure::Input("The picture is too large for a PNG: choose a shorter range with `play=`".into()))
+pub(super) fn png(svg: &str, language: Language, address: &str) -> Result<Vec<u8>, Failure> {
+    let (width, height, pixels) = render(language, svg, 2.0)?;
+    let file = faultline_export::carrier::write(width, height, &pixels, address);
+    file.ok_or_else(|| {
+        Failure::Input("The picture is too large for a PNG: export SVG, or choose a shorter range with `play=`".into())
+    })
 }
 
 fn gif(export: &Export) -> Result<Vec<u8>, Failure> {

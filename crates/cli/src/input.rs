@@ -23,7 +23,11 @@ pub(super) fn bytes(file: &str) -> Result<Vec<u8>, String> {
 
 /// `None` for a larger file, whose rest is not read.
 pub(super) fn at_most(file: &str, bytes_max: u32) -> Result<Option<Vec<u8>>, String> {
-    let name = display_name(file);
-    let bytes = host::read(file, bytes_max + 1).map_err(|error| format!("{name} cannot be read: {error}"))?;
+    let bytes = start(file, bytes_max + 1)?;
     Ok((bytes.len() <= bytes_max as usize).then_some(bytes))
+}
+
+/// The first bytes of a file.
+pub(super) fn start(file: &str, bytes_max: u32) -> Result<Vec<u8>, String> {
+    host::read(file, bytes_max).map_err(|error| format!("{} cannot be read: {error}", display_name(file)))
 }

@@ -37,6 +37,7 @@ mod sample;
 mod schedule;
 mod search_report;
 mod shop;
+mod sql;
 mod steps;
 mod sweep;
 mod table;
@@ -52,6 +53,7 @@ use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::Link;
 use faultline_scenario::parsing::ParseError;
 use options::Parsed;
+use std::fmt;
 use std::io::{self, Write};
 
 /// Success.
@@ -88,6 +90,7 @@ fn program() -> Command {
         .after_help(help::notes(
             "A link is the web page's URL, or the part after its `#`, such as `1/2pc?seed=7&crash=c@12ms`. Quote it in a shell.\n\
              A program's file can take its place: `pay.py`, or `pay.py?crash=api@3ms`.\n\
+             So can a SQL file, in `explore`, `check`, `sweep`, `run`, `link` and `export`: `orders.sql?engine=mysql&isolation=read-committed`.\n\
              \n\
              Exit codes:\n\
              - 0: success\n\
@@ -101,7 +104,21 @@ fn program() -> Command {
 enum Failure {
     /// The message for standard error.
     Input(String),
+    /// Errors in a design, as compilers print them, each with its line in the file.
+    Lines(Vec<(usize, String)>),
     Output(io::Error),
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        match self {
+            Failure::Input(message) => out.write_str(message),
+            Failure::Lines(errors) => {
+                out.write_str(&errors.iter().map(|(_, message)| message.as_str()).collect::<Vec<_>>().join("\n"))
+            }
+            Failure::Output(error) => write!(out, "cannot write: {error}"),
+        }
+    }
 }
 
 impl From<io::Error> for Failure {
@@ -131,12 +148,8 @@ pub fn main(catalogue: Catalogue, arguments: &[String], out: &mut dyn Write, err
         // The reader closed the pipe, as `head` does.
         Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => FINE,
         Err(failure) => {
-            let message = match failure {
-                Failure::Input(message) => message,
-                Failure::Output(error) => format!("cannot write: {error}"),
-            };
             // If standard error is closed too, the exit code still reports the failure.
-            let _ = writeln!(err, "faultline: {message}");
+            let _ = writeln!(err, "faultline: {failure}");
             BAD_INPUT
         }
     }
@@ -178,7 +191,14 @@ fn execute(
     let json = || arguments.get_flag("json");
     let link = || open(catalogue, arguments.value::<String>("scenario"));
     let searchable = || open_searchable(catalogue, arguments.value::<String>("scenario"));
+    let is_sql = || sql::is_named(arguments.value::<String>("scenario"));
     match name {
+        "run" if is_sql() => sql::run(arguments, out),
+        "sweep" if is_sql() => sql::sweep(arguments, out),
+        "check" if is_sql() => sql::check(arguments, out),
+        "link" if is_sql() => sql::link(arguments, out),
+        "source" if is_sql() => sql::source(arguments, out),
+        "export" if is_sql() => sql::export(arguments, out),
         "list" => match arguments.texts("words")[..] {
             [] => list::list(catalogue, json(), out),
             ref words => list::find(catalogue, &words.join(" "), json(), out),
@@ -230,6 +250,9 @@ fn open_searchable(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
 
 /// Resolves a scenario ID, a protocol ID, a link or a program's file.
 fn open(catalogue: Catalogue, text: &str) -> Result<Link, Failure> {
+    if sql::is_named(text) {
+        return Err(Failure::Input(sql::UNSUPPORTED.to_owned()));
+    }
     if let Some(link) = program::link_of_file(text)? {
         // A position in the generated link would mean nothing to the user.
         return Link::read(&link, catalogue)

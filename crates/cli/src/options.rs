@@ -66,6 +66,10 @@ pub(super) fn scenario() -> Arg {
         .help("A scenario ID, a protocol ID, a link or a .py file")
 }
 
+pub(super) fn scenario_or_sql() -> Arg {
+    scenario().help("A scenario ID, a protocol ID, a link, a .py file or a .sql file")
+}
+
 pub(super) fn set(help: &'static str) -> Arg {
     option("set", "KEY=VALUE", format!("{help} (repeatable)")).action(ArgAction::Append)
 }

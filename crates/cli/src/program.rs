@@ -11,20 +11,21 @@ use faultline_sim::show::Panel;
 use std::io::Write;
 
 pub(super) fn link_command() -> Command {
-    Command::new("link").about("Print the link of a program or a scenario").arg(options::scenario()).after_help(help::notes(
+    Command::new("link").about("Print the link of a program, a SQL file or a scenario").arg(options::scenario_or_sql()).after_help(help::notes(
         "A program's link carries its source. Append it to the page's URL after a `#` to open it in the playground.\n\
-         A Markdown file gives one link for each `python faultline` block: that of its counterexample, if it is marked `fails`.",
+         A Markdown file gives one link for each marked block: that of its counterexample, if it is marked `fails`.",
         &[("Print the link of the playground's first example, with a fault", "link '1/own?drop=bank:charge-reply:api'")],
     ))
 }
 
 pub(super) fn source_command() -> Command {
-    Command::new("source").about("Print the program that a link carries").arg(options::scenario()).after_help(
-        help::notes(
-            "Save it as a `.py` file, which every command accepts in place of a link.",
+    Command::new("source")
+        .about("Print the program or the SQL that a link carries")
+        .arg(options::scenario())
+        .after_help(help::notes(
+            "Save it as a `.py` file, which every command accepts in place of a link, or as a `.sql` file.",
             &[("Print the playground's first example", "source 1/own")],
-        ),
-    )
+        ))
 }
 
 pub(super) fn link(link: &Link, out: &mut dyn Write) -> Result<i32, Failure> {

@@ -16,11 +16,12 @@ use std::io::Write;
 pub(super) fn command() -> Command {
     Command::new("run")
         .about("Simulate a scenario and print its trace, verdicts and digest")
-        .args([options::scenario(), options::json()])
+        .args([options::scenario_or_sql(), options::json()])
         .after_help(help::notes(
             "Exits with 1 if a property is violated, or if the digest differs from the link's. An unchanged catalogue scenario\n\
              is compared with its expected verdicts instead: it exits with 0 if they match, even if one is a violation.\n\
-             `not-yet` and `not-seen` are not violations. `--json` prints one object per line.",
+             `not-yet` and `not-seen` are not violations. `--json` prints one object per line.\n\n\
+             For SQL, it runs the one interleaving that `order=` gives, and prints each statement's result and locks.",
             &[
                 ("Run a scenario from the catalogue", "run 2pc-coordinator-dies"),
                 ("Crash the coordinator after its first commit message", "run '1/2pc?crash=c@after:commit.1:p1&until=5s' --json"),

@@ -24,7 +24,7 @@ pub(super) fn command() -> Command {
     Command::new("sweep")
         .about("Search at every combination of one or two parameters, and show where a property is violated")
         .args([
-            options::scenario(),
+            options::scenario_or_sql(),
             options::option("vary", "KEY[=VALUES]", vary).action(ArgAction::Append),
             options::option("property", "ID", "The property to check [default: the scenario's headline property]"),
             options::number_option("steps", 1, STEPS_MAX, steps),
@@ -35,11 +35,13 @@ pub(super) fn command() -> Command {
         .after_help(help::notes(
             "Without `--vary` it varies the design's main timeouts. Besides a parameter, KEY may be `outage`: the longest\n\
              pause, delay or partition. With `pause`, `delay` or `partition`, only that fault is injected, once.\n\
-             Exits with 1 if the property is violated in any cell.",
+             Exits with 1 if the property is violated in any cell.\n\n\
+             For SQL, KEY is `isolation` (the default), `engine`, `faults` or `index.LINE`. Without `--property`, a cell\n\
+             names the first property that is violated. `--steps` counts states, as in `explore`.",
             &[(
                 "Find where a lease is shorter than a pause (exits with 1)",
                 "sweep redis-lock-pause --vary lease=5s,30s --vary pause=10s --steps 20000",
-            )],
+            ), ("Find the isolation levels that lose an update (exits with 1)", "sweep '1/sql?example=lost-update' --vary engine --vary isolation")],
         ))
 }
 
@@ -60,11 +62,15 @@ pub(super) fn sweep(
     }
     let mut sweep = Sweep::new(&request, Share::WHOLE, catalogue)?;
     while !sweep.advance(u32::MAX) {}
-    let grid = sweep.grid();
+    report(sweep.grid(), &request.axes, arguments, out)
+}
+
+/// Prints a finished sweep, and returns its exit code.
+pub(super) fn report(grid: &Grid, axes: &[Axis], arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
     if arguments.get_flag("json") {
-        writeln!(out, "{}", to_json(grid, &request.axes))?;
+        writeln!(out, "{}", to_json(grid, axes))?;
     } else {
-        write_grid(grid, &request.axes, out)?;
+        write_grid(grid, axes, out)?;
     }
     let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
     let requirement = Requirement::read(arguments);
@@ -97,9 +103,12 @@ fn write_grid(grid: &Grid, axes: &[Axis], out: &mut dyn Write) -> Result<(), Fai
     let corner = axes.iter().rev().map(|axis| &axis.key[..]).collect::<Vec<_>>().join(" \\ ");
     let mut lines = vec![[vec![corner], grid.axes[0].1.clone()].concat()];
     for (row, cells) in grid.rows() {
-        let labels = cells.iter().map(|Cell { outcome, .. }| match outcome.cause() {
-            Some(cause) => format!("{} ({cause})", outcome.label()),
-            None => outcome.label().to_string(),
+        let labels = cells.iter().map(|Cell { outcome, .. }| match (outcome.cause(), outcome) {
+            (Some(cause), _) => format!("{} ({cause})", outcome.label()),
+            (_, Outcome::Violated(found)) if found.run.property != grid.property => {
+                format!("{} ({})", outcome.label(), found.run.property)
+            }
+            _ => outcome.label().to_string(),
         });
         lines.push([row.cloned().unwrap_or_default()].into_iter().chain(labels).collect());
     }

@@ -70,8 +70,7 @@ pub(super) fn write_counterexample(row: &Row, catalogue: Catalogue, out: &mut dy
 }
 
 /// The assumptions, and whatever the rows do not cover.
-pub(super) fn write_scope(verdicts: &Verdicts, scenario: &Scenario, out: &mut dyn Write) -> Result<(), Failure> {
-    program::write_warnings(&verdicts.warnings, scenario, out)?;
+pub(super) fn write_assumptions(verdicts: &Verdicts, out: &mut dyn Write) -> Result<(), Failure> {
     writeln!(out)?;
     verdicts.assumptions.iter().try_for_each(|assumptions| writeln!(out, "{assumptions}"))?;
     for Beyond { sentence, counterexample } in &verdicts.beyond {
@@ -80,6 +79,13 @@ pub(super) fn write_scope(verdicts: &Verdicts, scenario: &Scenario, out: &mut dy
     let sign = Verdict::NotChecked.sign();
     verdicts.left_out.iter().try_for_each(|what| writeln!(out, "{sign} {NOT_CHECKED}: {what}."))?;
     verdicts.notes.iter().try_for_each(|note| writeln!(out, "{note}"))?;
+    Ok(())
+}
+
+/// The assumptions, with a program's warnings and what it does not model.
+pub(super) fn write_scope(verdicts: &Verdicts, scenario: &Scenario, out: &mut dyn Write) -> Result<(), Failure> {
+    program::write_warnings(&verdicts.warnings, scenario, out)?;
+    write_assumptions(verdicts, out)?;
     if scenario.own_source().is_some() && !verdicts.has_violation() {
         let parts: Vec<&str> = scenario.protocol.not_modelled().iter().map(|part| &*part.en).collect();
         writeln!(out, "Not modelled: {}", parts.join(" "))?;

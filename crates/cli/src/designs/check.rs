@@ -2,14 +2,11 @@
 
 use super::find::{Design, Program};
 use super::mark::Expected;
-use crate::default_search::{Searched, request};
+use super::open::{Findings, Opened, links_in};
 use crate::explore::Options;
-use crate::program::{diagnostic, link_of_code};
-use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED, open_searchable};
-use faultline_lang::limits::SOURCE_BYTES;
+use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED};
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, NO_ERRORS, code_of, marks};
+use faultline_scenario::program::NO_ERRORS;
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
@@ -56,16 +53,6 @@ pub(super) struct Checked {
     pub json: Value,
 }
 
-/// A design that compiles.
-pub(super) struct Opened {
-    /// Of the program after blank lines, so that every message has the line numbers of its file.
-    pub link: Link,
-    /// What is still to be added to its line numbers, where the limit on a source leaves no room for those lines.
-    shift: usize,
-    /// The `code` of the link, and that of the program alone. The digests of both are the same.
-    codes: Option<[&'static str; 2]>,
-}
-
 impl Outcome {
     /// Its name in JSON.
     pub fn word(self) -> &'static str {
@@ -95,8 +82,13 @@ impl Expected {
         let Expected::Violation(wanted) = self else {
             return None;
         };
-        let is_wanted = |row: &Row| wanted.as_ref().map_or(row.property != NO_ERRORS, |id| *id == row.property);
+        let is_wanted = |row: &Row| wanted.as_ref().map_or(row.property != NO_ERRORS, |_| self.names(&row.property));
         verdicts.rows.iter().find(|row| row.counterexample.is_some() && is_wanted(row))
+    }
+
+    /// A mark does not distinguish underscores from hyphens.
+    pub fn names(&self, property: &str) -> bool {
+        self.property().is_some_and(|id| id == property.replace('_', "-"))
     }
 
     pub fn property(&self) -> Option<&str> {
@@ -104,52 +96,20 @@ impl Expected {
     }
 }
 
-impl Program {
-    fn error(&self, line: usize, message: &str) -> Annotation {
-        Annotation { is_error: true, line: line.max(1), message: format!("{}:{}: {message}", self.file, line.max(1)) }
-    }
-
-    pub fn open(&self, catalogue: Catalogue) -> Result<Opened, Vec<Annotation>> {
-        let located = |error: Error| Annotation {
-            is_error: true,
-            line: self.fence + usize::from(error.at.line),
-            message: diagnostic(&self.file, &self.source, self.fence, self.indentation, &error),
-        };
-        let code = |source: &str| code_of(source).map_err(|all| all.into_iter().map(located).collect::<Vec<_>>());
-
-        let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
-        let alone = code(&self.source)?;
-        let padded = code(&("\n".repeat(padding) + &self.source))?;
-        let link = Link::read(&link_of_code(padded, &self.query), catalogue).map_err(|error| {
-            vec![self.error(self.fence, &format!("“{}”: {}. {}", error.part, error.what, error.mend))]
-        })?;
-        Ok(Opened { link, shift: self.fence - padding, codes: Some([padded, alone]) })
-    }
-}
-
-impl Opened {
-    /// A text whose links carry the program without the blank lines.
-    pub fn unpadded(&self, text: &str) -> String {
-        self.codes.map_or_else(|| text.to_owned(), |[padded, alone]| text.replace(padded, alone))
-    }
-
-    /// The line that is false or has raised, or else the property's definition.
-    fn line_of(&self, row: &Row) -> Option<usize> {
-        let failed = row.counterexample.as_ref().and_then(|found| marks::cited_line(&found.why));
-        let defines = |line: &str| {
-            line.strip_prefix("def ")
-                .and_then(|rest| rest.split_once('('))
-                .is_some_and(|(name, _)| name.replace('_', "-") == row.property)
-        };
-        let source = self.link.scenario.protocol.source()?.text();
-        Some(self.shift + failed.or_else(|| Some(1 + source.lines().position(defines)?))?)
-    }
-}
-
-fn message_of(failure: Failure) -> String {
-    match failure {
-        Failure::Input(message) => message,
-        Failure::Output(error) => error.to_string(),
+/// The outcome, and a sentence about it.
+fn outcome_of(findings: &Findings, expected: &Expected) -> (Outcome, String) {
+    let Findings { verdicts, summary, .. } = findings;
+    match (expected.found(verdicts), expected) {
+        (Some(Row { title, .. }), _) => {
+            (Outcome::FailsAsExpected, format!("It fails as expected: “{title}” is violated."))
+        }
+        (None, Expected::Violation(_)) if verdicts.rows.iter().all(|row| row.counterexample.is_none()) => {
+            (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned())
+        }
+        _ if verdicts.has_violation() => (Outcome::Violated, summary.clone()),
+        _ if !verdicts.is_complete() => (Outcome::Incomplete, summary.clone()),
+        _ if findings.meets_requirement => (Outcome::NoViolation, summary.clone()),
+        _ => (Outcome::Incomplete, format!("Not verified. {summary}")),
     }
 }
 
@@ -160,7 +120,6 @@ impl Checked {
             Design::Program(Program { file, fence, .. }) => (Some(file), *fence, file),
             Design::Unreadable { file, line, .. } => (Some(file), *line, file),
         };
-        let error = |message| vec![Annotation { is_error: true, line: fence.max(1), message }];
         let mut checked = Checked {
             file: file.cloned(),
             place: if fence == 0 { name.clone() } else { format!("{name}:{fence}") },
@@ -173,34 +132,34 @@ impl Checked {
             text: String::new(),
             json: json!({}),
         };
+
         let searched = match design {
-            Design::Unreadable { why, .. } => Err(error(why.clone())),
-            Design::Link(link) => open_searchable(catalogue, link)
-                .and_then(|link| {
-                    checked.search(
-                        &Opened { link, shift: 0, codes: None },
-                        &Program::default(),
-                        options,
-                        base,
-                        catalogue,
-                    )
-                })
-                .map_err(|failure| error(message_of(failure))),
-            Design::Program(program) => program.open(catalogue).and_then(|opened| {
-                let searched = checked.search(&opened, program, options, base, catalogue);
-                searched.map_err(|failure| vec![program.error(fence, &message_of(failure))])
-            }),
+            Design::Unreadable { why, .. } => Err(Failure::Input(why.clone())),
+            Design::Link(link) => Opened::of_link(link, catalogue)
+                .and_then(|opened| checked.search(&opened, &Program::default(), options, base, catalogue)),
+            Design::Program(program) => program
+                .open(catalogue)
+                .and_then(|opened| checked.search(&opened, program, options, base, catalogue))
+                .map_err(|failure| program.located(failure)),
         };
-        if let Err(errors) = searched {
-            checked.text = errors.iter().map(|error| format!("{}\n", error.message)).collect();
-            checked.json["errors"] =
-                errors.iter().map(|it| json!({ "line": it.line, "message": it.message })).collect();
-            checked.annotations = errors;
+        match searched {
+            Ok(()) => {}
+            Err(Failure::Lines(errors)) => checked.refuse(errors),
+            Err(failure) => checked.refuse(vec![(fence.max(1), failure.to_string())]),
         }
+
         checked.json["file"] = json!(file);
         checked.json["line"] = json!((fence > 0).then_some(fence));
         checked.json["outcome"] = checked.outcome.word().into();
         checked
+    }
+
+    fn refuse(&mut self, errors: Vec<(usize, String)>) {
+        self.text = errors.iter().map(|(_, message)| format!("{message}\n")).collect();
+        self.json["errors"] =
+            errors.iter().map(|(line, message)| json!({ "line": line, "message": message })).collect();
+        self.annotations =
+            errors.into_iter().map(|(line, message)| Annotation { is_error: true, line, message }).collect();
     }
 
     fn search(
@@ -211,78 +170,47 @@ impl Checked {
         base: Option<&str>,
         catalogue: Catalogue,
     ) -> Result<(), Failure> {
-        let expected = &program.expected;
-        let properties = expected.property().map_or_else(|| options.properties.clone(), |id| vec![id]);
-        let searched = Searched::of(&request(&opened.link, &properties, options)?, catalogue)?;
-        let mut verdicts = searched.report.verdicts.clone();
-        let mut text = Vec::new();
-        searched.write(catalogue, &mut text)?;
-        (self.outcome, self.summary) = match (expected.found(&verdicts), expected) {
-            (Some(Row { title, .. }), _) => {
-                (Outcome::FailsAsExpected, format!("It fails as expected: “{title}” is violated."))
-            }
-            (None, Expected::Violation(_)) if verdicts.rows.iter().all(|row| row.counterexample.is_none()) => {
-                (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned())
-            }
-            _ if verdicts.has_violation() => (Outcome::Violated, searched.report.summary.to_string()),
-            _ if !verdicts.is_complete() => (Outcome::Incomplete, searched.report.summary.to_string()),
-            _ if options.requirement.is_met(&verdicts, &opened.link.scenario) => {
-                (Outcome::NoViolation, searched.report.summary.to_string())
-            }
-            _ => (Outcome::Incomplete, format!("Not verified. {}", searched.report.summary)),
-        };
-        self.annotate(opened, &verdicts, program.fence.max(1), options.requirement.requires_complete());
-
-        if let Some(found) = verdicts.rows.iter().find_map(|row| row.counterexample.as_ref()) {
-            let run = crate::steps::run(&found.link, Some(&found.property), catalogue)?;
-            self.steps = crate::steps::rows(&run).map(|row| (row.number, row.sentence.to_string())).collect();
-        }
+        let mut findings = opened.search(&program.expected, options, catalogue)?;
 
         // Links open on the site. JSON keeps them as `explore` prints them for a single design.
-        let url = |link: &str| {
-            format!("{}{}", base.map(|base| format!("{base}#")).unwrap_or_default(), opened.unpadded(link))
-        };
-        self.text = String::from_utf8_lossy(&text).into_owned();
-        let rows = verdicts.rows.iter_mut().filter_map(|row| row.counterexample.as_mut());
-        for found in rows.chain(verdicts.beyond.iter_mut().map(|beyond| &mut beyond.counterexample)) {
-            let listed = format!(" {}\n", found.link);
-            let public = url(&found.link);
-            for text in self.annotations.iter_mut().map(|it| &mut it.message).chain([&mut self.text]) {
-                *text = text.replace(&listed, &format!(" {public}\n"));
-            }
-            found.link = public;
+        let site = base.map(|base| format!("{base}#")).unwrap_or_default();
+        for link in links_in(&mut findings.verdicts) {
+            findings.text = findings.text.replace(&format!(" {link}\n"), &format!(" {site}{link}\n"));
+            link.insert_str(0, &site);
         }
-        if opened.shift > 0 {
-            self.text += "The document is long, so these line numbers count from the start of the block.\n";
-        }
-        self.json =
-            serde_json::from_str(&opened.unpadded(&searched.to_json().to_string())).expect("only a code has changed");
-        self.title = opened.link.scenario.protocol.name().to_string();
-        self.searched = Some((url(&opened.link.to_string()), verdicts));
+
+        (self.outcome, self.summary) = outcome_of(&findings, &program.expected);
+        self.annotate(&findings, program.fence.max(1), options.requirement.requires_complete());
+        self.title = findings.title;
+        self.steps = findings.steps;
+        self.text = findings.text;
+        self.json = findings.json;
+        self.searched = Some((site + &opened.link(), findings.verdicts));
         Ok(())
     }
 
-    fn annotate(&mut self, opened: &Opened, verdicts: &Verdicts, first_line: usize, requires_complete: bool) {
+    fn annotate(&mut self, findings: &Findings, first_line: usize, requires_complete: bool) {
+        let Findings { verdicts, lines, shift, .. } = findings;
         let mut add = |is_error, line, message| self.annotations.push(Annotation { is_error, line, message });
         match self.outcome {
             Outcome::DoesNotFail => add(true, first_line, self.summary.clone()),
             Outcome::Incomplete => add(requires_complete, first_line, self.summary.clone()),
             Outcome::Violated => {
-                for row in verdicts.rows.iter().filter(|row| row.verdict == Verdict::Violated) {
+                for (row, line) in verdicts.rows.iter().zip(lines).filter(|(row, _)| row.verdict == Verdict::Violated) {
                     let title = &row.title;
                     let detail = &row.detail;
                     let run = row
                         .counterexample
                         .as_ref()
                         .map(|found| format!("\n{}{BEFORE_LINK}{}\n", found.why, found.link));
-                    let line = opened.line_of(row).unwrap_or(first_line);
+                    let line = line.unwrap_or(first_line);
                     add(true, line, format!("“{title}”: {detail}{}", run.unwrap_or_default()));
                 }
             }
             Outcome::NoViolation | Outcome::FailsAsExpected | Outcome::Invalid => {}
         }
         for warning in &verdicts.warnings {
-            add(false, opened.shift + usize::from(warning.line), warning.message.to_string());
+            add(false, shift + usize::from(warning.line), warning.message.to_string());
         }
     }
 }

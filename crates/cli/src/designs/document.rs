@@ -12,7 +12,7 @@ use std::str::Lines;
 /// The start and the end of a comment in HTML and in MDX.
 const COMMENTS: [(&str, &str); 2] = [("<!--", "-->"), ("{/*", "*/")];
 const MISPLACED_FENCE: &str =
-    "this fence opens no block; start a line with ```python faultline, or quote it as inline code";
+    "this fence opens no block; start a line with ```python faultline or ```sql faultline, or quote it as inline code";
 const MISPLACED_OPTION: &str = "this option marks no code; put it right below the fence of a `{code-block}`";
 
 #[derive(Debug, PartialEq)]

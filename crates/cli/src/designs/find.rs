@@ -1,12 +1,13 @@
-//! Finds the designs that the arguments name: in Markdown files, in `.py` files and in folders.
+//! Finds the designs that the arguments name: in Markdown files, in `.py` and `.sql` files and in folders.
 
 use super::document::{Block, blocks};
-use super::mark::{Expected, Mark};
+use super::mark::{Expected, Mark, Syntax};
 use crate::program::is_program;
-use crate::{host, input};
+use crate::{host, input, sql};
 use faultline_export::encoding::decoded;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_search::verdicts::NOT_CHECKED;
+use faultline_sql_parser::has_sessions;
 use std::fmt;
 
 const DOCUMENT_SUFFIXES: [&str; 3] = [".md", ".mdx", ".markdown"];
@@ -37,6 +38,7 @@ pub(super) struct Program {
     pub fence: usize,
     /// The columns that a list or a quote adds to each line.
     pub indentation: usize,
+    pub syntax: Syntax,
     pub source: String,
     /// Parameters and faults, as in a link.
     pub query: String,
@@ -55,6 +57,7 @@ pub(super) enum Reason {
     Example,
     CommentedOut,
     OtherPython,
+    OtherSql,
     Unreadable,
 }
 
@@ -74,6 +77,10 @@ pub(crate) fn is_document(file: &str) -> bool {
     DOCUMENT_SUFFIXES.iter().any(|suffix| file.to_ascii_lowercase().ends_with(suffix))
 }
 
+fn is_source(file: &str) -> bool {
+    is_program(file) || sql::is_file(file)
+}
+
 /// A scenario's or a protocol's ID keeps its meaning beside a folder of that name, which is written `./raft`.
 pub(super) fn is_folder(argument: &str, catalogue: Catalogue) -> bool {
     catalogue.find(argument).is_none()
@@ -90,7 +97,7 @@ impl Found {
             }
         } else if is_document(argument) {
             self.add_file(argument, "", read(argument));
-        } else if is_program(file) {
+        } else if is_source(file) {
             self.add_file(file, query, read(file));
         } else {
             self.designs.push(Design::Link(argument.to_owned()));
@@ -101,7 +108,7 @@ impl Found {
         for entry in host::entries(folder)?.unwrap_or_default() {
             let added = match entry.is_folder {
                 true if !SKIPPED_FOLDERS.contains(&&*entry.name) => self.add_folder(&entry.path),
-                false if is_document(&entry.name) || is_program(&entry.name) => self.add_if_related(&entry.path),
+                false if is_document(&entry.name) || is_source(&entry.name) => self.add_if_related(&entry.path),
                 _ => Ok(()),
             };
             if let Err(why) = added {
@@ -116,6 +123,8 @@ impl Found {
         let exact = read(file);
         let text = match &exact {
             Ok(text) => text,
+            // A dump can have gigabytes, and a design that is too large still has its sessions near the start.
+            Err(_) if sql::is_file(file) => &approximate(input::start(file, FILE_MIB_MAX << 20)?),
             Err(_) => &approximate(input::bytes(file)?),
         };
 
@@ -125,6 +134,15 @@ impl Found {
             match exact {
                 Err(why) if has_design => self.refuse(file, 0, why),
                 _ => self.add_blocks(file, blocks),
+            }
+            return Ok(());
+        }
+
+        if sql::is_file(file) {
+            match sign_of_ordinary_sql(text) {
+                _ if !has_sessions(text) => {}
+                None => self.add_file(file, "", exact),
+                Some(sign) => self.skip(Reason::OtherSql, format!("{file} {sign}; name the file to search it")),
             }
             return Ok(());
         }
@@ -143,7 +161,9 @@ impl Found {
             Err(why) => self.refuse(file, 0, why),
             Ok(text) if is_document(file) => self.add_blocks(file, blocks(&text)),
             Ok(source) => {
-                let program = Program { file: file.to_owned(), source, query: query.to_owned(), ..Program::default() };
+                let syntax = if sql::is_file(file) { Syntax::Sql(None) } else { Syntax::Python };
+                let program =
+                    Program { file: file.to_owned(), syntax, source, query: query.to_owned(), ..Program::default() };
                 self.designs.push(Design::Program(program));
             }
         }
@@ -152,8 +172,9 @@ impl Found {
     fn add_blocks(&mut self, file: &str, blocks: Vec<(usize, Block)>) {
         for (fence, block) in blocks {
             match block {
-                Block::Design { mark: Mark { query, expected }, indentation, source } => {
-                    let program = Program { file: file.to_owned(), fence, indentation, source, query, expected };
+                Block::Design { mark: Mark { syntax, query, expected }, indentation, source } => {
+                    let program =
+                        Program { file: file.to_owned(), fence, indentation, syntax, source, query, expected };
                     self.designs.push(Design::Program(program));
                 }
                 Block::Example => self.skip(Reason::Example, format!("{file}:{fence} is quoted as an example")),
@@ -186,6 +207,24 @@ fn read(file: &str) -> Result<String, String> {
 fn approximate(mut bytes: Vec<u8>) -> String {
     bytes.retain(|byte| byte.is_ascii() && *byte != 0);
     decoded(bytes).unwrap_or_default()
+}
+
+/// Why a file is no design even if it seems to have sessions: a migration may have the comment `-- session table`.
+fn sign_of_ordinary_sql(text: &str) -> Option<&'static str> {
+    let is_ddl = |line: &str| {
+        let first = line.split_whitespace().next().unwrap_or_default();
+        ["create", "alter", "drop"].iter().any(|verb| first.eq_ignore_ascii_case(verb))
+    };
+    let mut setup = text.lines().take_while(|line| !has_sessions(line));
+    let mut sessions = text.lines().skip_while(|line| !has_sessions(line));
+
+    if text.lines().filter(|line| has_sessions(line)).count() < 2 {
+        Some("has only one session")
+    } else if !setup.any(|line| identifiers(line).any(|word| word.eq_ignore_ascii_case("create"))) {
+        Some("creates no table before its sessions")
+    } else {
+        sessions.any(is_ddl).then_some("changes the schema in a session")
+    }
 }
 
 fn identifiers(code: &str) -> impl Iterator<Item = &str> {

@@ -1,7 +1,18 @@
 //! The words of a fence's info string that mark a design. Other words belong to site generators.
 
+use faultline_database::Engine;
+
 const MARK: &str = "faultline";
 const PYTHON: [&str; 6] = ["python", "python3", "py", "py3", "ipython", "ipython3"];
+/// Each name of SQL, with the engine that it implies.
+const SQL: [(&str, Option<Engine>); 6] = [
+    ("sql", None),
+    ("mysql", Some(Engine::InnoDb)),
+    ("postgresql", Some(Engine::Postgres)),
+    ("postgres", Some(Engine::Postgres)),
+    ("pgsql", Some(Engine::Postgres)),
+    ("psql", Some(Engine::Postgres)),
+];
 const SHELLS: [&str; 6] = ["bash", "console", "powershell", "sh", "shell", "zsh"];
 /// Attributes whose value is a list of further words.
 const LISTS: [&str; 3] = ["class", "classname", "tags"];
@@ -10,9 +21,18 @@ const FLAGS: [&str; 7] = ["copy", "expandable", "linenos", "linenums", "lines", 
 
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Mark {
+    pub syntax: Syntax,
     /// Parameters and faults, as in a link.
     pub query: String,
     pub expected: Expected,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) enum Syntax {
+    #[default]
+    Python,
+    /// With the engine that the block's language names.
+    Sql(Option<Engine>),
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,12 +69,21 @@ impl<'a> Word<'a> {
 
     /// Such as `faultline-fails`, but not a file's name, an ID or quoted text.
     fn resembles_mark(&self) -> bool {
-        self.name.contains(MARK) && !self.name.contains(['/', '#', '"', '\'', '[']) && !self.name.ends_with(".py")
+        let is_file = self.name.ends_with(".py") || self.name.ends_with(".sql");
+        self.name.contains(MARK) && !self.name.contains(['/', '#', '"', '\'', '[']) && !is_file
     }
 
     /// VitePress appends options to the language, as in `python:line-numbers` and `python-vue`.
+    fn language(&self) -> &str {
+        self.name.split([':', '-', '.']).next().unwrap_or_default()
+    }
+
     fn is_python(&self) -> bool {
-        self.name.split([':', '-', '.']).next().is_some_and(|language| PYTHON.contains(&language))
+        PYTHON.contains(&self.language())
+    }
+
+    fn as_sql(&self) -> Option<Syntax> {
+        SQL.iter().find(|(name, _)| *name == self.language()).map(|(_, engine)| Syntax::Sql(*engine))
     }
 
     fn is_prose(&self) -> bool {
@@ -117,12 +146,21 @@ pub(super) fn is_list(attribute: &str) -> bool {
 /// Whether a design's block may have this name in place of its language.
 pub(super) fn is_language(name: &str) -> bool {
     let word = Word::new(name);
-    word.is_python() || word.is_mark()
+    word.is_python() || word.as_sql().is_some() || word.is_mark()
+}
+
+/// SQL counts only as the first word or as a class, because a program's title may mention it.
+fn syntax_of(words: &[Word]) -> Option<Syntax> {
+    let first = words.first()?.as_sql();
+    let python = words.iter().any(Word::is_python).then_some(Syntax::Python);
+    let class = words.iter().filter(|word| word.text.starts_with('.')).find_map(Word::as_sql);
+    first.or(python).or(class)
 }
 
 /// Whether the next word continues a title without quotes, which Hexo allows.
 fn ends_in_title(words: &[Word]) -> bool {
-    words.iter().rev().take_while(|word| !word.is_mark()).any(Word::is_prose)
+    let is_sql = words.first().is_some_and(|first| first.as_sql().is_some());
+    words.iter().skip(is_sql.into()).rev().take_while(|word| !word.is_mark()).any(Word::is_prose)
 }
 
 /// Such as `bash Install faultline`.
@@ -148,17 +186,17 @@ pub(super) fn read(info: &str) -> Option<Result<Mark, &'static str>> {
         return Some(mark_of(&words));
     }
 
-    let is_joined = words.first().is_some_and(|first| first.name.contains("py") || first.name.contains("fails"));
-    let is_mistyped = (is_joined || words.iter().any(Word::is_python)) && words.iter().any(Word::resembles_mark);
-    is_mistyped.then_some(Err("`faultline` must be a word of its own; write `python faultline`"))
+    let is_joined = words.first().is_some_and(|first| ["py", "sql", "fails"].iter().any(|it| first.name.contains(it)));
+    let is_mistyped = (is_joined || syntax_of(&words).is_some()) && words.iter().any(Word::resembles_mark);
+    is_mistyped.then_some(Err("`faultline` must be a word of its own; write `python faultline` or `sql faultline`"))
 }
 
 fn mark_of(words: &[Word]) -> Result<Mark, &'static str> {
-    if !words.iter().any(Word::is_python) && words.first().is_some_and(|first| first.name != MARK) {
-        return Err(
-            "this block is marked `faultline`, but is not Python; write `python faultline`, or remove the mark",
-        );
-    }
+    let starts_with_mark = words.first().is_some_and(|first| first.name == MARK);
+    let syntax = syntax_of(words).or(starts_with_mark.then_some(Syntax::Python)).ok_or(
+        "this block is marked `faultline`, but is not Python or SQL; \
+         write `python faultline` or `sql faultline`, or remove the mark",
+    )?;
 
     let mut queries = Vec::new();
     let mut expected = Expected::NoViolation;
@@ -173,7 +211,7 @@ fn mark_of(words: &[Word]) -> Result<Mark, &'static str> {
             expected = Expected::Violation(word.argument().map(|id| id.replace('_', "-")));
         }
     }
-    Ok(Mark { query: queries.join("&"), expected })
+    Ok(Mark { syntax, query: queries.join("&"), expected })
 }
 
 #[cfg(test)]
@@ -214,7 +252,27 @@ mod tests {
             (r#"{ .python faultline="a=1&b=2" fails="no-loss" }"#, "a=1&b=2", Some("no-loss")),
         ] {
             let expected = Expected::Violation(property.map(str::to_owned));
-            assert_eq!(read(info), Some(Ok(Mark { query: query.to_owned(), expected })), "{info}");
+            assert_eq!(
+                read(info),
+                Some(Ok(Mark { syntax: Syntax::Python, query: query.to_owned(), expected })),
+                "{info}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_block_is_sql_by_its_language_and_not_by_its_title() {
+        for (info, expected) in [
+            ("SQL faultline", Syntax::Sql(None)),
+            ("sql fails faultline", Syntax::Sql(None)),
+            ("sql:line-numbers faultline From Python", Syntax::Sql(None)),
+            ("{ #id .faultline .sql }", Syntax::Sql(None)),
+            ("mysql {faultline=true}", Syntax::Sql(Some(Engine::InnoDb))),
+            ("pgsql faultline", Syntax::Sql(Some(Engine::Postgres))),
+            ("python faultline MySQL failover", Syntax::Python),
+            ("faultline MySQL failover", Syntax::Python),
+        ] {
+            assert_eq!(read(info).unwrap().unwrap().syntax, expected, "{info}");
         }
     }
 
@@ -225,6 +283,7 @@ mod tests {
             "py [faultline]",
             "py title=faultline",
             "py:faultline.py",
+            "sql faultline.sql",
             "bash Install faultline",
         ] {
             assert_eq!(read(info), None, "{info}");
@@ -237,6 +296,8 @@ mod tests {
             ("pyhton faultline", "is not Python"),
             ("sh faultline", "is not Python"),
             ("faultline-python", "a word of its own"),
+            ("sql-faultline", "a word of its own"),
+            ("sql faultline MySQL fails", "part of a title"),
             ("faultline:fails", "a word of its own"),
             ("python，faultline", "a word of its own"),
             ("python-faultline", "a word of its own"),

@@ -6,9 +6,9 @@ mod fence;
 mod find;
 mod github;
 mod mark;
+mod open;
 mod reports;
 
-use super::default_search::{Searched, default_request};
 use super::explore::Options;
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, host};
@@ -55,7 +55,7 @@ fn designs_in(named: &[&str], catalogue: Catalogue) -> Result<Found, Failure> {
         let skipped: String = found.skipped.iter().map(|skipped| format!("\n{skipped}")).collect();
         let place = if let [one] = named { format!("“{one}”") } else { "these files".to_owned() };
         return Err(Failure::Input(format!(
-            "there is no design in {place}; start a fenced block with ```python faultline{skipped}"
+            "there is no design in {place}; start a fenced block with ```python faultline or ```sql faultline{skipped}"
         )));
     }
     Ok(found)
@@ -131,24 +131,20 @@ pub(super) fn links(
             Design::Program(program) => program,
             Design::Unreadable { why, .. } | Design::Link(why) => return Err(Failure::Input(why)),
         };
-        let opened = program.open(catalogue).map_err(|errors| {
-            Failure::Input(errors.into_iter().map(|error| error.message).collect::<Vec<_>>().join("\n"))
-        })?;
-        let mut link = opened.link.to_string();
-        if program.expected != Expected::NoViolation {
-            let request = default_request(&opened.link, program.expected.property().as_slice())?;
-            let verdicts = Searched::of(&request, catalogue)?.report.verdicts;
-            let Some(found) = program.expected.found(&verdicts).and_then(|row| row.counterexample.as_ref()) else {
-                writeln!(
-                    err,
-                    "{}:{}: the block is marked `fails`, but no such counterexample was found",
-                    program.file, program.fence
-                )?;
-                return Ok(UNEXPECTED);
-            };
-            link.clone_from(&found.link);
-        }
-        writeln!(out, "{}", opened.unpadded(&link))?;
+        let opened = program.open(catalogue)?;
+        let link = match program.expected {
+            Expected::NoViolation => Some(opened.link()),
+            Expected::Violation(_) => opened.counterexample(&program.expected, catalogue)?,
+        };
+        let Some(link) = link else {
+            writeln!(
+                err,
+                "{}:{}: the block is marked `fails`, but no such counterexample was found",
+                program.file, program.fence
+            )?;
+            return Ok(UNEXPECTED);
+        };
+        writeln!(out, "{link}")?;
     }
     Ok(FINE)
 }

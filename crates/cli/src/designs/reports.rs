@@ -46,6 +46,7 @@ impl Results {
             (Reason::Example, "quoted example"),
             (Reason::CommentedOut, "commented-out block"),
             (Reason::OtherPython, "ordinary Python file"),
+            (Reason::OtherSql, "ordinary SQL file"),
             (Reason::Unreadable, "unreadable path"),
         ];
         let count = |reason| self.skipped.iter().filter(|skipped| skipped.reason == reason).count() as u64;

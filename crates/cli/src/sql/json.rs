@@ -1,0 +1,164 @@
+//! The answer for SQL as JSON. Each command has the keys that it has for a program; what SQL lacks is `null`.
+
+use super::design::Design;
+use super::search::{Searched, explanation, verdict};
+use super::shown_run;
+use super::text::narration;
+use crate::verdicts;
+use faultline_check::PropertyKind;
+use faultline_check::search::End;
+use faultline_export::json::text;
+use faultline_search::verdicts::Row;
+use faultline_sql::answer::{Finding, Level, Lock, Plan, Run, Status, Step};
+use faultline_sql::{Answer, Verdict, engine_word, level_word};
+use serde_json::{Value, json};
+
+pub(super) fn explored(searched: &Searched) -> Value {
+    let faults = searched.design.link.options.faults;
+    let object = json!({
+        "scenario": searched.design.to_string(),
+        "faults": if faults == 0 { String::new() } else { format!("disconnect={faults}") },
+        "standing": match searched.answer.verdict() {
+            Verdict::Violated => "found",
+            Verdict::Verified => "covered",
+            Verdict::NoViolationFound => "out-of-runs",
+        },
+        "covered_at_most": searched.verdicts.is_complete().then_some(faults),
+        "coverage": [],
+        "unreached_lines": [],
+        "states": searched.answer.states,
+        "properties": verdicts::properties(&searched.verdicts),
+        "sentence": text(&searched.summary()),
+    });
+    let absent =
+        ["from_us", "to_us", "untriggered", "runs", "merged", "repeating", "candidates", "steps", "runs_per_second"];
+    with_common_keys(object, &absent, searched)
+}
+
+/// `limit` is what has stopped the search, if it is incomplete.
+pub(super) fn checked(searched: &Searched, limit: End) -> Value {
+    let Searched { design, answer, verdicts, .. } = searched;
+    let path = |run: &Run| run.steps.iter().map(|step| narration(answer, step).en).collect::<Vec<_>>();
+    let property = |(finding, row): (&Finding, &Row)| {
+        let found = row.counterexample.as_ref();
+        json!({
+            "property": row.property,
+            "kind": PropertyKind::Always.word(),
+            "title": row.title.en,
+            "verdict": match finding.verdict {
+                Verdict::Violated => "violated",
+                Verdict::Verified => "holds",
+                Verdict::NoViolationFound => "not-judged",
+            },
+            "why": found.map(|found| &found.why.en),
+            "path": finding.counterexample.as_ref().map(path),
+            "trapped_among": null,
+            "random_walk": false,
+            "link": found.map(|found| &found.link),
+            "order_only": found.map(|_| true),
+        })
+    };
+    let end = match answer.verdict() {
+        Verdict::Verified => End::Complete,
+        _ if verdicts.is_complete() => End::Decided,
+        _ => limit,
+    };
+
+    let object = json!({
+        "protocol": "sql",
+        "partial_order": false,
+        "symmetry": false,
+        "faults": { "disconnect": design.link.options.faults },
+        "end": end.word(),
+        "distinct": answer.states,
+        "threads": 1,
+        "properties": answer.findings.iter().zip(&verdicts.rows).map(property).collect::<Vec<_>>(),
+    });
+    let absent =
+        ["timers", "generated", "depth", "frontier", "states_per_second", "memory_bytes", "identity", "collision_odds"];
+    with_common_keys(object, &absent, searched)
+}
+
+fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> Value {
+    let Searched { design, answer, verdicts, .. } = searched;
+    absent.iter().for_each(|key| object[key] = Value::Null);
+    object["at_most"] = design.link.options.faults.into();
+    object["complete"] = verdicts.is_complete().into();
+    object["seconds"] = searched.elapsed.as_secs_f64().into();
+    object["peak_memory_bytes"] = searched.peak_memory_bytes.into();
+    verdicts::add_to_json(verdicts, &mut object);
+
+    let level = |level: &Level| (level_word(level.isolation), verdict(level.verdict).word());
+    for (index, finding) in answer.findings.iter().enumerate() {
+        let row = &mut object["verdicts"][index];
+        row["other_levels"] = finding.other_levels.iter().map(level).collect();
+        row["needs_race"] = finding.counterexample.as_ref().map(|run| run.needs_race).into();
+    }
+
+    let plan = |plan: &Plan| json!({ "line": design.origin.line(plan.line), "index": plan.index, "alternatives": plan.alternatives });
+    object["engine"] = engine_word(answer.engine).into();
+    object["isolation"] = level_word(answer.isolation).into();
+    object["plans"] = answer.plans.iter().map(plan).collect();
+    object["events"] = events(design, answer).collect();
+    object
+}
+
+/// JSON Lines: the steps of a run, its verdicts and a summary.
+pub(super) fn run_lines(design: &Design, answer: &Answer) -> String {
+    let run = shown_run(answer);
+    let verdict = |finding: &Finding| {
+        let found = finding.counterexample.as_ref();
+        json!({
+            "property": finding.property,
+            "kind": PropertyKind::Always.word(),
+            "verdict": if found.is_some() { "violated" } else { "holds" },
+            "at_event": found.map(|run| run.key_step),
+            "why": found.map(|_| text(&explanation(finding))),
+            "expected": null,
+        })
+    };
+    let ending = json!({
+        "events": run.steps.len(),
+        "ending": "quiescent",
+        "end_us": null,
+        "digest": null,
+        "did_not_apply": [],
+        "link": design.link_of(answer, run, &[]),
+    });
+
+    let lines = events(design, answer).chain(answer.findings.iter().map(verdict)).chain([ending]);
+    lines.map(|line| format!("{line}\n")).collect()
+}
+
+fn events(design: &Design, answer: &Answer) -> impl Iterator<Item = Value> {
+    let lock = |lock: &Lock| {
+        json!({
+            "table": lock.table,
+            "index": lock.index,
+            "mode": lock.mode,
+            "data": lock.data,
+            "waiting": lock.is_waiting,
+            "implicit": lock.is_implicit,
+        })
+    };
+    let event = move |(index, step): (usize, &Step)| {
+        json!({
+            "event": index,
+            "at_us": null,
+            "what": if step.is_continued { "continue" } else { "statement" },
+            "node": answer.sessions[step.session],
+            "effects": [],
+            "narration": text(&narration(answer, step)),
+            "line": step.line.map(|line| design.origin.line(line)),
+            "sql": step.sql,
+            "status": match step.status {
+                Status::Done => "done",
+                Status::Interrupted => "interrupted",
+                Status::Waiting => "waiting",
+                Status::Failed => "failed",
+            },
+            "locks": step.locks.iter().map(lock).collect::<Vec<_>>(),
+        })
+    };
+    shown_run(answer).steps.iter().enumerate().map(event)
+}

@@ -1,0 +1,154 @@
+//! The commands for SQL files and SQL links (`docs/sql.md`).
+
+mod design;
+mod json;
+mod search;
+mod sweep;
+mod text;
+
+use crate::explore::Options;
+use crate::export::{self, Format};
+use crate::options::Parsed;
+use crate::search_report::Bounds;
+use crate::{FINE, Failure, search_exit_code};
+use clap::ArgMatches;
+use clap::parser::ValueSource;
+use faultline_check::search::{End, Progress};
+use faultline_export::Form;
+use faultline_sql::answer::Run;
+use faultline_sql::{Answer, Budget, Link, Verdict};
+use std::io::Write;
+use web_time::Instant;
+
+pub(super) use design::{Design, Origin};
+pub(super) use search::{Searched, budget, one_level};
+pub(super) use sweep::sweep;
+
+pub(super) const UNSUPPORTED: &str = "this command does not take SQL. `explore` searches every interleaving of its sessions, \
+    and `sweep` compares engines and isolation levels; `run`, `check`, `link`, `source` and `export` take SQL too";
+
+pub(super) fn is_file(path: &str) -> bool {
+    path.to_ascii_lowercase().ends_with(".sql")
+}
+
+/// Whether an argument is `file.sql`, `file.sql?query` or a SQL link.
+pub(super) fn is_named(argument: &str) -> bool {
+    Link::query(argument).is_some() || argument.split('?').next().is_some_and(is_file)
+}
+
+fn open(arguments: &ArgMatches) -> Result<Design, Failure> {
+    Design::open(arguments.value::<String>("scenario"))
+}
+
+/// The headline's counterexample, or else an example.
+fn shown_run(answer: &Answer) -> &Run {
+    answer.headline().map_or(&answer.example, |finding| answer.run(finding))
+}
+
+fn refuse_options(names: &[&str], arguments: &ArgMatches) -> Result<(), Failure> {
+    let Some(name) = names.iter().find(|name| arguments.value_source(name) == Some(ValueSource::CommandLine)) else {
+        return Ok(());
+    };
+    let advice = match *name {
+        "faults" | "at-most" => "its only fault is a broken connection; allow one with 'file.sql?faults=1'",
+        _ => "it has one search, of every interleaving from the start; leave the option out",
+    };
+    Err(Failure::Input(format!("--{name} does not apply to SQL: {advice}")))
+}
+
+pub(super) fn explore(options: &Options, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    refuse_options(&["faults", "at-most", "from", "by"], arguments)?;
+    let design = open(arguments)?.with_properties(&options.properties);
+    let searched = Searched::of(&design, budget(options.steps), &mut |_| None)?;
+
+    if options.json {
+        writeln!(out, "{}", searched.to_json())?;
+    } else {
+        writeln!(out, "{}", searched.title())?;
+        searched.write(out)?;
+    }
+    Ok(searched.exit_code(options.requirement))
+}
+
+pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    refuse_options(&["faults", "timers", "partial-order", "symmetry", "exact", "depth"], arguments)?;
+    let mut design = open(arguments)?.with_properties(&arguments.texts("property"));
+    for setting in arguments.texts("set") {
+        let (key, value) = setting.split_once('=').unwrap_or((setting, ""));
+        design = design.with_option(key, value)?;
+    }
+
+    let bounds = Bounds::read(arguments);
+    let states_default = u64::from(Budget::COMMAND_LINE.states) * crate::check_program::BUDGET_FACTOR;
+    let states = arguments.number("states").unwrap_or(states_default);
+
+    let start = Instant::now();
+    let mut limit = None;
+    let mut watch = |progress: Progress| {
+        let memory = (progress.memory_bytes > bounds.options.memory_bytes_max).then_some(End::Memory);
+        let time = (start.elapsed() >= bounds.time_max).then_some(End::Time);
+        limit = limit.or(memory).or(time);
+        limit
+    };
+    let searched = Searched::of(&design, one_level(Some(states)), &mut watch)?;
+
+    if bounds.json {
+        writeln!(out, "{}", json::checked(&searched, limit.unwrap_or(End::States)))?;
+    } else {
+        writeln!(out, "{}", searched.title())?;
+        text::write_search(&searched, out)?;
+    }
+    Ok(searched.exit_code(bounds.requirement))
+}
+
+pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    let design = open(arguments)?;
+    let answer = design.replay()?;
+
+    if arguments.get_flag("json") {
+        write!(out, "{}", json::run_lines(&design, &answer))?;
+    } else {
+        text::write_replay(&design, &answer, out)?;
+    }
+    Ok(search_exit_code(answer.verdict() == Verdict::Violated, false))
+}
+
+pub(super) fn link(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    let design = open(arguments)?;
+    // A link must not open on an error.
+    design.replay()?;
+    writeln!(out, "{design}")?;
+    Ok(FINE)
+}
+
+/// It need not parse: the reader may want to fix it.
+pub(super) fn source(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    out.write_all(open(arguments)?.link.source.as_bytes())?;
+    Ok(FINE)
+}
+
+/// Exports what the page shows for the link: the run of its `order`, or else the result of a search.
+pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    let design = open(arguments)?;
+    let language = design.language();
+    let link = design.to_string();
+    let answer = || design.answer(&design.link.options, budget(None), &mut |_| None);
+    let figure = || -> Result<String, Failure> {
+        let answer = answer()?;
+        let finding = answer.headline().ok_or_else(|| Failure::Input("there is no property to draw".to_owned()))?;
+        Ok(faultline_picture::sql::figure(&answer, finding, language, design.colour_scheme(), &link))
+    };
+
+    let file = match *arguments.value::<Format>("as") {
+        Format::Text(Form::Picture) => figure()?.into_bytes(),
+        Format::Png => export::png(&figure()?, language, &link)?,
+        Format::Text(Form::Sql) => shown_run(&answer()?).script.in_language(language).into(),
+        Format::Text(Form::Json) => {
+            let run = design.clone().with_option("order", &shown_run(&answer()?).order.to_string())?;
+            json::run_lines(&run, &run.replay()?).into_bytes()
+        }
+        _ => return Err(Failure::Input("SQL has no export in this format; use --as svg, png, sql or json".into())),
+    };
+    out.write_all(&file)?;
+    Ok(FINE)
+}

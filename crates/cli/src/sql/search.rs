@@ -1,0 +1,178 @@
+//! A search of SQL, with its answer as the verdicts that every search reports.
+
+use super::design::Design;
+use super::{json, shown_run, text};
+use crate::memory::Memory;
+use crate::verdicts::Requirement;
+use crate::{Failure, search_exit_code};
+use faultline_check::search::Watch;
+use faultline_scenario::program::Warning;
+use faultline_search::fault_injection::Counterexample;
+use faultline_search::verdicts::Row;
+use faultline_search::{Verdict, Verdicts};
+use faultline_sql::answer::{Finding, Note, Run};
+use faultline_sql::{self as sql, Answer, Budget, Move};
+use faultline_text::{Text, counted, grouped, say};
+use serde_json::Value;
+use std::io::Write;
+use std::time::Duration;
+use web_time::Instant;
+
+/// A finished search.
+pub(crate) struct Searched {
+    pub design: Design,
+    pub answer: Answer,
+    /// A row for each of the answer's findings.
+    pub verdicts: Verdicts,
+    pub elapsed: Duration,
+    pub peak_memory_bytes: Option<u64>,
+    budget: Budget,
+}
+
+/// For all of the engine's levels.
+pub(crate) fn budget(states: Option<u64>) -> Budget {
+    let mut budget = Budget::COMMAND_LINE;
+    budget.states = states.map_or(budget.states, |states| states.try_into().unwrap_or(u32::MAX));
+    budget
+}
+
+pub(crate) fn one_level(states: Option<u64>) -> Budget {
+    let mut budget = budget(states);
+    budget.other_levels = false;
+    budget
+}
+
+impl Searched {
+    pub fn of(design: &Design, budget: Budget, watch: &mut Watch) -> Result<Searched, Failure> {
+        // A link that is copied from the page has the order of one run, which is not meant to limit the search.
+        let mut design = design.clone();
+        design.link.options.order = None;
+
+        let memory = Memory::watch();
+        let start = Instant::now();
+        let answer = design.answer(&design.link.options, budget, watch)?;
+        let elapsed = start.elapsed();
+
+        let verdicts = Verdicts { left_out: left_out(&design, &answer)?, ..verdicts(&design, &answer) };
+        Ok(Searched { design, answer, verdicts, elapsed, peak_memory_bytes: memory.peak_bytes(), budget })
+    }
+
+    pub fn title(&self) -> String {
+        text::title(&self.design, &self.answer)
+    }
+
+    pub fn summary(&self) -> Text {
+        match (self.answer.headline(), &self.answer.lock_summary) {
+            (Some(finding), _) if finding.verdict != sql::Verdict::Verified => explanation(finding),
+            (_, Some(locks)) => locks.clone(),
+            _ => Text::new("Verified: no interleaving violates a property.", "已验证：任何交错顺序都不会违反性质。"),
+        }
+    }
+
+    /// A complete search of SQL is a proof, so both requirements are the same.
+    pub fn meets(&self, requirement: Requirement) -> bool {
+        !requirement.requires_complete() || self.verdicts.is_complete()
+    }
+
+    pub fn exit_code(&self, requirement: Requirement) -> i32 {
+        search_exit_code(self.verdicts.has_violation(), !self.meets(requirement))
+    }
+
+    /// For each row, the line in the file of its counterexample's decisive statement.
+    pub fn lines(&self) -> Vec<Option<usize>> {
+        let line = |run: &Run| run.steps.iter().take(run.key_step + 1).rev().find_map(|step| step.line);
+        let lines = self.answer.findings.iter().map(|finding| finding.counterexample.as_ref().and_then(line));
+        lines.map(|line| Some(self.design.origin.line(line?))).collect()
+    }
+
+    /// The main steps of the first counterexample.
+    pub fn steps(&self) -> impl Iterator<Item = Text> {
+        let steps = shown_run(&self.answer).steps.iter();
+        steps
+            .filter(|step| self.verdicts.has_violation() && !step.is_minor)
+            .map(|step| text::narration(&self.answer, step))
+    }
+
+    pub fn to_json(&self) -> Value {
+        json::explored(self)
+    }
+
+    /// What `explore` prints below the title.
+    pub fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
+        text::write_search(self, out)?;
+        if !self.verdicts.is_complete() {
+            writeln!(out, "To search longer, add --steps {}", u64::from(self.budget.states) * 10)?;
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn verdict(verdict: sql::Verdict) -> Verdict {
+    match verdict {
+        sql::Verdict::Verified => Verdict::Verified,
+        sql::Verdict::NoViolationFound => Verdict::NoViolationFound,
+        sql::Verdict::Violated => Verdict::Violated,
+    }
+}
+
+/// The property's question, and its answer.
+pub(super) fn explanation(Finding { question, sentence, .. }: &Finding) -> Text {
+    say!("{question} {sentence}", "{question:#}{sentence:#}")
+}
+
+pub(super) fn verdicts(design: &Design, answer: &Answer) -> Verdicts {
+    let rows = answer.findings.iter().map(|finding| row(design, answer, finding)).collect();
+    let mut verdicts = Verdicts { rows, assumptions: Some(answer.scope.clone()), ..Verdicts::default() };
+    for Note { line, text, .. } in &answer.notes {
+        let message = text.clone();
+        match line.and_then(|line| design.origin.line(line).try_into().ok()) {
+            Some(line) => verdicts.warnings.push(Warning { line, column: 0, length: 0, message, property: None }),
+            None => verdicts.notes.push(message),
+        }
+    }
+    verdicts
+}
+
+fn left_out(design: &Design, answer: &Answer) -> Result<Vec<Text>, Failure> {
+    if design.link.options.properties.is_empty() {
+        return Ok(Vec::new());
+    }
+    let all = design.overview()?.findings.into_iter().map(|finding| finding.property);
+    let others = all.filter(|id| answer.findings.iter().all(|finding| finding.property != *id));
+    Ok(others.map(|id| say!("the property “{id}”", "性质“{id}”")).collect())
+}
+
+fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
+    let id = &finding.property;
+    let states = counted(answer.states, "state");
+    let number = grouped(answer.states);
+    let detail = match finding.verdict {
+        sql::Verdict::Verified => say!("verified: {states}", "已验证：{number} 个状态"),
+        sql::Verdict::NoViolationFound => {
+            say!("no violation in {states}; not exhaustive", "{number} 个状态中未发现反例（未穷尽）")
+        }
+        sql::Verdict::Violated => Text::new("violated", "不成立"),
+    };
+
+    let counterexample = |run: &Run| Counterexample {
+        property: id.clone(),
+        link: design.link_of(answer, run, &[id]),
+        added: run.order.0.iter().filter(|it| matches!(it, Move::Disconnect(_))).map(Move::to_string).collect(),
+        order: Some(run.order.0.len() as u32),
+        at: run.key_step as u32,
+        instant: faultline_sim::time::Instant::START,
+        why: explanation(finding),
+    };
+    Row {
+        property: id.clone(),
+        title: say!("{id}", "{id}"),
+        verdict: verdict(finding.verdict),
+        detail,
+        counterexample: finding.counterexample.as_ref().map(counterexample),
+        threshold: None,
+        verified_faults: (finding.verdict == sql::Verdict::Verified).then_some(design.link.options.faults as u8),
+        any_faults: false,
+        exceptions: Text::NONE,
+        is_complete: finding.verdict != sql::Verdict::NoViolationFound,
+    }
+}

@@ -1,0 +1,101 @@
+//! `faultline sweep` of SQL: a search at every combination of one or two options.
+
+use super::design::Design;
+use super::search::{Searched, one_level};
+use crate::options::Parsed;
+use crate::verdicts::Requirement;
+use crate::{FINE, Failure, INCOMPLETE};
+use clap::ArgMatches;
+use faultline_search::default_search::ExplainedCounterexample;
+use faultline_search::sweep::{Axis, Cell, Grid, Outcome, VALUES_MAX};
+use faultline_sql::{Answer, Engine, engine_word, level_word, levels};
+use faultline_text::{Text, say};
+use std::io::Write;
+
+pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+    let mut design = super::open(arguments)?.with_properties(arguments.text("property").as_slice());
+    design.link.options.order = None;
+    let answer = design.replay()?;
+    let axes = axes(&arguments.texts("vary"), &answer)?;
+
+    // The first axis varies fastest, as the columns of a grid do.
+    let mut points = vec![design.clone()];
+    for Axis { key, values } in &axes {
+        let with_value = |value| points.iter().map(move |point| point.clone().with_option(key, value));
+        points = values.split(',').flat_map(with_value).collect::<Result<_, _>>()?;
+    }
+
+    let properties: Vec<&str> = answer.findings.iter().map(|finding| finding.property.as_str()).collect();
+    let labelled =
+        |Axis { key, values }: &Axis| (say!("{key}", "{key}"), values.split(',').map(str::to_owned).collect());
+    let title = super::text::title(&design, &answer);
+    let grid = Grid {
+        property: properties.join(","),
+        title: Text { en: properties.join("” or “").into(), zh: properties.join("”或“").into() },
+        axes: axes.iter().map(labelled).collect(),
+        faults: say!("Unless varied: {title}.", "未扫描的选项：{title}。"),
+        cells: points.iter().map(|point| cell(point, arguments.number("steps"))).collect(),
+    };
+
+    // SQL that the model refuses for one engine may still run on it, so that cell is not checked.
+    let has_refusal = grid.count(|outcome| matches!(outcome, Outcome::Refused(_))) > 0;
+    match crate::sweep::report(&grid, &axes, arguments, out)? {
+        FINE if has_refusal && Requirement::read(arguments).requires_complete() => Ok(INCOMPLETE),
+        code => Ok(code),
+    }
+}
+
+fn axes(given: &[&str], answer: &Answer) -> Result<Vec<Axis>, Failure> {
+    let given = if given.is_empty() { &["isolation"] } else { given };
+    let axes = given.iter().map(|text| axis(text, answer)).collect::<Result<Vec<_>, _>>()?;
+    match &axes[..] {
+        [_] => Ok(axes),
+        [first, second] if first.key != second.key => Ok(axes),
+        _ => Err(Failure::Input("--vary takes one option, or two different ones".to_owned())),
+    }
+}
+
+fn axis(text: &str, answer: &Answer) -> Result<Axis, Failure> {
+    let (key, values) = text.split_once('=').unwrap_or((text, ""));
+    let plan = answer.plans.iter().find(|plan| key == format!("index.{}", plan.line));
+    let defaults = match (key, plan) {
+        ("engine", _) => [Engine::InnoDb, Engine::Postgres].map(engine_word).to_vec(),
+        ("isolation", _) => levels(answer.engine).iter().copied().map(level_word).collect(),
+        ("faults", _) => vec!["0", "1"],
+        (_, Some(plan)) => [&plan.index].into_iter().chain(&plan.alternatives).map(String::as_str).collect(),
+        _ => {
+            return Err(Failure::Input(format!(
+                "SQL cannot vary “{key}”; use engine, isolation, faults, or index.LINE for a statement that searches a table"
+            )));
+        }
+    };
+
+    if values.split(',').count() > VALUES_MAX {
+        return Err(Failure::Input(format!("--vary {key} takes at most {VALUES_MAX} values")));
+    }
+    let values = if values.is_empty() { defaults.join(",") } else { values.to_owned() };
+    Ok(Axis { key: key.to_owned(), values })
+}
+
+fn cell(design: &Design, states: Option<u64>) -> Cell {
+    let outcome = match Searched::of(design, one_level(states), &mut |_| None) {
+        Ok(searched) => outcome(&searched),
+        Err(failure) => Outcome::Refused(say!("{failure}", "{failure}")),
+    };
+    let link = match &outcome {
+        Outcome::Violated(found) => found.run.link.clone(),
+        _ => design.to_string(),
+    };
+    Cell { link, outcome }
+}
+
+fn outcome(Searched { answer, verdicts, .. }: &Searched) -> Outcome {
+    if let Some(run) = verdicts.rows.iter().find_map(|row| row.counterexample.clone()) {
+        return Outcome::Violated(ExplainedCounterexample { violation: run.why.clone(), faults: Vec::new(), run });
+    }
+    match verdicts.rows.first() {
+        Some(row) if verdicts.is_complete() => Outcome::Verified(row.detail.clone()),
+        // Each state ends a different partial run.
+        _ => Outcome::Incomplete { runs: answer.states },
+    }
+}

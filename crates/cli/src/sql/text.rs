@@ -1,0 +1,203 @@
+//! The answer for SQL in the terminal: the sessions side by side, their locks, and the verdicts at each level.
+
+use super::design::Design;
+use super::search::{self, Searched, explanation, verdict};
+use super::shown_run;
+use crate::table::write_table;
+use crate::{Failure, verdicts};
+use faultline_search::Verdicts;
+use faultline_sql::answer::{Finding, Level, Lock, Plan, Record, Run, Status, Step};
+use faultline_sql::{Answer, Engine, Verdict, level_title, level_word};
+use faultline_text::{Text, counted, say};
+use std::fmt::Alignment;
+use std::io::{self, Write};
+use textwrap::core::display_width;
+
+/// The terminal's columns for all sessions, after those for the line numbers.
+const WIDTH: usize = 92;
+/// With many sessions, their statements overlap like stairs instead of getting narrower than this.
+const STATEMENT_WIDTH_MIN: usize = 40;
+
+/// "MySQL, repeatable read".
+pub(super) fn title(design: &Design, answer: &Answer) -> String {
+    let engine = match answer.engine {
+        Engine::InnoDb => "MySQL",
+        Engine::Postgres => "PostgreSQL",
+    };
+    let detected = if design.link.options.engine.is_none() { " (assumed; set engine= to choose)" } else { "" };
+    format!("{engine}{detected}, {}", level_title(answer.isolation).en.to_lowercase())
+}
+
+/// A step in one sentence.
+pub(super) fn narration(answer: &Answer, step: &Step) -> Text {
+    let session = &answer.sessions[step.session];
+    let sql = statement(step);
+    let outcome = outcome(step);
+    say!("{session}: {sql} → {outcome}", "{session}：{sql} → {outcome:#}")
+}
+
+fn statement(step: &Step) -> String {
+    if step.is_continued { format!("… {}", step.sql) } else { step.sql.clone() }
+}
+
+fn outcome(Step { result, lock_summary, .. }: &Step) -> Text {
+    lock_summary.as_ref().map_or_else(|| result.clone(), |locks| say!("{result}; {locks}", "{result:#}；{locks:#}"))
+}
+
+/// Names and values come from the user's file, and must not control the terminal.
+fn write_printable(text: &[u8], out: &mut dyn Write) -> Result<(), Failure> {
+    let text = String::from_utf8_lossy(text).replace(|letter: char| letter.is_control() && letter != '\n', " ");
+    Ok(out.write_all(text.as_bytes())?)
+}
+
+pub(super) fn write_search(searched: &Searched, out: &mut dyn Write) -> Result<(), Failure> {
+    let Searched { design, answer, verdicts, .. } = searched;
+    let text = &mut Vec::new();
+    writeln!(text, "{}\n", searched.summary())?;
+    verdicts::write_rows(verdicts, text)?;
+
+    for (finding, row) in answer.findings.iter().zip(&verdicts.rows) {
+        let (Some(run), Some(found)) = (&finding.counterexample, &row.counterexample) else { continue };
+        writeln!(text, "\nviolated      {}", found.property)?;
+        write_sessions(design, answer, run.steps.iter().filter(|step| !step.is_minor), text)?;
+        match finding.property.as_str() {
+            faultline_sql::NO_DEADLOCK => write_indexes(design, answer, run, text)?,
+            _ => write_tables(run, text)?,
+        }
+        writeln!(text, "\n    {}\n    {}", found.why, found.link)?;
+    }
+    if answer.lock_summary.is_some() && !verdicts.has_violation() {
+        writeln!(text)?;
+        write_sessions(design, answer, answer.example.steps.iter().filter(|step| !step.is_minor), text)?;
+        write_indexes(design, answer, &answer.example, text)?;
+    } else {
+        write_levels(answer, text)?;
+    }
+
+    write_scope(design, answer, verdicts, text)?;
+    write_printable(text, out)
+}
+
+pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write) -> Result<(), Failure> {
+    let run = shown_run(answer);
+    let text = &mut Vec::new();
+    writeln!(text, "{}\n", title(design, answer))?;
+    write_sessions(design, answer, run.steps.iter(), text)?;
+    write_indexes(design, answer, run, text)?;
+    write_tables(run, text)?;
+
+    writeln!(text)?;
+    for finding in &answer.findings {
+        let result = match finding.verdict {
+            Verdict::Violated => format!("violated. {}", explanation(finding)),
+            Verdict::Verified | Verdict::NoViolationFound => "holds in this run".to_owned(),
+        };
+        writeln!(text, "{} {}: {result}", verdict(finding.verdict).sign(), finding.property)?;
+    }
+
+    write_scope(design, answer, &search::verdicts(design, answer), text)?;
+    writeln!(text, "This run is order={}. `faultline explore` searches every interleaving.", run.order)?;
+    write_printable(text, out)
+}
+
+fn write_sessions<'a>(
+    design: &Design,
+    answer: &Answer,
+    steps: impl Iterator<Item = &'a Step>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let count = answer.sessions.len().max(1);
+    let width = (WIDTH / count).max(STATEMENT_WIDTH_MIN);
+    let names_width = answer.sessions.iter().map(|name| display_width(name) + 2).max().unwrap_or(0);
+    let stride = ((WIDTH - width) / (count - 1).max(1)).max(names_width);
+
+    let heading = |name: &String| format!("| {name}{}", " ".repeat(stride - display_width(name) - 2));
+    writeln!(out, "    line {}", answer.sessions.iter().map(heading).collect::<String>().trim_end())?;
+
+    for step in steps {
+        let sign = match step.status {
+            Status::Done => "  → ",
+            Status::Interrupted | Status::Waiting => "  … ",
+            Status::Failed => "  ✗ ",
+        };
+        let options = textwrap::Options::new(width - 2).subsequent_indent("    ");
+        let statement = textwrap::fill(&statement(step), &options);
+        let outcome = textwrap::fill(&outcome(step).en, options.initial_indent(sign));
+
+        let margin = format!("{:stride$}", "|").repeat(step.session);
+        let mut number = step.line.map(|line| design.origin.line(line).to_string());
+        for line in statement.lines().chain(outcome.lines()) {
+            writeln!(out, "{:>8} {margin}| {line}", number.take().unwrap_or_default())?;
+        }
+    }
+    Ok(())
+}
+
+fn write_indented(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
+    let mut table = Vec::new();
+    write_table(lines, Alignment::Left, &mut table)?;
+    write!(out, "{}", textwrap::indent(&String::from_utf8_lossy(&table), "      "))
+}
+
+/// The records and the locks of each index, at the run's decisive step.
+fn write_indexes(design: &Design, answer: &Answer, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    let Some(step) = run.steps.get(run.key_step) else { return Ok(()) };
+    let place = step.line.map(|line| format!(" at line {}", design.origin.line(line))).unwrap_or_default();
+    let record = |record: &Record| format!("[{}{}]", record.label, if record.is_deleted { ", deleted" } else { "" });
+    let lock = |lock: &Lock| {
+        let state = match (lock.is_waiting, lock.is_implicit) {
+            (true, _) => "waits for",
+            (false, true) => "holds implicitly",
+            (false, false) => "holds",
+        };
+        vec![answer.sessions[lock.session].clone(), state.to_owned(), lock.mode.clone(), lock.interval.clone()]
+    };
+
+    for index in step.indexes.iter().filter(|index| !index.locks.is_empty()) {
+        let records: Vec<String> = index.records.iter().map(record).collect();
+        let records = if records.is_empty() { "no records".to_owned() } else { records.join(" ") };
+        writeln!(out, "\n    Index {}.{}{place}: {records}", index.table, index.name)?;
+        write_indented(&index.locks.iter().map(lock).collect::<Vec<_>>(), out)?;
+    }
+    Ok(())
+}
+
+fn write_tables(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    for table in &run.tables {
+        writeln!(out, "\n    Table {} at the end: {}", table.name, counted(table.rows.len() as u64, "row"))?;
+        if !table.rows.is_empty() {
+            write_indented(&[&table.columns].into_iter().chain(&table.rows).cloned().collect::<Vec<_>>(), out)?;
+        }
+    }
+    Ok(())
+}
+
+fn write_levels(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
+    let Some(first) = answer.findings.first().filter(|first| !first.other_levels.is_empty()) else { return Ok(()) };
+    let names = first.other_levels.iter().map(|level| level_word(level.isolation).to_owned());
+    let cell = |level: &Level| format!("{} {}", verdict(level.verdict).sign(), level.verdict.title().en.to_lowercase());
+    let row = |finding: &Finding| {
+        [finding.property.clone()].into_iter().chain(finding.other_levels.iter().map(cell)).collect()
+    };
+
+    let mut lines = vec![["Other levels".to_owned()].into_iter().chain(names).collect()];
+    lines.extend(answer.findings.iter().map(row));
+    writeln!(out)?;
+    write_table(&lines, Alignment::Left, out)
+}
+
+fn write_scope(design: &Design, answer: &Answer, verdicts: &Verdicts, out: &mut dyn Write) -> Result<(), Failure> {
+    if !answer.plans.is_empty() {
+        writeln!(out, "\nAssumed query plans (compare them with EXPLAIN):")?;
+    }
+    for Plan { line, description, alternatives, .. } in &answer.plans {
+        let others: Vec<String> = alternatives.iter().map(|name| format!("index.{line}={name}")).collect();
+        let others = if others.is_empty() { String::new() } else { format!("; try {}", others.join(" or ")) };
+        writeln!(out, "    line {} {description}{others}", design.origin.line(*line))?;
+    }
+
+    for warning in &verdicts.warnings {
+        writeln!(out, "\nWarning on line {}: {}", warning.line, warning.message)?;
+    }
+    verdicts::write_assumptions(verdicts, out)
+}
