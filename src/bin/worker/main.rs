@@ -11,9 +11,10 @@ mod export;
 mod model;
 mod port;
 mod simulation;
+mod sql;
 
 use export::Exporter;
-use faultline::worker::message::{Request, Response};
+use faultline::worker::message::{Request, Response, SQL_PREFIX};
 use js_sys::{Array, Uint8Array};
 use simulation::Simulator;
 use std::cell::RefCell;
@@ -61,7 +62,10 @@ impl Worker {
         match request {
             Request::Chapter => self.jobs.push(chapter::job(text())),
             Request::Course => self.jobs.push(course::job(text())),
-            Request::Model => self.jobs.push(model::job(text())),
+            Request::Model => self.jobs.push(match text().strip_prefix(SQL_PREFIX) {
+                Some(request) => sql::job(request.to_owned()),
+                None => model::job(text()),
+            }),
             Request::Simulation(order) => self.simulator.handle(order),
             Request::Export(order) => self.jobs.push(export::job(order, attachment.clone())),
         }

@@ -17,6 +17,9 @@ const FEATURE: &str = "[feature ";
 /// Starts a section like `[extension database]`: later modules that only some programs need. Their chunk has what nothing
 /// else needs.
 const EXTENSION: &str = "[extension ";
+/// Starts a section like `[carve-out sql/shared]`. Its chunk has what these modules would otherwise need from `later`. Unlike a
+/// feature, it changes no other chunk.
+const CARVE_OUT: &str = "[carve-out ";
 
 #[derive(Default)]
 pub struct Boundaries {
@@ -25,6 +28,7 @@ pub struct Boundaries {
     later: Vec<String>,
     features: BTreeMap<String, Vec<String>>,
     extensions: BTreeMap<String, Vec<String>>,
+    carve_outs: BTreeMap<String, Vec<String>>,
 }
 
 impl Boundaries {
@@ -38,6 +42,10 @@ impl Boundaries {
             }
             if let Some(extension) = line.strip_prefix(EXTENSION).and_then(|rest| rest.strip_suffix(']')) {
                 section = Some(boundaries.extensions.entry(extension.to_owned()).or_default());
+                continue;
+            }
+            if let Some(carve_out) = line.strip_prefix(CARVE_OUT).and_then(|rest| rest.strip_suffix(']')) {
+                section = Some(boundaries.carve_outs.entry(carve_out.to_owned()).or_default());
                 continue;
             }
             match (line, &mut section) {
@@ -82,6 +90,14 @@ impl Boundaries {
 
     pub fn is_in_extension(&self, name: &str, extension: &str) -> bool {
         self.extensions.get(extension).is_some_and(|paths| longest(paths, name) > 0)
+    }
+
+    pub fn carve_outs(&self) -> impl Iterator<Item = &str> {
+        self.carve_outs.keys().map(String::as_str)
+    }
+
+    pub fn is_in_carve_out(&self, name: &str, carve_out: &str) -> bool {
+        self.carve_outs.get(carve_out).is_some_and(|paths| longest(paths, name) > 0)
     }
 
     /// Whether the function belongs to a protocol that the front page does not show.

@@ -170,6 +170,8 @@ struct Users {
     protocols: BTreeMap<String, HashSet<Symbol>>,
     /// Needed for each feature.
     features: BTreeMap<String, HashSet<Symbol>>,
+    /// Needed for each carve-out.
+    carve_outs: Vec<(String, HashSet<Symbol>)>,
     /// Needed at any time, even if no program is ever compiled.
     without_programs: HashSet<Symbol>,
     /// For each extension, what is needed even if it is never called.
@@ -200,7 +202,14 @@ impl Users {
         let without = |extension: &str| {
             (extension.to_owned(), graph.main_module(|name| boundaries.is_in_extension(name, extension)))
         };
+        let carve_out_needs = |carve_out: &str| {
+            let functions = module.funcs.iter_local().map(|(id, _)| id);
+            let own = functions.filter(|id| boundaries.is_in_carve_out(graph.name(*id), carve_out));
+            // No name is a boundary here: a merged function may be named after any module.
+            (carve_out.to_owned(), graph.reach_beyond(every_protocol.clone(), own.map(Symbol::Function), |_| false))
+        };
         Users {
+            carve_outs: boundaries.carve_outs().map(carve_out_needs).collect(),
             without_extensions: boundaries.extensions().map(without).collect(),
             features: features.into_iter().map(feature_needs).collect(),
             every_protocol,
@@ -239,7 +248,10 @@ impl Users {
             return if is_only_user { feature.clone() } else { FIXED_CHUNKS[LINKED].to_owned() };
         }
         match users.len() {
-            0 if self.without_programs.contains(&symbol) => FIXED_CHUNKS[LATER].to_owned(),
+            0 if self.without_programs.contains(&symbol) => {
+                let carve_out = self.carve_outs.iter().find(|(_, needs)| needs.contains(&symbol));
+                carve_out.map_or(FIXED_CHUNKS[LATER], |(name, _)| name).to_owned()
+            }
             0 => FIXED_CHUNKS[LANGUAGE].to_owned(),
             _ => common(&users).or_else(|| names::shared_folder(name)).unwrap_or(FIXED_CHUNKS[LINKED].to_owned()),
         }

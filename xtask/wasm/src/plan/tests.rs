@@ -99,6 +99,22 @@ fn an_extension_has_what_only_its_modules_reach() {
 }
 
 #[test]
+fn a_carve_out_takes_only_from_later() {
+    let used = ["util::own", "util::with_later", "util::with_feature"];
+    let planned = Program::calling(&["sql::check", "export::svg", "walk::run"])
+        .function("sql::check", &used.map(Call))
+        .function("export::svg", &[Call("util::with_later")])
+        .function("walk::run", &[Call("util::with_feature")])
+        .function("util::own", &[])
+        .function("util::with_later", &[])
+        .function("util::with_feature", &[])
+        .plan("[later]\nexport\n[feature search/walk]\nwalk\n[extension sql]\nsql\n[carve-out sql/shared]\nsql\n");
+    assert_eq!(used.map(|name| planned.chunk_of(name)), ["sql", "sql/shared", "search/walk"]);
+    assert_eq!(planned.chunk_of("export::svg"), "later");
+    assert_eq!(planned.dependencies("sql/shared"), ["linked"]);
+}
+
+#[test]
 fn a_call_into_an_extension_neither_moves_it_nor_depends_on_it() {
     let planned = Program::calling(&["link::draw"])
         .function("link::draw", &[Call("sql::panel")])
