@@ -27,7 +27,7 @@ pub struct Options {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Budget {
-    /// The most states in each search. A level has two: of whole statements, and with races.
+    /// The most states in each stage of the search at each level.
     pub states: u32,
     /// Whether to search the engine's other levels too.
     pub other_levels: bool,

@@ -94,6 +94,15 @@ fn skipped_rows_are_no_anomaly() {
 }
 
 #[test]
+fn a_limit_without_an_order_may_return_any_row_but_not_too_few() {
+    let session = |id| format!("BEGIN; SELECT id FROM t LIMIT 1; INSERT INTO t VALUES ({id}, 0); COMMIT;");
+    let source = file(TABLE, &[&session(-1), &session(-2)]);
+    expect(&source, SERIALIZABLE, "..", ".");
+    expect(&source.replace("LIMIT 1", "LIMIT 3"), SERIALIZABLE, "xx", "x");
+    expect(&source.replace("LIMIT 1", "ORDER BY id LIMIT 1"), SERIALIZABLE, "xx", "x");
+}
+
+#[test]
 fn generated_keys_and_row_order_are_no_anomaly() {
     let sessions =
         [1, 2].map(|v| format!("BEGIN; INSERT INTO t (v) VALUES ({v}); INSERT INTO t (v) VALUES ({v}); COMMIT;"));

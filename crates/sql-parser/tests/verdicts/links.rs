@@ -34,7 +34,7 @@ fn a_link_survives_a_chat_but_not_truncation() {
 }
 
 #[test]
-fn every_example_has_the_same_findings_in_both_languages_and_no_notes() {
+fn every_example_has_the_same_findings_in_both_languages_and_no_warnings() {
     for example in &EXAMPLES {
         let [english, chinese] = [Language::English, Language::SimplifiedChinese].map(|language| {
             let link = Link::parse(&format!("1/sql?example={}", example.id), language).unwrap();
@@ -42,7 +42,10 @@ fn every_example_has_the_same_findings_in_both_languages_and_no_notes() {
             answer(&link.source, &link.options.to_string())
         });
         assert_eq!(english.findings, chinese.findings);
-        assert_eq!(english.notes, []);
+
+        let notes: Vec<_> = english.notes.iter().map(|note| &*note.text.en).collect();
+        let expected = (example.id == "which-locks").then_some("Table-level intention locks: IX on users.");
+        assert_eq!(notes, expected.as_slice());
     }
 }
 

@@ -5,8 +5,9 @@ use crate::answer::{Note, Plan};
 use crate::run::{Design, Outcome, Report, Trace, access_name};
 use crate::search::{Conclusion, Results};
 use crate::workload::{Command, Session};
-use faultline_database::{self as database, Access, Action, Datum, Statement};
+use faultline_database::{self as database, Access, Action, Datum, Mode, Statement};
 use faultline_text::{Text, counted, grouped, say};
+use std::collections::BTreeSet;
 
 /// `alone` has a run of each session by itself, which gives values to its variables.
 pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
@@ -79,8 +80,21 @@ pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
     if design.sessions.len() > 1 {
         notes.extend(unended(design));
         notes.extend(design.sessions.iter().filter_map(without_transaction));
+    } else {
+        notes.extend(alone.iter().filter_map(|trace| intention_locks(design, trace)));
     }
     notes
+}
+
+fn intention_locks(design: &Design, trace: &Trace) -> Option<Note> {
+    let transactions = trace.frames.iter().flat_map(|(state, _)| state.database.overview().transactions);
+    let locks: BTreeSet<(usize, Mode)> = transactions.flat_map(|it| it.table_locks).collect();
+    let list = Text::list(locks.iter().map(|(table, mode)| {
+        let table = words::verbatim(&design.schema().tables[*table].name);
+        let mode = if *mode == Mode::Shared { "IS" } else { "IX" };
+        say!("{mode} on {table}", "{table:#}上的 {mode} 锁")
+    }));
+    (!locks.is_empty()).then(|| Note::new(None, say!("Table-level intention locks: {list}.", "表级意向锁：{list:#}。")))
 }
 
 fn empty_table(design: &Design, table: usize) -> Option<Note> {

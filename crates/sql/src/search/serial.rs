@@ -79,8 +79,8 @@ fn replay(database: &mut Database, transaction: &Transaction) -> Option<Differen
 fn repeat(database: &mut Database, executed: &Arc<Executed>) -> Option<Difference> {
     let seen = &executed.reply;
     if let Statement::Query(query) = &executed.statement {
-        if query.locking().is_some_and(|it| it.wait == Wait::SkipLocked) {
-            return repeat_skipping(database, executed, query);
+        if skips_locked(query) || (query.is_select() && query.limit.is_some() && query.order.is_empty()) {
+            return repeat_subset(database, executed, query);
         }
         // Sequences are not transactional, so no order is expected to explain their values.
         if let Some(key) = seen.generated {
@@ -93,13 +93,25 @@ fn repeat(database: &mut Database, executed: &Arc<Executed>) -> Option<Differenc
     (!is_same).then(|| Difference::Result(executed.clone(), result))
 }
 
-/// `SKIP LOCKED` asks for any subset of the matching rows.
-fn repeat_skipping(database: &mut Database, executed: &Arc<Executed>, query: &Query) -> Option<Difference> {
+fn skips_locked(query: &Query) -> bool {
+    query.locking().is_some_and(|it| it.wait == Wait::SkipLocked)
+}
+
+/// `SKIP LOCKED` asks for any subset of the matching rows, and `LIMIT` without `ORDER BY` for any of that size.
+fn repeat_subset(database: &mut Database, executed: &Arc<Executed>, query: &Query) -> Option<Difference> {
+    if skips_locked(query) && query.projection.as_ref().is_some_and(|it| it.is_summary()) {
+        return None;
+    }
+
+    let seen = &executed.reply.rows;
+    let copies = |rows: &[Vec<Datum>], row: &Vec<Datum>| rows.iter().filter(|it| *it == row).count();
     let unlimited = Query { limit: None, offset: 0, ..query.clone() };
-    let result = execute_alone(database, Statement::Query(Arc::new(unlimited)));
-    let is_summary = query.projection.as_ref().is_some_and(|it| it.is_summary());
-    let is_subset = result.as_ref().is_ok_and(|all| executed.reply.rows.iter().all(|row| all.rows.contains(row)));
-    (!is_summary && !is_subset).then(|| Difference::Result(executed.clone(), result))
+    let all = execute_alone(database, Statement::Query(Arc::new(unlimited)));
+    let is_subset = all.is_ok_and(|all| seen.iter().all(|row| copies(seen, row) <= copies(&all.rows, row)));
+
+    let result = execute_alone(database, executed.statement.clone());
+    let has_size = skips_locked(query) || result.as_ref().is_ok_and(|reply| reply.count == seen.len());
+    (!is_subset || !has_size).then(|| Difference::Result(executed.clone(), result))
 }
 
 fn compare_tables(serial: &Database, run: &State) -> Option<Difference> {
