@@ -42,6 +42,8 @@ pub struct Finding {
     pub verdict: Verdict,
     /// "Yes: both lock the gap (10, 20) in idx_no, and then both insert into it."
     pub sentence: Text,
+    /// Whether the sentence warns that the verdict means less than it seems to.
+    pub has_warning: bool,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
@@ -194,9 +196,12 @@ pub struct TableRows {
 }
 
 impl Answer {
-    /// The finding to show first: the first with the worst verdict.
+    /// The finding to show first: the first with the worst verdict, preferably one with a warning.
     pub fn headline(&self) -> Option<&Finding> {
-        self.findings.iter().find(|finding| finding.verdict == self.verdict())
+        self.findings
+            .iter()
+            .filter(|finding| finding.verdict == self.verdict())
+            .min_by_key(|finding| !finding.has_warning)
     }
 
     /// The worst verdict.

@@ -83,6 +83,22 @@ fn an_anomaly_is_named_only_if_the_run_shows_it() {
 }
 
 #[test]
+fn the_headline_warns_of_a_read_and_a_write_in_separate_transactions() {
+    let read = "SELECT v INTO @v FROM t WHERE id = 1 FOR UPDATE;";
+    let write = "UPDATE t SET v = @v + 1 WHERE id = 1;";
+    let cases = [
+        (format!("{read} {write}"), true),
+        (format!("{read} BEGIN; SET @v = @v * 2; {write} COMMIT;"), true),
+        (format!("{read} BEGIN; {read} {write} COMMIT;"), false),
+        (format!("SET @v = 1; {write}"), false),
+    ];
+    for (session, warns) in cases {
+        let sentence = sentence(&file(TABLE, &[&session, &session]), "engine=mysql");
+        assert_eq!(sentence.contains("a lost update would go unnoticed"), warns, "{session}");
+    }
+}
+
+#[test]
 fn a_proof_mentions_and_shows_a_serialization_failure() {
     let answer = answer(&example("lost-update"), "engine=postgresql&isolation=repeatable-read");
     assert_eq!(answer.verdict(), Verdict::Verified);

@@ -1,6 +1,6 @@
 //! What the verdicts rest on: the assumed indexes, the scope of the search, and notes on what may hide a problem.
 
-use super::words;
+use super::{split, words};
 use crate::answer::{Note, Plan};
 use crate::run::{Design, Outcome, Report, Trace, access_name};
 use crate::search::{Conclusion, Results};
@@ -78,6 +78,7 @@ pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
     notes.extend(alone.iter().flat_map(Trace::reports).filter_map(|(_, report)| without_effect(design, report)));
     notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
     if design.sessions.len() > 1 {
+        notes.extend(split::warning(design));
         notes.extend(unended(design));
         notes.extend(design.sessions.iter().filter_map(without_transaction));
     } else {

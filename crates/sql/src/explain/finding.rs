@@ -1,7 +1,7 @@
 //! A property's question, and the sentence that answers it.
 
-use super::{anomaly, deadlock, run, words};
-use crate::answer::{Finding, Run, Status};
+use super::{anomaly, deadlock, run, split, words};
+use crate::answer::{Finding, Note, Run, Status};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -16,23 +16,9 @@ pub(super) fn of(
     results: &Results,
 ) -> Result<Finding, Error> {
     let name = property.name();
-    let (title, question, violation) = match property {
-        Property::NoDeadlock => (
-            Text::new("No deadlock", "无死锁"),
-            Text::new("Can these transactions deadlock?", "这些事务会死锁吗？"),
-            Text::new("deadlock", "死锁"),
-        ),
-        Property::Serializable => (
-            Text::new("Serializable", "可串行化"),
-            Text::new("Is every outcome serializable?", "每种结果都是可串行化的吗？"),
-            Text::new("anomaly", "并发异常"),
-        ),
-        Property::Assertion(_) => (
-            words::verbatim(name),
-            say!("Does “{name}” always hold?", "“{name}”总是成立吗？"),
-            say!("violation of “{name}”", "违反“{name}”的情况"),
-        ),
-    };
+    let (title, question, violation) = wording(property);
+    let warning = split::warning(design)
+        .filter(|_| matches!((property, conclusion), (Property::Serializable, Conclusion::Holds)));
 
     let mut counterexample = None;
     let sentence = match conclusion {
@@ -41,7 +27,12 @@ pub(super) fn of(
             let sentence = violated(design, property, &trace, counterexample.insert(run(design, &trace)))?;
             sentence.unwrap_or_else(|| say!("This run violates “{name}”.", "这次运行违反了“{name}”。"))
         }
-        Conclusion::Holds => verified(property, results),
+        Conclusion::Holds => match &warning {
+            Some(Note { text, .. }) => {
+                say!("Only as separate transactions: {text}", "仅就各个独立的事务而言是：{text:#}")
+            }
+            None => verified(property, results),
+        },
         Conclusion::HoldsWithoutRaces => say!(
             "No {violation} in any order of whole statements; the search of races inside statements did not finish.",
             "整条语句无论如何交错，都没有{violation:#}；语句内部的竞争没有搜索完。"
@@ -62,9 +53,32 @@ pub(super) fn of(
         question,
         verdict,
         sentence,
+        has_warning: warning.is_some(),
         counterexample,
         other_levels: Vec::new(),
     })
+}
+
+/// A property's title, its question, and what its violation is called.
+fn wording(property: Property) -> (Text, Text, Text) {
+    let name = property.name();
+    match property {
+        Property::NoDeadlock => (
+            Text::new("No deadlock", "无死锁"),
+            Text::new("Can these transactions deadlock?", "这些事务会死锁吗？"),
+            Text::new("deadlock", "死锁"),
+        ),
+        Property::Serializable => (
+            Text::new("Serializable", "可串行化"),
+            Text::new("Is every outcome serializable?", "每种结果都是可串行化的吗？"),
+            Text::new("anomaly", "并发异常"),
+        ),
+        Property::Assertion(_) => (
+            words::verbatim(name),
+            say!("Does “{name}” always hold?", "“{name}”总是成立吗？"),
+            say!("violation of “{name}”", "违反“{name}”的情况"),
+        ),
+    }
 }
 
 fn verified(property: Property, results: &Results) -> Text {

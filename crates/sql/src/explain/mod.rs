@@ -6,6 +6,7 @@ mod deadlock;
 mod finding;
 mod locks;
 mod script;
+mod split;
 mod steps;
 mod words;
 
