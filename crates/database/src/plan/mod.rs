@@ -19,6 +19,8 @@ pub struct Plan {
     pub(crate) index: usize,
     /// Disjoint, in the order of the scan. There are none if the conditions contradict each other.
     pub(crate) ranges: Vec<Range>,
+    /// For each later column of the index, the values that PostgreSQL accepts before it fetches the row.
+    filters: Vec<Vec<Range>>,
     pub(crate) is_descending: bool,
     /// Whether the rows must be sorted before the limit applies.
     pub(crate) needs_sort: bool,
@@ -109,7 +111,8 @@ impl Plan {
     }
 
     pub(crate) fn contains(&self, entry: &[Datum]) -> bool {
-        self.ranges.iter().any(|range| range.locate(entry).is_eq())
+        let mut by_column = std::iter::once(&self.ranges).chain(&self.filters).enumerate();
+        by_column.all(|(column, ranges)| ranges.iter().any(|range| range.locate(&entry[column..]).is_eq()))
     }
 
     /// Index condition pushdown: whether an entry satisfies the conditions that need no other column.
@@ -154,7 +157,24 @@ impl Plan {
         plan.narrow(&Analysis { engine: schema.engine, table, columns: searched }, query);
         plan.arrange(schema, query, &columns);
         plan.merit.saves_lookups = is_innodb && plan.is_covering && plan.is_full_scan();
+        if !is_innodb && table.is_typed() {
+            plan.add_filters(schema, query);
+        }
         plan
+    }
+
+    fn add_filters(&mut self, schema: &Schema, query: &Query) {
+        let table = &schema.tables[query.table];
+        for columns in table.indexes()[self.index].columns.chunks(1).skip(1) {
+            let analysis = Analysis { engine: schema.engine, table, columns };
+            let ranges: Vec<Range> = analysis
+                .ranges(&query.conditions)
+                .into_iter()
+                .filter_map(|(range, is_possible)| is_possible.then_some(range))
+                .collect();
+            self.merit.saves_lookups |= !ranges.iter().any(Range::is_full_scan);
+            self.filters.push(ranges);
+        }
     }
 
     fn narrow(&mut self, analysis: &Analysis, query: &Query) {

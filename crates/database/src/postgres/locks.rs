@@ -12,9 +12,6 @@ pub(super) struct Locks {
     tuple_locks: Vec<TupleLock>,
     /// In the order in which they started to wait.
     waiters: Vec<Waiter>,
-    /// Each waiter with the holders of `FOR KEY SHARE` that it has found. It waits for them even once
-    /// an update of the row has committed.
-    sharers: Vec<(Session, Session)>,
 }
 
 #[derive(Clone)]
@@ -42,7 +39,7 @@ enum Awaited {
     Nothing,
 }
 
-encode_fields!(Locks { tuple_locks, waiters, sharers });
+encode_fields!(Locks { tuple_locks, waiters });
 encode_fields!(TupleLock { session, tuple, mode, is_granted });
 encode_fields!(Waiter { session, tuple, mode, on });
 
@@ -69,20 +66,9 @@ impl Locks {
         Stop::Wait
     }
 
-    pub fn await_sharer(&mut self, session: Session, sharer: Session) {
-        if let Err(position) = self.sharers.binary_search(&(session, sharer)) {
-            self.sharers.insert(position, (session, sharer));
-        }
-    }
-
-    pub fn awaits_sharer(&self, session: Session, sharer: Session) -> bool {
-        self.sharers.contains(&(session, sharer))
-    }
-
     /// Ends the session's wait, and releases its tuple lock.
     pub fn cancel(&mut self, session: Session) {
         self.tuple_locks.retain(|lock| lock.session != session);
-        self.sharers.retain(|(waiter, _)| *waiter != session);
         self.end_wait(session);
     }
 

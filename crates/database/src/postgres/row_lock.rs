@@ -63,21 +63,13 @@ impl Postgres {
         if tuple.xmax.is_some_and(|xmax| xmax.is_of(session)) {
             return Ok(Grant::Skipped);
         }
-        if tuple.is_superseded_for(mode) {
-            return match self.oldest(tuple.rivals(session, mode).filter(|it| self.locks.awaits_sharer(session, *it))) {
-                Some(sharer) => Err(self.locks.wait_for(session, sharer, position, mode)),
-                None => Ok(Grant::Superseded),
-            };
-        }
 
         match (self.oldest(tuple.rivals(session, mode)), wait) {
+            (None, _) if tuple.is_superseded_for(mode) => Ok(Grant::Superseded),
             (None, _) => self.await_later_versions(session, position, mode),
             (Some(_), Wait::NoWait) => Err(Error::LockNotAvailable.into()),
             (Some(_), Wait::SkipLocked) => Ok(Grant::Skipped),
             (Some(holder), Wait::Block) => {
-                for sharer in tuple.rivals(session, mode).filter(|it| tuple.mode_of(*it) == Some(Mode::KeyShared)) {
-                    self.locks.await_sharer(session, sharer);
-                }
                 // A holder that queued behind a waiter for its own lock would deadlock.
                 if tuple.mode_of(session).is_none() {
                     self.locks.lock_tuple(session, position, mode)?;
