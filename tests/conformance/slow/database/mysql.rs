@@ -72,6 +72,8 @@ impl MySql {
             // `--user` has an effect only for root, who must give it.
             command.args(["--no-defaults", "--user=root", "--datadir"]).arg(folder.0.join("data"));
             command.args(["--innodb-flush-method=nosync", "--innodb-flush-log-at-trx-commit=0", "--sync-binlog=0"]);
+            // MySQL's own defaults, which conda-forge's build changes.
+            command.args(["--character-set-server=utf8mb4", "--collation-server=utf8mb4_0900_ai_ci"]);
             command.args(more).stdin(Stdio::null());
             command
         };
