@@ -37,15 +37,16 @@ fn a_snapshot_can_be_older_than_the_lock_that_its_statement_takes() {
 }
 
 #[test]
-fn a_preemption_causes_no_timeout() {
+fn a_preemption_causes_no_timeout_and_no_error() {
     let source = "
 class Client(Node):
     state = 'waiting'
     def main(self):
         try:
-            db.add('stock', 1, 1, timeout=ms(20))
+            with db.transaction() as tx:
+                tx.add('stock', 1, 1, timeout=ms(20))
             self.state = 'done'
-        except Timeout:
+        except (Timeout, Failed):
             self.state = 'late'
 clients, db = many(Client, 2), Database(stock={1: 0})
 @always

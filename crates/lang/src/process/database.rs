@@ -76,7 +76,10 @@ impl Turn<'_> {
                 self.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
                 self.current = self.process.tasks.len() - 1;
                 match self.accept(&mut machine.heap, &mut database, arguments, line, &mut effects) {
-                    Ok(Some((session, statement))) if is_stepped => database.submit(session, statement),
+                    // A client does not wait for its `BEGIN`, so holding that would fail its first statement.
+                    Ok(Some((session, statement))) if is_stepped && !matches!(statement, Statement::Begin(_)) => {
+                        database.submit(session, statement)
+                    }
                     Ok(Some((session, statement))) => database.execute(session, statement, &mut effects),
                     Ok(None) => self.finish(machine, self.current, Ok(Value::None))?,
                     Err(exception) => self.finish(machine, self.current, Err((exception, Location::default())))?,
