@@ -185,15 +185,6 @@ mod slow {
         let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
         assert!(report.headline_violation().is_some(), "{}", report.summary);
     }
-
-    #[test]
-    #[ignore = "slow"]
-    fn correct_protocols_have_no_violation_inside_their_assumptions() {
-        for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
-            let report = searched(&request(&format!("1/{id}")));
-            assert!(!report.has_violation(), "{id}: {}", report.summary);
-        }
-    }
 }
 
 mod release {
@@ -282,5 +273,14 @@ mod release {
         assert_eq!(missed, MISSES);
         let documented = include_str!("../../docs/search-algorithms.md");
         assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/search-algorithms.md lacks a miss");
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn correct_protocols_have_no_violation_inside_their_assumptions() {
+        for id in ["paxos", "multi-paxos", "raft", "zab", "2pc", "tcc"] {
+            let report = searched(&request(&format!("1/{id}")));
+            assert!(!report.has_violation(), "{id}: {}", report.summary);
+        }
     }
 }

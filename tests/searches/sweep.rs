@@ -118,9 +118,21 @@ mod slow {
         assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), grid.cells.len());
     }
 
-    /// Each workload is over long before the longer of these timeouts expires.
     #[test]
     #[ignore = "slow"]
+    fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
+        let request = request("redis-lock-pause", &[]);
+        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);
+        suffices_where_the_row_is_longer("pause", &swept(&request, Share::WHOLE));
+    }
+}
+
+mod release {
+    use super::*;
+
+    /// Each workload is over long before the longer of these timeouts expires.
+    #[test]
+    #[ignore = "release"]
     fn a_long_timeout_does_not_hide_what_follows_it() {
         for (link, property, axis) in [
             ("redis-sentinel", "no-split-brain", ("down-after", "30s,2min")),
@@ -136,13 +148,5 @@ mod slow {
             let grid = swept(&request, Share::WHOLE);
             assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), 2, "{link}: {grid:?}");
         }
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
-        let request = request("redis-lock-pause", &[]);
-        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);
-        suffices_where_the_row_is_longer("pause", &swept(&request, Share::WHOLE));
     }
 }

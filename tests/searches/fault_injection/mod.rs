@@ -248,7 +248,7 @@ fn a_delayed_message_can_reach_an_idle_node() {
     assert_violated("1/idempotent-request?on-timeout=query-give-up", "unpaid-means-uncharged", "delay", 1, 1);
 }
 
-mod slow {
+mod release {
     use super::*;
     use faultline::protocols::protocol::ArgumentKind;
 
@@ -263,7 +263,7 @@ mod slow {
 
     /// Every safety violation of the catalogue is found again, with as many faults of the same kinds or fewer.
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn finds_the_catalogues_safety_violations() {
         let mut tried = 0;
         for listed in KNOWN.scenarios() {

@@ -100,9 +100,31 @@ const MESSAGE_FAULTS: [FaultKind; 4] = [FaultKind::Drop, FaultKind::Duplicate, F
 mod slow {
     use super::*;
 
-    /// Samples a few mistakes per protocol: the search under test is the same for all.
     #[test]
     #[ignore = "slow"]
+    fn random_fault_pairs_find_no_violation_that_the_search_misses() {
+        let mut violations = 0;
+        for (link, kinds) in [
+            ("1/2pc?participants=2&until=3s", &NODE_FAULTS[..3]),
+            ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", &NODE_FAULTS[..3]),
+            ("1/2pc?participants=2&until=3s&mistake=commit-before-fsync", &NODE_FAULTS[..3]),
+            ("1/2pc?participants=2&until=3s&mistake=abort-after-commit-point", &NODE_FAULTS[..2]),
+            ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort", &MESSAGE_FAULTS[..3]),
+            ("1/3pc?participants=2&until=8s", &MESSAGE_FAULTS[..3]),
+            ("1/3pc?participants=2&until=8s&termination=on", &NODE_FAULTS[..2]),
+        ] {
+            violations += cross_check(link, kinds, 2, 300);
+        }
+        assert!(violations > 20, "{violations}");
+    }
+}
+
+mod release {
+    use super::*;
+
+    /// Samples a few mistakes per protocol: the search under test is the same for all.
+    #[test]
+    #[ignore = "release"]
     fn random_single_faults_find_no_violation_that_the_search_misses() {
         let mut violations = 0;
         for protocol in KNOWN.protocols() {
@@ -132,23 +154,5 @@ mod slow {
             }
         }
         assert!(violations > 100, "{violations}");
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn random_fault_pairs_find_no_violation_that_the_search_misses() {
-        let mut violations = 0;
-        for (link, kinds) in [
-            ("1/2pc?participants=2&until=3s", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=commit-before-fsync", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=abort-after-commit-point", &NODE_FAULTS[..2]),
-            ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort", &MESSAGE_FAULTS[..3]),
-            ("1/3pc?participants=2&until=8s", &MESSAGE_FAULTS[..3]),
-            ("1/3pc?participants=2&until=8s&termination=on", &NODE_FAULTS[..2]),
-        ] {
-            violations += cross_check(link, kinds, 2, 300);
-        }
-        assert!(violations > 20, "{violations}");
     }
 }

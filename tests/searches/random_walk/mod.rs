@@ -194,18 +194,6 @@ mod slow {
 
     #[test]
     #[ignore = "slow"]
-    fn the_mistakes_of_multi_paxos_are_found_in_short_runs() {
-        finds_every_mistake("multi-paxos", MULTI_PAXOS);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_mistakes_of_raft_are_found_in_short_runs() {
-        finds_every_mistake("raft", RAFT);
-    }
-
-    #[test]
-    #[ignore = "slow"]
     fn correct_protocols_yield_no_counterexample() {
         for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
             scenario.values.set(parameter.key, parameter.default());
@@ -222,5 +210,21 @@ mod slow {
             let counterexample = search.found().first().map(|found| found.link().to_string());
             assert_eq!(counterexample, None, "{name} switched off");
         }
+    }
+}
+
+mod release {
+    use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn the_mistakes_of_multi_paxos_are_found_in_short_runs() {
+        finds_every_mistake("multi-paxos", MULTI_PAXOS);
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn the_mistakes_of_raft_are_found_in_short_runs() {
+        finds_every_mistake("raft", RAFT);
     }
 }
