@@ -58,6 +58,8 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
         Text::new("Checked one run", "只检查了一次运行")
     } else if any(|it| matches!(it, Conclusion::Unknown | Conclusion::HoldsWithoutRaces)) {
         say!("Reached a search limit after {states} states", "搜索了 {states} 个状态后达到上限")
+    } else if design.sessions.len() == 1 {
+        Text::new("Ran the only session, so nothing was concurrent", "只有一个会话，没有任何并发")
     } else if any(|it| matches!(it, Conclusion::Holds)) {
         say!(
             "Searched every interleaving, including races inside statements ({states} states)",

@@ -69,7 +69,7 @@ fn wording(property: Property) -> (Text, Text, Text) {
             Text::new("deadlock", "死锁"),
         ),
         Property::Serializable => (
-            Text::new("Serializable", "可串行化"),
+            Text::new("Serializable result", "结果可串行化"),
             Text::new("Is every outcome serializable?", "每种结果都是可串行化的吗？"),
             Text::new("anomaly", "并发异常"),
         ),

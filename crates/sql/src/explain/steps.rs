@@ -72,7 +72,10 @@ impl Stretch<'_> {
         let before = Locks::of(self.before);
         let after = Locks::of(uncommitted.as_ref().unwrap_or(self.after));
         let taken: Vec<&NamedLock> = after.of_session(session).filter(|it| !before.contains(it)).collect();
-        let lock_summary = locks::summary(&taken).map(|locks| match uncommitted {
+        let is_blocked = matches!(self.report.outcome, Outcome::Waits(_) | Outcome::Finished(Err(_)));
+        let notable: Vec<&NamedLock> =
+            taken.iter().copied().filter(|it| !(is_blocked && it.lock.is_implicit)).collect();
+        let lock_summary = locks::summary(&notable).map(|locks| match uncommitted {
             Some(_) => say!("{locks}, until the statement ends", "{locks:#}，语句结束即释放"),
             None => locks,
         });
