@@ -33,7 +33,10 @@ pub enum Error {
     Check(String),
     /// PostgreSQL's upsert has met a row that it has written itself.
     AffectedTwice,
+    /// Of a value for a column.
     OutOfRange,
+    /// Of a value inside an expression.
+    Overflow,
     TooLong,
     DivisionByZero,
     ReadOnly,
@@ -75,6 +78,7 @@ impl Error {
             Error::Check(_) => ["23514", "3819"],
             Error::AffectedTwice => ["21000"; 2],
             Error::OutOfRange => ["22003", "1264"],
+            Error::Overflow => ["22003", "1690"],
             Error::TooLong => ["22001", "1406"],
             Error::DivisionByZero => ["22012", "1365"],
             Error::ReadOnly => ["25006", "1792"],
@@ -102,7 +106,7 @@ impl Error {
             Error::NoDefault(column) => say!("{column} has no default value", "{column} 没有默认值"),
             Error::Check(name) => say!("check constraint {name} is violated", "违反 CHECK 约束 {name}"),
             Error::AffectedTwice => Text::new("the upsert affects a row twice", "upsert 两次修改同一行"),
-            Error::OutOfRange => Text::new("value out of range", "数值超出范围"),
+            Error::OutOfRange | Error::Overflow => Text::new("value out of range", "数值超出范围"),
             Error::TooLong => Text::new("value too long", "值过长"),
             Error::DivisionByZero => Text::new("division by zero", "除数为零"),
             Error::ReadOnly => Text::new("the transaction is read-only", "事务是只读的"),

@@ -31,6 +31,14 @@ impl Server {
         self.result(session)
     }
 
+    fn script(&self) -> String {
+        let entries: Vec<Entry> = self.effects.events.iter().cloned().map(Entry::Event).collect();
+        let client = &|session: Session| format!("s{}", session.0);
+        let schema = self.database.schema();
+        Script { schema, before: &[Vec::new()], after: &[], entries: &entries, client, source: None }
+            .write(Language::English)
+    }
+
     /// Of the session's last statement, if that has finished.
     fn result(&self, session: u32) -> Option<Result<Output, Error>> {
         self.effects.events.iter().rev().find_map(|event| match event {
@@ -163,17 +171,19 @@ fn a_commit_between_a_snapshot_and_its_lock_is_missed_and_the_script_says_so() {
         let read = Statement::Query(Arc::new(Query::new(0, Action::Select(None))));
         assert_eq!(server.run(0, &[read]), Some(Ok(Output::Rows(Vec::new()))));
 
-        let entries: Vec<Entry> = server.effects.events.into_iter().map(Entry::Event).collect();
-        let client = &|session: Session| format!("s{}", session.0);
-        let script = Script {
-            schema: server.database.schema(),
-            before: &[Vec::new()],
-            after: &[],
-            entries: &entries,
-            client,
-            source: None,
-        };
-        let text = script.write(Language::English);
+        let text = server.script();
         assert_eq!(["typing cannot reproduce", "s1 runs while step 2"].map(|it| text.contains(it)), [is_race; 2]);
+    }
+}
+
+#[test]
+fn the_script_says_when_waiters_wake_together() {
+    for waiters in [1, 2] {
+        let mut server = Server::new(InnoDb);
+        for session in 0..=waiters {
+            server.run(session, &[begin(), insert(&[("id", Datum::Int(1))])]);
+        }
+        server.run(0, &[Statement::Rollback]);
+        assert_eq!(server.script().contains("wake together"), waiters == 2);
     }
 }

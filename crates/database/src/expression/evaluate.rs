@@ -73,7 +73,10 @@ impl Expression {
                     let text: String = value.to_text(scope.engine).chars().take(*length).collect();
                     kind.stored(scope.engine, Datum::text(&text))
                 }
-                (value, _) => kind.stored(scope.engine, value),
+                (value, _) => match kind.stored(scope.engine, value) {
+                    Err(Error::OutOfRange) => Err(Error::Overflow),
+                    result => result,
+                },
             },
             Expression::Aggregate { function, argument, is_distinct } => function.over(argument, *is_distinct, scope),
         }

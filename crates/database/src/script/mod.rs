@@ -1,6 +1,7 @@
 //! What a database has executed, as a script that replays it on a real server (`docs/databases.md`).
 
 mod layout;
+mod races;
 mod results;
 
 use crate::assignment::Assignment;
@@ -217,6 +218,13 @@ impl Writer<'_> {
                     self.step(&self.name(*session));
                     self.comment(&say!("Wait for its deadlock_timeout.", "等待它的 deadlock_timeout 到期。"));
                 }
+            }
+
+            if races::wakes_several(&entries[..position], entry, later) {
+                self.comment(&say!(
+                    "Several waiters wake together. On a server they race, so their order and any deadlock's victim can differ.",
+                    "多个等待者同时被唤醒。在真实服务器上它们会相互竞争，先后顺序和死锁中被回滚的一方都可能不同。"
+                ));
             }
         }
 
