@@ -29,9 +29,9 @@ impl From<Error> for Stop {
 pub(crate) struct Task<'a> {
     pub session: Session,
     pub query: &'a Query,
-    /// An insert's rows, with their defaults and keys. They have yet to pass [`Table::check`](crate::Table::check).
+    /// An insert's rows, with their defaults. They have yet to pass [`Table::check`](crate::Table::check).
     pub rows: &'a [Row],
-    /// A typed table's counter, from which InnoDB takes the generated keys that are 0 in those rows.
+    /// A typed table's counter, from which the engine generates a row's key when it reaches the row.
     pub next_key: Option<&'a Cell<i64>>,
     pub pace: Pace,
 }
@@ -62,7 +62,7 @@ pub(crate) struct Outcome {
     pub rows: Vec<Row>,
     /// Of a write.
     pub count: usize,
-    /// The first key that the engine has generated for an inserted row.
+    /// MySQL's `LAST_INSERT_ID()`, or PostgreSQL's `lastval()`.
     pub generated: Option<i64>,
 }
 

@@ -99,7 +99,7 @@ impl Database {
                 }
             }
             (Statement::Query(query), _) => {
-                self.prepare(session, query, effects)?;
+                self.prepare(session, query)?;
                 self.begin(session, Begin::default());
             }
         }
@@ -166,7 +166,7 @@ impl Database {
     }
 
     /// Refuses a query that cannot run, and builds an insert's rows.
-    fn prepare(&mut self, session: Session, query: &Query, effects: &mut Effects) -> Result<(), Error> {
+    fn prepare(&mut self, session: Session, query: &Query) -> Result<(), Error> {
         let engine = self.schema.engine;
         let table = &self.schema.tables[query.table];
         let connection = &mut self.connections[session];
@@ -180,14 +180,12 @@ impl Database {
         }
 
         let Action::Insert(rows, _) = &query.action else { return Ok(()) };
-        let mut generated = Vec::new();
         for row in rows {
             connection.rows.push(match row {
                 NewRow::Whole(row) => row.clone(),
-                NewRow::Values(values) => self.counters[query.table].row(engine, table, values, &mut generated)?,
+                NewRow::Values(values) => self.counters[query.table].row(engine, table, values)?,
             });
         }
-        effects.events.extend(generated.first().map(|key| Event::Generated(session, query.table, *key)));
         Ok(())
     }
 

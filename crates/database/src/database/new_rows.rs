@@ -1,4 +1,4 @@
-//! An insert's rows, with their defaults and generated keys. A rollback gives no key back.
+//! An insert's rows, with their defaults, and the counters for generated keys. A rollback gives no key back.
 
 use crate::error::Error;
 use crate::expression::{Expression, Scope};
@@ -32,14 +32,7 @@ impl Counters {
         Counters { key: keys.map(|key| key.saturating_add(1)).fold(table.next_key, i64::max), row_number }
     }
 
-    /// Also adds the key to `generated`, if it generates one.
-    pub fn row(
-        &mut self,
-        engine: Engine,
-        table: &Table,
-        given: &[(Column, Expression)],
-        generated: &mut Vec<i64>,
-    ) -> Result<Row, Error> {
+    pub fn row(&mut self, engine: Engine, table: &Table, given: &[(Column, Expression)]) -> Result<Row, Error> {
         let is_mysql = engine == Engine::InnoDb;
         let scope = Scope { is_strict: true, ..Scope::new(engine) };
 
@@ -50,10 +43,6 @@ impl Counters {
             let value = match (own.map(|(_, value)| stored(value)).transpose()?, &definition.initial) {
                 // InnoDB replaces this when it reaches the row.
                 (None | Some(Datum::Null), Initial::Generated) if is_mysql => Datum::Int(0),
-                (None, Initial::Generated) => {
-                    generated.push(self.key);
-                    definition.kind.stored(engine, Datum::Int(take(&mut self.key)))?
-                }
                 (Some(value), _) => value,
                 (None, Initial::Default(expression)) => stored(expression)?,
                 (None, Initial::Null) if is_mysql && !definition.is_nullable => {

@@ -165,7 +165,7 @@ impl Storage for Postgres {
         Ok(Outcome {
             rows: returned.map(|tuple| self.heap[*tuple].row.clone()).collect(),
             count: cursor.results.len(),
-            generated: None,
+            generated: cursor.generated,
         })
     }
 

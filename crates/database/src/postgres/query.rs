@@ -5,17 +5,22 @@ use super::row_lock::Grant;
 use super::scan::Scan;
 use super::write::Version;
 use crate::encoding::{Encode, Encoding};
-use crate::query::{Action, Locking};
+use crate::error::Error;
+use crate::query::{Action, Locking, NewRow};
+use crate::schema::Engine;
 use crate::statement::Mode;
 use crate::storage::{Progress, Task};
+use crate::table::Initial;
+use crate::value::{Datum, Row};
 
 /// How far a query has got.
 #[derive(Clone, Default)]
 pub(super) struct Cursor {
     step: Step,
     scan: Scan,
-    /// How many of an insert's rows it has started on.
-    proposed: usize,
+    /// The rows of an insert that it has started on, and the last key that it has generated for one.
+    proposed: Vec<Row>,
+    pub generated: Option<i64>,
     /// The tuples that it has selected, written or deleted.
     pub results: Vec<usize>,
 }
@@ -40,11 +45,15 @@ pub(super) enum Step {
     Emit(usize),
 }
 
-encode_fields!(Cursor { step, scan, proposed, results });
+encode_fields!(Cursor { step, scan, proposed, generated, results });
 
 impl Cursor {
     pub fn over(scan: Scan) -> Cursor {
         Cursor { scan, ..Cursor::default() }
+    }
+
+    fn row(&self) -> &Row {
+        self.proposed.last().expect("an insert proposes a row first")
     }
 
     /// The positions in the heap that it refers to.
@@ -65,8 +74,8 @@ impl Postgres {
     pub(super) fn advance(&mut self, task: &Task, cursor: &mut Cursor) -> Progress<()> {
         loop {
             cursor.step = match cursor.step {
-                Step::NextRow if cursor.proposed < task.rows.len() => {
-                    cursor.proposed += 1;
+                Step::NextRow if cursor.proposed.len() < task.rows.len() => {
+                    self.propose(task, cursor)?;
                     Step::Insert
                 }
                 Step::NextRow => match self.next_match(task, &mut cursor.scan, cursor.results.len())? {
@@ -76,8 +85,8 @@ impl Postgres {
                 },
                 Step::Lock(tuple) | Step::Rewrite(tuple) => self.lock(task, tuple)?,
                 Step::Recheck(tuple, mode) => self.recheck(task, tuple, mode)?,
-                Step::Insert => self.insert(task, &task.rows[cursor.proposed - 1], &cursor.results)?,
-                Step::Conflict(tuple) => self.resolve_conflict(task, &task.rows[cursor.proposed - 1], tuple)?,
+                Step::Insert => self.insert(task, cursor.row(), &cursor.results)?,
+                Step::Conflict(tuple) => self.resolve_conflict(task, cursor.row(), tuple)?,
                 Step::Index(version) => self.add_entry(task, version)?,
                 Step::Emit(tuple) => {
                     cursor.results.push(tuple);
@@ -91,13 +100,34 @@ impl Postgres {
         }
     }
 
+    /// Starts on an insert's next row. A sequence advances only now, so the rows after a failure use up no keys.
+    fn propose(&self, task: &Task, cursor: &mut Cursor) -> Result<(), Error> {
+        let table = &self.schema.tables[task.query.table];
+        let position = cursor.proposed.len();
+        let mut row = task.rows[position].clone();
+
+        if let (Some(sequence), Action::Insert(rows, _)) = (task.next_key, &task.query.action)
+            && let NewRow::Values(given) = &rows[position]
+            && let Some(definition) = table.columns.iter().find(|it| it.initial == Initial::Generated)
+            && given.iter().all(|(column, _)| *column != definition.column())
+        {
+            let key = sequence.replace(sequence.get().saturating_add(1));
+            definition.column().set(&mut row, definition.kind.stored(Engine::Postgres, Datum::Int(key))?);
+            table.derive(Engine::Postgres, &mut row)?;
+            cursor.generated = Some(key);
+        }
+
+        cursor.proposed.push(row);
+        Ok(())
+    }
+
     /// Whether it can make a difference if another session runs before the cursor's step.
     fn can_race(&self, task: &Task, cursor: &Cursor) -> bool {
         match cursor.step {
             Step::Lock(_) | Step::Recheck(..) | Step::Conflict(_) => true,
             // Only a snapshot or a generated key precedes the first row.
             Step::Insert => {
-                cursor.proposed > 1
+                cursor.proposed.len() > 1
                     || self.transactions[task.session].snapshot.is_some()
                     || self.schema.tables[task.query.table].is_typed()
             }
