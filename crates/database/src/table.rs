@@ -17,7 +17,7 @@ pub struct Table {
     pub checks: Vec<(String, Expression)>,
     /// The first generated key. MySQL starts above the initial rows in any case.
     pub next_key: i64,
-    /// The primary key, then the unique indexes, then the others. Both engines maintain them in this order.
+    /// The primary key is the first. Both engines maintain them in this order.
     indexes: Vec<Index>,
 }
 
@@ -87,6 +87,11 @@ impl Table {
     pub fn add_index(&mut self, index: Index) {
         let position = self.indexes.iter().take_while(|other| other.is_unique || !index.is_unique).count();
         self.indexes.insert(position, index);
+    }
+
+    /// Adds an index after all the others, as `CREATE INDEX` does.
+    pub fn append_index(&mut self, index: Index) {
+        self.indexes.push(index);
     }
 
     pub fn indexes(&self) -> &[Index] {

@@ -14,9 +14,9 @@ pub(crate) const INDEXES: usize = 32;
 const ROWS: usize = 1000;
 /// In one session.
 pub(crate) const STATEMENTS: usize = 50;
-/// The recursion depth of `sqlparser`, whose stack frames are large in unoptimised code.
-pub(crate) const RECURSION: usize = 24;
-/// At that depth, unoptimised code needs up to 3 MB.
+/// The recursion depth of `sqlparser`, which must fit WebAssembly's stack of 1 MB even in unoptimised code.
+pub(crate) const RECURSION: usize = 16;
+/// Native frames are about twice as large.
 pub(crate) const STACK_BYTES: usize = 8 << 20;
 /// Brackets within brackets.
 pub(crate) const NESTING: usize = 12;

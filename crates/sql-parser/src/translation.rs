@@ -75,7 +75,7 @@ impl Writer<'_> {
             if position == PRIMARY {
                 elements.push(format!("PRIMARY KEY ({columns})"));
             } else if self.engine == Engine::InnoDb {
-                elements.push(format!("{kind} {} ({columns})", self.name(&index.name)));
+                indexes.push(format!("CREATE {kind} {} ON {name} ({columns})", self.name(&index.name)));
             } else {
                 // It has no name, because MySQL's names are unique only within a table.
                 let filter = index.predicate.as_ref().map(|it| format!(" WHERE {}", sql::expression(it)));

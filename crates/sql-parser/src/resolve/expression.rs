@@ -128,7 +128,10 @@ impl Resolver<'_> {
                 operands.reverse();
                 self.call(function, &operands)
             }
-            function => self.call(function, &[left, right]),
+            function => {
+                let operation = self.call(function, &[left, right])?;
+                Ok(self.sign_checked(operation))
+            }
         }
     }
 

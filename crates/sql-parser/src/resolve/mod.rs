@@ -9,6 +9,7 @@ mod insert;
 mod literal;
 mod relation;
 mod select;
+mod unsigned;
 mod write;
 
 use faultline_database::{Datum, Engine, Statement};

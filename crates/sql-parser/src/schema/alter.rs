@@ -21,12 +21,16 @@ impl Draft {
         cursor.eat("ONLY");
         let table = self.find(&cursor.name()?)?;
 
+        let rebuilds = cursor.rest().include("PRIMARY KEY|FOREIGN KEY|MODIFY|ENGINE");
         let mut next_key = None;
         loop {
             if cursor.eat("AUTO_INCREMENT") {
                 next_key = Some((table, cursor.integer()?));
             } else {
                 self.alteration(cursor, table)?;
+            }
+            if rebuilds {
+                self.tables[table].built_with = self.tables[table].constraints.len();
             }
             if !cursor.eat(",") {
                 return cursor.finish().map(|()| next_key);
@@ -76,12 +80,14 @@ impl Draft {
     }
 
     fn drop_index(&mut self, table: usize, name: &Name) -> Result<()> {
-        let constraints = &mut self.tables[table].constraints;
-        let names = constraints.iter().map(|constraint| match (&constraint.name, &constraint.rule) {
+        let table = &mut self.tables[table];
+        let names = table.constraints.iter().map(|constraint| match (&constraint.name, &constraint.rule) {
             (Some(name), Rule::Key(_)) => &*name.text,
             _ => "",
         });
-        constraints.remove(name.find(Noun::Index, names)?);
+        let position = name.find(Noun::Index, names)?;
+        table.constraints.remove(position);
+        table.built_with -= usize::from(position < table.built_with);
         Ok(())
     }
 }

@@ -142,7 +142,8 @@ impl Catalog {
         let is_mysql = self.schema.engine == Engine::InnoDb;
         let mut primary = None;
         let mut indexes: Vec<Index> = Vec::new();
-        for constraint in &draft.constraints {
+        let mut sorted = 0;
+        for (number, constraint) in draft.constraints.iter().enumerate() {
             let key = match &constraint.rule {
                 Rule::Key(key) => key,
                 Rule::Foreign(key) if is_mysql && !draft.has_index_on(&key.columns) => {
@@ -159,25 +160,19 @@ impl Catalog {
                 || !indexes.iter().any(|it| it.columns.starts_with(&index.columns))
             {
                 indexes.push(index);
+                sorted += usize::from(number < draft.built_with);
                 limits::enforce(indexes.len(), limits::INDEXES, "secondary indexes on a table", "单表二级索引数量")?;
             }
         }
 
         let table = &mut self.schema.tables[position];
         if is_mysql {
-            // MySQL puts unique indexes without nulls first. Without a primary key, InnoDB clusters by the first of them.
-            let is_required = |column: &Column| table.definition(column).is_some_and(|it| !it.is_nullable);
-            let is_candidate = |index: &Index| index.is_unique && index.columns.iter().all(is_required);
-            let (mut candidates, others): (Vec<Index>, Vec<Index>) = indexes.into_iter().partition(is_candidate);
-            if primary.is_none() && !candidates.is_empty() {
-                primary = Some(candidates.remove(0));
-            }
-            indexes = [candidates, others].concat();
+            arrange_for_innodb(table, &mut primary, &mut indexes, sorted);
         }
         if let Some(primary) = primary {
             table.set_primary_key(&primary.name, primary.columns);
         }
-        indexes.into_iter().for_each(|index| table.add_index(index));
+        indexes.into_iter().for_each(|index| table.append_index(index));
         Ok(())
     }
 
@@ -282,6 +277,20 @@ impl TableDraft {
 impl Constraint {
     fn name_or(&self, implicit: impl FnOnce() -> String) -> String {
         self.name.as_ref().map_or_else(implicit, |name| name.text.clone())
+    }
+}
+
+/// MySQL sorts the indexes that a table is built with, and appends later ones. An insert locks them in this order.
+/// Without a primary key, InnoDB clusters the table by its first unique index that has no nulls.
+fn arrange_for_innodb(table: &Table, primary: &mut Option<Index>, indexes: &mut Vec<Index>, sorted: usize) {
+    let is_required = |column: &Column| table.definition(column).is_some_and(|it| !it.is_nullable);
+    let is_candidate = |index: &Index| index.is_unique && index.columns.iter().all(is_required);
+    let promotes = primary.is_none() && indexes.iter().any(is_candidate);
+
+    let sorted = if promotes { indexes.len() } else { sorted };
+    indexes[..sorted].sort_by_key(|index| (!index.is_unique, !is_candidate(index)));
+    if promotes {
+        *primary = Some(indexes.remove(0));
     }
 }
 

@@ -63,11 +63,13 @@ impl Draft {
             name,
             columns: Vec::new(),
             constraints: Vec::new(),
+            built_with: 0,
             collation: None,
             next_key: None,
             may_have_rows: false,
         });
         cursor.list(|cursor| self.element(cursor, table))?;
+        self.tables[table].built_with = self.tables[table].constraints.len();
         while self.table_option(cursor, table)? {
             cursor.eat(",");
         }

@@ -57,6 +57,8 @@ struct TableDraft {
     name: Name,
     columns: Vec<ColumnDraft>,
     constraints: Vec<Constraint>,
+    /// How many of them it had when MySQL last built the table, which sorts its indexes.
+    built_with: usize,
     collation: Option<Collation>,
     next_key: Option<i64>,
     /// Rows are inserted under the final definition, so its columns must not change once it may have some.

@@ -9,7 +9,7 @@ use sqlparser::keywords::Keyword;
 use sqlparser::tokenizer::Token;
 
 use super::{Lexeme, Lexemes};
-use crate::limits::{self, NESTING};
+use crate::limits::{self, HEIGHT, NESTING, RECURSION};
 use crate::refusal::{At, Result, Unsupported, excerpt, foreign};
 
 const CLAUSES: [(&str, Unsupported); 5] = [
@@ -72,10 +72,9 @@ pub(crate) fn complexity(lexemes: &[Lexeme]) -> Result<()> {
 }
 
 pub(crate) fn too_deep() -> Error {
-    let height = limits::HEIGHT;
     Error::new(say!(
-        "This expression is nested too deeply: the limits are {NESTING} levels of parentheses and {height} of operators. Simplify it.",
-        "表达式嵌套过深：括号最多 {NESTING} 层，运算符最多 {height} 层。请简化。"
+        "This expression is nested too deeply: the limits are {NESTING} levels of parentheses, {RECURSION} of nested expressions and {HEIGHT} of chained operators. Simplify it.",
+        "表达式嵌套过深：括号最多 {NESTING} 层，子表达式最多 {RECURSION} 层，连续运算最多 {HEIGHT} 层。请简化。"
     ))
 }
 

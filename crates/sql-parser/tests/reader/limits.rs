@@ -43,7 +43,7 @@ fn deep_nesting_is_refused_even_on_a_small_stack() {
     ];
     let run = move || {
         for (open, close) in layers {
-            let outcomes = [2, 4, 12, 23, 31, 250, 600].map(|depth| {
+            let outcomes = [2, 4, 12, 15, 31, 250, 600].map(|depth| {
                 let query = format!("SELECT {}1{}", open.repeat(depth), close.repeat(depth));
                 parse(&format!("{START}BEGIN\n-- assert deep\n{query}"), Some(MYSQL)).is_ok()
             });

@@ -15,6 +15,7 @@ fn indexes(engine: Engine, elements: &str) -> String {
 fn indexes_have_the_engines_names_and_order() {
     assert_eq!(indexes(MYSQL, "KEY (a, b), UNIQUE (a), UNIQUE (b), PRIMARY KEY (c)"), "PRIMARY b a_2 a");
     assert_eq!(indexes(MYSQL, "UNIQUE (a), UNIQUE KEY clustered (b)"), "clustered a");
+    assert_eq!(indexes(MYSQL, "PRIMARY KEY (a), KEY (c)); CREATE UNIQUE INDEX later ON t (b"), "PRIMARY c later");
     assert_eq!(indexes(POSTGRES, "key VARCHAR(5) PRIMARY KEY, UNIQUE (a, b)"), "t_pkey t_a_b_key");
 }
 
@@ -108,4 +109,14 @@ fn the_other_engine_gets_its_own_ddl_and_the_same_next_key() {
         r#"ALTER TABLE "t" ALTER "id" RESTART WITH 6"#,
     ];
     assert_eq!(setup(POSTGRES, sql).setup_sql, expected);
+}
+
+#[test]
+fn unsigned_arithmetic_cannot_go_below_zero_in_mysql() {
+    let start = "CREATE TABLE t (n INT UNSIGNED); INSERT INTO t VALUES (1); SET @rate = 0.5;\n-- session A\n";
+    assert_eq!(result(MYSQL, &format!("{start}SELECT n - 1, n - 1.5, n - @rate, -n FROM t")), "0, -0.5, 0.5, -1");
+
+    let workload = read(MYSQL, &format!("{start}SELECT * FROM t WHERE n - 2 >= 0"));
+    let outcome = Runner::new(&workload, &Options::default()).unwrap().send(0).unwrap().remove(0).outcome;
+    assert!(matches!(outcome, Outcome::Finished(Err(error)) if error.code(MYSQL) == Some("1690")));
 }
