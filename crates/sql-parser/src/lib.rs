@@ -73,7 +73,9 @@ fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>
         block.commands
     };
     let session = |section: Section| Session { commands: commands(&section, Place::Session), name: section.name.text };
-    let sessions = document.sessions.into_iter().map(session).collect();
+    let sessions: Vec<Session> = document.sessions.into_iter().map(session).collect();
+    notes.extend(sessions.iter().filter_map(notes::nested_begin));
+
     let assertion =
         |section: Section| Assertion { commands: commands(&section, Place::Assertion), name: section.name.text };
     let assertions = document.assertions.into_iter().map(assertion).collect();

@@ -1,7 +1,8 @@
 //! The assumptions that a file's statements rely on, for the answer to state.
 
-use faultline_database::Engine;
+use faultline_database::{Engine, Statement};
 use faultline_sql::answer::Note;
+use faultline_sql::workload::Session;
 use faultline_text::{Text, say};
 
 use crate::document::{Document, Entry};
@@ -65,4 +66,18 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
         notes.push(Note::new(Some(entry.line), text));
     }
     notes
+}
+
+/// A `BEGIN` inside a transaction usually means that two sessions were pasted as one.
+pub(crate) fn nested_begin(session: &Session) -> Option<Note> {
+    let mut is_open = false;
+    let command = session.commands.iter().find(|command| {
+        is_open &= !matches!(command.statement, Statement::Commit | Statement::Rollback);
+        matches!(command.statement, Statement::Begin(_)) && std::mem::replace(&mut is_open, true)
+    })?;
+    let text = Text::new(
+        "This BEGIN is inside an open transaction. If it belongs to another connection, put `-- session NAME` before it.",
+        "这条 BEGIN 位于尚未结束的事务中。如果它属于另一个连接，请在它之前加上 `-- session 名称`。",
+    );
+    Some(Note::new(Some(command.line), text))
 }

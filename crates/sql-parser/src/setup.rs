@@ -138,7 +138,7 @@ impl Reader<'_> {
             let last = cursor.integer()?;
             let step = cursor.choose(&[(")|, true )", 1), (", false )", 0)]).ok_or_else(|| cursor.unexpected())?;
             self.steps.push(Step::Restart { sequence, value: last.saturating_add(step) });
-        } else {
+        } else if !cursor.eat("TRUNCATE TABLE|TRUNCATE") || self.draft.may_have_rows(&cursor.name()?)? {
             return Err(Unsupported::Alteration.into());
         }
         self.sql.push(portable(&entry.lexemes, self.engine).written());
@@ -165,6 +165,13 @@ impl Reader<'_> {
         if self.draft.may_have_rows(table)? {
             return Ok(());
         }
+        if header.fields.is_empty() {
+            return Err(invalid(
+                "Rows that \\G printed are not read. Paste them as a table, or write an INSERT.",
+                "无法读取 \\G 打印的行。请粘贴表格形式的结果，或改写成 INSERT。",
+            ));
+        }
+
         let text =
             Text::new("The printed result is taken as the table's rows.", "已把这里打印的查询结果作为表的初始数据。");
         self.notes.push(Note::new(Some(header.line), text));

@@ -18,6 +18,8 @@ use crate::refusal::{At, Result, Unsupported, invalid};
 use crate::schema::sequence_name;
 use crate::syntax::Name;
 
+const SERIES: &str = "generate_series";
+
 /// Where the values of a row go.
 struct Destination {
     table: usize,
@@ -122,15 +124,27 @@ impl Resolver<'_> {
     fn selected_rows(&mut self, destination: &Destination, body: &SetExpr) -> Result<Vec<NewRow>> {
         let core = Core::of(body).ok().filter(Core::is_bare).ok_or(Unsupported::InsertSelect)?;
         let values: Option<Vec<&Expr>> = core.items.iter().map(|item| Some(labelled(item)?.0)).collect();
-        let values = values.ok_or(Unsupported::InsertSelect)?;
-        let Some(from) = core.from else { return Ok(vec![self.row(destination, &values)?]) };
-        let Some([first, last]) = from.arguments.as_deref().filter(|_| from.name.is("generate_series")) else {
-            return Err(Unsupported::InsertSelect.at(from.name.line));
+        let mut values = values.ok_or(Unsupported::InsertSelect)?;
+        let call = values.iter().position(|value| Call::of(value).is_ok_and(|call| call.name == SERIES));
+        let (name, arguments) = match (core.from, call) {
+            (None, None) => return Ok(vec![self.row(destination, &values)?]),
+            (Some(from), None) if from.name.is(SERIES) => {
+                (from.alias.map_or(SERIES, |alias| &alias.value), from.arguments.unwrap_or_default())
+            }
+            (None, Some(call)) => (SERIES, Call::of(values[call])?.arguments),
+            _ => return Err(Unsupported::InsertSelect.into()),
         };
+        let [first, last] = arguments[..] else { return Err(Unsupported::InsertSelect.into()) };
+
+        // A call in the select list stands for the series' column.
+        let column = Expr::Identifier(name.into());
+        if let Some(call) = call {
+            values[call] = &column;
+        }
 
         let mut rows = Vec::new();
         for value in self.integer(first)?..=self.integer(last)? {
-            self.series = Some((from.alias.map_or(&from.name.text, |alias| &alias.value).clone(), value));
+            self.series = Some((name.to_owned(), value));
             rows.push(self.row(destination, &values)?);
             limits::rows(rows.len())?;
         }

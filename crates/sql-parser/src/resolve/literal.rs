@@ -120,7 +120,7 @@ impl Resolver<'_> {
         // In MySQL, a cast to CHAR has no length.
         let is_unbounded = matches!(declared, DataType::Char(None)) && self.engine == Engine::InnoDb;
         let (kind, class) = self.catalog.types.resolve(if is_unbounded { &DataType::Text } else { declared })?;
-        if matches!(class, Class::Opaque | Class::Serial) {
+        if matches!(class, Class::Opaque | Class::Serial | Class::Bytes) {
             return Err(Unsupported::Expression.into());
         }
 

@@ -90,6 +90,7 @@ impl Types {
             "smallserial" | "serial2" => (integer(2, false), Class::Serial),
             "serial" | "serial4" => (integer(4, false), Class::Serial),
             "bigserial" | "serial8" => (integer(8, false), Class::Serial),
+            "text" => self.resolve(&DataType::Text)?,
             "year" => (integer(2, true), Class::Exact),
             "citext" => (text(Collation::AccentSensitive), Class::Exact),
             "bpchar" => (
@@ -97,7 +98,7 @@ impl Types {
                 Class::Characters,
             ),
             other if OPAQUE.split('|').any(|known| known == other) => opaque(),
-            _ => return Err(unknown().at(name.line)),
+            _ => return Err(unknown()),
         })
     }
 }

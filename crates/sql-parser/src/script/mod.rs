@@ -41,7 +41,7 @@ pub(crate) struct Source {
 
 pub(crate) struct Record {
     pub line: u32,
-    /// `None` is `NULL`.
+    /// `None` is `NULL`. The output of `\G` is not read, and has no fields.
     pub fields: Vec<Option<String>>,
 }
 

@@ -152,7 +152,11 @@ impl Scanner {
             self.record(transcript::cells(row, "NULL"));
             return true;
         }
-        if begins(line, "Table:") || self.expected == Expected::Fields && transcript::is_field(line) {
+        if begins(line, "Table:") {
+            return true;
+        }
+        if self.expected == Expected::Fields && transcript::is_field(line) {
+            self.record(Vec::new());
             return true;
         }
 
@@ -256,7 +260,7 @@ impl Scanner {
             return is_between_statements || self.dialect == Engine::InnoDb && !text.starts_with('{');
         }
         // Blog posts annotate statements with `//`.
-        rest.starts_with("－－") || rest.starts_with("//") && is_between_statements
+        rest.starts_with("－－") || rest.starts_with("//") && self.delimiter == ";"
     }
 
     fn code(&mut self, typed: char, rest: &str) -> Result<usize> {

@@ -121,6 +121,9 @@ fn a_printed_table_fills_an_empty_one() {
         assert_eq!(result(MYSQL, &file("")), "5, NULL");
         assert_eq!(result(MYSQL, &file("INSERT INTO t VALUES (1, 2);")), "1, 2");
     }
+
+    let vertical = "CREATE TABLE t (id INT);\nSELECT * FROM t\\G\n*** 1. row ***\nid: 1\n-- session A\nBEGIN";
+    assert_eq!(error(MYSQL, vertical).line, Some(2));
 }
 
 #[test]

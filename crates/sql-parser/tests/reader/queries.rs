@@ -62,6 +62,7 @@ fn postgres_has_its_own_syntax_and_comparisons() {
         INSERT INTO t VALUES (1), (4) ON CONFLICT ON CONSTRAINT t_pkey DO NOTHING RETURNING id => 4
         UPDATE t SET (n, s) = (1, 'x') WHERE id = 1 RETURNING s INTO @s; SELECT @s => 'x'
         INSERT INTO t SELECT i, i * 2 FROM generate_series(5, 6) g(i) RETURNING n => 10; 12
+        INSERT INTO t SELECT generate_series(5, 6), 0 RETURNING id => 5; 6
         SELECT pg_try_advisory_xact_lock(hashtext('a')) => TRUE";
     check(POSTGRES, table);
 }

@@ -75,6 +75,7 @@ fn on_one_engine() {
         SELECT * FROM t FOR KEY SHARE => Use FOR SHARE
         SELECT pg_advisory_lock(1) => GET_LOCK
         SELECT SQL_CALC_FOUND_ROWS * FROM t LIMIT 1 => clause
+        SELECT * FROM t WHERE BINARY s = 'a' => operator
         UPDATE IGNORE t SET id = 1 => IGNORE
         SELECT * FROM t IGNORE INDEX (by_s) => hint
         BEGIN; SET TRANSACTION READ ONLY => right before BEGIN";
@@ -113,6 +114,7 @@ fn in_the_setup() {
         CREATE TABLE t (a INT, FOREIGN KEY (a) REFERENCES t (a)) => primary or unique key
         CREATE TABLE t (a INT); ¶DROP TABLE t => final definition
         CREATE TABLE t (a INT); ALTER TABLE t ENABLE ROW LEVEL SECURITY => final definition
+        CREATE TABLE t (a INT); TRUNCATE t; INSERT INTO t VALUES (1); ¶TRUNCATE t => final definition
         CREATE SEQUENCE s INCREMENT BY 50 => steps of 1
         SET GLOBAL innodb_deadlock_detect = OFF => could change locks
         SET sql_mode = '' => could change locks";

@@ -83,3 +83,9 @@ fn a_command_has_its_lines_and_its_text_for_the_server() {
     let text = |text: &str| Piece::Text(text.to_owned());
     assert_eq!(command.replay, [text("SELECT \"n\" FROM t WHERE id = "), Piece::Variable(0), text(" FOR SHARE")]);
 }
+
+#[test]
+fn a_second_begin_suggests_a_missing_marker() {
+    let workload = read(MYSQL, &format!("{START}BEGIN; COMMIT; BEGIN;\n-- T2\nBEGIN;"));
+    assert_eq!(Vec::from_iter(workload.notes.iter().map(|note| note.line)), [Some(6)]);
+}
