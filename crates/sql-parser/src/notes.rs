@@ -45,10 +45,13 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
 
     let mut concurrent = document.sessions.iter().flat_map(|session| &session.entries);
     let asserted = document.assertions.iter().flat_map(|assertion| &assertion.entries);
-    let all: Vec<&Entry> = document.setup.iter().chain(concurrent.clone()).chain(asserted).collect();
+    let checked: Vec<&Entry> = concurrent.clone().chain(asserted).collect();
     for (pattern, text) in ASSUMPTIONS {
-        let first = all.iter().find_map(|entry| entry.lexemes.get(entry.lexemes.locate(pattern)?));
-        notes.extend(first.map(|lexeme| Note::new(Some(lexeme.line), text)));
+        let first = checked.iter().find_map(|entry| entry.lexemes.get(entry.lexemes.locate(pattern)?));
+        // A note with a line is a warning, which a default in a pasted schema does not deserve.
+        if first.is_some() || document.setup.iter().any(|entry| entry.lexemes.include(pattern)) {
+            notes.push(Note::new(first.map(|lexeme| lexeme.line), text));
+        }
     }
 
     if let Some(entry) = document.setup.iter().find(|entry| entry.lexemes.begin("BEGIN|START TRANSACTION")) {

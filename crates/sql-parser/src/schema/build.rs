@@ -89,7 +89,10 @@ impl Draft {
 
     fn definition(&self, table: &TableDraft, column: &ColumnDraft) -> Definition {
         let mut definition = Definition::new(&column.name.text, column.kind.clone());
-        let is_primary = |constraint: &Constraint| matches!(&constraint.rule, Rule::Key(key) if key.strength == Strength::Primary && key.columns.iter().any(|name| name.is(&column.name.text)));
+        let is_primary = |constraint: &Constraint| {
+            let Rule::Key(key) = &constraint.rule else { return false };
+            key.strength == Strength::Primary && key.columns.iter().any(|name| name.is(&column.name.text))
+        };
         definition.is_nullable = column.is_nullable && !table.constraints.iter().any(is_primary);
         definition.on_update = column.is_stamped_on_update.then(|| Place::Session.now());
 

@@ -19,6 +19,12 @@ pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
     if let Some(rest) = after(comment, "session").or_else(|| after(comment, "会话")) {
         return name(rest, "session Alice").map(|name| Some(Marker::Session(name)));
     }
+    if let Some(keyword) = misspelt(comment) {
+        return Err(say!(
+            "Did you mean `-- {keyword} NAME`? If this is an ordinary comment, begin it with another word.",
+            "是不是想写 `-- {keyword} 名称`？如果这只是普通注释，请换一个词开头。"
+        ));
+    }
     let rest = after(comment, "assert").or_else(|| after(comment, "断言"));
     rest.map(|rest| name(rest, "assert no-overdraft").map(Marker::Assertion)).transpose()
 }
@@ -41,6 +47,16 @@ fn after<'a>(comment: &'a str, keyword: &str) -> Option<&'a str> {
     let is_letter = suffix.len() == 1 && !suffix.eq_ignore_ascii_case("s");
     (is_number || is_letter)
         .then(|| joined.trim_start_matches(|letter: char| letter.is_whitespace() || ":：#".contains(letter)))
+}
+
+/// The keyword that a comment such as `sesion B` is one typo away from.
+fn misspelt(comment: &str) -> Option<&'static str> {
+    let (word, rest) = comment.split_at(comment.find(|letter: char| !letter.is_ascii_alphabetic())?);
+    let word = word.to_ascii_lowercase();
+    if ["sessions", "asserts", "asset"].contains(&&*word) || name(rest.trim_start(), "").is_err() {
+        return None;
+    }
+    ["session", "assert"].into_iter().find(|keyword| strsim::osa_distance(&word, keyword) == 1)
 }
 
 fn name(text: &str, example: &str) -> Result<String, Text> {

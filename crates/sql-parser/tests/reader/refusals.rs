@@ -57,6 +57,8 @@ fn in_a_session() {
         BEGIN; DELETE FROM t; SET TRANSACTION READ ONLY => cannot be set here
         mysql> BEGIN;¶Session B: => not a modelled statement
         SHOW WARNINGS¶UPDTE t SET n = 1 => not a modelled statement
+        BEGIN;¶-- sesion B => Did you mean `-- session NAME`
+        BEGIN;¶-- asert total => Did you mean `-- assert NAME`
         BEGIN; -- session B => line of its own
         BEGIN;¶-- session Order service => one word
         BEGIN;¶-- session B => no statement
