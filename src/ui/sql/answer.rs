@@ -9,7 +9,7 @@ use faultline::scenario::front::MANUAL_FOLDER;
 use faultline::state::verdict::PropertyStatus;
 use faultline::text::{Language, Text};
 use faultline_sql::answer::Finding;
-use faultline_sql::{Error, Isolation, Verdict, level_title, levels};
+use faultline_sql::{Error, Isolation, NO_DEADLOCK, SERIALIZABLE, Verdict, level_title, levels};
 use yew::prelude::*;
 
 pub(super) const ID: &str = "sql-answer";
@@ -92,6 +92,7 @@ fn appearance(verdict: Verdict) -> (&'static str, Html) {
 /// The shown property at every level, and every property at this level.
 fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
     let has_verdict = Headline::of(answer, finding).verdict.is_some();
+    let is_assertion = |finding: &Finding| ![NO_DEADLOCK, SERIALIZABLE].contains(&finding.property.as_str());
     let level = |&level: &Isolation| {
         let is_shown = level == answer.isolation;
         let other = finding.other_levels.iter().find(|other| other.isolation == level).map(|other| other.verdict);
@@ -108,8 +109,10 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
         <dl class="sql-verdicts">
             <dt>{ engine_name(answer.engine) }</dt>
             <dd id="sql-levels">{ for levels(answer.engine).iter().map(level) }</dd>
-            <dt>{ view.say("Properties", "性质") }</dt>
-            <dd id="sql-properties">{ for answer.findings.iter().map(property) }</dd>
+            if has_verdict || answer.findings.iter().any(is_assertion) {
+                <dt>{ view.say("Properties", "性质") }</dt>
+                <dd>{ for answer.findings.iter().map(property) }</dd>
+            }
         </dl>
     }
 }

@@ -94,7 +94,11 @@ pub(super) fn tables(view: &View, shown: &Shown) -> Html {
     ];
     let row = |lock: &Lock| {
         let session = shown.session(lock.session);
-        let status = if lock.is_waiting { view.say("waiting", "等待中") } else { view.say("granted", "已持有") };
+        let status = match lock {
+            Lock { is_waiting: true, .. } => view.say("waiting", "等待中"),
+            Lock { is_implicit: true, .. } => view.say("implicit", "隐式锁"),
+            _ => view.say("granted", "已持有"),
+        };
         [&session, &lock.table, &lock.index, &lock.mode, &lock.data, &lock.interval, &status]
             .map(String::clone)
             .to_vec()

@@ -33,7 +33,11 @@ pub fn locks(step: &Step, sessions: &[String], language: Language, room: f64) ->
         left: names + PADDING,
         has_failed: step.status == Status::Failed,
     };
-    for index in step.indexes.iter().filter(|index| !index.locks.is_empty()) {
+
+    // Beside a wait, an index with only implicit locks would distract.
+    let has_wait = step.indexes.iter().flat_map(|index| &index.locks).any(|lock| lock.is_waiting);
+    let matters = |lock: &Lock| !(has_wait && lock.is_implicit);
+    for index in step.indexes.iter().filter(|index| index.locks.iter().any(matters)) {
         painter.index(index, room);
     }
     painter.drawing

@@ -7,7 +7,7 @@ mod locks;
 pub use figure::figure;
 pub use locks::{Drawing, locks};
 
-use faultline_sql::answer::{Finding, Run, Step};
+use faultline_sql::answer::{Finding, Run, Status, Step};
 use faultline_sql::{Answer, Engine, Verdict};
 use faultline_text::{Language, Text};
 
@@ -51,6 +51,11 @@ pub fn main_steps(run: &Run) -> Vec<usize> {
 /// A step's result and the locks that it takes.
 pub fn outcome(step: &Step, language: Language) -> String {
     let continued = step.is_continued.then_some(Text::new("resumes", "继续执行"));
-    let parts = continued.iter().chain([&step.result]).chain(&step.lock_summary);
+    let parts = match step.status {
+        Status::Done => [Some(&step.result), step.lock_summary.as_ref()],
+        // It took the locks before it stopped.
+        Status::Interrupted | Status::Waiting | Status::Failed => [step.lock_summary.as_ref(), Some(&step.result)],
+    };
+    let parts = continued.iter().chain(parts.into_iter().flatten());
     parts.map(|part| part.in_language(language)).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }
