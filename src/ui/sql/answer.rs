@@ -71,7 +71,8 @@ fn errors(view: &View) -> Html {
 
 fn sentence(view: &View, shown: &Shown) -> Html {
     let headline = Headline::of(shown.answer, shown.finding);
-    let (class, mark) = headline.verdict.map(appearance).unzip();
+    let (class, mark) = headline.verdict.filter(|_| !shown.finding.has_warning).map(appearance).unzip();
+    let class = class.or(shown.finding.has_warning.then_some("is-undecided"));
     html! {
         <h2 {class}>
             { mark }<span class="unseen">{ view.app.text(&headline.question) }{ " " }</span>

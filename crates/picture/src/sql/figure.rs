@@ -24,7 +24,7 @@ pub fn figure(answer: &Answer, finding: &Finding, language: Language, scheme: Co
     let headline = Headline::of(answer, finding);
 
     let mut sheet = Sheet { elements: String::new(), width: room.max(locks.width), y: 0.0, answer, language };
-    sheet.headline(&headline);
+    sheet.headline(&headline, finding.has_warning);
     sheet.session_names();
     for (position, number) in main_steps(run).into_iter().zip(1..) {
         sheet.step(&run.steps[position], number);
@@ -51,12 +51,13 @@ struct Sheet<'a> {
 }
 
 impl Sheet<'_> {
-    fn headline(&mut self, headline: &Headline) {
+    fn headline(&mut self, headline: &Headline, has_warning: bool) {
         let question = headline.question.in_language(self.language);
         let level = level_title(self.answer.isolation);
         let setting = [question, engine_name(self.answer.engine), level.in_language(self.language)].join(" · ");
         let class = match headline.verdict {
             Some(Verdict::Violated) => "caption wrong",
+            Some(_) if has_warning => "caption waiting",
             Some(Verdict::Verified) => "caption holds",
             Some(Verdict::NoViolationFound) | None => "caption",
         };
