@@ -53,6 +53,7 @@ pub struct Lock {
     pub kind: LockKind,
     pub is_waiting: bool,
     /// InnoDB's lock on a record that a transaction has written. `data_locks` lists it only after a request for the record.
+    /// In PostgreSQL it is no row lock: an uncommitted new row, or a uniqueness check's wait for a writer.
     pub is_implicit: bool,
 }
 

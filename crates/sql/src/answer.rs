@@ -164,6 +164,7 @@ pub struct Lock {
     pub is_exclusive: bool,
     pub is_waiting: bool,
     /// InnoDB's lock on a record that the session has written. `data_locks` lists it only once another session asks for it.
+    /// In PostgreSQL, an uncommitted new row or a wait for its writer, with the mode `transactionid`.
     pub is_implicit: bool,
     /// For a picture: "X gap", "insert 13 waits".
     pub label: Text,

@@ -27,7 +27,8 @@ struct Waiter {
     session: Session,
     /// The row that it is after.
     tuple: usize,
-    mode: Mode,
+    /// A uniqueness check asks for no lock.
+    mode: Option<Mode>,
     on: Awaited,
 }
 
@@ -50,7 +51,7 @@ impl Locks {
             self.tuple_locks.push(TupleLock { session, tuple, mode, is_granted: false });
         }
         if !self.ahead_of(session).is_empty() {
-            self.waiters.push(Waiter { session, tuple, mode, on: Awaited::TupleLock });
+            self.waiters.push(Waiter { session, tuple, mode: Some(mode), on: Awaited::TupleLock });
             return Err(Stop::Wait);
         }
         self.tuple_locks.iter_mut().filter(|lock| lock.session == session).for_each(|lock| lock.is_granted = true);
@@ -61,7 +62,7 @@ impl Locks {
         self.tuple_locks.iter().any(|lock| lock.session == session)
     }
 
-    pub fn wait_for(&mut self, session: Session, holder: Session, tuple: usize, mode: Mode) -> Stop {
+    pub fn wait_for(&mut self, session: Session, holder: Session, tuple: usize, mode: Option<Mode>) -> Stop {
         self.waiters.push(Waiter { session, tuple, mode, on: Awaited::Transaction(holder) });
         Stop::Wait
     }
@@ -96,7 +97,7 @@ impl Locks {
     }
 
     /// The row that a session waits for.
-    pub fn wanted(&self, session: Session) -> Option<(usize, Mode)> {
+    pub fn wanted(&self, session: Session) -> Option<(usize, Option<Mode>)> {
         self.waiters.iter().find(|waiter| waiter.session == session).map(|waiter| (waiter.tuple, waiter.mode))
     }
 

@@ -267,18 +267,24 @@ impl Postgres {
         let seen = |(session, _)| (session, value(&|tuple| tuple.is_visible(session, self.snapshot(session))));
         let mut locks = Vec::new();
         for (session, _) in self.transactions.iter() {
-            let lock =
-                |mode, is_waiting| Lock { session, mode, kind: LockKind::Record, is_waiting, is_implicit: false };
-            let indexed = || tuples().filter(|tuple| tuple.is_indexed(PRIMARY));
-            // An uncommitted insert blocks like a lock. An update's lock is on the old version.
-            let inserted = indexed().any(|tuple| tuple.is_created_by(session)).then_some(Mode::Exclusive);
-            let held = indexed().filter_map(|tuple| tuple.mode_of(session)).max();
-            let is_update = indexed().any(|it| !it.is_created_by(session) && it.mode_of(session).is_some());
-            locks.extend(held.max(inserted.filter(|_| !is_update)).map(|mode| lock(mode, false)));
+            let lock = |mode: Option<Mode>, is_waiting| Lock {
+                session,
+                mode: mode.unwrap_or(Mode::Exclusive),
+                kind: LockKind::Record,
+                is_waiting,
+                is_implicit: mode.is_none(),
+            };
+            // An update's lock is on the old version. A new row has none, but blocks its duplicates.
+            let has_locked = tuples().any(|it| !it.is_created_by(session) && it.mode_of(session).is_some());
+            if has_locked {
+                locks.push(lock(tuples().filter_map(|tuple| tuple.mode_of(session)).max(), false));
+            } else if tuples().any(|tuple| tuple.is_created_by(session) && tuple.is_indexed(PRIMARY)) {
+                locks.push(lock(None, false));
+            }
 
             let wanted = self.locks.wanted(session);
             let wanted = wanted.filter(|(tuple, _)| versions.iter().any(|(_, position)| position == tuple));
-            locks.extend(wanted.map(|(_, mode): (usize, Mode)| lock(mode, true)));
+            locks.extend(wanted.map(|(_, mode)| lock(mode, true)));
         }
         RecordOverview {
             entry: self.schema.tables[table].entry(PRIMARY, &self.heap[versions[0].1].row).to_vec(),

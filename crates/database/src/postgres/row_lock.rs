@@ -35,7 +35,7 @@ impl Postgres {
         match self.heap[tuple].xmax.filter(|xmax| !xmax.is_of(session) && !self.locks.has_tuple_lock(session)) {
             Some(Stamp::Committed(_)) => Ok(Grant::Superseded),
             Some(Stamp::Open(updater, _)) => match locking.wait {
-                Wait::Block => Err(self.locks.wait_for(session, updater, tuple, locking.mode)),
+                Wait::Block => Err(self.locks.wait_for(session, updater, tuple, Some(locking.mode))),
                 Wait::NoWait => Err(Error::LockNotAvailable.into()),
                 Wait::SkipLocked => Ok(Grant::Skipped),
             },
@@ -74,7 +74,7 @@ impl Postgres {
                 if tuple.mode_of(session).is_none() {
                     self.locks.lock_tuple(session, position, mode)?;
                 }
-                Err(self.locks.wait_for(session, holder, position, mode))
+                Err(self.locks.wait_for(session, holder, position, Some(mode)))
             }
         }
     }
@@ -86,7 +86,7 @@ impl Postgres {
                 return Ok(Grant::Superseded);
             }
             if let Some(holder) = self.oldest(self.heap[next].rivals(session, mode)) {
-                return Err(self.locks.wait_for(session, holder, next, mode));
+                return Err(self.locks.wait_for(session, holder, next, Some(mode)));
             }
             position = next;
         }

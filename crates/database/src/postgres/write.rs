@@ -200,7 +200,7 @@ impl Postgres {
     /// A uniqueness check waits for an uncommitted write, but not for a lock.
     fn await_writer(&mut self, session: Session, tuple: usize) -> Progress<()> {
         match self.heap[tuple].other_writer(session) {
-            Some(writer) => Err(self.locks.wait_for(session, writer, tuple, Mode::Exclusive)),
+            Some(writer) => Err(self.locks.wait_for(session, writer, tuple, None)),
             None => Ok(()),
         }
     }

@@ -189,3 +189,17 @@ fn five_statements_in_each_of_two_sessions_need_few_states() {
     assert_eq!(answer.verdict(), Verdict::Verified);
     assert!(answer.states < 2_000, "{}", answer.states);
 }
+
+#[test]
+fn a_new_row_has_no_row_lock_in_postgresql() {
+    let setup = format!("{TABLE} CREATE TABLE c (id INT PRIMARY KEY, t_id INT REFERENCES t (id));");
+    let alone = answer(&file(&setup, &["BEGIN; INSERT INTO c VALUES (7, 1);"]), "engine=postgresql");
+    assert_eq!(
+        alone.lock_summary.unwrap().en,
+        "The INSERT adds uncommitted row 7 of c, and takes a FOR KEY SHARE lock on row 1 of t."
+    );
+
+    let crossed = file(TABLE, &["INSERT INTO t VALUES (3, 0), (4, 0);", "INSERT INTO t VALUES (4, 0), (3, 0);"]);
+    let sentence = sentence(&crossed, "engine=postgresql");
+    assert!(sentence.contains("A waits for B's uncommitted write of the same unique key (row 4 of t)"), "{sentence}");
+}

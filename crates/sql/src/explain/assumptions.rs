@@ -5,7 +5,7 @@ use crate::answer::{Note, Plan};
 use crate::run::{Design, Outcome, Report, Trace, access_name};
 use crate::search::{Conclusion, Results};
 use crate::workload::{Command, Session};
-use faultline_database::{self as database, Access, Action, Datum, Mode, Statement};
+use faultline_database::{self as database, Access, Action, Datum, Engine, Isolation, Mode, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
 
@@ -85,6 +85,7 @@ pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
         notes.extend(design.sessions.iter().filter_map(without_transaction));
     } else {
         notes.extend(alone.iter().filter_map(|trace| intention_locks(design, trace)));
+        notes.extend(predicate_locks(design));
     }
     notes
 }
@@ -98,6 +99,15 @@ fn intention_locks(design: &Design, trace: &Trace) -> Option<Note> {
         say!("{mode} on {table}", "{table:#}上的 {mode} 锁")
     }));
     (!locks.is_empty()).then(|| Note::new(None, say!("Table-level intention locks: {list}.", "表级意向锁：{list:#}。")))
+}
+
+fn predicate_locks(design: &Design) -> Option<Note> {
+    let schema = design.schema();
+    let text = Text::new(
+        "Reads also take predicate locks (SIReadLock), which block nothing and are not shown.",
+        "读取还会加谓词锁（SIReadLock）；它不阻塞任何操作，这里没有显示。",
+    );
+    (schema.engine == Engine::Postgres && schema.isolation == Isolation::Serializable).then(|| Note::new(None, text))
 }
 
 fn empty_table(design: &Design, table: usize) -> Option<Note> {

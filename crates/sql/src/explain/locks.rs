@@ -8,6 +8,8 @@ use faultline_database::{Database, Datum, Engine, Mode, PRIMARY, Schema, Table};
 use faultline_text::{Text, say};
 
 const ADVISORY: &str = "advisory";
+/// What `pg_locks` shows while a duplicate waits for the writer of a row.
+const TRANSACTION_ID: &str = "transactionid";
 const SUPREMUM: &str = "supremum pseudo-record";
 
 #[derive(Default)]
@@ -69,12 +71,17 @@ impl Locks {
 
     /// "waits for Bob's X gap lock on (10, 20) in idx_no".
     pub(super) fn wait(&self, waiter: usize, blocker: usize, name: &Text) -> Text {
-        let Some((_, obstacle)) = self.conflict(waiter, blocker) else {
+        let Some((request, obstacle)) = self.conflict(waiter, blocker) else {
             return say!("waits for {name}", "等待{name:#}");
         };
         let kind = &obstacle.kind;
         let target = obstacle.target();
-        if obstacle.lock.is_waiting {
+        if request.is_on_transaction() {
+            say!(
+                "waits for {name}'s uncommitted write of the same unique key ({target})",
+                "等待{name:#}对同一唯一键尚未提交的写入（{target:#}）"
+            )
+        } else if obstacle.lock.is_waiting {
             say!("queues behind {name}'s pending {kind} on {target}", "排在{name:#}对{target:#} 的{kind:#}请求之后")
         } else {
             say!("waits for {name}'s {kind} on {target}", "等待{name:#}在{target:#} 上的{kind:#}")
@@ -104,6 +111,7 @@ impl Locks {
                 }
                 self.add(match schema.engine {
                     Engine::InnoDb => named,
+                    Engine::Postgres if lock.is_implicit => named.on_transaction(),
                     Engine::Postgres => named.called(lock.mode.clause()),
                 });
             }
@@ -130,7 +138,7 @@ impl Locks {
         let covers = |it: &NamedLock| !it.lock.is_waiting && it.strength == Mode::Exclusive && it.blocks(&new);
         let mut beside =
             self.all.iter().rev().take_while(|it| it.is_beside(&new)).filter(|it| it.lock.session == new.lock.session);
-        if !(new.lock.is_implicit && beside.any(covers)) {
+        if !(new.lock.is_implicit && !new.lock.is_waiting && beside.any(covers)) {
             self.all.push(new);
         }
     }
@@ -188,6 +196,18 @@ impl NamedLock {
         self
     }
 
+    fn on_transaction(self) -> NamedLock {
+        let mut named = self.called(TRANSACTION_ID);
+        if !named.lock.is_waiting {
+            named.lock.label = Text::new("new row", "新行");
+        }
+        named
+    }
+
+    fn is_on_transaction(&self) -> bool {
+        self.lock.mode == TRANSACTION_ID
+    }
+
     /// Whether both are on the same record, or on the gap before it.
     pub(super) fn is_beside(&self, other: &NamedLock) -> bool {
         self.lock.data == other.lock.data && self.shares_index(other)
@@ -242,6 +262,10 @@ pub(super) fn summary(locks: &[&NamedLock]) -> Option<Text> {
         }
     }
 
+    let (new_rows, groups): (Vec<_>, Vec<_>) = groups.into_iter().partition(|(first, _)| first.is_on_transaction());
+    let rows = Text::list(new_rows.iter().map(|(first, intervals)| first.targets(intervals)));
+    let added = (!new_rows.is_empty()).then(|| say!("adds uncommitted {rows}", "新增{rows:#}（未提交）"));
+
     let list = Text::list(groups.iter().map(|(first, intervals)| {
         let kind = &first.kind;
         let targets = first.targets(intervals);
@@ -249,7 +273,8 @@ pub(super) fn summary(locks: &[&NamedLock]) -> Option<Text> {
         let locks = if intervals.len() == 1 { format!("{article} {kind}") } else { format!("{kind}s") };
         say!("{locks} on {targets}", "对{targets:#} 加{kind:#}")
     }));
-    (!groups.is_empty()).then(|| say!("takes {list}", "{list:#}"))
+    let taken = (!groups.is_empty()).then(|| say!("takes {list}", "{list:#}"));
+    added.into_iter().chain(taken).reduce(|added, taken| say!("{added}, and {taken}", "{added:#}，并{taken:#}"))
 }
 
 /// `data_locks` has a hidden row ID in hexadecimal.
