@@ -55,7 +55,7 @@ impl Scanner<'_> {
             self.unlock(locking.mode, &new_locks);
         }
         self.scan.has_read_row = true;
-        Ok(Visit { row: is_match.then_some(row), ends_pass: is_last || is_beyond || self.pass.reads_one_row() })
+        Ok(Visit { row: is_match.then_some(row), ends_pass: is_last || is_beyond || self.pass.ends_after(is_match) })
     }
 
     pub fn lock_gap(&mut self, mode: Mode, offset: usize) -> Progress<()> {

@@ -83,8 +83,9 @@ impl<'p> Pass<'p> {
         self.range.is_unique && !self.is_descending && self.method != Method::Extremum
     }
 
-    pub fn reads_one_row(&self) -> bool {
-        self.range.is_unique || matches!(self.method, Method::Constant | Method::Extremum)
+    /// Whether it reads no other row after one in its range.
+    pub fn ends_after(&self, is_match: bool) -> bool {
+        self.range.is_unique || self.method == Method::Constant || (self.method == Method::Extremum && is_match)
     }
 
     /// Whether InnoDB knows where a range of the primary key ends.

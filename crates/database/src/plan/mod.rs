@@ -136,9 +136,7 @@ impl Plan {
 
     fn table_scan(schema: &Schema, query: &Query) -> Plan {
         let mut plan = Plan { ranges: vec![Range::default()], ..Plan::default() };
-        // InnoDB's table is its primary key.
-        let key = &schema.tables[query.table].indexes()[PRIMARY].columns;
-        plan.arrange(schema, query, if schema.engine == Engine::InnoDb { key } else { &[] });
+        plan.arrange(schema, query, &[]);
         Plan { merit: Merit::default(), ..plan }
     }
 

@@ -52,6 +52,7 @@ impl Plan {
         let is_answered = |it: &Expression| it.reads_only(&|read| used.contains(read)) && (!is_innodb || is_bound(it));
         if definition.is_some_and(|it| matches!(it.kind, Type::Enum(_)))
             || !query.conjuncts().into_iter().all(is_answered)
+            || (is_innodb && range.is_full_scan() && !query.conditions.is_empty())
             || (extrema == Extrema::Both && !is_innodb)
         {
             return;
