@@ -17,7 +17,7 @@ const UNSAVED: Text = Text::new(
     "浏览器无法保存草稿。请另存为文件，以免丢失。",
 );
 const FORMAT: Text = Text::new(
-    "Paste your tables and rows, then start each session with “-- session NAME”. Nothing leaves your browser.",
+    "“-- session NAME” starts a session; your tables and rows come first. Nothing leaves your browser.",
     "先粘贴建表语句和数据，每个会话以“-- session 名称”开头。检查全在浏览器里完成，不会上传。",
 );
 
