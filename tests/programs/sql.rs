@@ -81,7 +81,7 @@ fn json_has_the_keys_that_it_has_for_a_program() {
         program.as_object().into_iter().flatten().for_each(|(key, _)| assert!(sql.get(key).is_some(), "{key}"));
     }
 
-    for words in [&["explore"][..], &["check"], &["sweep", "--steps", "1000"], &["run"]] {
+    for words in [&["explore", "--steps", "1000"][..], &["check"], &["sweep", "--steps", "1000"], &["run"]] {
         let [program, sql] = ["1/own", GAP_LOCK].map(|link| objects(&[words, &[link]].concat()));
         for (program, sql) in program.iter().rev().zip(sql.iter().rev()).take(2).chain([(&program[0], &sql[0])]) {
             assert_keys(program, sql);
@@ -108,6 +108,13 @@ fn a_sweep_shows_that_only_postgresql_prevents_a_lost_update_at_repeatable_read(
 }
 
 #[test]
+fn a_sweep_of_engines_keeps_the_isolation_level() {
+    let folder = Folder::new("sql-sweep");
+    let (_, output) = cli(&["sweep", &folder.write("a.sql", ORDERS), "--vary", "engine"]);
+    assert!(output.contains("1/sql?engine=postgresql&isolation=repeatable-read&"), "{output}");
+}
+
+#[test]
 fn what_does_not_apply_is_refused() {
     for (line, why) in [
         ("sample LINK", "does not take SQL"),
@@ -117,6 +124,7 @@ fn what_does_not_apply_is_refused() {
         ("explore --from LINK", "--from does not apply to SQL"),
         ("explore LINK --property deadlock", "no-deadlock"),
         ("explore LINK&engine=oracle", "mysql or postgresql"),
+        ("link LINK&lang=fr", "lang=zh"),
         ("check LINK --symmetry", "--symmetry does not apply to SQL"),
         ("sweep LINK --vary lease", "cannot vary “lease”"),
         ("sweep LINK --vary isolation=snapshot", "read-committed"),

@@ -19,7 +19,7 @@ use web_time::Instant;
 
 /// Without a limit of the user's, the model checker gets this many times its default budget.
 pub(super) const BUDGET_FACTOR: u64 = 10;
-const MEMORY_BYTES_DEFAULT: u64 = 2_000_000_000;
+pub(super) const MEMORY_BYTES_DEFAULT: u64 = 2_000_000_000;
 const STEPS_PER_CLOCK_CHECK: u32 = 2_000;
 /// The most events of a counterexample that its JSON lists: the last ones.
 const PATH_MAX: u32 = 200;

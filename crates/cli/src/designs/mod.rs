@@ -131,7 +131,7 @@ pub(super) fn links(
             Design::Program(program) => program,
             Design::Unreadable { why, .. } | Design::Link(why) => return Err(Failure::Input(why)),
         };
-        let opened = program.open(catalogue)?;
+        let opened = program.open(catalogue).map_err(|failure| program.located(failure))?;
         let link = match program.expected {
             Expected::NoViolation => Some(opened.link()),
             Expected::Violation(_) => opened.counterexample(&program.expected, catalogue)?,

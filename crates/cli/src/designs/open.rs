@@ -79,9 +79,8 @@ impl Program {
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
         let alone = code(&self.source)?;
         let padded = code(&("\n".repeat(padding) + &self.source))?;
-        let link = Link::read(&link_of_code(padded, &self.query), catalogue).map_err(|error| {
-            self.located(Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))
-        })?;
+        let link = Link::read(&link_of_code(padded, &self.query), catalogue)
+            .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))?;
         Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]) })
     }
 }

@@ -177,9 +177,13 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, steps, t
     };
     lines.push("| Property | Verdict |\n| --- | --- |".to_owned());
     for Row { verdict, title, detail, counterexample, .. } in &verdicts.rows {
-        let found = counterexample
-            .as_ref()
-            .map(|found| format!("; {}. {}", escaped(&found.why.en), markdown_link("Counterexample", &found.link)));
+        let found = counterexample.as_ref().map(|found| {
+            format!(
+                "; {}. {}",
+                escaped(found.why.en.trim_end_matches('.')),
+                markdown_link("Counterexample", &found.link)
+            )
+        });
         lines.push(format!(
             "| {} {} | {}{} |",
             verdict.sign(),

@@ -52,8 +52,16 @@ impl Origin {
     }
 }
 
-fn views_in(query: &str) -> Vec<&'static str> {
-    VIEWS.into_iter().filter(|view| query.split('&').any(|part| part == *view)).collect()
+fn is_view(part: &str) -> bool {
+    part.starts_with("lang=") || part.starts_with("theme=")
+}
+
+fn views_in(query: &str) -> Result<Vec<&'static str>, Failure> {
+    let known = |part: &str| {
+        let view = VIEWS.into_iter().find(|view| *view == part);
+        view.ok_or_else(|| Failure::Input(format!("“{part}” is not valid; expected one of: {}", VIEWS.join(", "))))
+    };
+    query.split('&').filter(|part| is_view(part)).map(known).collect()
 }
 
 fn language_of(views: &[&str]) -> Language {
@@ -62,15 +70,15 @@ fn language_of(views: &[&str]) -> Language {
 
 impl Design {
     pub fn new(source: &str, query: &str, origin: Origin) -> Result<Design, Failure> {
-        let options: Vec<&str> = query.split('&').filter(|part| !VIEWS.contains(part)).collect();
+        let options: Vec<&str> = query.split('&').filter(|part| !is_view(part)).collect();
         let options = Options::parse(&options.join("&")).map_err(|error| origin.located(source, [error]))?;
-        Ok(Design { link: Link::new(source, options), origin, views: views_in(query) })
+        Ok(Design { link: Link::new(source, options), origin, views: views_in(query)? })
     }
 
     /// Reads a link or `file.sql?query`.
     pub fn open(argument: &str) -> Result<Design, Failure> {
         if let Some(query) = Link::query(argument) {
-            let views = views_in(query);
+            let views = views_in(query)?;
             let link = Link::parse(argument, language_of(&views)).map_err(|error| Failure::Input(error.to_string()))?;
             return Ok(Design { link, origin: Origin::default(), views });
         }
@@ -98,10 +106,10 @@ impl Design {
     }
 
     pub fn colour_scheme(&self) -> ColourScheme {
-        match self.views.last() {
-            Some(&"theme=light") => ColourScheme::Light,
-            Some(&"theme=dark") => ColourScheme::Dark,
-            _ => ColourScheme::Both,
+        match self.views.iter().find_map(|view| view.strip_prefix("theme=")) {
+            Some("dark") => ColourScheme::Dark,
+            Some(_) => ColourScheme::Light,
+            None => ColourScheme::Both,
         }
     }
 

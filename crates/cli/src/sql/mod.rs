@@ -6,6 +6,7 @@ mod search;
 mod sweep;
 mod text;
 
+use crate::check_program::{BUDGET_FACTOR, MEMORY_BYTES_DEFAULT};
 use crate::explore::Options;
 use crate::export::{self, Format};
 use crate::options::Parsed;
@@ -79,13 +80,14 @@ pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
     }
 
     let bounds = Bounds::read(arguments);
-    let states_default = u64::from(Budget::COMMAND_LINE.states) * crate::check_program::BUDGET_FACTOR;
+    let states_default = u64::from(Budget::COMMAND_LINE.states) * BUDGET_FACTOR;
     let states = arguments.number("states").unwrap_or(states_default);
+    let memory_max = arguments.number("memory-mb").map_or(MEMORY_BYTES_DEFAULT, |_| bounds.options.memory_bytes_max);
 
     let start = Instant::now();
     let mut limit = None;
     let mut watch = |progress: Progress| {
-        let memory = (progress.memory_bytes > bounds.options.memory_bytes_max).then_some(End::Memory);
+        let memory = (progress.memory_bytes > memory_max).then_some(End::Memory);
         let time = (start.elapsed() >= bounds.time_max).then_some(End::Time);
         limit = limit.or(memory).or(time);
         limit

@@ -16,6 +16,8 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
     let mut design = super::open(arguments)?.with_properties(arguments.text("property").as_slice());
     design.link.options.order = None;
     let answer = design.replay()?;
+    // The engines' default levels differ, and a sweep changes only what it varies.
+    design.link.options.isolation = Some(answer.isolation);
     let axes = axes(&arguments.texts("vary"), &answer)?;
 
     // The first axis varies fastest, as the columns of a grid do.

@@ -31,17 +31,18 @@ pub(super) fn title(design: &Design, answer: &Answer) -> String {
 /// A step in one sentence.
 pub(super) fn narration(answer: &Answer, step: &Step) -> Text {
     let session = &answer.sessions[step.session];
-    let sql = statement(step);
+    let sql = &step.sql;
     let outcome = outcome(step);
     say!("{session}: {sql} → {outcome}", "{session}：{sql} → {outcome:#}")
 }
 
-fn statement(step: &Step) -> String {
-    if step.is_continued { format!("… {}", step.sql) } else { step.sql.clone() }
-}
-
-fn outcome(Step { result, lock_summary, .. }: &Step) -> Text {
-    lock_summary.as_ref().map_or_else(|| result.clone(), |locks| say!("{result}; {locks}", "{result:#}；{locks:#}"))
+fn outcome(Step { result, lock_summary, status, .. }: &Step) -> Text {
+    match (lock_summary, status) {
+        (None, _) => result.clone(),
+        (Some(locks), Status::Done) => say!("{result}; {locks}", "{result:#}；{locks:#}"),
+        // It took these locks before it stopped.
+        (Some(locks), _) => say!("{locks}; {result}", "{locks:#}；{result:#}"),
+    }
 }
 
 /// Names and values come from the user's file, and must not control the terminal.
@@ -121,7 +122,8 @@ fn write_sessions<'a>(
             Status::Failed => "  ✗ ",
         };
         let options = textwrap::Options::new(width - 2).subsequent_indent("    ");
-        let statement = textwrap::fill(&statement(step), &options);
+        let prefix = if step.is_continued { "(continued) " } else { "" };
+        let statement = textwrap::fill(&format!("{prefix}{}", step.sql), &options);
         let outcome = textwrap::fill(&outcome(step).en, options.initial_indent(sign));
 
         let margin = format!("{:stride$}", "|").repeat(step.session);
