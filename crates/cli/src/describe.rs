@@ -159,7 +159,8 @@ impl Description {
         }
 
         if !self.protocol.operations().is_empty() {
-            writeln!(out, "\nOperations in a sandbox: do=<node>@<time>:<operation>")?;
+            let place = if self.protocol.sandboxes().is_empty() { "" } else { " in a sandbox" };
+            writeln!(out, "\nOperations{place}: do=<node>@<time>:<operation>")?;
         }
         self.protocol.operations().iter().try_for_each(|operation| self.write_custom_fault(operation, out))
     }

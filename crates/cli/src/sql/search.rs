@@ -63,7 +63,9 @@ impl Searched {
 
     pub fn summary(&self) -> Text {
         match (self.answer.headline(), &self.answer.lock_summary) {
-            (Some(finding), _) if finding.verdict != sql::Verdict::Verified => explanation(finding),
+            (Some(finding), _) if finding.verdict != sql::Verdict::Verified || finding.has_warning => {
+                explanation(finding)
+            }
             (_, Some(locks)) => locks.clone(),
             _ => Text::new("Verified: no interleaving violates a property.", "已验证：任何交错顺序都不会违反性质。"),
         }
@@ -147,6 +149,9 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     let states = counted(answer.states, "state");
     let number = grouped(answer.states);
     let detail = match finding.verdict {
+        sql::Verdict::Verified if finding.has_warning => {
+            say!("verified, with a warning: {states}", "已验证，但有警告：{number} 个状态")
+        }
         sql::Verdict::Verified => say!("verified: {states}", "已验证：{number} 个状态"),
         sql::Verdict::NoViolationFound => {
             say!("no violation in {states}; not exhaustive", "{number} 个状态中未发现反例（未穷尽）")

@@ -95,7 +95,7 @@ fn outcome(Searched { answer, verdicts, .. }: &Searched) -> Outcome {
     if let Some(run) = verdicts.rows.iter().find_map(|row| row.counterexample.clone()) {
         return Outcome::Violated(ExplainedCounterexample { violation: run.why.clone(), faults: Vec::new(), run });
     }
-    match verdicts.rows.first() {
+    match answer.headline().and_then(|finding| verdicts.row(&finding.property)) {
         Some(row) if verdicts.is_complete() => Outcome::Verified(row.detail.clone()),
         // Each state ends a different partial run.
         _ => Outcome::Incomplete { runs: answer.states },

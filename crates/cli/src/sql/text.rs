@@ -192,7 +192,10 @@ fn write_scope(design: &Design, answer: &Answer, verdicts: &Verdicts, out: &mut 
     if !answer.plans.is_empty() {
         writeln!(out, "\nAssumed query plans (compare them with EXPLAIN):")?;
     }
-    for Plan { line, description, alternatives, .. } in &answer.plans {
+    // Statements on one line often have the same plan.
+    let mut plans: Vec<&Plan> = answer.plans.iter().collect();
+    plans.dedup();
+    for Plan { line, description, alternatives, .. } in plans {
         let others: Vec<String> = alternatives.iter().map(|name| format!("index.{line}={name}")).collect();
         let others = if others.is_empty() { String::new() } else { format!("; try {}", others.join(" or ")) };
         writeln!(out, "    line {} {description}{others}", design.origin.line(*line))?;
