@@ -132,8 +132,10 @@ impl Resolver<'_> {
             }
             _ => Call::of(tree)?,
         };
-        if let Some(function) = call.scalar(self.engine) {
-            return self.call(function, &call.arguments);
+        match call.scalar(self.engine) {
+            Some(Function::Coalesce) if self.engine == Engine::InnoDb => return self.coalesce(&call.arguments),
+            Some(function) => return self.call(function, &call.arguments),
+            None => {}
         }
         if let Some(function) = call.aggregate() {
             return self.aggregate(function, &call);
@@ -172,6 +174,34 @@ impl Resolver<'_> {
             argument: without_aggregate(argument)?.into(),
             is_distinct: call.is_distinct,
         })
+    }
+
+    /// MySQL gives a fallback the scale of the decimal that it replaces, so `COALESCE(SUM(price), 0)` is `0.00`.
+    fn coalesce(&mut self, arguments: &[&Expr]) -> Result<Expression> {
+        const PRECISION_MAX: u8 = 65;
+
+        let mut values = arguments.iter().map(|value| self.expression(value)).collect::<Result<Vec<_>>>()?;
+        if let Some(scale) = values.iter().filter_map(|value| self.scale(value)).max() {
+            let decimal = Type::Decimal(Some((PRECISION_MAX, scale)));
+            for value in values.iter_mut().filter(|value| matches!(value, Constant(Datum::Int(_)))) {
+                *value = self.folded(Expression::Cast(value.clone().into(), decimal.clone()));
+            }
+        }
+        Ok(Expression::Call(Function::Coalesce, values))
+    }
+
+    /// The scale of a decimal column, or of an aggregate that keeps it.
+    fn scale(&self, value: &Expression) -> Option<u8> {
+        match value {
+            Expression::Aggregate { function: Aggregate::Sum | Aggregate::Min | Aggregate::Max, argument, .. } => {
+                self.scale(argument)
+            }
+            Expression::Column(column) => {
+                let table = &self.catalog.schema.tables[self.relation.as_ref()?.table];
+                if let Type::Decimal(Some((_, scale))) = table.definition(column)?.kind { Some(scale) } else { None }
+            }
+            _ => None,
+        }
     }
 
     /// PostgreSQL's `concat` skips nulls.
