@@ -3,6 +3,7 @@
 mod answers;
 mod designs;
 mod links;
+mod recordings;
 
 use faultline_sql::{Answer, Budget, Error, Example, Options, check};
 use faultline_text::Language;

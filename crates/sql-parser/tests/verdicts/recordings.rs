@@ -1,6 +1,6 @@
 //! The model against the schedules in `tests/vectors/sql/`, which were recorded on real servers.
 
-#[path = "../../../tests/support/recording.rs"]
+#[path = "../../../../tests/support/recording.rs"]
 mod recording;
 
 use faultline_database::{Datum, Engine};
