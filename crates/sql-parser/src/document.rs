@@ -4,11 +4,11 @@ use faultline_database::{Engine, Statement};
 use faultline_sql::workload::Command;
 use faultline_sql::{ASSERTIONS_MAX, NO_DEADLOCK, SERIALIZABLE, SESSIONS_MAX};
 
-use crate::limits;
 use crate::refusal::{At, Result, invalid};
 use crate::script::marker::Marker;
 use crate::script::{Item, Record, Script};
 use crate::syntax::{Lexeme, Lexemes, Name, lex, screen};
+use crate::{block, limits};
 
 #[derive(Default)]
 pub(crate) struct Document {
@@ -47,12 +47,24 @@ impl Document {
         }
 
         if document.sessions.is_empty() {
-            return Err(invalid(
+            let session = document.take_lone_statement().ok_or_else(|| invalid(
                 "There is no session. After the tables and their rows, put a line such as `-- session Alice` before each connection's statements.",
                 "没有找到会话。请在建表和插入数据之后，在每个连接的语句前加一行 `-- session 名称`。",
-            ));
+            ))?;
+            document.sessions.push(session);
         }
         Ok(document)
+    }
+
+    /// One statement after the rows asks which locks it takes. Several might belong to different connections.
+    fn take_lone_statement(&mut self) -> Option<Section> {
+        let start = self.setup.iter().position(Entry::may_begin_session)?;
+        let mut statements = self.setup[start..].iter().filter(|entry| {
+            !entry.is_inspection() && !entry.lexemes.begin("BEGIN|START TRANSACTION|SET TRANSACTION|COMMIT|ROLLBACK")
+        });
+        let only = statements.next().filter(|entry| block::is_query(&entry.lexemes))?;
+        let name = Name { text: "A".to_owned(), line: only.line };
+        statements.next().is_none().then(|| Section { name, entries: self.setup.split_off(start) })
     }
 
     /// A session's name may recur, as in a report that lists the statements in the order of execution.
@@ -91,6 +103,14 @@ impl Entry {
         }
         let last_line = self.lexemes.last().map_or(self.line, |lexeme| lexeme.line);
         Command { last_line, ..Command::new(self.line, sql.trim_end(), statement) }
+    }
+
+    /// A plain `SELECT` with a printed result gives the table's rows instead.
+    fn may_begin_session(&self) -> bool {
+        let lexemes = &self.lexemes;
+        let reads = lexemes.begin("SELECT") && lexemes.include("FROM") && !self.is_inspection();
+        lexemes.begin("BEGIN|START TRANSACTION|UPDATE|DELETE")
+            || reads && (self.records.is_empty() || lexemes.include("FOR|LOCK IN"))
     }
 
     /// Whether it only shows the server's state or settings.

@@ -45,16 +45,16 @@ impl From<Unsupported> for Error {
                 "未建模涉及多张表的语句（JOIN 等）。请每张表写一条语句，并用变量传递值。",
             ),
             Unsupported::Subquery => (
-                "This subquery is not modelled. Run it as a statement of its own with `SELECT … INTO @x`, and use `@x` here.",
-                "未建模这种子查询。请先用 `SELECT … INTO @x` 单独执行，再在这里使用 `@x`。",
+                "This subquery is not modelled. Run it as a statement of its own with `SELECT … INTO @x`, and use `@x` here. For the subquery of a MySQL write at repeatable read, add FOR SHARE to keep its locks.",
+                "未建模这种子查询。请先用 `SELECT … INTO @x` 单独执行，再在这里使用 `@x`。在 MySQL 的可重复读级别下，写语句中的子查询会加共享锁，请用 FOR SHARE 保留。",
             ),
             Unsupported::Compound => (
                 "WITH, UNION, INTERSECT and EXCEPT are not modelled. Write each part as a statement of its own.",
                 "未建模 WITH、UNION、INTERSECT 和 EXCEPT。请把各部分写成单独的语句。",
             ),
             Unsupported::InsertSelect => (
-                "INSERT … SELECT from a table or with a condition is not modelled. Read with `SELECT … INTO @x`, and then use INSERT … VALUES.",
-                "未建模读取表或带条件的 INSERT … SELECT。请先用 `SELECT … INTO @x` 读取，再用 INSERT … VALUES。",
+                "INSERT … SELECT from a table or with a condition is not modelled. Read with `SELECT … INTO @x`, and then use INSERT … VALUES. In MySQL at repeatable read, add FOR SHARE to keep the read's locks.",
+                "未建模读取表或带条件的 INSERT … SELECT。请先用 `SELECT … INTO @x` 读取，再用 INSERT … VALUES。在 MySQL 的可重复读级别下，请加上 FOR SHARE，以保留读取时加的锁。",
             ),
             Unsupported::Clause => (
                 "This statement has a clause that is not modelled. Use one table, with WHERE, GROUP BY, HAVING, ORDER BY, LIMIT and a locking clause.",

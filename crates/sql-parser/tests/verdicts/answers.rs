@@ -203,3 +203,32 @@ fn a_new_row_has_no_row_lock_in_postgresql() {
     let sentence = sentence(&crossed, "engine=postgresql");
     assert!(sentence.contains("A waits for B's uncommitted write of the same unique key (row 4 of t)"), "{sentence}");
 }
+
+#[test]
+fn one_statement_needs_no_session_comment() {
+    let delete = "DELETE FROM t WHERE id = 7;";
+    for question in [delete, "BEGIN; SELECT * FROM t WHERE id = 7 FOR UPDATE; ROLLBACK;"] {
+        let answer = answer(&format!("{TABLE} {question}"), "");
+        assert!(answer.findings[0].sentence.en.contains("only one session"));
+        assert!(answer.lock_summary.unwrap().en.contains("an X gap lock on (2, +∞)"));
+    }
+    assert!(faultline_sql_parser::parse(&format!("{TABLE} {delete} {delete}"), None).is_err());
+}
+
+#[test]
+fn a_single_session_has_no_races_to_search() {
+    let answer = answer(&file(TABLE, &["DELETE FROM t;"]), "");
+    assert_eq!((answer.verdict(), answer.states), (Verdict::Verified, 2));
+}
+
+#[test]
+fn the_headline_warns_if_an_omission_may_hide_a_deadlock() {
+    assert!(sentence(&example("lock-order").replace("BEGIN;", ""), "").contains("Alice has no BEGIN"));
+    assert!(sentence(&example("duplicate-key").replace("ROLLBACK;", ""), "").contains("end Alice with ROLLBACK"));
+}
+
+#[test]
+fn a_lock_upgrade_names_only_what_both_hold() {
+    let session = "BEGIN; SELECT v FROM t WHERE id = 1 FOR SHARE; DELETE FROM t; COMMIT;";
+    assert!(sentence(&file(TABLE, &[session; 2]), "").contains("both hold a shared lock on row 1 of t,"));
+}

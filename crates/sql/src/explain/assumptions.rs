@@ -171,10 +171,8 @@ fn own_level(command: &Command) -> Option<Note> {
 }
 
 fn unended(design: &Design) -> Option<Note> {
-    let is_unended = |session: &&Session| {
-        session.commands.iter().rev().take_while(|it| it.is_added()).any(|it| it.statement == Statement::Commit)
-    };
-    let names = Text::list(design.sessions.iter().filter(is_unended).map(|it| words::verbatim(&it.name)));
+    let names =
+        Text::list(design.sessions.iter().filter(|it| it.has_assumed_commit()).map(|it| words::verbatim(&it.name)));
     let text = say!("A final COMMIT is assumed for {names}.", "{names:#}的事务没有结束，假定最后执行 COMMIT。");
     (!names.en.is_empty()).then(|| Note::new(None, text))
 }
@@ -186,9 +184,5 @@ fn without_transaction(session: &Session) -> Option<Note> {
         "{name} has no BEGIN, so each statement is a transaction of its own and releases its row locks at once. Add BEGIN if they belong together.",
         "{name:#}没有 BEGIN，所以每条语句都是独立的事务，执行完立即释放行锁。如果它们属于同一个事务，请加上 BEGIN。"
     );
-    session
-        .commands
-        .iter()
-        .all(|it| !matches!(it.statement, Statement::Begin(_)))
-        .then(|| Note::new(Some(second.line), text))
+    (!session.has_begin()).then(|| Note::new(Some(second.line), text))
 }

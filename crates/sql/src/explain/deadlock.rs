@@ -78,6 +78,10 @@ fn symmetric(design: &Design, locks: &Locks, cycle: &[usize]) -> Option<Text> {
             "{both:#}锁住了{target:#} 这个间隙，然后又都往里插入"
         ));
     }
+
+    // A next-key request does not mean that both hold the gap.
+    let target =
+        [obstacle, other_obstacle].iter().find(|it| it.lock.span == Span::Record).map_or(target, |it| it.target());
     (!obstacle.lock.is_exclusive && !other_obstacle.lock.is_exclusive).then(|| {
         say!(
             "{both} hold a shared lock on {target}, and then both need an exclusive one",

@@ -1,7 +1,7 @@
 //! A property's question, and the sentence that answers it.
 
-use super::{anomaly, deadlock, run, split, words};
-use crate::answer::{Finding, Note, Run, Status};
+use super::{anomaly, caveat, deadlock, run, words};
+use crate::answer::{Finding, Run, Status};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -17,8 +17,7 @@ pub(super) fn of(
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let warning = split::warning(design)
-        .filter(|_| matches!((property, conclusion), (Property::Serializable, Conclusion::Holds)));
+    let warning = caveat::sentence(design, property).filter(|_| matches!(conclusion, Conclusion::Holds));
 
     let mut counterexample = None;
     let sentence = match conclusion {
@@ -27,12 +26,7 @@ pub(super) fn of(
             let sentence = violated(design, property, &trace, counterexample.insert(run(design, &trace)))?;
             sentence.unwrap_or_else(|| say!("This run violates “{name}”.", "这次运行违反了“{name}”。"))
         }
-        Conclusion::Holds => match &warning {
-            Some(Note { text, .. }) => {
-                say!("Only as separate transactions: {text}", "仅就各个独立的事务而言是：{text:#}")
-            }
-            None => verified(property, results),
-        },
+        Conclusion::Holds => warning.clone().unwrap_or_else(|| verified(design, property, results)),
         Conclusion::HoldsWithoutRaces => say!(
             "No {violation} in any order of whole statements; the search of races inside statements did not finish.",
             "整条语句无论如何交错，都没有{violation:#}；语句内部的竞争没有搜索完。"
@@ -81,9 +75,13 @@ fn wording(property: Property) -> (Text, Text, Text) {
     }
 }
 
-fn verified(property: Property, results: &Results) -> Text {
+fn verified(design: &Design, property: Property, results: &Results) -> Text {
     let name = property.name();
     let claim = match property {
+        Property::NoDeadlock if design.sessions.len() == 1 => Text::new(
+            "No, but there is only one session. Begin each connection with `-- session NAME`",
+            "不会，但这里只有一个会话。每个连接的语句都应以 `-- session 名称` 开头",
+        ),
         Property::NoDeadlock => Text::new("No: no interleaving deadlocks", "不会：任何交错顺序都不会死锁"),
         Property::Serializable => {
             Text::new("Yes: every outcome matches some serial order", "是：每种结果都与某个串行顺序一致")

@@ -2,6 +2,7 @@
 
 mod anomaly;
 mod assumptions;
+mod caveat;
 mod deadlock;
 mod finding;
 mod locks;

@@ -52,6 +52,13 @@ pub(crate) struct Results {
 }
 
 impl Stage {
+    fn all(design: &Design) -> &'static [Stage] {
+        match design.sessions.len() {
+            1 => &[Stage::Statements],
+            _ => &[Stage::Statements, Stage::IgnoredErrors, Stage::Races],
+        }
+    }
+
     pub fn moves(self, design: &Design) -> Vec<Move> {
         let kinds: &[fn(usize) -> Move] = match self {
             Stage::Statements => &[Move::Statement, Move::DeadlockTimeout, Move::Disconnect],
@@ -90,7 +97,7 @@ impl Results {
         let mut results = Results { conclusions: vec![Conclusion::Unknown; properties.len()], ..Results::default() };
 
         let mut is_cut_off = false;
-        for stage in [Stage::Statements, Stage::IgnoredErrors, Stage::Races] {
+        for &stage in Stage::all(design) {
             // A later stage has more states, so it would be cut off too.
             is_cut_off = is_cut_off || results.search(design, properties, stage, states_max, watch)? == End::States;
             if results.is_stopped {
@@ -159,6 +166,7 @@ impl Results {
             let holds = report.end == End::Complete && model.has_held(position);
             self.conclusions[property] = match (schedules.next().flatten(), stage) {
                 (Some(schedule), _) => Conclusion::Violated(schedule),
+                (None, _) if holds && design.sessions.len() == 1 => Conclusion::Holds,
                 (None, Stage::Races) if holds => Conclusion::Holds,
                 (None, Stage::Races) => continue,
                 (None, _) if holds => Conclusion::HoldsWithoutRaces,
