@@ -232,3 +232,25 @@ fn a_lock_upgrade_names_only_what_both_hold() {
     let session = "BEGIN; SELECT v FROM t WHERE id = 1 FOR SHARE; DELETE FROM t; COMMIT;";
     assert!(sentence(&file(TABLE, &[session; 2]), "").contains("both hold a shared lock on row 1 of t,"));
 }
+
+#[test]
+fn the_headline_warns_of_a_possible_index_merge() {
+    let warns = |keys: &str, condition: &str, query: &str| {
+        let setup = format!(
+            "CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, v INT, {keys}); INSERT INTO t VALUES (1, 1, 1, 0);"
+        );
+        let update = format!("UPDATE t SET v = v + 1 WHERE {condition};");
+        sentence(&file(&setup, &[&update, &update]), query).contains("index merge")
+    };
+
+    let separate = "KEY by_a (a), KEY by_b (b)";
+    assert!(warns(separate, "a = 1 AND b = 1", ""));
+    assert!(warns(separate, "a = 1 OR b = 1", ""));
+
+    assert!(!warns(separate, "a = 1 AND b > 0", ""));
+    assert!(!warns(separate, "a = 1 OR v = 1", ""));
+    assert!(!warns(separate, "id = 1 AND a = 1 AND b = 1", ""));
+    assert!(!warns(separate, "a = 1 AND b = 1", "index.3=by_a&index.5=by_a"));
+    assert!(!warns(separate, "a = 1 AND b = 1", "engine=postgresql"));
+    assert!(!warns("KEY by_a (a), KEY by_both (a, b)", "a = 1 AND b = 1", ""));
+}

@@ -5,33 +5,55 @@ use crate::answer::{Note, Plan};
 use crate::run::{Design, Outcome, Report, Trace, access_name};
 use crate::search::{Conclusion, Results};
 use crate::workload::{Command, Session};
-use faultline_database::{self as database, Access, Action, Datum, Engine, Isolation, Mode, Statement};
+use faultline_database::{self as database, Access, Action, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-/// `alone` has a run of each session by itself, which gives values to its variables.
-pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
-    let mut plans = Vec::new();
+/// The queries that look for rows, with their lines. `alone` has a run of each session by itself, which gives values
+/// to its variables.
+fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
+    let mut queries = Vec::new();
     for (session, own) in design.sessions.iter().enumerate() {
         for (position, command) in own.commands.iter().enumerate() {
             let sent = alone
                 .iter()
                 .flat_map(Trace::reports)
                 .find(|(_, it)| (it.session, it.command) == (session, Some(position)));
-            plans.extend(plan(design, command, sent.map_or(&design.variables, |(state, _)| state.variables(session))));
+            let variables = sent.map_or(&design.variables[..], |(state, _)| state.variables(session));
+
+            if let Statement::Query(query) = command.statement.bound(variables)
+                && !matches!(query.action, Action::Insert(..))
+            {
+                queries.push((command.line, query));
+            }
         }
     }
-    plans
+    queries
 }
 
-fn plan(design: &Design, command: &Command, variables: &[Datum]) -> Option<Plan> {
-    let Statement::Query(query) = command.statement.bound(variables) else { return None };
-    if matches!(query.action, Action::Insert(..)) {
-        return None;
-    }
+pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
+    planned_queries(design, alone).iter().map(|(line, query)| plan(design, *line, query)).collect()
+}
 
+/// A note for each locking statement that a server may run as an index merge.
+pub(super) fn index_merges(design: &Design, alone: &[Trace]) -> Vec<Note> {
+    let schema = design.schema();
+    let text = Text::new(
+        "MySQL may use an index merge here, which takes other locks and is not modelled. If EXPLAIN shows index_merge, use FORCE INDEX or a composite index, or split an OR into separate statements.",
+        "MySQL 在这里可能使用索引合并，它加的锁不同，而且没有建模。如果 EXPLAIN 显示 index_merge，请使用 FORCE INDEX 或联合索引，或把 OR 拆成多条语句。",
+    );
+    planned_queries(design, alone)
+        .iter()
+        .filter(|(_, query)| query.locking().is_some() || schema.isolation == Isolation::Serializable)
+        .filter(|(_, query)| database::Plan::may_merge_indexes(schema, query))
+        .map(|(line, _)| Note::new(Some(*line), text.clone()))
+        .collect()
+}
+
+fn plan(design: &Design, line: u32, query: &Query) -> Plan {
     let table = &design.schema().tables[query.table];
-    let plan = database::Plan::of(design.schema(), &query);
+    let plan = database::Plan::of(design.schema(), query);
     let index = access_name(table, plan.access());
     let description = match plan.access() {
         Access::TableScan if plan.is_empty() => Text::new("reads no rows", "不读取任何行"),
@@ -40,9 +62,9 @@ fn plan(design: &Design, command: &Command, variables: &[Datum]) -> Option<Plan>
         Access::Index(_) => say!("uses {index}", "使用 {index} 索引"),
     };
 
-    let others = database::Plan::alternatives(design.schema(), &query).into_iter().filter(|it| *it != plan.access());
+    let others = database::Plan::alternatives(design.schema(), query).into_iter().filter(|it| *it != plan.access());
     let alternatives = others.map(|access| access_name(table, access).to_owned()).collect();
-    Some(Plan { line: command.line, index: index.to_owned(), description, alternatives })
+    Plan { line, index: index.to_owned(), description, alternatives }
 }
 
 pub(super) fn scope(design: &Design, results: &Results) -> Text {
@@ -79,6 +101,7 @@ pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
     notes.extend((0..design.schema().tables.len()).filter_map(|table| empty_table(design, table)));
     notes.extend(alone.iter().flat_map(Trace::reports).filter_map(|(_, report)| without_effect(design, report)));
     notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
+    notes.extend(index_merges(design, alone));
     if design.sessions.len() > 1 {
         notes.extend(split::warning(design));
         notes.extend(unended(design));

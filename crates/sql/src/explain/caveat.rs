@@ -1,19 +1,19 @@
-//! The answer for a property that may hold only because the file leaves out a `BEGIN` or a `ROLLBACK`.
+//! The answer for a property that may hold only because of a missing `BEGIN` or `ROLLBACK`, or an assumed plan.
 
-use super::{split, words};
-use crate::run::Design;
+use super::{assumptions, split, words};
+use crate::run::{Design, Trace};
 use crate::search::Property;
 use crate::workload::{Command, Session};
 use faultline_database::{Action, Engine};
 use faultline_text::{Text, say};
 
-pub(super) fn sentence(design: &Design, property: Property) -> Option<Text> {
+pub(super) fn sentence(design: &Design, property: Property, alone: &[Trace]) -> Option<Text> {
     match (property, split::warning(design).map(|note| note.text)) {
         (Property::Serializable, Some(text)) => {
             Some(say!("Only as separate transactions: {text}", "仅就各个独立的事务而言是：{text:#}"))
         }
         (Property::NoDeadlock, None) if design.sessions.len() > 1 => {
-            autocommit(design).or_else(|| assumed_commit(design))
+            autocommit(design).or_else(|| assumed_commit(design)).or_else(|| index_merge(design, alone))
         }
         _ => None,
     }
@@ -45,5 +45,12 @@ fn assumed_commit(design: &Design) -> Option<Text> {
     Some(say!(
         "Not if the open transactions commit. A rollback can deadlock inserts of the same key: end {name} with ROLLBACK to check that.",
         "如果未结束的事务都提交，就不会。但回滚可能让插入同一个键的事务死锁：在{name:#}的末尾加上 ROLLBACK 即可检查。"
+    ))
+}
+
+fn index_merge(design: &Design, alone: &[Trace]) -> Option<Text> {
+    (!assumptions::index_merges(design, alone).is_empty()).then_some(Text::new(
+        "Not with the assumed indexes, but MySQL may choose an index merge, which can deadlock and is not modelled. Look for index_merge in EXPLAIN.",
+        "按假定的索引不会，但 MySQL 可能选择索引合并；它可能导致死锁，而且没有建模。请检查 EXPLAIN 中是否有 index_merge。",
     ))
 }

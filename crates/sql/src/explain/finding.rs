@@ -14,10 +14,11 @@ pub(super) fn of(
     property: Property,
     conclusion: &Conclusion,
     results: &Results,
+    alone: &[Trace],
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let warning = caveat::sentence(design, property).filter(|_| matches!(conclusion, Conclusion::Holds));
+    let warning = caveat::sentence(design, property, alone).filter(|_| matches!(conclusion, Conclusion::Holds));
 
     let mut counterexample = None;
     let sentence = match conclusion {

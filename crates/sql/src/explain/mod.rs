@@ -30,12 +30,13 @@ pub(crate) fn answer(
     let schedule = given.or(results.examples.iter().flatten().next()).cloned().unwrap_or_default();
     let trace = Trace::of(design, &schedule)?;
     let example = run(design, &trace);
+
+    let alone: Vec<Trace> =
+        (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect();
     let findings = properties
         .iter()
         .zip(&results.conclusions)
-        .map(|(property, conclusion)| finding::of(design, *property, conclusion, results));
-    let alone: Vec<Trace> =
-        (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect();
+        .map(|(property, conclusion)| finding::of(design, *property, conclusion, results, &alone));
 
     Ok(Answer {
         engine: design.schema().engine,
