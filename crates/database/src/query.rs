@@ -115,7 +115,8 @@ impl Query {
     }
 
     pub fn matches(&self, schema: &Schema, row: &Row) -> Result<bool, Error> {
-        let scope = Scope::of(schema.engine, row);
+        let is_strict = !self.is_select() && schema.tables[self.table].is_typed();
+        let scope = Scope { is_strict, ..Scope::of(schema.engine, row) };
         for condition in &self.conditions {
             if !condition.holds(&scope)? {
                 return Ok(false);

@@ -10,6 +10,9 @@ use crate::script::{Item, Record, Script};
 use crate::syntax::{Lexeme, Lexemes, Name, lex, screen};
 use crate::{block, limits};
 
+const SYSTEM_TABLES: &str =
+    "FROM performance_schema .|FROM information_schema .|FROM sys .|FROM pg_locks|FROM pg_stat_activity";
+
 #[derive(Default)]
 pub(crate) struct Document {
     pub setup: Vec<Entry>,
@@ -113,18 +116,19 @@ impl Entry {
             || reads && (self.records.is_empty() || lexemes.include("FOR|LOCK IN"))
     }
 
-    /// Whether it only shows the server's state or settings.
+    /// Whether it only shows the server's state, its settings or a plan.
     pub fn is_inspection(&self) -> bool {
         let lexemes = &self.lexemes;
         let count = |word| lexemes.iter().filter(|lexeme| lexeme.is(word)).count();
         let is_about_server = match count("FROM") {
             0 => {
                 count("(") == 0 && lexemes.iter().any(|lexeme| lexeme.text.starts_with("@@"))
-                    || lexemes.len() == 4 && lexemes.include("VERSION (|CONNECTION_ID (")
+                    || lexemes.len() == 4 && lexemes.include("VERSION (|CONNECTION_ID (|DATABASE (|pg_backend_pid (")
             }
-            _ => lexemes.include("FROM performance_schema .|FROM information_schema .|FROM sys ."),
+            _ => lexemes.include(SYSTEM_TABLES) && !lexemes.include("pg_terminate_backend|pg_cancel_backend"),
         };
         lexemes.begin("SHOW")
+            || lexemes.begin("EXPLAIN") && !lexemes.include("ANALYZE|ANALYSE|INTO")
             || lexemes.begin("DESC|DESCRIBE") && lexemes.len() == 2
             || lexemes.begin("SELECT") && is_about_server && count("SELECT") == 1 && !lexemes.include("INTO|:=|JOIN")
     }

@@ -62,10 +62,16 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
         notes.push(Note::new(Some(entry.line), text));
     }
     if let Some(entry) = concurrent.find(|entry| entry.is_inspection()) {
-        let text = Text::new(
-            "Statements that only show the server's state are skipped.",
-            "已跳过只用于查看服务器状态的语句。",
-        );
+        let text = match engine {
+            Engine::InnoDb => Text::new(
+                "Statements that only show the server's state are skipped.",
+                "已跳过只用于查看服务器状态的语句。",
+            ),
+            Engine::Postgres => Text::new(
+                "Statements that only show the server's state are skipped. SELECT 1 replaces one that could take a snapshot.",
+                "已跳过只用于查看服务器状态的语句；可能建立快照的用 SELECT 1 代替。",
+            ),
+        };
         notes.push(Note::new(Some(entry.line), text));
     }
     notes

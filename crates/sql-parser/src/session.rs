@@ -47,7 +47,9 @@ impl Reader<'_, '_> {
         let cursor = &mut Cursor::new(&entry.lexemes, self.engine);
         cursor.refuse("CREATE|ALTER|DROP|TRUNCATE|RENAME|REINDEX", Unsupported::SessionDdl)?;
 
-        if entry.is_inspection() || cursor.sees("USE") {
+        if entry.is_inspection() {
+            self.inspect(entry)
+        } else if cursor.sees("USE") {
             Ok(())
         } else if block::is_query(&entry.lexemes) {
             let command = self.block.query(entry)?;
@@ -64,6 +66,25 @@ impl Reader<'_, '_> {
         } else {
             self.control(entry, cursor)?;
             cursor.finish()
+        }
+    }
+
+    /// Its result is of no interest, but it may take the transaction's snapshot.
+    fn inspect(&mut self, entry: &Entry) -> Result<()> {
+        let lexemes = &entry.lexemes;
+        if self.transaction.is_none() && self.is_autocommit {
+            return Ok(());
+        }
+
+        match self.engine {
+            Engine::Postgres if lexemes.begin("SELECT|EXPLAIN") => {
+                self.statement(&Entry::new("SELECT 1", entry.line, self.engine)?)
+            }
+            Engine::InnoDb if lexemes.begin("EXPLAIN") && lexemes.include("SELECT") => Err(invalid(
+                "In MySQL, EXPLAIN SELECT can read rows, and so take the transaction's snapshot. Move it before the transaction.",
+                "在 MySQL 中，EXPLAIN SELECT 可能读取数据，从而建立事务的快照。请把它移到事务之前。",
+            )),
+            _ => Ok(()),
         }
     }
 

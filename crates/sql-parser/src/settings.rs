@@ -13,12 +13,13 @@ const IRRELEVANT: &str = "names|character_set_client|character_set_results|colla
     deadlock_timeout|innodb_lock_wait_timeout|innodb_print_all_deadlocks|innodb_status_output|innodb_status_output_locks";
 
 /// Settings with the values that the model assumes.
-const ASSUMED: [(&str, &str); 4] = [
+const ASSUMED: [(&str, &str); 5] = [
     (
         "statement_timeout|lock_timeout|idle_in_transaction_session_timeout|transaction_timeout|sql_safe_updates",
         "0|off",
     ),
     ("standard_conforming_strings|foreign_key_checks|unique_checks|innodb_deadlock_detect", "1|on"),
+    ("enable_seqscan|enable_bitmapscan", "0|off|false"),
     ("time_zone|timezone", "+00:00|utc"),
     ("default_table_access_method", "heap"),
 ];

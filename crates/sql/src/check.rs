@@ -4,9 +4,9 @@ use crate::answer::{Answer, Level, Verdict};
 use crate::error::Error;
 use crate::explain;
 use crate::options::{Budget, Options, levels};
-use crate::run::{Design, Trace};
+use crate::run::Design;
 use crate::schedule::Schedule;
-use crate::search::{Property, Results, Stage};
+use crate::search::{Property, Results, Sample, Stage};
 use crate::workload::Workload;
 use faultline_check::search::Watch;
 
@@ -36,5 +36,5 @@ pub fn check(workload: &Workload, options: &Options, budget: Budget, watch: &mut
 pub fn random_schedule(workload: &Workload, options: &Options, seed: u64) -> Result<Schedule, Error> {
     let design = Design::new(workload, options)?;
     let stage = if seed.is_multiple_of(2) { Stage::Statements } else { Stage::Races };
-    Ok(Trace::random(&design, &stage.moves(&design), seed)?.schedule)
+    Ok(Sample::new(&design, &stage.moves(&design), seed)?.schedule)
 }

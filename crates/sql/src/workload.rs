@@ -17,6 +17,8 @@ pub struct Workload {
     pub assertions: Vec<Assertion>,
     /// How many variables there are. Each session has its own copy of them, starting with the setup's values.
     pub variables: usize,
+    /// The line of the first `REFERENCES` that MySQL accepts without creating a foreign key.
+    pub ignored_reference: Option<u32>,
     pub notes: Vec<Note>,
 }
 

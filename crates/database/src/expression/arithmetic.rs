@@ -19,6 +19,8 @@ impl Arithmetic {
             return self.on_times(left, right, engine).ok_or_else(|| right.misfit());
         }
 
+        scope.check_numeric(left)?;
+        scope.check_numeric(right)?;
         let one = left.to_number(engine)?;
         let other = right.to_number(engine)?;
         let is_integral = [(left, one), (right, other)]

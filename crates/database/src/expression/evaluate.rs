@@ -4,7 +4,7 @@ use super::arithmetic::map_number;
 use super::{Aggregate, Arithmetic, Expression, Function, Operator, pattern};
 use crate::error::Error;
 use crate::schema::{Engine, sorted};
-use crate::value::{Datum, Row, Type};
+use crate::value::{Datum, Decimal, Row, Type};
 use faultline_text::say;
 
 /// Repeated concatenation would otherwise double a string without end.
@@ -17,7 +17,7 @@ pub struct Scope<'a> {
     /// Those of a group, for aggregates. A column is that of the first.
     pub(crate) rows: &'a [Row],
     pub(crate) proposed: Option<&'a Row>,
-    /// Whether the value will be stored, so that MySQL fails instead of warning.
+    /// Whether it is part of a write, so that MySQL fails instead of warning.
     pub(crate) is_strict: bool,
 }
 
@@ -35,7 +35,27 @@ impl<'a> Scope<'a> {
         if self.engine == Engine::InnoDb { Datum::Int(truth.into()) } else { Datum::Bool(truth) }
     }
 
+    /// Refuses a string that a MySQL write cannot read as a number. Whether the server gets that far depends on the order
+    /// in which it evaluates the conditions.
+    pub(super) fn check_numeric(&self, value: &Datum) -> Result<(), Error> {
+        let Datum::Collated(text, _) = value else { return Ok(()) };
+        let text = text.trim();
+        if !self.is_strict || self.engine != Engine::InnoDb || text.is_empty() || Decimal::parse(text).is_some() {
+            return Ok(());
+        }
+
+        let value = value.literal();
+        Err(Error::invalid(say!(
+            "This write uses {value} as a number, so MySQL can fail it with error 1292. Compare strings with quoted values, or use SELECT … FOR UPDATE to see the locks.",
+            "这条写语句把 {value} 当作数字使用，MySQL 可能报 1292 错误。与字符串比较的值请加上引号，或改用 SELECT … FOR UPDATE 查看加锁情况。"
+        )))
+    }
+
     fn compare(&self, left: &Datum, operator: Operator, right: &Datum) -> Result<Option<bool>, Error> {
+        if let (Datum::Int(_) | Datum::Decimal(_), other) | (other, Datum::Int(_) | Datum::Decimal(_)) = (left, right) {
+            self.check_numeric(other)?;
+        }
+
         match (left, right) {
             (Datum::Null, _) | (_, Datum::Null) => Ok(None),
             // Only the enum's type knows the position of the string.

@@ -5,7 +5,7 @@ use faultline_database::{Arithmetic, Datum, Engine, Function, Operator};
 use sqlparser::ast::{Array, BinaryOperator, CaseWhen, Expr, InTarget, SetExpr, UnaryOperator, Value};
 
 use super::Resolver;
-use super::literal::string;
+use super::literal::{array_elements, string};
 use super::relation::reference;
 use crate::limits;
 use crate::refusal::{At, Result, Unsupported, invalid};
@@ -92,6 +92,9 @@ impl Resolver<'_> {
                 if escape_char.as_deref().is_none_or(|it| string(it) == Some("\\")) =>
             {
                 (self.call(Function::Like, &[expr, pattern]), *negated)
+            }
+            Expr::ILike { negated, any: false, expr, pattern, escape_char: None } => {
+                (self.ilike(expr, pattern), *negated)
             }
             Expr::Exists { subquery, negated } => (self.exists(subquery), *negated),
             _ => return Err(Unsupported::Expression.into()),
@@ -216,8 +219,13 @@ impl Resolver<'_> {
         }
         match array {
             Expr::Array(Array { elem, named: true }) => self.membership(value, elem),
-            _ => Err(Unsupported::Expression.into()),
+            _ => self.membership(value, &array_elements(array).ok_or(Unsupported::Expression)?),
         }
+    }
+
+    fn ilike(&mut self, text: &Expr, pattern: &Expr) -> Result<Expression> {
+        self.require(Engine::Postgres, "ILIKE", "LIKE")?;
+        Ok(Call(Function::Like, vec![self.call(Function::Lower, &[text])?, self.call(Function::Lower, &[pattern])?]))
     }
 
     fn null_test(&mut self, value: &Expr) -> Result<Expression> {

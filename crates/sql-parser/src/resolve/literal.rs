@@ -168,6 +168,18 @@ pub(super) fn string(tree: &Expr) -> Option<&str> {
     }
 }
 
+/// Reads `'{1,2}'`, as drivers send an array. Quoted elements and nested arrays are not read.
+pub(super) fn array_elements(tree: &Expr) -> Option<Vec<Expr>> {
+    let Expr::Value(ValueWithSpan { value: Value::SingleQuotedString(text), span }) = tree else { return None };
+    let element = |text: &str| {
+        let is_plain = !text.is_empty() && !text.contains(['"', '\\', '{', '}']);
+        let value =
+            if text.eq_ignore_ascii_case("NULL") { Value::Null } else { Value::SingleQuotedString(text.to_owned()) };
+        is_plain.then(|| Expr::Value(value.with_span(*span)))
+    };
+    text.strip_prefix('{')?.strip_suffix('}')?.split(',').map(str::trim).map(element).collect()
+}
+
 /// Reads `1 day 2 hours`.
 fn duration(text: &str) -> Result<Expression> {
     let text = text.to_ascii_lowercase();

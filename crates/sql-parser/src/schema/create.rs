@@ -1,17 +1,22 @@
 //! `CREATE` statements.
 
-use faultline_database::Type;
+use faultline_database::{Engine, Type};
+use faultline_sql::answer::Note;
+use faultline_text::Text;
 use sqlparser::parser::Parser;
 
 use super::constraint::{self, Constraint, Key, Rule, Strength};
 use super::{Draft, Sequence, TableDraft, types};
 use crate::limits;
 use crate::refusal::{At, Result, Unsupported};
-use crate::syntax::{Cursor, screen};
+use crate::syntax::{Cursor, Lexemes, screen};
 
 /// Table options that affect neither locks nor results.
 const PHYSICAL_OPTIONS: &str = "COMMENT|ROW_FORMAT|KEY_BLOCK_SIZE|STATS_PERSISTENT|STATS_AUTO_RECALC|STATS_SAMPLE_PAGES|\
     AVG_ROW_LENGTH|MAX_ROWS|MIN_ROWS|PACK_KEYS|CHECKSUM|DELAY_KEY_WRITE|COMPRESSION|ENCRYPTION|TABLESPACE|ALGORITHM|LOCK";
+
+/// PostgreSQL's indexes for patterns, documents and the like. Django adds one beside every index on text.
+const SEARCH_INDEXES: &str = "USING gin|USING gist|USING spgist|USING brin|varchar_pattern_ops|text_pattern_ops";
 
 impl Draft {
     pub fn create(&mut self, cursor: &mut Cursor) -> Result<()> {
@@ -125,6 +130,17 @@ impl Draft {
         constraint::index_options(cursor, self.types.dialect)?;
         cursor.expect("ON ONLY|ON")?;
         let table = self.find(&cursor.name()?)?;
+
+        if self.types.engine == Engine::Postgres && strength == Strength::Plain && cursor.rest().include(SEARCH_INDEXES)
+        {
+            let text = Text::new(
+                "This index is left out: it enforces nothing, and no statement is assumed to use it.",
+                "已略去这个索引：它不是约束，且假定没有语句使用它。",
+            );
+            self.notes.push(Note::new(Some(line), text));
+            // A missing semicolon must not hide the next statement.
+            return cursor.until("CREATE|ALTER|INSERT|UPDATE|DELETE|SET").map(drop);
+        }
 
         let mut key = Key::read(cursor, strength, self.types.dialect)?;
         if cursor.eat("WHERE") {

@@ -157,7 +157,7 @@ pub(super) fn is_unsigned(declared: &DataType) -> bool {
     )
 }
 
-/// Reads `CHARACTER SET …` or `COLLATE …`, if one follows.
+/// Reads `CHARACTER SET …`, `COLLATE …` or a database's locale, if one follows.
 pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Collation>) -> Result<bool> {
     if cursor.eat("CHARACTER SET|CHARSET") {
         collation.get_or_insert(match &*cursor.value()?.to_ascii_lowercase() {
@@ -167,7 +167,7 @@ pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Collati
         });
         return Ok(true);
     }
-    if !cursor.eat("COLLATE =|COLLATE") {
+    if !cursor.eat("COLLATE =|COLLATE|LC_COLLATE =|LC_COLLATE|LOCALE =|LOCALE") {
         return Ok(false);
     }
 

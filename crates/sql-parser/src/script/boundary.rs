@@ -17,7 +17,9 @@ pub(super) fn precedes(outline: &str, line: &str) -> bool {
         return false;
     }
 
-    if begins_any(line, OPENERS) {
+    if has_only_options(outline) {
+        false
+    } else if begins_any(line, OPENERS) {
         true
     } else if begins_any(outline, "USE|SHOW|SET NAMES") {
         // These are skipped, and must not take the next statement with them.
@@ -26,8 +28,14 @@ pub(super) fn precedes(outline: &str, line: &str) -> bool {
         let has_rows = [" VALUES", ")VALUES", " SELECT ", " SET "].iter().any(|word| outline.contains(word));
         has_rows || !begins_any(outline, "INSERT|REPLACE")
     } else if begins(line, "SET") {
-        !begins_any(outline, "UPDATE|INSERT|REPLACE|ALTER|CREATE")
+        !begins_any(outline, "UPDATE|INSERT|REPLACE|ALTER|CREATE|EXPLAIN UPDATE")
     } else {
         begins(line, "END") && !outline.contains("CASE ")
     }
+}
+
+/// Whether an `EXPLAIN` still lacks its statement, which must not run as one of its own.
+fn has_only_options(outline: &str) -> bool {
+    begins_any(outline, "EXPLAIN (|EXPLAIN(|EXPLAIN FORMAT|EXPLAIN VERBOSE|EXPLAIN EXTENDED")
+        && !outline.split([' ', '(', ')']).any(|word| begins_any(word, "SELECT|INSERT|REPLACE|UPDATE|DELETE"))
 }

@@ -5,6 +5,13 @@ use faultline_text::{Text, say};
 use super::is_in_word;
 
 const NAME_LENGTH: usize = 64;
+const NUMERALS: &str = "一二三四五六七八";
+
+/// What reports call their sessions.
+const LABELS: &str = "transaction|connection|terminal|client|thread|trx|txn|tx|事务|连接|终端|窗口|客户端|线程";
+
+/// [`read`] or [`read_with_labels`].
+pub(super) type Reader = fn(&str) -> Result<Option<Marker>, Text>;
 
 pub(crate) enum Marker {
     Session(String),
@@ -19,6 +26,9 @@ pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
     if let Some(rest) = after(comment, "session").or_else(|| after(comment, "会话")) {
         return name(rest, "session Alice").map(|name| Some(Marker::Session(name)));
     }
+    if comment.strip_prefix("会话").and_then(ordinal).is_some() {
+        return Err(unclear_name("session Alice"));
+    }
     if let Some(keyword) = misspelt(comment) {
         return Err(say!(
             "Did you mean `-- {keyword} NAME`? If this is an ordinary comment, begin it with another word.",
@@ -27,6 +37,40 @@ pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
     }
     let rest = after(comment, "assert").or_else(|| after(comment, "断言"));
     rest.map(|rest| name(rest, "assert no-overdraft").map(Marker::Assertion)).transpose()
+}
+
+/// Also reads `-- Transaction 1`, `-- T2` and `-- 事务A`. In a file with `-- session`, those describe parts of a session instead.
+pub(super) fn read_with_labels(line: &str) -> Result<Option<Marker>, Text> {
+    let Some(label) = comment(line).and_then(label) else { return read(line) };
+    let name = name(label, "session Alice")?;
+    if ordinal(label) != Some(&name) {
+        return Err(unclear_name("session Alice"));
+    }
+    Ok(Some(Marker::Session(name)))
+}
+
+/// The comment from the number or letter of its label on.
+fn label(comment: &str) -> Option<&str> {
+    let words = LABELS.split('|').filter_map(|word| {
+        let (start, rest) = comment.split_at_checked(word.len())?;
+        // `clients` is not client s, nor `txn` tx n.
+        let is_word = start.eq_ignore_ascii_case(word) && !rest.starts_with(['s', 'S', 'n', 'N']);
+        is_word.then(|| rest.trim_start_matches([' ', '#', '_', '-']))
+    });
+    // In lower case, it is usually a table.
+    let short = comment.strip_prefix('T').filter(|rest| rest.starts_with(char::is_numeric));
+    words.chain(short).find(|rest| ordinal(rest).is_some())
+}
+
+/// The number or single letter with which a text begins. Chinese words may follow without a space.
+fn ordinal(text: &str) -> Option<&str> {
+    if let Some(rest) = text.strip_prefix(|letter| NUMERALS.contains(letter)) {
+        // 一 also begins words, as in 会话一致性.
+        return (!text.starts_with('一') || !rest.starts_with(is_in_word)).then(|| &text[..text.len() - rest.len()]);
+    }
+
+    let word = text.split(|letter: char| !letter.is_ascii_alphanumeric()).next()?;
+    (word.len() == 1 || word.parse::<u64>().is_ok()).then_some(word)
 }
 
 /// The text of a comment, without decoration such as `==== … ====`.
@@ -43,7 +87,7 @@ fn after<'a>(comment: &'a str, keyword: &str) -> Option<&'a str> {
     let (_, rest) = comment.split_at_checked(keyword.len()).filter(|(start, _)| start.eq_ignore_ascii_case(keyword))?;
     let joined = rest.trim_start_matches(['_', '-']);
     let suffix = joined.split(|letter| !is_in_word(letter)).next().unwrap_or_default();
-    let is_number = suffix.chars().all(|letter| letter.is_numeric() || "一二三四五六七八".contains(letter));
+    let is_number = suffix.chars().all(|letter| letter.is_numeric() || NUMERALS.contains(letter));
     let is_letter = suffix.len() == 1 && !suffix.eq_ignore_ascii_case("s");
     (is_number || is_letter)
         .then(|| joined.trim_start_matches(|letter: char| letter.is_whitespace() || ":：#".contains(letter)))
@@ -65,8 +109,12 @@ fn name(text: &str, example: &str) -> Result<String, Text> {
     if (1..=NAME_LENGTH).contains(&name.chars().count()) && !remark.trim_start().starts_with(is_in_word) {
         return Ok(name.to_owned());
     }
-    Err(say!(
+    Err(unclear_name(example))
+}
+
+fn unclear_name(example: &str) -> Text {
+    say!(
         "The name must be one word of up to {NAME_LENGTH} characters, as in `-- {example}`; a remark may follow a colon. If this is an ordinary comment, begin it with another word.",
         "名称必须是一个词，最多 {NAME_LENGTH} 个字符，例如 `-- {example}`；说明可以写在冒号之后。如果这只是普通注释，请换一个词开头。"
-    ))
+    )
 }

@@ -31,6 +31,7 @@ enum Expected {
 pub(super) struct Scanner {
     pub items: Vec<Item>,
     dialect: Engine,
+    read_marker: marker::Reader,
     delimiter: String,
     line: u32,
     mode: Mode,
@@ -43,10 +44,11 @@ pub(super) struct Scanner {
 }
 
 impl Scanner {
-    pub fn new(dialect: Engine) -> Scanner {
+    pub fn new(dialect: Engine, read_marker: marker::Reader) -> Scanner {
         Scanner {
             items: Vec::new(),
             dialect,
+            read_marker,
             delimiter: ";".to_owned(),
             line: 1,
             mode: Mode::Code,
@@ -122,7 +124,7 @@ impl Scanner {
             return Ok(line);
         }
 
-        if let Some(marker) = marker::read(line).map_err(|message| message.at(self.line))? {
+        if let Some(marker) = (self.read_marker)(line).map_err(|message| message.at(self.line))? {
             self.finish_statement();
             self.items.push(Item::Marker { line: self.line, marker });
             return Ok("");
@@ -238,7 +240,7 @@ impl Scanner {
         } else {
             return Ok(None);
         };
-        if self.pending.text.is_empty() && matches!(marker::read(comment), Ok(Some(_))) {
+        if self.pending.text.is_empty() && matches!((self.read_marker)(comment), Ok(Some(_))) {
             let message = Text::new(
                 "Put this comment on a line of its own, before the statements that it names.",
                 "请把这条注释单独写成一行，放在它所标记的语句之前。",

@@ -105,3 +105,11 @@ fn subqueries_run_first_where_nothing_is_concurrent() {
     assert_eq!(result(MYSQL, &format!("{setup}SELECT @a, @b, @c")), "1, 1, 0");
     assert_eq!(read(MYSQL, &format!("{START}BEGIN\n-- assert all\n{query}")).assertions[0].commands.len(), 4);
 }
+
+#[test]
+fn postgres_has_array_literals_and_ilike() {
+    let select = |condition| format!("{START}SELECT id FROM t WHERE {condition}");
+    assert_eq!(result(POSTGRES, &select("id = ANY ('{3, 1,NULL}'::int[])")), "1; 3");
+    assert_eq!(result(POSTGRES, &select("s ILIKE 'b%'")), "2");
+    assert_eq!(error(POSTGRES, &select("s = ANY ('{\"a,B\"}')")).line, Some(4));
+}

@@ -120,3 +120,32 @@ fn unsigned_arithmetic_cannot_go_below_zero_in_mysql() {
     let outcome = Runner::new(&workload, &Options::default()).unwrap().send(0).unwrap().remove(0).outcome;
     assert!(matches!(outcome, Outcome::Finished(Err(error)) if error.code(MYSQL) == Some("1690")));
 }
+
+#[test]
+fn auto_increment_stays_above_the_stored_keys() {
+    let text = "CREATE TABLE t (id INT PRIMARY KEY AUTO_INCREMENT); INSERT INTO t VALUES (1), (5), (9);
+        DELETE FROM t WHERE id = 9; ALTER TABLE t AUTO_INCREMENT = 1;
+        -- session A
+        INSERT INTO t VALUES (NULL); SELECT LAST_INSERT_ID()";
+    assert_eq!(result(MYSQL, text), "6");
+}
+
+#[test]
+fn a_database_has_the_collation_of_its_locale() {
+    for (option, last) in [("LC_COLLATE 'C'", "'a'"), ("LOCALE = 'C.UTF-8'", "'a'"), ("LOCALE = 'en_US.UTF-8'", "'B'")]
+    {
+        assert_eq!(result(POSTGRES, &format!("CREATE DATABASE d {option}; {START}SELECT max(s) FROM t")), last);
+    }
+}
+
+#[test]
+fn postgres_leaves_out_search_indexes_with_a_note() {
+    let table = "CREATE TABLE t (s TEXT, j JSONB);";
+    for index in ["USING gin (j)", "(s text_pattern_ops)"] {
+        let workload = setup(POSTGRES, &format!("{table} CREATE INDEX i ON t {index};"));
+        assert!(workload.notes[0].text.en.contains("left out"));
+
+        let unique = format!("{table} CREATE UNIQUE INDEX i ON t {index}; DELETE FROM t");
+        assert!(error(POSTGRES, &unique).message.en.contains("B-tree"));
+    }
+}

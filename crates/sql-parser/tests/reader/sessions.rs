@@ -89,3 +89,32 @@ fn a_second_begin_suggests_a_missing_marker() {
     let workload = read(MYSQL, &format!("{START}BEGIN; COMMIT; BEGIN;\n-- T2\nBEGIN;"));
     assert_eq!(Vec::from_iter(workload.notes.iter().map(|note| note.line)), [Some(6)]);
 }
+
+#[test]
+fn labels_begin_sessions_in_a_file_without_markers() {
+    for (label, name) in [("Transaction 2", "2"), ("T2: waits", "2"), ("txn B", "B"), ("事务B", "B"), ("窗口二", "二")]
+    {
+        let text = format!("-- transactions\n-- 事务一致性\n-- T1\nBEGIN\n-- {label}\nBEGIN");
+        assert_eq!(read(MYSQL, &text).sessions[1].name, name);
+        assert_eq!(read(MYSQL, &format!("{START}{text}")).sessions.len(), 1);
+    }
+}
+
+#[test]
+fn a_sentence_about_a_session_may_be_a_marker() {
+    for (first, second) in [("会话1", "会话2执行"), ("事务A", "事务B等待"), ("T1", "T2 waits")] {
+        assert_eq!(error(MYSQL, &format!("-- {first}\nBEGIN;\n-- {second}\nBEGIN")).line, Some(3));
+    }
+}
+
+#[test]
+fn an_inspection_only_takes_the_snapshot() {
+    for sql in ["SELECT version()", "SELECT * FROM pg_locks", "EXPLAIN (COSTS OFF)\nDELETE FROM t"] {
+        let session = format!("SET enable_seqscan = off; {sql}; BEGIN; {sql}");
+        assert_eq!(statements(POSTGRES, &session), statements(POSTGRES, "BEGIN; SELECT 1"));
+    }
+    assert_eq!(statements(MYSQL, "EXPLAIN SELECT * FROM t; BEGIN; EXPLAIN UPDATE t\nSET n = 1").len(), 1);
+    for sql in ["EXPLAIN SELECT * FROM t", "EXPLAIN ANALYZE DELETE FROM t"] {
+        assert_eq!(error(MYSQL, &format!("{START}BEGIN;\n{sql}")).line, Some(5));
+    }
+}

@@ -254,3 +254,26 @@ fn the_headline_warns_of_a_possible_index_merge() {
     assert!(!warns(separate, "a = 1 AND b = 1", "engine=postgresql"));
     assert!(!warns("KEY by_a (a), KEY by_both (a, b)", "a = 1 AND b = 1", ""));
 }
+
+#[test]
+fn the_headline_warns_of_statements_that_never_take_their_locks() {
+    let headline = |setup: &str, session| sentence(&file(setup, &[session; 2]), "");
+    assert!(headline(TABLE, "DELETE FROM t WHERE id = 7").contains("line 3 matches none"));
+    assert!(headline(TABLE, "INSERT INTO t (v) VALUES (1)").contains("line 3 gets error 1364"));
+    assert!(sentence(&example("gap-lock"), "isolation=read-committed").starts_with("No: "));
+
+    let child = format!("{TABLE} CREATE TABLE c (id INT REFERENCES t (id));");
+    assert!(headline(&child, "INSERT INTO c VALUES (1)").contains("ignores the REFERENCES on line 1"));
+}
+
+#[test]
+fn a_mysql_write_does_not_read_a_word_as_zero() {
+    let setup =
+        "CREATE TABLE t (id INT PRIMARY KEY, s VARCHAR(9)); INSERT INTO t VALUES (1, ' 1 '), (2, ''), (3, 'x');";
+    let check = |sql| checked(&file(setup, &[sql]), "", one_level());
+    for sql in ["DELETE FROM t WHERE s = 1", "DELETE FROM t WHERE id = '1a'", "UPDATE t SET s = s + 1"] {
+        assert!(check(sql).unwrap_err().message.en.contains("error 1292"), "{sql}");
+    }
+    assert!(check("SELECT * FROM t WHERE s = 1 FOR UPDATE; DELETE FROM t WHERE id < 3 AND s = 1").is_ok());
+    assert!(check("DELETE FROM t WHERE id / 0 = 1").unwrap().example.steps[0].result.en.contains("1365"));
+}

@@ -6,6 +6,7 @@ use crate::run::{index_name, position};
 use faultline_database::overview::{self, IndexOverview, LockKind, TransactionOverview};
 use faultline_database::{Database, Datum, Engine, Mode, PRIMARY, Schema, Table};
 use faultline_text::{Text, say};
+use std::collections::BTreeSet;
 
 const ADVISORY: &str = "advisory";
 /// What `pg_locks` shows while a duplicate waits for the writer of a row.
@@ -56,10 +57,10 @@ impl Locks {
         self.all.iter().filter(move |it| it.lock.session == session)
     }
 
-    pub(super) fn contains(&self, wanted: &NamedLock) -> bool {
-        self.of_session(wanted.lock.session).any(|it| {
-            it.is_beside(wanted) && it.lock.mode == wanted.lock.mode && it.lock.is_waiting == wanted.lock.is_waiting
-        })
+    /// The locks and requests of a session that it did not have before.
+    pub(super) fn taken_since(&self, before: &Locks, session: usize) -> Vec<&NamedLock> {
+        let held: BTreeSet<_> = before.of_session(session).map(NamedLock::identity).collect();
+        self.of_session(session).filter(|it| !held.contains(&it.identity())).collect()
     }
 
     /// The request with which a session waits, and the other's lock or request that it conflicts with.
@@ -202,6 +203,12 @@ impl NamedLock {
             named.lock.label = Text::new("new row", "新行");
         }
         named
+    }
+
+    /// What stays the same while the records around it change.
+    fn identity(&self) -> ([&String; 4], bool) {
+        let Lock { data, index, table, mode, is_waiting, .. } = &self.lock;
+        ([data, index, table, mode], *is_waiting)
     }
 
     fn is_on_transaction(&self) -> bool {

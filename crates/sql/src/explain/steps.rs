@@ -71,7 +71,7 @@ impl Stretch<'_> {
         let uncommitted = self.before_autocommit(design);
         let before = Locks::of(self.before);
         let after = Locks::of(uncommitted.as_ref().unwrap_or(self.after));
-        let taken: Vec<&NamedLock> = after.of_session(session).filter(|it| !before.contains(it)).collect();
+        let taken = after.taken_since(&before, session);
         let is_blocked = matches!(self.report.outcome, Outcome::Waits(_) | Outcome::Finished(Err(_)));
         let notable: Vec<&NamedLock> =
             taken.iter().copied().filter(|it| !(is_blocked && it.lock.is_implicit)).collect();

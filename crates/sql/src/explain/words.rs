@@ -63,7 +63,7 @@ pub(super) fn reply(statement: &Statement, reply: &Reply) -> Text {
         }
         Statement::Advisory(_) if reply.rows == [[Datum::Null]] => Text::same("OK"),
         Statement::Query(_) | Statement::Evaluate(_) | Statement::Advisory(_) => {
-            say!("returns {values}", "返回{values:#}")
+            say!("returns {values}", "返回 {values:#}")
         }
         _ => Text::same("OK"),
     }

@@ -1,10 +1,10 @@
 //! A workload with its options applied and its tables filled.
 
-use super::{execute_alone, transactions};
+use super::{committed_rows, execute_alone, transactions};
 use crate::error::Error;
 use crate::options::Options;
 use crate::workload::{Command, Session, Setup, Workload};
-use faultline_database::{Access, Action, Database, Datum, Engine, PRIMARY, Schema, Statement, Table};
+use faultline_database::{Access, Action, Database, Datum, Engine, Initial, PRIMARY, Schema, Statement, Table};
 use faultline_text::say;
 use std::sync::Arc;
 
@@ -80,13 +80,28 @@ impl<'w> Design<'w> {
 
     fn set_up(&mut self, setup: &Setup) -> Result<(), Error> {
         match setup {
-            Setup::NextKey { table, value } => self.database.set_next_key(*table, *value),
+            Setup::NextKey { table, value } => {
+                let key = self.lowest_next_key(*table).map_or(*value, |lowest| lowest.max(*value));
+                self.database.set_next_key(*table, key);
+            }
             Setup::Run(command) => {
                 let result = execute_alone(&mut self.database, command.statement.bound(&self.variables));
                 result.map_err(|error| Error::failed(command.line, &error))?.capture(command, &mut self.variables)?;
             }
         }
         Ok(())
+    }
+
+    /// Unlike a sequence, MySQL's counter cannot be set back below a stored key.
+    fn lowest_next_key(&self, table: usize) -> Option<i64> {
+        if self.schema().engine != Engine::InnoDb {
+            return None;
+        }
+
+        let column = self.schema().tables[table].columns.iter().position(|it| it.initial == Initial::Generated)?;
+        let rows = committed_rows(&self.database, table);
+        let keys = rows.iter().filter_map(|row| if let Datum::Int(key) = row[column] { Some(key) } else { None });
+        Some(keys.fold(0, i64::max).saturating_add(1))
     }
 
     fn force_index(&mut self, line: u32, name: &str) -> Result<(), Error> {

@@ -1,6 +1,6 @@
 //! One run, with all of its states.
 
-use super::{Design, Report, State, Transition, hash};
+use super::{Design, Report, State, Transition};
 use crate::error::Error;
 use crate::schedule::{Move, Schedule};
 use faultline_database::Event;
@@ -23,15 +23,6 @@ impl Trace {
     /// Runs only one session.
     pub fn alone(design: &Design, session: usize) -> Result<Trace, Error> {
         Trace::choosing(design, &mut |state| Some(Move::Statement(session)).filter(|it| state.allows(*it)))
-    }
-
-    /// Chooses at random among the moves that each state allows.
-    pub fn random(design: &Design, moves: &[Move], mut seed: u64) -> Result<Trace, Error> {
-        Trace::choosing(design, &mut |state| {
-            let allowed: Vec<Move> = moves.iter().copied().filter(|it| state.allows(*it)).collect();
-            seed = hash(&seed.to_le_bytes());
-            seed.checked_rem(allowed.len() as u64).map(|choice| allowed[choice as usize])
-        })
     }
 
     fn choosing(design: &Design, choose: &mut dyn FnMut(&State) -> Option<Move>) -> Result<Trace, Error> {

@@ -3,9 +3,11 @@
 
 mod model;
 mod property;
+mod sample;
 pub(crate) mod serial;
 
 pub(crate) use property::{Incident, Property, evaluate};
+pub(crate) use sample::Sample;
 
 use crate::answer::Verdict;
 use crate::error::Error;
@@ -104,7 +106,7 @@ impl Results {
                 break;
             }
             if is_cut_off {
-                results.sample(design, properties, stage, states_max / STATES_PER_SAMPLE)?;
+                results.sample(design, properties, stage, states_max)?;
             }
         }
         Ok(results)
@@ -112,10 +114,12 @@ impl Results {
 
     pub fn of_run(design: &Design, properties: &[Property], schedule: &Schedule) -> Result<Results, Error> {
         let trace = Trace::of(design, schedule)?;
-        let mut results =
-            Results { conclusions: vec![Conclusion::HoldsInGivenRun; properties.len()], ..Results::default() };
-        results.check_run(design, properties, &trace)?;
-        Ok(results)
+        let conclusion = |property: &Property| {
+            let is_violated = property.is_violated_by(design, &trace)?;
+            Ok(if is_violated { Conclusion::Violated(trace.schedule.clone()) } else { Conclusion::HoldsInGivenRun })
+        };
+        let conclusions = properties.iter().map(conclusion).collect::<Result<_, Error>>()?;
+        Ok(Results { conclusions, ..Results::default() })
     }
 
     /// The positions of the properties that a stage still has to check.
@@ -179,21 +183,27 @@ impl Results {
         Ok(report.end)
     }
 
-    fn sample(&mut self, design: &Design, properties: &[Property], stage: Stage, runs: u32) -> Result<(), Error> {
+    fn sample(&mut self, design: &Design, properties: &[Property], stage: Stage, states_max: u32) -> Result<(), Error> {
         let moves = stage.moves(design);
-        for seed in 0..runs {
-            if self.open(design, properties, stage).is_empty() {
+        let mut states = 0;
+        for seed in 0..states_max / STATES_PER_SAMPLE {
+            if states >= states_max as usize || self.open(design, properties, stage).is_empty() {
                 break;
             }
-            self.check_run(design, properties, &Trace::random(design, &moves, seed.into())?)?;
+
+            let sample = Sample::new(design, &moves, seed.into())?;
+            states += sample.schedule.0.len();
+            self.check_sample(design, properties, &sample)?;
         }
         Ok(())
     }
 
-    fn check_run(&mut self, design: &Design, properties: &[Property], trace: &Trace) -> Result<(), Error> {
+    fn check_sample(&mut self, design: &Design, properties: &[Property], sample: &Sample) -> Result<(), Error> {
         for (conclusion, property) in self.conclusions.iter_mut().zip(properties) {
-            if conclusion.verdict() != Verdict::Violated && property.is_violated_by(design, trace)? {
-                *conclusion = Conclusion::Violated(trace.schedule.clone());
+            if conclusion.verdict() != Verdict::Violated
+                && property.holds(design, &sample.last, sample.has_deadlocked)? == Some(false)
+            {
+                *conclusion = Conclusion::Violated(sample.schedule.clone());
             }
         }
         Ok(())
