@@ -277,3 +277,23 @@ fn a_mysql_write_does_not_read_a_word_as_zero() {
     assert!(check("SELECT * FROM t WHERE s = 1 FOR UPDATE; DELETE FROM t WHERE id < 3 AND s = 1").is_ok());
     assert!(check("DELETE FROM t WHERE id / 0 = 1").unwrap().example.steps[0].result.en.contains("1365"));
 }
+
+#[test]
+fn a_numbered_session_is_not_called_by_a_bare_number() {
+    let source = example("lock-order").replace("Alice", "1").replace("Bob", "2");
+    assert!(sentence(&source, "").starts_with("Yes: Session 1 waits for Session 2's"));
+}
+
+#[test]
+fn large_tables_get_fewer_states_and_a_short_counterexample() {
+    let table = "CREATE TABLE t (id INT PRIMARY KEY);";
+    let fill = "INSERT INTO t SELECT generate_series(1, 200);";
+    let mut budget = one_level();
+    budget.states = 1_000;
+    let check = |source: String| checked(&source, "property=no-deadlock", budget).unwrap();
+    assert!(check(file(table, &[fill; 2])).states < 600);
+
+    let scans = ["SELECT * FROM t FOR UPDATE", "SELECT * FROM t ORDER BY id DESC FOR UPDATE"];
+    let answer = check(file(&format!("{table} {fill}"), &scans));
+    assert!(answer.findings[0].counterexample.as_ref().unwrap().steps.len() < 50);
+}

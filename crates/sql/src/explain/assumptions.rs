@@ -195,14 +195,14 @@ fn own_level(command: &Command) -> Option<Note> {
 
 fn unended(design: &Design) -> Option<Note> {
     let names =
-        Text::list(design.sessions.iter().filter(|it| it.has_assumed_commit()).map(|it| words::verbatim(&it.name)));
+        Text::list(design.sessions.iter().filter(|it| it.has_assumed_commit()).map(|it| words::session_name(&it.name)));
     let text = say!("A final COMMIT is assumed for {names}.", "{names:#}的事务没有结束，假定最后执行 COMMIT。");
     (!names.en.is_empty()).then(|| Note::new(None, text))
 }
 
 fn without_transaction(session: &Session) -> Option<Note> {
     let second = session.commands.iter().filter(|it| it.query().is_some()).nth(1)?;
-    let name = words::verbatim(&session.name);
+    let name = words::session_name(&session.name);
     let text = say!(
         "{name} has no BEGIN, so each statement is a transaction of its own and releases its row locks at once. Add BEGIN if they belong together.",
         "{name:#}没有 BEGIN，所以每条语句都是独立的事务，执行完立即释放行锁。如果它们属于同一个事务，请加上 BEGIN。"

@@ -27,7 +27,7 @@ fn autocommit(design: &Design) -> Option<Text> {
         let locking = session.commands.iter().filter_map(Command::query).filter(|it| it.locking().is_some());
         !session.has_begin() && locking.count() > 1
     })?;
-    let name = words::verbatim(&session.name);
+    let name = words::session_name(&session.name);
     Some(say!(
         "Not as written, but {name} has no BEGIN, so each statement releases its locks at once. Add BEGIN if they are one transaction.",
         "按目前的写法不会，但{name:#}没有 BEGIN，每条语句执行完就释放锁。如果它们属于同一个事务，请加上 BEGIN。"
@@ -44,7 +44,7 @@ fn assumed_commit(design: &Design) -> Option<Text> {
         return None;
     }
 
-    let name = words::verbatim(&inserting.find(|it| it.has_assumed_commit())?.name);
+    let name = words::session_name(&inserting.find(|it| it.has_assumed_commit())?.name);
     Some(say!(
         "Not if the open transactions commit. A rollback can deadlock inserts of the same key: end {name} with ROLLBACK to check that.",
         "如果未结束的事务都提交，就不会。但回滚可能让插入同一个键的事务死锁：在{name:#}的末尾加上 ROLLBACK 即可检查。"

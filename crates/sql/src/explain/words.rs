@@ -13,7 +13,14 @@ pub(super) fn verbatim(text: &str) -> Text {
 }
 
 pub(super) fn name(design: &Design, session: usize) -> Text {
-    verbatim(design.name(session))
+    session_name(design.name(session))
+}
+
+/// A bare number would read as a key: "1 waits for 2's lock on 3".
+pub(super) fn session_name(name: &str) -> Text {
+    let is_number = name.chars().all(|letter| letter.is_numeric() || "一二三四五六七八".contains(letter));
+    let name = verbatim(name);
+    if is_number { say!("Session {name}", "会话{name:#}") } else { name }
 }
 
 pub(super) fn names(design: &Design, sessions: &[usize]) -> Text {

@@ -17,7 +17,7 @@ use faultline_check::search::{End, Options, Progress, Search, Watch};
 use faultline_database::{Action, Engine};
 use model::Sessions;
 
-/// A state counts once more against the budget for each this many bytes in the encoding of the initial rows.
+/// A state counts once more against the budget for each this many bytes in the encoding of the rows.
 const BYTES_PER_STATE: usize = 2_000;
 /// A search that is cut off may not have reached the end of any run, so it is followed by one random run for each this many states.
 const STATES_PER_SAMPLE: u32 = 200;
@@ -94,7 +94,7 @@ impl Results {
         budget: u32,
         watch: &mut Watch,
     ) -> Result<Results, Error> {
-        let weight = 1 + design.database.encoding().bytes.len() / BYTES_PER_STATE;
+        let weight = 1 + state_bytes(design) / BYTES_PER_STATE;
         let states_max = (budget / weight as u32).clamp(1, Options::STATES_MAX);
         let mut results = Results { conclusions: vec![Conclusion::Unknown; properties.len()], ..Results::default() };
 
@@ -208,4 +208,11 @@ impl Results {
         }
         Ok(())
     }
+}
+
+/// Sessions may insert far more rows than the setup, so this also measures the end of a run.
+fn state_bytes(design: &Design) -> usize {
+    let initial = design.database.encoding().bytes.len();
+    let sample = Sample::new(design, &Stage::Statements.moves(design), 0);
+    sample.map_or(initial, |sample| sample.last.database.encoding().bytes.len().max(initial))
 }
