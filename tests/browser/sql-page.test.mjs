@@ -61,6 +61,31 @@ test("a draft survives a reload and an example, is in the backup, and is not off
     assert.equal(await text(page), DEADLOCK);
   }));
 
+test("pasting over a draft keeps it, and a level chosen for an example does not fix the engine", () =>
+  visit("1/sql", async (page) => {
+    await press(page, "Read committed");
+    await paste(page, DEADLOCK);
+    await paste(page, "-- Another\nCREATE TABLE t (id serial PRIMARY KEY);\n-- session A\nDELETE FROM t RETURNING id::text;");
+    await page.locator("#check-sql").click();
+    await answer(page);
+    assert.equal(await page.locator("optgroup[label='Your drafts'] option").count(), 2);
+    assert.equal(await page.getByLabel("Engine").inputValue(), "postgresql");
+  }));
+
+test("a level that breaks a property shows its violation", () =>
+  visit("1/sql?example=write-skew&engine=postgresql&isolation=serializable", async (page) => {
+    assert.match(await answer(page), /^No: no interleaving deadlocks/);
+    await press(page, "Repeatable read");
+    await page.locator("#sql-answer h2.is-violated").waitFor();
+  }));
+
+test("a program's exported script reopens its run", () =>
+  visit("1/sql", async (page) => {
+    const buffer = Buffer.from(`-- ${site.url}#1/database-locks\nBEGIN;\n`);
+    await page.locator("input[type=file]").setInputFiles({ name: "run.sql", mimeType: "text/plain", buffer });
+    await address(page, /1\/database-locks/);
+  }));
+
 test("the engine of a file or of pasted SQL is detected, unless the user has chosen one", () =>
   visit("1/sql", async (page) => {
     const engine = () => answer(page).then(() => page.getByLabel("Engine").inputValue());

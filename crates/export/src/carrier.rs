@@ -11,6 +11,7 @@ use std::io::Cursor;
 
 /// The keyword of the PNG text chunk that holds the link.
 const KEYWORD: &str = "Faultline";
+const SQL_LINK: &str = "1/sql?";
 
 /// The maximum width and height, in pixels.
 const SIDE_PX_MAX: u32 = 32_000;
@@ -41,15 +42,8 @@ pub(super) fn is_picture(width: u32, height: u32, pixels: &[u8]) -> bool {
 /// Reads the link embedded in a file: a PNG text chunk, a GIF comment, or plain text. The file's head and tail are
 /// enough. The file is untrusted, so the link is parsed and its embed options are removed, except `loop` and `only`.
 pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
-    let file = &file[..file.len().min(2 * BYTES_READ_MAX)];
-    let text = match file {
-        [0x89, b'P', b'N', b'G', ..] => text_of_png(file),
-        [b'G', b'I', b'F', ..] => comment_of_gif(file),
-        _ => Some(String::from_utf8_lossy(file).into_owned()),
-    };
-    let text = text.unwrap_or_default();
     let mut wrong = None;
-    for address in text.split([' ', '\t', '\n', '\r', '<', '>', '"']).filter(|word| is_address(word)) {
+    for address in &addresses(file) {
         match Link::read(address, catalogue) {
             Ok(link) => return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }),
             Err(bad) => wrong = wrong.or_else(|| Some(bad.sentence())),
@@ -61,6 +55,26 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
             "此文件不含运行信息：请使用从本页面导出的文件。某些网站重新压缩图片时会删除该信息"
         )
     }))
+}
+
+/// Reads the link embedded in a figure of the SQL page, without its embed option. That page checks the rest.
+pub fn read_sql(file: &[u8]) -> Option<String> {
+    let address = addresses(file).first()?.replace("&amp;", "&");
+    let link = address.split_once('#').map_or(&*address, |(_, link)| link);
+    let options = link.strip_prefix(SQL_LINK)?.split('&').filter(|option| !option.starts_with("embed"));
+    Some(SQL_LINK.to_owned() + &options.collect::<Vec<_>>().join("&"))
+}
+
+fn addresses(file: &[u8]) -> Vec<String> {
+    let file = &file[..file.len().min(2 * BYTES_READ_MAX)];
+    let text = match file {
+        [0x89, b'P', b'N', b'G', ..] => text_of_png(file),
+        [b'G', b'I', b'F', ..] => comment_of_gif(file),
+        _ => Some(String::from_utf8_lossy(file).into_owned()),
+    };
+
+    let text = text.unwrap_or_default();
+    text.split([' ', '\t', '\n', '\r', '<', '>', '"']).filter(|word| is_address(word)).map(str::to_owned).collect()
 }
 
 /// Whether a token looks like a link, with or without the page's URL.
@@ -160,6 +174,14 @@ mod tests {
         ] {
             assert_eq!(read(text.as_bytes()).unwrap().to_string(), LINK, "{text}");
         }
+    }
+
+    #[test]
+    fn a_figure_of_sql_has_its_link() {
+        let svg = b"<metadata>https://example.org/#1/sql?embed=1&amp;engine=mysql&amp;code=eJz</metadata>";
+        assert_eq!(read_sql(svg).unwrap(), "1/sql?engine=mysql&code=eJz");
+        assert_eq!(read_sql(&picture("1/sql?code=eJz")).unwrap(), "1/sql?code=eJz");
+        assert_eq!(read_sql(&picture(LINK)), None);
     }
 
     /// TSV and JSON exports have their link in the last line.

@@ -35,8 +35,7 @@ pub const COURSE_INVITATION: Text = Text::new("Puzzles and graded exercises.", "
 pub const COURSE_FOLDER: &str = "course";
 pub const BROWSE: Text = Text::new("Browse scenarios", "浏览场景");
 pub const CHECK_SQL: Text = Text::new("Check SQL", "检查 SQL");
-pub const SQL_INVITATION: Text =
-    Text::new("Paste two SQL transactions, and see the deadlock", "粘贴两个 SQL 事务，看看会不会死锁");
+pub const SQL_INVITATION: Text = Text::new("Can your SQL transactions deadlock?", "你的 SQL 事务会死锁吗？");
 pub const CHECK_HISTORY: Text = Text::new("Check a history", "检查操作历史");
 pub const HISTORY_QUESTION: Text = Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否满足线性一致性？");
 pub const HISTORY_INVITATION: Text = Text::new(

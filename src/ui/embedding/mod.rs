@@ -37,8 +37,8 @@ pub struct Embedding {
     /// The sender of the latest `hello`.
     host: Rc<RefCell<Option<Host>>>,
     poster: Rc<Poster>,
-    /// The run whose picture is observed.
-    observed: Option<(Shared<Run>, Option<ResizeListener>)>,
+    /// The run whose picture is observed, or `None` for the SQL page.
+    observed: Option<(Option<Shared<Run>>, Option<ResizeListener>)>,
     seek_animation: SeekAnimation,
     /// Restarts a looping run.
     restart: Option<Timeout>,
@@ -117,8 +117,8 @@ impl Embedding {
 
     /// Reports the height for a new run, and whenever its picture changes size.
     fn observe(&mut self, app: &AppContext) {
-        let run = &app.state.bench.run;
-        if self.observed.as_ref().is_some_and(|(observed, observer)| observed == run && observer.is_some()) {
+        let run = app.state.place.sql_query().is_none().then(|| app.state.bench.run.clone());
+        if self.observed.as_ref().is_some_and(|(observed, observer)| *observed == run && observer.is_some()) {
             return;
         }
         let host = self.host.clone();
@@ -130,7 +130,7 @@ impl Embedding {
         };
         let picture = element(FLOW_ID).or_else(|| element(sql::PAGE_ID));
         let observer = picture.and_then(|picture| ResizeListener::new([picture], report));
-        self.observed = Some((run.clone(), observer));
+        self.observed = Some((run, observer));
     }
 }
 

@@ -9,7 +9,7 @@ use crate::ui::sharing::{raster, snippet};
 use faultline::picture::sql::{Headline, figure};
 use faultline::picture::svg::ColourScheme;
 use faultline::state::{Action, words};
-use faultline::text::Text;
+use faultline::text::{Language, Text};
 use faultline_sql::Link;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -30,7 +30,9 @@ pub(super) fn actions(view: &View, shown: &Shown) -> Html {
 
     if view.app.state.frame.embedded {
         let label = view.app.text(&words::OPEN_IN_FULL);
-        return html! { <div class="sql-actions"><a class="button" target="_blank" href={address(&link)}>{ label }</a></div> };
+        let language = if view.app.language() == Language::English { "en" } else { "zh" };
+        let href = format!("{}&lang={language}", address(&link));
+        return html! { <div class="sql-actions"><a class="button" target="_blank" {href}>{ label }</a></div> };
     }
 
     let outcome = shown.outcome.clone();

@@ -23,7 +23,7 @@ pub(super) fn answer(view: &View) -> Html {
             aria-label={view.say("Answer", "结论")} aria-busy={is_running.to_string()}>
             <div class="sql-status" role="status">
                 if is_running {
-                    { pending(view.say("Checking every interleaving…", "正在检查所有交错执行…"), view.say("Stop", "停止"),
+                    { pending(view.say("Checking every interleaving…", "正在检查所有交错顺序…"), view.say("Stop", "停止"),
                         view.scope.callback(|_| Message::Stop)) }
                 } else if is_stale {
                     { pending(view.say("This version has not been checked.", "当前内容尚未检查。"), view.say("Check now", "立即检查"),

@@ -22,7 +22,7 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
             <p class="muted">{ view.app.text(&answer.scope) }</p>
             if is_narrowed {
                 <button class="button" onclick={view.change(|options, _| options.properties.clear())}>
-                    { view.say("Check all interleavings and properties", "检查所有交错执行和性质") }
+                    { view.say("Check all interleavings and properties", "检查所有交错顺序和性质") }
                 </button>
             }
             <details open={!is_embedded}>

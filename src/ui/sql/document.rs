@@ -9,20 +9,20 @@ use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
 pub struct Document {
     pub link: Link,
     pub draft: Option<Draft>,
-    /// Whether the user has chosen the options, as opposed to an example or a link.
-    has_own_options: bool,
+    /// The engine and the level that the user has chosen, as opposed to an example or a link.
+    chosen: Options,
 }
 
 impl Document {
     pub fn new(link: Link) -> Document {
         let draft = drafts::sql().into_iter().find(|draft| draft.text == link.source);
-        Document { link, draft, has_own_options: false }
+        Document { link, draft, chosen: Options::default() }
     }
 
     pub fn of_draft(draft: Draft) -> Document {
         let options = Link::query(&draft.encoded).and_then(|query| Options::parse(query).ok());
         let link = Link::new(draft.text.clone(), options.unwrap_or_default());
-        Document { link, draft: Some(draft), has_own_options: false }
+        Document { link, draft: Some(draft), chosen: Options::default() }
     }
 
     /// What a link's query names. Without one, the newest draft or else the first example.
@@ -47,9 +47,16 @@ impl Document {
         let Link { source, options, .. } = &mut self.link;
         let start = source.bytes().zip(text.bytes()).take_while(|(old, new)| old == new).count();
         let end = source.bytes().rev().zip(text.bytes().rev()).take_while(|(old, new)| old == new).count();
+        let is_replaced = start + end < source.len() / 4;
         // SQL that is pasted over an example may be for the other engine.
-        if start + end < source.len() / 4 && !self.has_own_options {
-            *options = Options::default();
+        if is_replaced {
+            *options = self.chosen.clone();
+        }
+
+        // Neither pasting nor undoing it may overwrite another text's draft.
+        let same = drafts::sql().into_iter().find(|draft| draft.text == text);
+        if same.is_some() || (is_replaced && source.lines().count() > 2 && !text.trim().is_empty()) {
+            self.draft = same;
         }
 
         let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
@@ -62,10 +69,16 @@ impl Document {
     }
 
     pub fn set_options(&mut self, options: Options) {
+        if options.engine != self.link.options.engine {
+            self.chosen.engine = options.engine;
+        }
+        if options.isolation != self.link.options.isolation {
+            self.chosen.isolation = options.isolation;
+        }
+
         self.link.options = options;
         // A run may be impossible under other options.
         self.link.options.order = None;
-        self.has_own_options = true;
         if self.draft.is_some() {
             self.save();
         }

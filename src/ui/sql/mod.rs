@@ -18,8 +18,9 @@ use super::environment;
 use super::playground::file;
 use document::Document;
 use faultline::scenario::front::SQL_INVITATION;
+use faultline::scenario::link::Link as RunLink;
 use faultline::state::Action;
-use faultline::state::address::SQL;
+use faultline::state::address::{CATALOGUE, SQL};
 use faultline::text::Language;
 use faultline_sql::{Link, Options};
 use wasm_bindgen_futures::spawn_local;
@@ -41,13 +42,25 @@ pub fn open_file(dispatcher: &Dispatcher, file: File) {
     spawn_local(async move {
         match file::read(&file).await {
             Ok(opened) => {
-                let mut document = Document::new(Link::new(opened.text, Options::default()));
-                document.save();
-                drop(environment::window().location().set_hash(&document.link.to_string()));
+                let link = exported_run(&opened.text).unwrap_or_else(|| save_as_draft(opened.text));
+                drop(environment::window().location().set_hash(&link));
             }
             Err(why) => dispatcher.emit(Action::Say(why)),
         }
     });
+}
+
+/// The link on the first line of a program's SQL script.
+fn exported_run(text: &str) -> Option<String> {
+    let address = text.lines().next()?.strip_prefix("-- ").filter(|line| line.contains("1/"))?;
+    RunLink::read(address, CATALOGUE).ok().map(|link| link.unframed().to_string())
+}
+
+/// Returns the draft's link.
+fn save_as_draft(text: String) -> String {
+    let mut document = Document::new(Link::new(text, Options::default()));
+    document.save();
+    document.link.to_string()
 }
 
 /// Whether a search query should suggest this page.

@@ -43,7 +43,7 @@ pub(super) fn steps(view: &View, shown: &Shown) -> Html {
     html! {
         <div class="sql-steps" data-sessions={sessions.len().to_string()}>
             if shown.finding.counterexample.is_none() && sessions.len() > 1 {
-                <p class="muted">{ view.say("One of the interleavings:", "其中一种交错执行：") }</p>
+                <p class="muted">{ view.say("One of the interleavings:", "其中一种交错顺序：") }</p>
             }
             <div class="sql-sessions" aria-hidden="true">{ for sessions.iter().map(|name| html! { <b>{ name.as_str() }</b> }) }</div>
             <ol aria-label={view.say("Steps", "执行步骤")}>{ for listed(view, shown).into_iter().zip(1..).map(step) }</ol>

@@ -10,6 +10,7 @@ use crate::ui::playground::editor;
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::sql::Headline;
 use faultline::state::Action;
+use faultline::state::address::SQL;
 use faultline::state::shared::Shared;
 use faultline::text::Text;
 use faultline_sql::answer::{Finding, Run, Step};
@@ -134,10 +135,13 @@ impl Workspace {
 
     /// Puts the document into the address. An embed keeps its author's link.
     fn write_address(&mut self, app: &AppContext) {
-        if app.state.frame.embedded || self.document.link.source.len() > SOURCE_BYTES_MAX {
+        if app.state.frame.embedded {
             return;
         }
-        let address = self.document.link.to_string();
+
+        // The bare address opens the newest draft.
+        let link = &self.document.link;
+        let address = if link.source.len() > SOURCE_BYTES_MAX { SQL.to_owned() } else { link.to_string() };
         self.query = Link::query(&address).unwrap_or_default().to_owned();
         app.dispatcher.emit(Action::Visit(address));
     }
@@ -194,8 +198,9 @@ impl Component for Workspace {
                 }
             }
             Message::SetOptions(options) => {
-                // The same question is answered under the new options.
-                self.property = self.shown().filter(|_| self.is_current()).map(|shown| shown.finding.property.clone());
+                // The new options may fix the shown violation. A property that holds must not hide a new one.
+                let shown = self.shown().filter(|shown| self.is_current() && shown.finding.counterexample.is_some());
+                self.property = shown.map(|shown| shown.finding.property.clone());
                 self.document.set_options(options);
                 self.checker.start(&self.document.link);
                 self.write_address(app);

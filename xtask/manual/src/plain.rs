@@ -2,14 +2,15 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-pub const PAGES: [&str; 4] = ["docs/language.md", "docs/playground.md", "docs/databases.md", "docs/ci.md"];
+pub const PAGES: [&str; 6] =
+    ["docs/language.md", "docs/playground.md", "docs/databases.md", "docs/sql.md", "docs/sql-syntax.md", "docs/ci.md"];
 
 const INTRODUCTION: &str = "\
 # Faultline
 
 > Faultline is a deterministic simulator and model checker for distributed protocols. A design is a program in a subset of Python,
-> which `faultline explore design.py` checks. This file has the language's reference, a tutorial, the model of databases, and how to
-> check designs in CI.
+> which `faultline explore design.py` checks. This file has the language's reference, a tutorial, the model of databases, the format
+> of SQL files, and how to check designs in CI.
 ";
 
 pub fn reference(pages: &[String]) -> String {

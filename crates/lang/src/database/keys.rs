@@ -39,7 +39,7 @@ impl Keys {
         let is_repeated = |position: usize| names[..position].contains(&names[position]);
         if !(1..=COLUMNS_MAX).contains(&names.len()) || names.contains(&"") || (0..names.len()).any(is_repeated) {
             fatal!(
-                "“{shown}” is no index or key. Write a table and up to {COLUMNS_MAX} different columns, as in \"seats(show, seat)\". A program cannot have partial indexes.",
+                "“{shown}” is not an index or a key. Write a table and up to {COLUMNS_MAX} different columns, as in \"seats(show, seat)\". A program cannot have partial indexes.",
                 "“{shown}”不是索引或键。请写出表名和最多 {COLUMNS_MAX} 个不同的列，如 \"seats(show, seat)\"。程序不支持部分索引。"
             );
         }
@@ -130,7 +130,7 @@ impl Keys {
             }
             None if split_columns(text).is_some() => self.reference(text),
             None => fatal!(
-                "“{shown}” is no parent table. Write \"orders\", \"users(email)\" or \"orders on delete cascade on update set null\".",
+                "“{shown}” is not a parent table. Write \"orders\", \"users(email)\" or \"orders on delete cascade on update set null\".",
                 "“{shown}”不是父表。请写成 \"orders\"、\"users(email)\" 或 \"orders on delete cascade on update set null\"。"
             ),
         }

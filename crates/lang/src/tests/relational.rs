@@ -127,8 +127,8 @@ with db.transaction() as other:
 fn a_wrong_key_is_refused_where_it_is_declared() {
     for (option, expected) in [
         ("foreign_keys=['jobs.due']", "is a dict"),
-        ("foreign_keys={'due': 'jobs'}", "is no index or key"),
-        ("foreign_keys={'jobs.due': 'jobs on delete set default'}", "is no parent table"),
+        ("foreign_keys={'due': 'jobs'}", "is not an index or a key"),
+        ("foreign_keys={'jobs.due': 'jobs on delete set default'}", "is not a parent table"),
         ("foreign_keys={'jobs.due': 'jobs(state)'}", "unique index"),
         ("foreign_keys={'jobs.due': 'jobs'}", "row 1 violates"),
         ("foreign_keys={'jobs.id': 'jobs on delete set null'}", "cannot be set to null"),

@@ -190,8 +190,8 @@ impl Search {
     fn reordering(&self, found: &Found) -> Option<Text> {
         if found.added.iter().any(is_preemption) {
             return Some(Text::new(
-                "A race between statements: the database runs another session while one is preempted. That needs no fault.",
-                "语句之间的竞争：一个会话被抢占时，数据库执行了另一个会话。这不需要任何故障。",
+                "A race inside a statement: the database runs another session while one is preempted. That needs no fault.",
+                "语句内部的竞争：一个会话被抢占时，数据库执行了另一个会话。这不需要任何故障。",
             ));
         }
 
@@ -265,8 +265,8 @@ impl Search {
         let count = Some(self.races.runs).filter(|runs| *runs > 0)?;
         let runs = counted(count, "run");
         Some(say!(
-            "Races inside SQL statements were tried in {runs}, without further faults.",
-            "另用 {} 次运行尝试了 SQL 语句内部的竞争（未叠加其他故障）。",
+            "Races inside SQL statements were tried in {runs}, without further faults and not exhaustively.",
+            "另用 {} 次运行尝试了 SQL 语句内部的竞争（未叠加其他故障，也未穷尽）。",
             grouped(count)
         ))
     }

@@ -59,6 +59,11 @@ impl Search {
             return Some(Work::Walk);
         }
 
+        // A counterexample without a race is easier to reproduce. But a proof leaves races out, so they follow the first one.
+        if self.wants_races() && self.has_proof() {
+            return Some(Work::Race);
+        }
+
         if has_singles && singles < quarter {
             return Some(Work::Run(Section::Singles));
         }
@@ -107,6 +112,10 @@ impl Search {
 
     fn wants_races(&self) -> bool {
         self.races.has_more() && self.spent.races < self.request.steps_max / RACES_SHARE
+    }
+
+    fn has_proof(&self) -> bool {
+        (0..self.findings.0.len()).any(|index| self.proof(index).is_some() || self.provisional_proof(index).is_some())
     }
 
     fn wants_check(&self) -> bool {

@@ -139,7 +139,7 @@ impl Search {
         let walks_max = if is_initial { walks_max(&setup, request, &base) } else { 0 };
         let is_checkable = is_initial && is_checkable && base.limit.is_none() && options.checker.work_max > 0;
         let is_provable = is_checkable && options.faults.is_none();
-        let has_races = setup.has_database() && request.only.is_none();
+        let has_races = setup.has_database() && request.only.is_none_or(|only| only.kind == OutageKind::Any);
         let races = has_races.then(|| Races::new(&setup, &base, request.from.unwrap_or(Instant::START)));
         let mut search = Search {
             races: races.unwrap_or_default(),
