@@ -231,6 +231,10 @@ fn the_examples_in_the_reference_parse() {
         let key = quoted.split_once('=').map_or("", |(key, _)| key);
         let whole = match quoted {
             "key=value" => continue,
+            _ if quoted.starts_with("1/sql?") => {
+                faultline_sql::Link::parse(quoted, faultline::text::Language::English).expect(quoted);
+                continue;
+            }
             _ if key == "scene" => {
                 let text = format!("1/{}?{quoted}", talk::NAME);
                 let talk = Talk::read(&text, KNOWN).unwrap_or_else(|error| panic!("{quoted}: {}", error.sentence()));

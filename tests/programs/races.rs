@@ -4,7 +4,7 @@ use super::*;
 
 const STEPS: u64 = 400_000;
 
-/// The verdict without faults. A counterexample must need a preemption, and its link must replay.
+/// The verdict without faults. A counterexample must need a preemption, and its link must replay and show that.
 fn verdict(source: &str, settings: &str, property: &str) -> Verdict {
     let request = Request {
         properties: vec![property.to_owned()],
@@ -16,7 +16,11 @@ fn verdict(source: &str, settings: &str, property: &str) -> Verdict {
     if let Some(found) = &row.counterexample {
         let link = Link::read(&found.link, KNOWN).expect("a link");
         assert!(found.added.iter().all(|fault| fault.contains("preempt-statement")), "{:?}", found.added);
-        assert_eq!(violated(&Run::of(link.scenario)), [property]);
+
+        let run = Run::of(link.scenario);
+        assert_eq!(violated(&run), [property]);
+        let notes = run.outline().rows.iter().filter_map(|row| row.note.as_ref());
+        assert_eq!(notes.filter(|note| note.en.contains("is preempted")).count(), 1);
     }
     row.verdict
 }

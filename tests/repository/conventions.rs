@@ -72,7 +72,9 @@ fn nothing_above_the_protocols_names_one() {
         if is_protocol_code(&path) || is_in(&path, &["chapters", "index"]) || is_test(&path) {
             continue;
         }
-        for id in &ids {
+        // SQL has sessions too.
+        let is_about_sql = is_in(&path, &["sql-parser", "lang/src/database"]);
+        for id in ids.iter().filter(|id| !(is_about_sql && **id == "session")) {
             let quoted = format!("\"{id}\"");
             assert!(!code.contains(&quoted), "{path} names {id}");
         }

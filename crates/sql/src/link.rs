@@ -12,8 +12,8 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use std::fmt;
 
 const PATH: &str = "1/sql";
-/// These change only how the page looks.
-const VIEW_KEYS: [&str; 5] = ["embed", "lang", "picture", "readonly", "theme"];
+/// These change only how the page looks. An embed may add those of a run too.
+const VIEW_KEYS: [&str; 10] = ["embed", "lang", "loop", "only", "picture", "play", "readonly", "t", "theme", "view"];
 /// Chat apps cut a trailing `-` or `_` off a link.
 const TERMINATOR: char = 'z';
 const BEST_COMPRESSION: u8 = 9;

@@ -53,7 +53,7 @@ impl Options {
         let invalid = |expected: Text| {
             Error::new(say!(
                 "“{key}={value}” is not valid. Use {expected}.",
-                "“{key}={value}”无效。请使用{expected:#}。"
+                "“{key}={value}”无效。可用的值：{expected:#}。"
             ))
         };
 

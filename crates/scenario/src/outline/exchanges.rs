@@ -229,6 +229,10 @@ impl Wave {
     }
 
     fn admits(&self, source: Source, index: MessageIndex) -> bool {
+        if [self.exchanges[0].request, index].iter().any(|request| source.preempted_until(*request).is_some()) {
+            return false;
+        }
+
         let name = source.message(index).name;
         let names = || self.exchanges.iter().map(|exchange| source.message(exchange.request).name);
         // A request that waits for the previous one's delivery is part of a sequence.

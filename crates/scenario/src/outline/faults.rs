@@ -2,10 +2,12 @@
 
 use super::labels::joined;
 use super::{Source, fields};
+use crate::program::PREEMPT;
 use crate::words::{Words, clock_jump, span};
 use faultline_sim::disk::STALL;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{EventIndex, NodeId, StepKind};
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, Step, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
@@ -39,6 +41,7 @@ impl Source<'_> {
                 let drift = if *error_ppm < 0 { Text::new("slow", "慢") } else { Text::new("fast", "快") };
                 say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
             }
+            Fault::Intervention { key: PREEMPT, .. } => Text::new("Race inside a statement", "语句内部的竞争"),
             Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
             _ => words.step(fault),
         }
@@ -64,6 +67,23 @@ impl Source<'_> {
         let (StepKind::Strike(index) | StepKind::Heal(index)) = self.kind(event) else { return false };
         let fault = self.run.scenario.faults.get(usize::from(index));
         self.is_recovery(event) || matches!(fault, Some(Fault::Intervention { key, .. }) if *key != STALL)
+    }
+
+    /// When a database resumes a request's statement, if it preempts that on arrival.
+    pub fn preempted_until(self, request: MessageIndex) -> Option<Instant> {
+        let trace = &self.run.trace;
+        let name = self.message(request).name;
+        self.run.scenario.faults.iter().find_map(|fault| {
+            let Fault::Intervention { node, key: PREEMPT, arguments, .. } = fault else { return None };
+            let arrival = self.ends(request).next().filter(|_| *node == name.to)?;
+            let end = self.at(arrival) + Span::millis((*arguments.last()?).into());
+
+            let has_set = |timer| trace.steps_of(arrival).iter().any(|step| step.kind == StepKind::Set(timer));
+            let resumes = |step: &Step| matches!(step.kind, StepKind::Fire(timer) if has_set(timer));
+            let later = &trace.steps[trace.steps.partition_point(|step| step.at < end)..];
+            let is_answered = self.sent_in(arrival..arrival + 1).any(|it| self.message(it).name.to == name.from);
+            (!is_answered && later.iter().take_while(|step| step.at == end).any(resumes)).then_some(end)
+        })
     }
 
     /// What a program's node has lost, if this event restarts it.

@@ -20,9 +20,9 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
             duplicated(source, message, event, earlier)
         }
         (RowKind::Messages(_), Item::End(message, _)) if !source.is_lost(message) => ignored(source, message, earlier),
-        (RowKind::Messages(_), Item::Send(message)) => {
-            held_back(source, message).or_else(|| row.is_culprit.then(|| reapplied(source, message, earlier))?)
-        }
+        (RowKind::Messages(_), Item::Send(message)) => preempted(source, message)
+            .or_else(|| held_back(source, message))
+            .or_else(|| row.is_culprit.then(|| reapplied(source, message, earlier))?),
         _ => None,
     };
     let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
@@ -95,6 +95,14 @@ fn ignored(source: Source, response: MessageIndex, earlier: &Rows) -> Option<Tex
     Some(say!(
         "{name} gave up at step {step}, and ignores this response.",
         "{name:#}已在第 {step} 步放弃等待，会忽略这个响应。"
+    ))
+}
+
+fn preempted(source: Source, request: MessageIndex) -> Option<Text> {
+    let end = instant(source.preempted_until(request)?);
+    Some(say!(
+        "This statement is preempted until {end}, while other sessions run.",
+        "这条语句被抢占，到 {end} 才继续；其他会话在此期间照常执行。"
     ))
 }
 

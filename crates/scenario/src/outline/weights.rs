@@ -155,7 +155,9 @@ impl<'a> Weights<'a> {
         }
 
         // A fault names the message that it hits, or at which it is injected.
-        for (message, weight) in source.run.trace.messages.iter().zip(&mut self.messages) {
+        for (index, weight) in (0..).zip(&mut self.messages) {
+            let message = source.message(index);
+            *weight += source.preempted_until(index).map_or(0, |_| ESSENTIAL);
             for fault in &source.run.scenario.faults {
                 if fault.message() == Some(message.name) {
                     *weight += ESSENTIAL;

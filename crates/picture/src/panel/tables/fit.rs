@@ -14,6 +14,8 @@ const GAP_PX: f64 = 32.0;
 const WIDE_GAP_PX: f64 = 62.0;
 const SPACE_PX: f64 = 4.0;
 const BETWEEN_INDEXES_PX: f64 = 14.0;
+/// The weight of a lock that a transaction waits for.
+const WAITING: u8 = 3;
 
 /// An index in its place.
 pub(super) struct Shown<'a> {
@@ -55,7 +57,7 @@ impl<'a> Shown<'a> {
 }
 
 fn weight(lock: Option<LockMark>) -> u8 {
-    lock.map_or(0, |lock| if lock.is_waiting() { 3 } else { 2 })
+    lock.map_or(0, |lock| if lock.is_waiting() { WAITING } else { 2 })
 }
 
 fn activity(record: &IndexRecord) -> u8 {
@@ -91,17 +93,25 @@ pub(super) fn indexes<'a>(canvas: &Canvas, tables: &'a Tables, area: Area) -> Ve
     let busyness = |index: &TableIndex| {
         index.records.iter().map(activity).chain(index.end.iter().flatten().map(|it| weight(*it))).max()
     };
-    while all.len() > 1 && total(&all, &|it| Shown::whole(it.index, NARROWEST_PX + 8.0).width()) > area.width {
+    let fits = |all: &[Shown]| total(all, &|it| Shown::whole(it.index, NARROWEST_PX + 8.0).width()) <= area.width;
+    // A deadlock across indexes needs them all, if only with their busiest records.
+    let are_needed = |all: &[Shown]| {
+        all.iter().all(|it| busyness(it.index) == Some(WAITING))
+            && total(all, &|it| it.record_px + 2.0 * it.gap_px) <= area.width
+    };
+    while all.len() > 1 && !fits(&all) && !are_needed(&all) {
         let idlest = (0..all.len()).rev().min_by_key(|at| busyness(all[*at].index).unwrap_or(0));
         all.remove(idlest.unwrap_or(0));
     }
+
     let surplus = total(&all, &|it| it.width()) - area.width;
     let count = all.iter().map(|it| it.records.len()).sum::<usize>();
     let mut x = area.x;
-    let is_alone = all.len() == 1;
+    let is_abridged = all.len() == 1 || !fits(&all);
+    let share = (area.width + BETWEEN_INDEXES_PX) / all.len() as f64 - BETWEEN_INDEXES_PX;
     for shown in &mut all {
-        if is_alone {
-            shown.shrink(area.width);
+        if is_abridged {
+            shown.shrink(share);
         } else if surplus > 0.0 {
             shown.record_px = (shown.record_px - surplus / count.max(1) as f64).floor().max(NARROWEST_PX);
         }
