@@ -79,8 +79,15 @@ impl Worker {
 
     /// Terminates the worker now and frees its callbacks later, so that one of them may call this.
     pub fn terminate(self) {
-        self.worker.terminate();
+        self.disconnect();
         gloo::timers::callback::Timeout::new(0, move || drop(self)).forget();
+    }
+
+    fn disconnect(&self) {
+        // A worker that is terminated while it loads still reports an error.
+        self.worker.set_onerror(None);
+        self.worker.set_onmessage(None);
+        self.worker.terminate();
     }
 }
 
@@ -97,6 +104,6 @@ fn post(worker: &web_sys::Worker, message: &Array) {
 
 impl Drop for Worker {
     fn drop(&mut self) {
-        self.worker.terminate();
+        self.disconnect();
     }
 }
