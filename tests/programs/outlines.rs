@@ -84,7 +84,7 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
         "refund(key=1) → 10 [shop: paid = 10; seen = {1}]",
         "lost in the crash: seen = {1}",
         "paid = 20",
-        "shop applies both. shop finds that key (1) is not in self.seen (empty).",
+        "shop applies both. shop finds that key (1) is not in seen (empty).",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, CRASH, &phrases);
@@ -93,13 +93,13 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
 #[test]
 fn the_cause_has_only_the_faults_that_the_failure_needs() {
     let query = format!("jump=client@500ms+1h&{CRASH}");
-    assert_tells(REFUNDS, &query, &["Cause: shop crashes and forgets self.seen (step"]);
+    assert_tells(REFUNDS, &query, &["Cause: shop crashes and forgets “seen” (step"]);
 }
 
 #[test]
 fn a_value_that_changes_before_its_comparison_is_left_out() {
     let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
-    assert_tells(&source, CRASH, &["shop finds that key is not in self.seen."]);
+    assert_tells(&source, CRASH, &["shop finds that key is not in seen."]);
 }
 
 #[test]

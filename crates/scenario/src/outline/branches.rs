@@ -81,7 +81,7 @@ impl Branch {
         let operands = Operands { source, lines: &lines(source.run), event: self.event, line: self.line, ran };
 
         let node = source.names(&[self.node]);
-        let finding = self.finding.words(&|side| operands.described(side));
+        let finding = code::without_self(&self.finding.words(&|side| operands.described(side)), &node);
         say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。")
     }
 
@@ -121,7 +121,7 @@ pub(super) fn deciding(source: Source, calm: &Run, losses: &[Loss]) -> Vec<Branc
     let unusual = all.iter().rev().filter(|it| it.is_invisible() && !usual.iter().any(|other| other.repeats(it)));
     let mut chosen: Vec<Branch> = Vec::new();
     for branch in misled.take(1).chain(unusual) {
-        if chosen.len() < BRANCHES_MAX && chosen.iter().all(|it| it.event != branch.event && !it.repeats(branch)) {
+        if chosen.len() < BRANCHES_MAX && chosen.iter().all(|it| it.event != branch.event && it.line != branch.line) {
             chosen.push(branch.clone());
         }
     }
@@ -144,11 +144,11 @@ pub(super) fn intent(run: &Run, event: EventIndex) -> Option<Text> {
     fits.then(|| say!("{name}() is documented as “{docstring}”.", "{name}() 的说明是“{docstring}”。"))
 }
 
-fn lines(run: &Run) -> Vec<&str> {
+pub(super) fn lines(run: &Run) -> Vec<&str> {
     run.scenario.own_source().map_or(Vec::new(), |source| source.text().lines().map(str::trim).collect())
 }
 
-fn marks(scene: &Scene) -> Option<&ProgramMarks> {
+pub(super) fn marks(scene: &Scene) -> Option<&ProgramMarks> {
     scene.panels.iter().find_map(|it| if let Panel::Program(marks) = it { Some(marks) } else { None })
 }
 

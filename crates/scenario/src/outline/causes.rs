@@ -1,8 +1,8 @@
 //! The faults that cause a program's failure. Each is confirmed by a run without it, in which the property holds.
 
 use super::labels::joined;
-use super::order::{Item, Part};
-use super::{Source, fields};
+use super::order::{Item, Part, numbered};
+use super::{Source, consequences, fields};
 use crate::Scenario;
 use crate::program::PREEMPT;
 use crate::run::Run;
@@ -20,7 +20,8 @@ const EVENTS_MAX: EventIndex = 3000;
 
 #[derive(Debug)]
 pub(super) struct Cause {
-    item: Item,
+    pub item: Item,
+    /// For a message, it is only the predicate, which the messages of a broadcast share.
     clause: Text,
 }
 
@@ -65,17 +66,46 @@ fn is_harmful(run: &Run, fault: &Fault) -> bool {
     !is_action(run, fault) && !fault.is_recovery()
 }
 
-/// "Cause: shop crashes and forgets self.seen (step 3)".
-pub(super) fn sentence(causes: &[Cause], parts: &[Part]) -> Option<Text> {
+/// "Cause: shop crashes and forgets “seen” (step 3)".
+pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
+    let causes = &source.diagnosis.causes;
+    let steps = numbered(parts);
     let mut clauses = Vec::new();
-    for (part, step) in parts.iter().filter(|part| !part.is_verdict()).zip(1..) {
-        let own = causes.iter().filter(|cause| part.items.contains(&cause.item));
-        clauses.extend(own.map(|Cause { clause, .. }| say!("{clause} (step {step})", "{}（第 {step} 步）", clause.zh)));
+    let mut previous = Text::NONE;
+
+    for (part, step) in steps.iter().zip(1..) {
+        let own: Vec<&Cause> = causes.iter().filter(|cause| part.items.contains(&cause.item)).collect();
+        for alike in own.chunk_by(|one, other| one.clause == other.clause) {
+            let full = shared_clause(source, alike)?;
+            let consequence = consequences::of(source, &steps, alike.first()?.item).unwrap_or(Text::NONE);
+            let is_repeated = full == previous && consequence == Text::NONE;
+
+            let clause = if is_repeated { Text::new("then again", "之后又发生一次") } else { full.clone() };
+            clauses.push(say!(
+                "{clause} (step {step}){consequence}",
+                "{}（第 {step} 步）{}",
+                clause.zh,
+                consequence.zh
+            ));
+            previous = full;
+        }
     }
 
-    let is_complete = !causes.is_empty() && clauses.len() == causes.len();
+    let has_row = |cause: &Cause| steps.iter().any(|part| part.items.contains(&cause.item));
+    let is_complete = !causes.is_empty() && causes.iter().all(has_row);
     let all = joined(clauses.into_iter(), "; ");
     is_complete.then(|| say!("Cause: {all}", "原因：{}", all.zh))
+}
+
+fn shared_clause(source: Source, alike: &[&Cause]) -> Option<Text> {
+    let message = |cause: &&Cause| if let Item::Send(it) | Item::End(it, _) = cause.item { Some(it) } else { None };
+    let clause = &alike.first()?.clause;
+    let Some(first) = alike.iter().find_map(message) else { return Some(clause.clone()) };
+
+    let receivers: Vec<NodeId> = alike.iter().filter_map(message).map(|it| source.message(it).name.to).collect();
+    let to = source.names(&receivers);
+    let what = source.message_name(first);
+    Some(say!("{what} to {to} {clause}", "发给{to:#}的{what:#}{}", clause.zh))
 }
 
 fn cause(source: Source, index: usize) -> Option<Cause> {
@@ -104,22 +134,10 @@ fn cause(source: Source, index: usize) -> Option<Cause> {
 }
 
 fn of_message(source: Source, fault: &Fault, message: MessageIndex) -> Option<Cause> {
-    let name = source.message(message).name;
-    let to = source.names(&[name.to]);
-    let call = name.kind.trim_end_matches("-reply").replace('-', "_");
-    let what = match name.kind.ends_with("-reply") {
-        true => say!("the {call} response", "{call} 响应"),
-        false => say!("the {call} request", "{call} 请求"),
-    };
-
     let (item, clause) = match (fault, source.ends(message).nth(1)) {
-        (Fault::Drop { .. }, _) => (Item::Send(message), say!("{what} to {to} is dropped", "发给{to:#}的{what:#}丢失")),
-        (Fault::Delay { .. }, _) => {
-            (Item::Send(message), say!("{what} to {to} is delayed", "发给{to:#}的{what:#}被延迟"))
-        }
-        (_, again) => {
-            (Item::End(message, again?), say!("{what} to {to} is duplicated", "发给{to:#}的{what:#}被重复投递"))
-        }
+        (Fault::Drop { .. }, _) => (Item::Send(message), Text::new("is dropped", "丢失")),
+        (Fault::Delay { .. }, _) => (Item::Send(message), Text::new("is delayed", "被延迟")),
+        (_, again) => (Item::End(message, again?), Text::new("is duplicated", "被重复投递")),
     };
     Some(Cause { item, clause })
 }
@@ -128,17 +146,18 @@ fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
     let node = fault.node()?;
     let name = source.names(&[node]);
     Some(match fault {
-        Fault::Crash { .. } => with_loss(source, node, event, say!("{name} crashes", "{name:#}宕机")),
-        Fault::PowerLoss { .. } => with_loss(source, node, event, say!("{name} loses power", "{name:#}断电")),
+        Fault::Crash { .. } => with_loss(source, event, say!("{name} crashes", "{name:#}宕机")),
+        Fault::PowerLoss { .. } => with_loss(source, event, say!("{name} loses power", "{name:#}断电")),
         Fault::Pause { lasting, .. } => {
             let lasting = span(*lasting);
             say!("{name} pauses for {lasting}", "{name:#}停顿 {lasting}")
         }
         Fault::ClockJump { by_micros, .. } => {
             let jump = clock_jump(*by_micros);
-            say!("{name}'s clock jumps {jump}", "{name:#}的时钟{jump:#}")
+            say!("the clock of {name} jumps {jump}", "{name:#}的时钟{jump:#}")
         }
-        Fault::ClockRate { .. } => say!("{name}'s clock drifts", "{name:#}的时钟漂移"),
+        Fault::ClockRate { error_ppm: ..0, .. } => say!("the clock of {name} runs slow", "{name:#}的时钟偏慢"),
+        Fault::ClockRate { .. } => say!("the clock of {name} runs fast", "{name:#}的时钟偏快"),
         Fault::Intervention { key, .. } if *key == STALL => say!("{name}'s disk stalls", "{name:#}的磁盘卡住"),
         Fault::Intervention { key: PREEMPT, .. } => say!("{name} preempts a statement", "{name:#}的一条语句被抢占"),
         Fault::Intervention { key, .. } if *key == "failover" => {
@@ -148,14 +167,19 @@ fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
     })
 }
 
-/// Adds a field that the crash loses, if a deciding condition reads it afterwards. Any other loss may be harmless.
-fn with_loss(source: Source, node: NodeId, crash: EventIndex, clause: Text) -> Text {
-    let is_read = |loss: &&fields::Loss| source.diagnosis.branches.iter().any(|branch| branch.misses(loss));
-    let mut losses = source.diagnosis.losses.iter().filter(|loss| loss.node == node && loss.crash == crash);
-    match losses.find(is_read) {
-        Some(fields::Loss { field, .. }) => {
-            say!("{clause} and forgets self.{field}", "{}，丢失了 self.{field}", clause.zh)
-        }
+fn with_loss(source: Source, crash: EventIndex, clause: Text) -> Text {
+    match forgotten(source, crash) {
+        Some(field) => say!("{clause} and forgets “{field}”", "{}，丢失了 {field}", clause.zh),
         None => clause,
     }
+}
+
+/// The field that a crash loses and a deciding condition then reads, or else its only loss that is more than a flag.
+pub(super) fn forgotten(source: Source<'_>, crash: EventIndex) -> Option<&str> {
+    let losses = || source.diagnosis.losses.iter().filter(|loss| loss.crash == crash);
+    let is_read = |loss: &&fields::Loss| source.diagnosis.branches.iter().any(|branch| branch.misses(loss));
+
+    let mut data = losses().filter(|loss| !loss.is_flag);
+    let only = data.next().filter(|_| data.next().is_none());
+    Some(&losses().find(is_read).or(only)?.field)
 }

@@ -1,4 +1,12 @@
-//! Reads single lines of a program's source. Whatever is not plain yields nothing.
+//! Reads single lines of a program's source, and the values that it prints. Whatever is not plain yields nothing.
+
+use faultline_sim::time::Span;
+use faultline_text::Text;
+
+/// Lines count from 1.
+pub(super) fn line<'a>(lines: &[&'a str], number: u16) -> Option<&'a str> {
+    lines.get(usize::from(number).checked_sub(1)?).copied()
+}
 
 /// Splits at a separator outside of brackets and strings.
 pub(super) fn split<'a>(code: &'a str, separator: &str) -> Vec<&'a str> {
@@ -48,6 +56,38 @@ pub(super) fn may_change(code: &str, name: &str) -> bool {
 pub(super) fn call(code: &str) -> Option<(&str, Vec<&str>)> {
     let (name, arguments) = code.strip_suffix(')')?.split_once('(')?;
     Some((name, split(arguments, ", ")))
+}
+
+/// Up to the first bracket that it closes without having opened it.
+pub(super) fn enclosed(code: &str) -> &str {
+    let mut depth = 0;
+    let closes = |char: char| {
+        depth += i32::from("([{".contains(char)) - i32::from(")]}".contains(char));
+        depth < 0
+    };
+    code.split(closes).next().unwrap_or(code)
+}
+
+/// The keys and values of `{ann: 1, bob: 2}`.
+pub(super) fn entries(dict: &str) -> Option<Vec<(&str, &str)>> {
+    let entry = |entry| if let [key, value] = split(entry, ": ")[..] { Some((key, value)) } else { None };
+    split(dict.strip_prefix('{')?.strip_suffix('}')?, ", ").into_iter().map(entry).collect()
+}
+
+/// A time such as `13.001s`.
+pub(super) fn time(value: &str) -> Option<Span> {
+    let number = value.strip_suffix('s')?;
+    let (seconds, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let is_plain = !seconds.is_empty() && fraction.len() <= 6;
+    format!("{seconds}{fraction:0<6}").parse().ok().filter(|_| is_plain).map(Span::micros)
+}
+
+/// Drops `self.` from a text that quotes code. If a variable has the name of a field, the node's name tells them apart.
+pub(super) fn without_self(text: &Text, node: &Text) -> Text {
+    let mut fields = names(&text.en).filter_map(|name| name.strip_prefix("self."));
+    let is_ambiguous = fields.any(|field| names(&text.en).any(|name| name == field));
+    let owner = if is_ambiguous { format!("{node}.") } else { String::new() };
+    Text { en: text.en.replace("self.", &owner).into(), zh: text.zh.replace("self.", &owner).into() }
 }
 
 /// The method that a line is in.

@@ -1,12 +1,13 @@
 //! What explains the failure of a user's program. It takes replays and further runs, so it is computed once.
 
-use super::Source;
 use super::branches::{self, Branch};
 use super::causes::{self, Cause};
 use super::fields::{self, Loss};
+use super::{Source, aftermath};
 use crate::run::Run;
+use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
-use faultline_sim::trace::NodeId;
+use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
 
 /// Two longer values are hard to compare by eye.
@@ -20,6 +21,7 @@ pub(super) struct Diagnosis {
     pub losses: Vec<Loss>,
     pub branches: Vec<Branch>,
     pub causes: Vec<Cause>,
+    pub aftermath: Vec<EventIndex>,
     /// The fields that end with another value than without the faults, each with a line that has both.
     stuck: Vec<(String, Text)>,
 }
@@ -41,6 +43,7 @@ impl Diagnosis {
             losses,
             branches,
             causes: Vec::new(),
+            aftermath: aftermath::of(source),
             stuck: stuck(run, &calm),
         };
         Diagnosis { causes: causes::of(Source { diagnosis: &known, ..source }), ..known }
@@ -59,10 +62,10 @@ impl Diagnosis {
     }
 }
 
-/// Only liveness is about the final state.
+/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
 fn stuck(run: &Run, calm: &Run) -> Vec<(String, Text)> {
     let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
-    if !is_liveness || !causes::holds_in(run, calm) {
+    if !is_liveness || !causes::holds_in(run, calm) || untriggered(calm).next().is_some() {
         return Vec::new();
     }
 

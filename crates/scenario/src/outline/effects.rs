@@ -26,6 +26,7 @@ pub(super) struct Effects<'a> {
     assigned: SortedMap<NodeId, EventIndex>,
     /// For each node, whether it is a client.
     clients: Vec<bool>,
+    pub is_above_verdict: bool,
 }
 
 /// The state of one node.
@@ -34,8 +35,15 @@ type State = (BandKind, Text);
 impl<'a> Effects<'a> {
     pub fn new(source: Source<'a>, parts: &'a [Part], columns: &'a [Column]) -> Effects<'a> {
         let clients = source.run.scene(0).cards.iter().map(|card| card.icon == Icon::Client).collect();
-        let mut effects =
-            Effects { source, parts, columns, named: SortedMap::new(), assigned: SortedMap::new(), clients };
+        let mut effects = Effects {
+            source,
+            parts,
+            columns,
+            named: SortedMap::new(),
+            assigned: SortedMap::new(),
+            clients,
+            is_above_verdict: true,
+        };
 
         // A value that a node starts with is no effect of any row.
         for span in source.story.bands.iter().take_while(|span| span.from == Instant::START) {
@@ -143,7 +151,9 @@ impl<'a> Effects<'a> {
         if source.is_own_program() {
             // What a crash loses is named at the restart.
             let named = self.assigned.get(&node).copied();
-            let is_assigning = |event| events(event) && !source.is_crash(event) && named < Some(event);
+            let is_assigning = |event| {
+                events(event) && !source.is_crash(event) && named < Some(event) && !self.is_too_late(node, event)
+            };
             let (last, label) = fields::assigned(source, node, &is_assigning)?;
             self.assigned.insert(node, last);
             return Some((BandKind::Value, label));
@@ -153,6 +163,13 @@ impl<'a> Effects<'a> {
         let span = latest.filter(|span| self.is_news(span))?;
         self.named.insert(key(span), span);
         Some((span.band.kind, span.band.label.clone()))
+    }
+
+    /// Whether a row straddles the violation, and this later change would contradict the verdict or only end a call.
+    fn is_too_late(&self, node: NodeId, event: EventIndex) -> bool {
+        let source = self.source;
+        let is_later = self.is_above_verdict && source.invariant_violation().is_some_and(|violation| event > violation);
+        is_later && (fields::is_named(source, node) || fields::is_callers(source, event))
     }
 
     /// One effect for all nodes that have the same state.

@@ -139,6 +139,11 @@ impl<'a> Source<'a> {
         self.story.changes.iter().any(|it| it.node == node && it.fields != 0 && events.contains(&Some(it.event)))
     }
 
+    /// Whether an event writes to its node's disk.
+    pub fn writes(self, event: EventIndex) -> bool {
+        self.run.trace.steps_of(event).iter().any(|it| matches!(it.kind, StepKind::Write(_)))
+    }
+
     pub fn is_crash(self, event: EventIndex) -> bool {
         self.run.trace.stretches.iter().any(|stretch| stretch.from == event && stretch.what == StretchKind::Down)
     }
@@ -167,6 +172,14 @@ impl<'a> Source<'a> {
     /// The message that the sender of this one was handling.
     pub fn parent(self, index: MessageIndex) -> Option<MessageIndex> {
         self.handled(self.sent(index))
+    }
+
+    /// Whether a message is this request, or its response.
+    pub fn is_of_call(self, message: MessageIndex, request: MessageIndex) -> bool {
+        let [own, other] = [message, request].map(|index| self.message(index));
+        let is_response =
+            own.payload.tone() != Tone::Request && (own.name.from, own.name.to) == (other.name.to, other.name.from);
+        message == request || (is_response && own.payload.call() == other.payload.call())
     }
 
     /// Equal for nodes whose names differ only in a number.

@@ -4,6 +4,7 @@ use super::Source;
 use super::labels::{joined, titled};
 use crate::run::Run;
 use faultline_protocol::card::{Card, Field, FieldValue, Icon};
+use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StretchKind};
 use faultline_text::{Text, say};
@@ -29,8 +30,11 @@ pub(super) fn assigned(
     if source.story.note.is_some() {
         let matters = |field: &&Field| is_quoted(source, field) || source.diagnosis.involves(node, &field.label.en);
         let has_better = fields.iter().any(matters);
-        let is_noise =
-            |field: &Field| (has_better && is_counter_or_flag(field)) || repeats_arrow(source, &card, field, last);
+        let is_noise = |field: &Field| {
+            (has_better && is_flag(field))
+                || (is_counter(field) && (has_better || is_callers(source, last)))
+                || repeats_arrow(source, &card, field, last)
+        };
         fields.retain(|field| matters(field) || !is_noise(field));
     }
 
@@ -38,8 +42,20 @@ pub(super) fn assigned(
     Some((last, listed(fields.into_iter().filter_map(assignment))?))
 }
 
-fn is_counter_or_flag(field: &Field) -> bool {
-    value(field).is_some_and(|value| value.en.parse::<i64>().is_ok() || ["True", "False"].contains(&&*value.en))
+fn is_counter(field: &Field) -> bool {
+    value(field).is_some_and(|value| value.en.parse::<i64>().is_ok())
+}
+
+fn is_flag(field: &Field) -> bool {
+    value(field).is_some_and(|value| ["True", "False"].contains(&&*value.en))
+}
+
+/// Whether an event sends a request of its own accord, or handles a response.
+pub(super) fn is_callers(source: Source, event: EventIndex) -> bool {
+    match source.handled(event) {
+        Some(message) => source.message(message).payload.tone() != Tone::Request,
+        None => !source.sent_in(event..event + 1).is_empty() && !source.is_timeout(source.trigger_at_node(event)),
+    }
 }
 
 /// A lone Redis's keys follow from its commands, and a flag that a caller sets as it calls says only that it has.
@@ -50,8 +66,7 @@ fn repeats_arrow(source: Source, card: &Card, field: &Field, event: EventIndex) 
         return card.icon == Icon::Cache && is_plain && is_alone();
     }
 
-    let is_flag = value(field).is_some_and(|value| value.en == "True");
-    is_flag && !source.sent_in(event..event + 1).is_empty() && !source.is_timeout(source.trigger_at_node(event))
+    value(field).is_some_and(|value| value.en == "True") && is_callers(source, event)
 }
 
 /// For each node, a bit for each field that the violated property reads.
@@ -91,6 +106,11 @@ fn quotes(source: Source, words: &str) -> bool {
     source.story.note.as_ref().is_some_and(|note| note.text.en.contains(words))
 }
 
+/// Whether the reason for a violation quotes one of a node's fields.
+pub(super) fn is_named(source: Source, node: NodeId) -> bool {
+    quotes(source, &format!(" {}.", source.run.topology.name(node)))
+}
+
 /// The reason for a violation quotes the fields that the property reads.
 fn is_quoted(source: Source, field: &Field) -> bool {
     quotes(source, &format!(".{} ", field.label.en))
@@ -114,6 +134,7 @@ pub(super) struct Loss {
     pub node: NodeId,
     pub crash: EventIndex,
     pub field: String,
+    pub is_flag: bool,
 }
 
 /// Of every restart up to the last row.
@@ -125,7 +146,12 @@ pub(super) fn losses(source: Source) -> Vec<Loss> {
             .filter(|it| source.node_of(*it) == Some(node))
             .find_map(|it| source.restarted(it));
         let fields = start.and_then(|start| lost_fields(source, node, start)).unwrap_or_default();
-        all.extend(fields.iter().map(|field| Loss { node, crash: outage.from, field: field.label.en.to_string() }));
+        all.extend(fields.iter().map(|field| Loss {
+            node,
+            crash: outage.from,
+            field: field.label.en.to_string(),
+            is_flag: is_flag(field),
+        }));
     }
     all
 }
@@ -142,9 +168,32 @@ fn lost_fields(source: Source, node: NodeId, start: EventIndex) -> Option<Vec<Fi
     let initial = card_at(source, node, 0).fields;
     let is_reset = |index: &usize| {
         let [was, is, first] = [&before, &after, &initial].map(|fields| fields.get(*index).and_then(value));
-        was != is && is == first && before[*index].value != FieldValue::Absent
+        was != is
+            && is == first
+            && before[*index].value != FieldValue::Absent
+            && !is_durable(source, node, &before[*index])
     };
     Some((0..before.len()).filter(is_reset).map(|index| before[index].clone()).collect())
+}
+
+/// Whether every class that has a field of this name declares it durable. A built-in component has no class.
+fn is_durable(source: Source, node: NodeId, field: &Field) -> bool {
+    if matches!(card_at(source, node, 0).icon, Icon::Cache | Icon::Database | Icon::Queue) {
+        return false;
+    }
+
+    let Some(program) = source.run.scenario.own_source() else { return false };
+    let start = format!("    {} = ", field.label.en);
+    let declarations = || program.text().lines().filter_map(|code| code.strip_prefix(&start));
+    declarations().next().is_some() && declarations().all(|value| value.starts_with("durable("))
+}
+
+/// "paid = 10" for a write that survives a crash before its fsync. No tag has it, because a card waits for the fsync.
+pub(super) fn surviving(source: Source, crash: EventIndex) -> Option<Text> {
+    let node = source.node_of(crash).filter(|_| source.is_crash(crash))?;
+    let [before, after] = [crash.checked_sub(1)?, crash].map(|event| card_at(source, node, event).fields);
+    let is_new = |field: &&Field| before.iter().any(|old| old.label == field.label && value(old) != value(field));
+    listed(after.iter().filter(is_new).filter(|field| is_durable(source, node, field)).filter_map(assignment))
 }
 
 /// "promised: 1.1 → none" for the fields that differ between a node's crash and its `start`.
@@ -162,6 +211,13 @@ pub(super) fn reset(source: Source, node: NodeId, start: EventIndex) -> Option<T
 /// A program's field just after an event.
 pub(super) fn value_at(run: &Run, node: NodeId, name: &str, event: EventIndex) -> Option<Text> {
     run.scene(event).cards.get(node.index())?.fields.iter().find(|field| field.label.en == name).and_then(content)
+}
+
+/// A node's fields that are not empty, by name.
+pub(super) fn values_at(source: Source, node: NodeId, event: EventIndex) -> Vec<(String, Text)> {
+    let fields = card_at(source, node, event).fields;
+    let present = fields.iter().filter(|field| field.value != FieldValue::Absent);
+    present.filter_map(|field| Some((field.label.en.to_string(), value(field)?))).collect()
 }
 
 /// Every "node.field" with its value at the end of a run.

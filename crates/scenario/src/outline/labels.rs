@@ -3,10 +3,11 @@
 use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::order::{Item, is_late, lateness};
-use super::{Arrow, Leg, Source};
+use super::{Arrow, Leg, Source, brevity};
 use crate::story::{category, term};
 use faultline_protocol::card::literal;
 use faultline_sim::fault::Fault;
+use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind, StretchKind};
@@ -68,7 +69,7 @@ impl Source<'_> {
 
         // A program's response is a bare value, so it names its call.
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
-        let call = request.map(|it| self.label(it).short.clone()).filter(|call| !call.en.contains(' '));
+        let call = request.map(|it| literal(self.call_name(it)));
         let label = self.summary(messages);
         let label = call.map_or_else(|| label.clone(), |call| say!("{call} returns {label}", "{call:#}返回{label:#}"));
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
@@ -160,7 +161,30 @@ impl Source<'_> {
         let usual = &self.label(message).long;
         let source = self.run.scenario.protocol.source();
         let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
-        full.unwrap_or_else(|| usual.clone())
+        let full = full.unwrap_or_else(|| usual.clone());
+        if self.is_own_program() { brevity::request(full) } else { full }
+    }
+
+    /// The method or the SQL command of a program's message, as its row has it.
+    pub fn call_name(self, message: MessageIndex) -> String {
+        let request =
+            (0..message).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(message, *it));
+        self.full_label(request.unwrap_or(message)).en.split(['(', ' ']).next().unwrap_or_default().to_owned()
+    }
+
+    /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.
+    pub fn call_noun(self, message: MessageIndex) -> String {
+        let name = self.call_name(message);
+        if name.contains(char::is_lowercase) { name + "()" } else { name }
+    }
+
+    /// "the charge response".
+    pub fn message_name(self, message: MessageIndex) -> Text {
+        let call = self.call_name(message);
+        match self.message(message).name.kind.ends_with("-reply") {
+            true => say!("the {call} response", "{call} 响应"),
+            false => say!("the {call} request", "{call} 请求"),
+        }
     }
 
     fn loss(self, message: MessageIndex) -> Option<Text> {
@@ -169,6 +193,9 @@ impl Source<'_> {
             Loss::Dropped => Text::new("dropped", "丢失"),
             Loss::Partitioned => Text::new("lost: partition", "因分区丢失"),
             Loss::ReceiverDown => Text::new("lost: receiver is down", "接收方已宕机"),
+            Loss::ConnectionBroken if self.dies_with_sender(message) => {
+                Text::new("lost: the sender crashes", "因发送方随即宕机而丢失")
+            }
             Loss::ConnectionBroken => Text::new("lost: connection broken", "连接已断开"),
         })
     }

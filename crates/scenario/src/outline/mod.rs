@@ -10,12 +10,17 @@
 //!
 //! `docs/page.md` has the rules as a reader sees them.
 
+mod aftermath;
 mod annotations;
 mod arrangement;
 mod branches;
+mod brevity;
 mod causes;
 mod code;
 mod columns;
+mod consequences;
+mod culprit;
+mod deadlines;
 mod diagnosis;
 mod effects;
 mod exchanges;
@@ -28,10 +33,13 @@ mod notes;
 mod novelty;
 mod operands;
 mod order;
+mod overtaking;
 mod program_notes;
 mod relevance;
 mod rows;
 mod selection;
+#[cfg(test)]
+mod tests;
 mod timers;
 mod verdict;
 mod weights;
@@ -314,6 +322,9 @@ impl Outline {
         let columns = columns::of(source, &plan.parts);
         let mut rows = rows::write(source, &traffic, &plan, &columns);
         notes::write(source, &plan.parts, &mut rows);
+        if source.is_own_program() {
+            brevity::round_times(&mut rows);
+        }
 
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();

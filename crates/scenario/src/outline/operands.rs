@@ -38,7 +38,7 @@ impl Operands<'_> {
         value.filter(|value| value.en.chars().count() <= VALUE_CHARS_MAX)
     }
 
-    fn field(&self, name: &str) -> Option<Text> {
+    pub fn field(&self, name: &str) -> Option<Text> {
         let source = self.source;
         let field = name.strip_prefix("self.")?;
         let earlier = self.ran.iter().take_while(|line| **line != self.line);
@@ -51,8 +51,7 @@ impl Operands<'_> {
         let value_at = |event| fields::value_at(source.run, node, field, event);
         let before = value_at(self.event.checked_sub(1)?)?;
 
-        let writes = source.run.trace.steps_of(self.event).iter().any(|it| matches!(it.kind, StepKind::Write(_)));
-        let settled = if writes { source.synced(self.event) } else { Some(self.event) };
+        let settled = if source.writes(self.event) { source.synced(self.event) } else { Some(self.event) };
         (self.request().is_some() || value_at(settled?)? == before).then_some(before)
     }
 
@@ -63,8 +62,7 @@ impl Operands<'_> {
         let own = (0..self.event).rev().filter(|event| trace.event(*event).node == node);
 
         let mut since_crash = own.take_while(|event| !self.source.is_crash(*event));
-        let write =
-            since_crash.find(|event| trace.steps_of(*event).iter().any(|it| matches!(it.kind, StepKind::Write(_))));
+        let write = since_crash.find(|event| self.source.writes(*event));
         write.is_some_and(|write| self.source.synced(write).is_none_or(|synced| synced > self.event))
     }
 

@@ -101,7 +101,7 @@ impl Part {
         };
         let cuts = matches!(item, Item::Local(_) if source.partition(event).is_some() || source.is_crash(event))
             .then_some(event);
-        let is_cut = matches!(item, Item::End(..))
+        let is_cut = matches!(item, Item::End(message, _) if !source.dies_with_sender(message))
             && matches!(source.kind(event), StepKind::Lose(_, Loss::Partitioned | Loss::ConnectionBroken));
         let moments = vec![(node, Moment { event, phase })];
         Part {
@@ -188,6 +188,11 @@ impl Part {
     }
 }
 
+/// The parts that have a step number, which is one more than their index.
+pub(super) fn numbered(parts: &[Part]) -> Vec<&Part> {
+    parts.iter().filter(|part| !part.is_verdict()).collect()
+}
+
 /// Whether any partition of the run separates a message's ends.
 fn crosses_partition(source: Source, index: MessageIndex) -> bool {
     let name = source.message(index).name;
@@ -226,7 +231,7 @@ impl<'a> Order<'a> {
         // That a late message arrives after the violation, or after the author's last row, explains nothing.
         let is_cut_short = source.ending() == Some(Ending::Violated) || source.annotations.has_rows();
         let is_moot = move |message, end| {
-            is_cut_short && end > source.last && is_late(source, message) && !source.is_narrated(message)
+            is_cut_short && source.is_aftermath(end) && is_late(source, message) && !source.is_narrated(message)
         };
         let ends = |message: MessageIndex| {
             source.ends(message).filter(move |end| !is_moot(message, *end)).map(move |end| Item::End(message, end))
@@ -401,16 +406,31 @@ impl<'a> Source<'a> {
     /// pause just after the message.
     pub fn is_buffered(self, index: MessageIndex) -> bool {
         let message = self.message(index);
+        let request = self.parent(index).filter(|it| self.is_of_call(index, *it) && !is_late(self, *it));
+        let is_prompt = |it: &MessageIndex| {
+            self.at(self.sent(index)).since(self.at(self.sent(*it))) <= self.latencies(SLOW_LATENCIES)
+        };
+        let begun = self.sent(request.filter(is_prompt).unwrap_or(index));
+
         let begins_pause = |it: &Stretch| {
             it.node == message.name.to
                 && it.what == StretchKind::Paused
-                && self.sent(index) < it.from
+                && begun < it.from
                 && self.at(it.from) <= message.due
         };
         self.is_own_program()
             && self.awaits_resume(index)
             && self.run.trace.stretches.iter().any(begins_pause)
             && !self.ends(index).any(|end| self.assigns(end))
+    }
+
+    /// Whether a program's message is lost because its sender crashes just after sending it. One row can say that.
+    pub fn dies_with_sender(self, index: MessageIndex) -> bool {
+        let Some(end) = self.ends(index).next().filter(|_| self.is_own_program()) else { return false };
+        let crashes = |event| self.is_crash(event) && self.node_of(event) == Some(self.message(index).name.from);
+        self.kind(end) == StepKind::Lose(index, Loss::ConnectionBroken)
+            && !is_late(self, index)
+            && (self.sent(index)..end).any(crashes)
     }
 
     /// The sides of the partition that begins at this event.

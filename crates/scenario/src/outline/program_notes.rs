@@ -2,10 +2,11 @@
 //! lets the violation happen.
 
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
-use super::{Leg, Row, RowKind, Source, branches};
+use super::overtaking::{Damage, Overtaking};
+use super::{Leg, Row, RowKind, Source, branches, deadlines, fields};
 use crate::words::instant;
 use faultline_sim::payload::Tone;
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind, StretchKind};
 use faultline_text::{Text, say};
 
 type Rows<'a> = [(&'a mut Row, &'a Part)];
@@ -14,34 +15,65 @@ type Rows<'a> = [(&'a mut Row, &'a Part)];
 pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let ((row, part), earlier) = rows.split_last()?;
     let of_event = match (&row.kind, part.items[0]) {
-        (RowKind::Fault(_), Item::Local(event)) => source.loss_note(event).or_else(|| resumed(source, event, earlier)),
+        (RowKind::Fault(_), Item::Local(event)) => {
+            source.loss_note(event).or_else(|| survived(source, event)).or_else(|| resumed(source, event, earlier))
+        }
         (RowKind::Local(_), Item::Local(event)) => timed_out(source, event),
         (RowKind::Messages(arrow), Item::End(message, event)) if arrow.leg == Leg::Duplicate => {
             duplicated(source, message, event, earlier)
         }
-        (RowKind::Messages(_), Item::End(message, _)) if !source.is_lost(message) => ignored(source, message, earlier),
-        (RowKind::Messages(_), Item::Send(message)) => preempted(source, message)
-            .or_else(|| held_back(source, message))
-            .or_else(|| row.is_culprit.then(|| reapplied(source, message, earlier))?),
+        (RowKind::Messages(_), Item::End(message, end)) if !source.is_lost(message) => {
+            reapplied(source, message, earlier)
+                .or_else(|| overtaking(source, message, end, earlier).map(|it| it.sentence(source)))
+                .or_else(|| abandoned(source, message, end, earlier))
+        }
+        (RowKind::Messages(_), Item::Send(message)) => {
+            preempted(source, message).or_else(|| held_back(source, message)).or_else(|| {
+                row.is_culprit
+                    .then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
+            })
+        }
         _ => None,
     };
     let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
+    let condition = branch.map(|it| it.sentence(source)).or_else(|| deadlines::note(source, part, row.is_culprit));
     let pending = row.is_culprit.then(|| in_flight(source, rows)).flatten();
     let handler = source.violation().filter(|event| part.is_at(source, *event));
     let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
 
-    let sentences = [of_event, intent, branch.map(|it| it.sentence(source)), pending].into_iter().flatten();
+    let sentences = [of_event, intent, condition, pending].into_iter().flatten();
     let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
-    earlier.iter().all(|(row, _)| row.note.as_ref() != Some(&note)).then_some(note)
+    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note) || other.subject != row.subject).then_some(note)
 }
 
 fn step_of(rows: &Rows, message: MessageIndex) -> Option<u32> {
     rows.iter().find(|(_, part)| part.items.contains(&Item::Send(message)))?.0.number
 }
 
+fn overtaking(source: Source, message: MessageIndex, end: EventIndex, earlier: &Rows) -> Option<Overtaking> {
+    let steps: Vec<&Part> = earlier.iter().map(|(_, part)| *part).collect();
+    Overtaking::of(source, &steps, message, end)
+}
+
+fn survived(source: Source, crash: EventIndex) -> Option<Text> {
+    let written = fields::surviving(source, crash)?;
+    Some(say!("Its last write survives the crash: {written}", "宕机前的最后一次写入已生效：{}", written.zh))
+}
+
 fn duplicated(source: Source, message: MessageIndex, event: EventIndex, earlier: &Rows) -> Option<Text> {
     let step = step_of(earlier, message)?;
     let repeats = say!("The network repeats the message of step {step}", "网络重复投递了第 {step} 步的消息");
+    if let Some(Overtaking { step, damage: Some(Damage { verb, path }), .. }) =
+        overtaking(source, message, event, earlier)
+    {
+        return Some(say!(
+            "{repeats}. It {verb} {path}, which step {step} had set.",
+            "{}，{}第 {step} 步写入的 {path}。",
+            repeats.zh,
+            verb.zh
+        ));
+    }
+
     let name = source.names(&[source.message(message).name.to]);
     Some(match source.ends(message).filter(|end| *end <= event).all(|end| source.assigns(end)) {
         true => say!("{repeats}, and {name} applies it again.", "{}，{name:#}又执行了一次。", repeats.zh),
@@ -59,10 +91,15 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
     };
 
     // Labels without arguments (COMMIT), or with abridged ones, can be equal for different requests.
-    let request =
-        applied(message).filter(|(_, it)| it.en.contains('(') && !it.en.ends_with("()") && !it.en.contains('…'))?;
-    let first =
-        earlier.iter().flat_map(|(_, part)| part.messages()).find(|it| applied(*it).as_ref() == Some(&request))?;
+    let request = applied(message)
+        .filter(|(_, it)| it.en.contains(['(', '=']) && !it.en.ends_with("()") && !it.en.contains('…'))?;
+
+    // An equal request before a late one says nothing about the delay, but a retry does.
+    let is_rival = |other: MessageIndex| other > message || (other < message && !is_late(source, message));
+    let first = earlier
+        .iter()
+        .flat_map(|(_, part)| part.messages())
+        .find(|it| is_rival(*it) && applied(*it).as_ref() == Some(&request))?;
 
     let step = step_of(earlier, first)?;
     let name = source.names(&[request.0]);
@@ -72,30 +109,79 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
     ))
 }
 
-/// The end of a pause during which other nodes have acted.
-fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
-    let StepKind::Heal(fault) = source.kind(event) else { return None };
-    let name = source.names(&[source.node_of(event)?]);
-    let is_pause = |item: &Item| matches!(item, Item::Local(own) if source.kind(*own) == StepKind::Strike(fault));
-    let step = earlier.split_last()?.1.iter().find(|(_, part)| part.items.iter().any(is_pause))?.0.number?;
-    Some(say!("{name} does not know what has happened since step {step}.", "{name:#}不知道第 {step} 步之后发生的事。"))
+/// A call of the same method as one that has timed out, if both take effect.
+fn retried(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
+    let applied = |index: MessageIndex| {
+        let name = source.message(index).name;
+        let is_applied = source.ends(index).any(|end| end <= source.last && source.applies(index, end));
+        is_applied.then_some((name.from, name.to, name.kind))
+    };
+    let own = applied(message)?;
+    let mut messages = earlier.iter().flat_map(|(_, part)| part.messages());
+    let first = messages.find(|it| applied(*it) == Some(own) && gave_up(source, *it, earlier).is_some())?;
+
+    let step = step_of(earlier, first)?;
+    let name = source.names(&[own.1]);
+    let call = source.call_noun(message);
+    Some(say!(
+        "{name} applies both this {call} and that of step {step}.",
+        "这次 {call} 和第 {step} 步的那次，{name:#}都执行了。"
+    ))
 }
 
-/// The arrival of a response whose call has timed out.
-fn ignored(source: Source, response: MessageIndex, earlier: &Rows) -> Option<Text> {
-    let message = source.message(response);
-    let is_its_call = |request| {
-        source.message(request).payload.call() == message.payload.call()
-            && source.message(request).name.from == message.name.to
+/// The end of a pause during which a node has changed that the paused one had called.
+fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
+    let StepKind::Heal(fault) = source.kind(event) else { return None };
+    let node = source.node_of(event)?;
+    let pause = (0..event).rfind(|it| source.kind(*it) == StepKind::Strike(fault))?;
+    let is_peer = |peer: NodeId| {
+        source.sent_in(0..pause).map(|it| source.message(it).name).any(|it| (it.from, it.to) == (node, peer))
     };
-    let gave_up =
-        |part: &Part| matches!(part.items[0], Item::Local(event) if source.timed_out(event).is_some_and(is_its_call));
-    let step = earlier.iter().find(|(_, part)| gave_up(part))?.0.number?;
-    let name = source.names(&[message.name.to]);
+
+    let mut meanwhile = earlier.iter().filter(|(row, part)| part.start().event > pause && !row.effects.is_empty());
+    let (peer, step) = meanwhile.find_map(|(row, part)| {
+        let (peer, _) = part.moments.iter().find(|(peer, moment)| is_peer(*peer) && source.assigns(moment.event))?;
+        Some((*peer, row.number?))
+    })?;
+
+    let [name, peer] = [node, peer].map(|node| source.names(&[node]));
     Some(say!(
-        "{name} gave up at step {step}, and ignores this response.",
-        "{name:#}已在第 {step} 步放弃等待，会忽略这个响应。"
+        "{name} does not know that {peer} changed at step {step}.",
+        "{name:#}不知道{peer:#}的状态已在第 {step} 步改变。"
     ))
+}
+
+/// The step at which a message's call times out.
+fn gave_up(source: Source, message: MessageIndex, earlier: &Rows) -> Option<u32> {
+    let is_its_timeout = |event| {
+        source.timed_out(event).is_some_and(|request| {
+            // The requests of a broadcast are one call.
+            let [own, call] = [message, request].map(|index| source.message(index));
+            let caller = if own.payload.tone() == Tone::Request { own.name.from } else { own.name.to };
+            own.payload.call() == call.payload.call() && caller == call.name.from
+        })
+    };
+    earlier.iter().find(|(_, part)| matches!(part.items[0], Item::Local(event) if is_its_timeout(event)))?.0.number
+}
+
+/// The arrival of a message whose call has timed out.
+fn abandoned(source: Source, index: MessageIndex, end: EventIndex, earlier: &Rows) -> Option<Text> {
+    let step = gave_up(source, index, earlier)?;
+    let message = source.message(index);
+    let [from, to] = [message.name.from, message.name.to].map(|node| source.names(&[node]));
+
+    match message.payload.tone() {
+        Tone::Request => source.assigns(end).then(|| {
+            say!(
+                "{from} gave up at step {step}, but {to} still applies the request.",
+                "{from:#}已在第 {step} 步放弃等待，但{to:#}仍执行了请求。"
+            )
+        }),
+        _ => Some(say!(
+            "{to} gave up at step {step}, and ignores this response.",
+            "{to:#}已在第 {step} 步放弃等待，会忽略这个响应。"
+        )),
+    }
 }
 
 fn preempted(source: Source, request: MessageIndex) -> Option<Text> {
@@ -106,20 +192,24 @@ fn preempted(source: Source, request: MessageIndex) -> Option<Text> {
     ))
 }
 
-/// A message that has waited for a stalled disk.
+/// A message that has waited for a stalled disk, or for the end of a pause.
 fn held_back(source: Source, message: MessageIndex) -> Option<Text> {
     let sent = source.sent(message);
     let ready = source.at(source.trigger_at_node(sent));
     let is_held =
         source.at(sent).since(ready) > source.latencies(LATE_LATENCIES) && source.run.scenario.schedule.is_none();
 
-    let name = source.names(&[source.message(message).name.from]);
+    let sender = source.message(message).name.from;
+    let mut pauses = source.run.trace.stretches.iter().filter(|it| it.node == sender && it.what == StretchKind::Paused);
+    let reason = match pauses.any(|it| (source.trigger_at_node(sent)..sent).contains(&it.from)) {
+        true => Text::new("before its pause", "但随即停顿"),
+        false => Text::new("but was waiting for its disk", "但一直在等刷盘"),
+    };
+
+    let name = source.names(&[sender]);
     let ready = instant(ready);
     is_held.then(|| {
-        say!(
-            "{name} had this ready at {ready}, but was waiting for its disk.",
-            "{name:#}在 {ready} 时就要发出它，但一直在等刷盘。"
-        )
+        say!("{name} had this ready at {ready}, {reason}.", "{name:#}在 {ready} 时就要发出它，{}。", reason.zh)
     })
 }
 

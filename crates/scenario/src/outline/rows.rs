@@ -6,10 +6,9 @@ use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
-use super::order::{Item, Part, is_late};
+use super::order::{Item, Part};
 use super::verdict::Summary;
-use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, causes, fields};
-use faultline_check::PropertyKind;
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, causes, culprit, fields};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -31,14 +30,14 @@ struct Writer<'a> {
 pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
     let lifelines = Lifelines::new(source, parts, columns);
     let effects = Effects::new(source, parts, columns);
-    let cause = causes::sentence(&source.diagnosis.causes, parts);
+    let cause = causes::sentence(source, parts);
     let mut writer = Writer {
         source,
         traffic,
         columns,
         lifelines,
         effects,
-        culprit: culprit(source, parts),
+        culprit: culprit::of(source, parts),
         cause,
         rows: Vec::new(),
     };
@@ -66,37 +65,6 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
     numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
     writer.rows
-}
-
-/// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
-fn culprit(source: Source, parts: &[Part]) -> Option<usize> {
-    let failed = source.run.failed()?;
-    if let Some(item) = source.named_culprit() {
-        return parts.iter().position(|part| part.items.contains(&item));
-    }
-
-    let event = source.violation()?;
-    let has_settled = source.is_own_program() && failed.property.kind == PropertyKind::Eventually;
-    if has_settled && let Some(position) = setback(source, parts, event) {
-        return Some(position);
-    }
-
-    let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
-    let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
-    Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))
-}
-
-/// The `last` change before a program settles in a wrong state is to blame only if a late or repeated message makes it.
-/// Otherwise it is the latest restart that loses state, or else the latest timeout or crash.
-fn setback(source: Source, parts: &[Part], last: EventIndex) -> Option<usize> {
-    if source.handled(last).is_some_and(|message| is_late(source, message) || source.ends(message).count() > 1) {
-        return None;
-    }
-    let latest = |applies: &dyn Fn(EventIndex) -> bool| {
-        parts.iter().rposition(|part| matches!(part.items[0], Item::Local(event) if applies(event)))
-    };
-    latest(&|event| source.loss_note(event).is_some())
-        .or_else(|| latest(&|event| source.is_timeout(event) || source.is_crash(event)))
 }
 
 /// For each part, the latest of its events that comes before the next part's.
@@ -206,6 +174,7 @@ impl Writer<'_> {
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
         let Some(Summary { ending, label, mut details }) = Summary::of(self.source) else { return };
         details.extend(self.cause.take());
+        self.effects.is_above_verdict = false;
 
         let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);
         let sentence = details.iter().fold(ending.signed(&label), append);
@@ -268,7 +237,12 @@ impl Writer<'_> {
         state: (Vec<Lifeline>, Vec<Effect>),
     ) -> Row {
         let (lifelines, effects) = state;
-        let is_implied = label.en.contains(&*subject.en) && !matches!(kind, RowKind::Messages(_));
+        // A program's node may be called "a".
+        let is_named = match self.source.is_own_program() {
+            true => label.en.split(' ').any(|word| word == subject.en),
+            false => label.en.contains(&*subject.en),
+        };
+        let is_implied = is_named && !matches!(kind, RowKind::Messages(_));
         let subject = if is_implied { Text::NONE } else { subject };
 
         let mut sentence = titled(&subject, &label);

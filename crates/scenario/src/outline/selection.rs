@@ -202,16 +202,29 @@ impl Planner<'_> {
         self.traffic.wave(request).exchanges.iter().any(|other| receiver(other.request) != receiver(request))
     }
 
+    /// Whether a program's response is an acknowledgement that changes nothing, or is ignored, or waits out a pause.
+    fn is_incidental(&self, response: MessageIndex, request: MessageIndex) -> bool {
+        let source = self.source;
+        let sent = source.sent(response);
+
+        // Who acknowledges a broadcast decides its quorum.
+        let is_plain = !self.is_broadcast(request) && !source.is_lost(response) && !is_late(source, response);
+        let is_idle = is_plain && !source.ends(response).any(|end| source.assigns(end));
+        let is_empty = source.label(response).long.en == "OK" && (sent >= source.last || is_idle);
+
+        let is_ignored =
+            is_late(source, request) && (source.sent(request)..sent).any(|it| source.timed_out(it) == Some(request));
+        is_empty || is_ignored || source.is_buffered(response)
+    }
+
     /// Whether a message is a response that needs no row of its own.
     fn is_light_response(&self, message: MessageIndex) -> bool {
         let source = self.source;
         let Some(request) = self.traffic.requests[message as usize] else { return false };
         let is_one_of_many = self.traffic.wave(message).exchanges.len() > 1;
 
-        // A program's acknowledgement of the violating request adds nothing, and nor does a response that waits out a pause.
-        let is_afterwards =
-            source.is_own_program() && source.sent(message) >= source.last && source.label(message).long.en == "OK";
-        if (is_afterwards || source.is_buffered(message))
+        if source.is_own_program()
+            && self.is_incidental(message, request)
             && self.weights.of_message(message) < ESSENTIAL
             && !source.is_narrated(message)
         {

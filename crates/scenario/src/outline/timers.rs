@@ -1,7 +1,9 @@
 //! The timers of a user's program, which have no names of their own.
 
-use super::Source;
-use faultline_protocol::card::Icon;
+use super::code::{self, Method};
+use super::order::is_late;
+use super::{Source, branches};
+use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepIndex, StepKind};
@@ -13,12 +15,15 @@ impl Source<'_> {
         let wait = self.at(event).since(self.at(self.timer_set(event)?)).short();
         let label = match self.timed_out(event) {
             Some(request) => {
-                let call = &self.label(request).short;
+                let call = literal(self.call_name(request));
                 say!("{call} times out", "{call:#}超时")
             }
             None if self.is_expiry(event) => return Some(Text::new("TTL expires", "TTL 到期")),
-            None if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
-            None => return Some(Text::new("Timer fires", "定时器触发")),
+            None if self.is_timeout(event) => self.wait_label(event).unwrap_or(Text::new("Timeout", "等待超时")),
+            None => match self.sleep_label(event) {
+                Some(label) => label,
+                None => return Some(Text::new("Timer fires", "定时器触发")),
+            },
         };
         Some(if self.run.scenario.schedule.is_some() {
             label
@@ -27,8 +32,43 @@ impl Source<'_> {
         })
     }
 
+    /// "The wait for done times out".
+    fn wait_label(self, event: EventIndex) -> Option<Text> {
+        let line = code::line(&branches::lines(self.run), self.waiting_line(event)?)?;
+        let arguments = code::split(line.split_once("wait_until(lambda: ")?.1, ", timeout=");
+        let [condition, _] = arguments[..] else { return None };
+
+        let condition = code::without_self(&literal(condition), &self.names(&[self.node_of(event)?]));
+        Some(say!("The wait for {condition} times out", "等待 {condition} 超时"))
+    }
+
+    /// "sleep(TTL) ends", or "sweep() wakes up" if the duration has no name.
+    fn sleep_label(self, event: EventIndex) -> Option<Text> {
+        let lines = branches::lines(self.run);
+        let line = self.waiting_line(event)?;
+        let duration = code::enclosed(code::line(&lines, line)?.strip_prefix("sleep(")?);
+        if duration.chars().all(|char| char.is_ascii_uppercase() || "_+ ".contains(char)) {
+            return Some(say!("sleep({duration}) ends", "sleep({duration}) 结束"));
+        }
+
+        Some(match Method::around(&lines, line)?.name {
+            "main" => Text::new("Wakes up", "休眠结束"),
+            name => say!("{name}() wakes up", "{name}() 休眠结束"),
+        })
+    }
+
+    /// Where the task waits whose timer fires at this event, if the handler that set it left only one waiting.
+    fn waiting_line(self, event: EventIndex) -> Option<u16> {
+        let node = self.node_of(event)?;
+        let scene = self.run.scene(self.timer_set(event)?);
+        let marks = branches::marks(&scene)?;
+
+        let mut waiting = marks.waiting.iter().filter(|(own, line)| *own == node && marks.ran.contains(line));
+        waiting.next().filter(|_| waiting.next().is_none()).map(|(_, line)| *line)
+    }
+
     /// Whether a timer of a program's Redis removes a key.
-    fn is_expiry(self, event: EventIndex) -> bool {
+    pub fn is_expiry(self, event: EventIndex) -> bool {
         let node = self.run.trace.event(event).node;
         self.assigns(event)
             && self.run.scene(event).cards.get(node.index()).is_some_and(|card| card.icon == Icon::Cache)
@@ -54,6 +94,19 @@ impl Source<'_> {
         let calls: Vec<MessageIndex> = sent.filter(is_unanswered).collect();
         let call = |index: &MessageIndex| self.message(*index).payload.call();
         calls.last().copied().filter(|last| calls.iter().all(|other| call(other) == call(last)))
+    }
+
+    /// Whether this is the timeout of a write whose response then arrives. Without its row, the call would seem to succeed.
+    pub fn discards_response(self, event: EventIndex) -> bool {
+        let Some(request) = self.is_own_program().then(|| self.timed_out(event)).flatten() else { return false };
+        let arrives = |it: MessageIndex| {
+            it != request
+                && self.is_of_call(it, request)
+                && !self.is_lost(it)
+                && self.ends(it).any(|end| end < self.last)
+        };
+        let is_applied = self.ends(request).any(|end| self.applies(request, end));
+        is_applied && !is_late(self, request) && self.sent_in(self.sent(request)..self.last).any(arrives)
     }
 
     /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.

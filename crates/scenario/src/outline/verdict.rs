@@ -1,12 +1,16 @@
 //! The closing row: what became of the headline property, and the measures that answer the question.
 
-use super::{Ending, Source};
+use super::labels::joined;
+use super::{Ending, Source, brevity};
 use crate::figures::{LOAD_EVENTS_MIN, answering, named};
 use crate::run::PropertyVerdict;
 use crate::untriggered::untriggered;
 use faultline_check::{PropertyKind, Verdict};
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
+
+/// A program's values share one line if they are this short together.
+const VALUES_BYTES_MAX: usize = 64;
 
 pub(super) struct Summary {
     pub ending: Ending,
@@ -52,6 +56,11 @@ impl Source<'_> {
         self.run.story().note.as_ref().filter(|note| note.is_violation).map(|note| note.event)
     }
 
+    /// The same, unless the property is about the final state.
+    pub fn invariant_violation(self) -> Option<EventIndex> {
+        self.violation().filter(|_| self.run.failed().is_some_and(|it| it.property.kind != PropertyKind::Eventually))
+    }
+
     /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
     fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
         match result.verdict {
@@ -85,7 +94,17 @@ impl Source<'_> {
 
         let values = |reason: &str, colon| reason.split_once(colon).map_or(Vec::new(), |(_, all)| self.by_field(all));
         let lines = values(&note.text.en, ": ").into_iter().zip(values(&note.text.zh, "："));
-        lines.map(|(en, zh)| self.diagnosis.contrasted(Text { en: en.into(), zh: zh.into() })).collect()
+        let lines: Vec<Text> = lines.map(|(en, zh)| Text { en: en.into(), zh: zh.into() }).collect();
+
+        if !self.is_own_program() {
+            return lines;
+        }
+
+        let brief =
+            |line: &Text| brevity::differing(line, &lines).unwrap_or_else(|| self.diagnosis.contrasted(line.clone()));
+        let lines: Vec<Text> = lines.iter().map(brief).collect();
+        let all = joined(lines.iter().cloned(), "; ");
+        if (1..=VALUES_BYTES_MAX).contains(&all.en.len()) { vec![all] } else { lines }
     }
 
     /// Splits "a.x = [1, 2], b.y = 3" before each node's name.

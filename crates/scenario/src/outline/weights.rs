@@ -75,6 +75,9 @@ impl<'a> Weights<'a> {
         for branch in &source.diagnosis.branches {
             weights.events[branch.event as usize] += CAUSE;
         }
+        if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
+            weights.events[event as usize] += CAUSE;
+        }
         weights.add_chain(source.decisive);
         if let Some(note) = source.run.story().note.as_ref().filter(|note| note.event < source.decisive) {
             weights.add_chain(note.event);
@@ -190,6 +193,10 @@ impl<'a> Weights<'a> {
             return heaviest;
         }
 
+        if heaviest < ESSENTIAL && self.is_idle(wave) {
+            return 0;
+        }
+
         let is_hit = is_late || wave.messages().any(|message| source.is_lost(message));
         let news = novelty.of(source, wave, is_hit.then(|| self.epoch(arrives)));
         let others = weights().map(|weight| weight.min(CAUSE)).sum::<u32>() - heaviest.min(CAUSE);
@@ -207,6 +214,20 @@ impl<'a> Weights<'a> {
             true => weight / DULL_DIVISOR,
             false => weight,
         }
+    }
+
+    /// Whether a program's wave comes too late to matter, or is the second response to a duplicated request.
+    fn is_idle(&self, wave: &Wave) -> bool {
+        let source = self.source;
+        let is_idle = |message: MessageIndex| {
+            let mut events = source.ends(message).chain([source.sent(message)]);
+            let is_second = source.parent(message).is_some_and(|it| {
+                source.is_of_call(message, it)
+                    && self.traffic.response(it).is_some_and(|first| !source.is_lost(first) && !is_late(source, first))
+            }) && !source.ends(message).any(|end| source.assigns(end));
+            is_second || events.all(|event| source.diagnosis.aftermath.contains(&event))
+        };
+        source.is_own_program() && wave.exchanges.iter().all(|it| is_idle(it.request))
     }
 
     fn changes_state(&self, wave: &Wave) -> bool {
@@ -233,7 +254,7 @@ impl<'a> Weights<'a> {
 
         // A recovery after the violation explains nothing.
         let is_moot = |event: EventIndex| {
-            source.is_recovery(event) && event > source.last && source.ending() == Some(Ending::Violated)
+            source.is_recovery(event) && source.is_aftermath(event) && source.ending() == Some(Ending::Violated)
         };
         for event in self.faults.iter().filter(|event| source.is_fault(**event) && !is_moot(**event)) {
             locals.insert(*event, ESSENTIAL);

@@ -1,0 +1,38 @@
+//! The events just before a program violates an invariant that come too late to take part in that.
+
+use super::{Source, fields};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
+
+/// An earlier event may explain the violation by what it fails to do.
+const AFTERMATH_LATENCIES: u64 = 8;
+
+/// Those from which no chain of messages leads to a node that the verdict names.
+pub(super) fn of(source: Source) -> Vec<EventIndex> {
+    let Some(violation) = source.invariant_violation().filter(|_| source.run.scenario.schedule.is_none()) else {
+        return Vec::new();
+    };
+
+    // Nodes, each with an event up to which it matters.
+    let nodes = (0..=u8::MAX).take(source.run.topology.nodes.len()).map(NodeId);
+    let named = nodes.filter(|node| fields::is_named(source, *node)).chain(source.node_of(violation));
+    let mut horizons: Vec<(NodeId, EventIndex)> = named.map(|node| (node, violation)).collect();
+
+    let since = |event: EventIndex| source.at(violation).since(source.at(event));
+    let mut idle = Vec::new();
+    for event in (0..=violation).rev().take_while(|event| since(*event) <= source.latencies(AFTERMATH_LATENCIES)) {
+        let Some(node) = source.node_of(event) else { continue };
+        if !horizons.iter().any(|(own, last)| *own == node && event <= *last) {
+            idle.push(event);
+        } else if let StepKind::Deliver(message) = source.kind(event) {
+            horizons.push((source.message(message).name.from, source.sent(message)));
+        }
+    }
+    idle
+}
+
+impl Source<'_> {
+    /// Whether an event comes too late to explain anything.
+    pub fn is_aftermath(self, event: EventIndex) -> bool {
+        event > self.last || self.diagnosis.aftermath.contains(&event)
+    }
+}

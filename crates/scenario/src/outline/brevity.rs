@@ -1,0 +1,76 @@
+//! Shorter forms of a program's statements and values.
+
+use super::{Row, code};
+use faultline_protocol::card::literal;
+use faultline_sim::time::Span;
+use faultline_text::Text;
+
+/// A shorter line of a verdict is read at a glance.
+const TABLE_BYTES_MIN: usize = 48;
+/// Fewer seconds are easy to read as they are.
+const ROUNDED_MIN: Span = Span::seconds(100);
+
+/// A request without what goes without saying.
+pub(super) fn request(label: Text) -> Text {
+    let plain_set = || label.en.starts_with("set(").then(|| label.en.replace(", nx=False", ""));
+    upsert(&label.en).or_else(plain_set).map_or(label, literal)
+}
+
+/// Only if a conflict sets every column but the key to the inserted value.
+fn upsert(sql: &str) -> Option<String> {
+    let statement = sql.strip_prefix("INSERT INTO ")?;
+    let clauses = [" ON CONFLICT (id) DO UPDATE SET ", " ON DUPLICATE KEY UPDATE "];
+    let (insert, update) = clauses.iter().find_map(|clause| statement.split_once(clause))?;
+    let (table, row) = insert.split_once(" VALUES ")?;
+
+    let pairs = code::call(table)?.1.into_iter().zip(code::call(row)?.1).filter(|(column, _)| *column != "id");
+    let repeated: Vec<String> = pairs.map(|(column, value)| format!("{column} = {value}")).collect();
+    (repeated.join(", ") == update).then(|| format!("UPSERT INTO {insert}"))
+}
+
+/// A verdict's long "a.rows = {…}" without the entries on which all nodes' `rows` agree, if they have the same keys.
+pub(super) fn differing(line: &Text, lines: &[Text]) -> Option<Text> {
+    let (path, value) = line.en.split_once(" = ").filter(|_| line.en.len() >= TABLE_BYTES_MIN)?;
+    let own = code::entries(value)?;
+    let field = format!(".{} = ", path.split_once('.')?.1);
+
+    let mut shared = own.clone();
+    for (_, value) in lines.iter().filter_map(|other| other.en.split_once(&field)) {
+        let other = code::entries(value).filter(|other| other.len() == own.len())?;
+        if !own.iter().all(|(key, _)| other.iter().any(|(it, _)| it == key)) {
+            return None;
+        }
+        shared.retain(|entry| other.contains(entry));
+    }
+
+    let kept = own.iter().filter(|entry| !shared.contains(entry));
+    let kept: Vec<String> = kept.map(|(key, value)| format!("{key}: {value}")).collect();
+    (!kept.is_empty() && !shared.is_empty()).then(|| literal(format!("{path} = {{{}, …}}", kept.join(", "))))
+}
+
+/// Writes "90000.001s" as "25 h", unless two times would then look alike.
+pub(super) fn round_times(rows: &mut [Row]) {
+    let mut texts: Vec<&mut Text> = Vec::new();
+    for row in rows {
+        texts.push(&mut row.label);
+        texts.push(&mut row.sentence);
+        texts.extend(&mut row.note);
+        texts.extend(&mut row.details);
+        texts.extend(row.effects.iter_mut().map(|effect| &mut effect.label));
+    }
+
+    let is_boundary = |char: char| !char.is_ascii_alphanumeric() && !".-_".contains(char);
+    let long = |word: &str| code::time(word).filter(|time| *time >= ROUNDED_MIN);
+    let times: Vec<Span> = texts.iter().flat_map(|text| text.en.split(is_boundary)).filter_map(long).collect();
+    if times.iter().any(|one| times.iter().any(|other| one != other && one.short() == other.short())) {
+        return;
+    }
+
+    let rounded = |piece: &str| {
+        let word = piece.trim_end_matches(is_boundary).trim_end_matches('.');
+        long(word).map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))
+    };
+    for words in texts.into_iter().flat_map(|text| [&mut text.en, &mut text.zh]) {
+        *words = words.split_inclusive(is_boundary).map(rounded).collect::<String>().into();
+    }
+}

@@ -1,0 +1,62 @@
+//! Chooses the red row: the step that does the harm.
+
+use super::Source;
+use super::order::{Item, Part, is_late, numbered};
+use super::overtaking::Overtaking;
+use faultline_check::PropertyKind;
+use faultline_sim::trace::EventIndex;
+
+/// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
+pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
+    let failed = source.run.failed()?;
+    if let Some(item) = source.named_culprit() {
+        return parts.iter().position(|part| part.items.contains(&item));
+    }
+
+    let event = source.violation()?;
+    if let Some(position) = stale_request(source, parts, event) {
+        return Some(position);
+    }
+
+    let has_settled = source.is_own_program() && failed.property.kind == PropertyKind::Eventually;
+    if has_settled && let Some(position) = setback(source, parts, event) {
+        return Some(position);
+    }
+
+    let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
+    let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
+    Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))
+}
+
+/// The `last` change before a program settles in a wrong state is to blame only if a late or repeated message makes it.
+/// Otherwise it is the latest restart that loses state, or else the latest timeout or crash.
+fn setback(source: Source, parts: &[Part], last: EventIndex) -> Option<usize> {
+    if source.handled(last).is_some_and(|message| is_late(source, message) || source.ends(message).count() > 1) {
+        return None;
+    }
+    let latest = |applies: &dyn Fn(EventIndex) -> bool| {
+        parts.iter().rposition(|part| matches!(part.items[0], Item::Local(event) if applies(event)))
+    };
+    latest(&|event| source.loss_note(event).is_some())
+        .or_else(|| latest(&|event| source.is_timeout(event) || source.is_crash(event)))
+}
+
+/// The arrival of a request that takes effect twice or out of order, if no cause of a program's failure comes later.
+/// The steps after it only bring the harm to light, unless they pass the request on.
+fn stale_request(source: Source, parts: &[Part], violation: EventIndex) -> Option<usize> {
+    let is_cause = |item: Item| source.diagnosis.causes.iter().any(|cause| cause.item == item);
+    let shows_cause = |item: &&Item| is_cause(**item) || matches!(item, Item::End(it, _) if is_cause(Item::Send(*it)));
+    let item = parts.iter().rev().find_map(|part| part.items.iter().find(shows_cause))?;
+    let Item::End(message, end) = *item else { return None };
+
+    // If another request to the same node completes the violation, the late one may be harmless by itself.
+    let is_completed = source.node_of(violation) == source.node_of(end)
+        && source.handled(violation).is_some_and(|it| it != message && source.applies(it, violation));
+    let overtaking = Overtaking::of(source, &numbered(parts), message, end);
+    let is_stale = is_cause(*item)
+        || overtaking.is_some_and(|it| it.damage.is_some() || !is_completed || source.invariant_violation().is_none());
+
+    let is_passed_on = source.handled(violation).is_some_and(|it| source.trigger_at_node(source.sent(it)) == end);
+    let does_harm = is_stale && !is_passed_on && end <= source.last && source.applies(message, end);
+    parts.iter().position(|part| does_harm && part.items.contains(item))
+}
