@@ -68,6 +68,7 @@ impl Finding {
         let is_evident = ["is", "equals"].contains(if self.is_true { &if_true } else { &if_false });
         let [left, right] = self.sides.each_ref().map(|side| if is_evident { literal(side) } else { describe(side) });
         match self.is_true {
+            _ if right.en == "None" && !is_evident => say!("{left} is already set", "{left:#}已有值"),
             true => say!("{left} {if_true} {right}", "{}{operator}{right:#}成立", left.zh),
             false => say!("{left} {if_false} {right}", "{}{operator}{right:#}不成立", left.zh),
         }

@@ -69,7 +69,7 @@ impl Source<'_> {
 
         // A program's response is a bare value, so it names its call.
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
-        let call = request.map(|it| literal(self.call_name(it)));
+        let call = request.map(|it| self.call_label(it)).filter(|call| !call.en.contains(' '));
         let label = self.summary(messages);
         let label = call.map_or_else(|| label.clone(), |call| say!("{call} returns {label}", "{call:#}返回{label:#}"));
         let label = if is_broadcast { label } else { times(messages.len(), &label) };
@@ -169,7 +169,16 @@ impl Source<'_> {
     pub fn call_name(self, message: MessageIndex) -> String {
         let request =
             (0..message).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(message, *it));
-        self.full_label(request.unwrap_or(message)).en.split(['(', ' ']).next().unwrap_or_default().to_owned()
+        let label = self.full_label(request.unwrap_or(message));
+
+        let command = label.en.split(' ').next().filter(|word| word.chars().all(|char| char.is_ascii_uppercase()));
+        command.unwrap_or(self.message(message).name.kind.trim_end_matches("-reply")).replace('-', "_")
+    }
+
+    /// The same for a label. A copy of a catalogue program keeps its author's words.
+    pub fn call_label(self, request: MessageIndex) -> Text {
+        let short = &self.label(request).short;
+        if short.en == short.zh { literal(self.call_name(request)) } else { short.clone() }
     }
 
     /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.

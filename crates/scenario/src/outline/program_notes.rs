@@ -15,9 +15,11 @@ type Rows<'a> = [(&'a mut Row, &'a Part)];
 pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let ((row, part), earlier) = rows.split_last()?;
     let of_event = match (&row.kind, part.items[0]) {
-        (RowKind::Fault(_), Item::Local(event)) => {
-            source.loss_note(event).or_else(|| survived(source, event)).or_else(|| resumed(source, event, earlier))
-        }
+        (RowKind::Fault(_), Item::Local(event)) => source
+            .loss_note(event)
+            .or_else(|| survived(source, event))
+            .or_else(|| started_over(source, event))
+            .or_else(|| resumed(source, event, earlier)),
         (RowKind::Local(_), Item::Local(event)) => timed_out(source, event),
         (RowKind::Messages(arrow), Item::End(message, event)) if arrow.leg == Leg::Duplicate => {
             duplicated(source, message, event, earlier)
@@ -43,7 +45,10 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
 
     let sentences = [of_event, intent, condition, pending].into_iter().flatten();
     let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
-    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note) || other.subject != row.subject).then_some(note)
+
+    // Two nodes can lose the same value.
+    let is_elsewhere = |other: &Row| matches!(row.kind, RowKind::Fault(_)) && other.subject != row.subject;
+    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note) || is_elsewhere(other)).then_some(note)
 }
 
 fn step_of(rows: &Rows, message: MessageIndex) -> Option<u32> {
@@ -58,6 +63,24 @@ fn overtaking(source: Source, message: MessageIndex, end: EventIndex, earlier: &
 fn survived(source: Source, crash: EventIndex) -> Option<Text> {
     let written = fields::surviving(source, crash)?;
     Some(say!("Its last write survives the crash: {written}", "宕机前的最后一次写入已生效：{}", written.zh))
+}
+
+/// A restart after which a node at once repeats a request that has taken effect before.
+fn started_over(source: Source, restart: EventIndex) -> Option<Text> {
+    let start = source.restarted(restart)?;
+    let sending = source.synced(start).unwrap_or(start);
+    let again = source.sent_in(sending..sending + 1).next()?;
+
+    let request = |index: MessageIndex| {
+        let name = source.message(index).name;
+        (name.from, name.to, source.full_label(index))
+    };
+    let is_applied = |index: &MessageIndex| source.ends(*index).any(|end| end < restart && source.applies(*index, end));
+    let is_repeated = source.sent_in(0..restart).filter(is_applied).any(|it| request(it) == request(again));
+
+    let name = source.names(&[source.node_of(restart)?]);
+    let call = source.call_noun(again);
+    is_repeated.then(|| say!("{name} starts over, and sends {call} again.", "{name:#}从头开始执行，再次发出 {call}。"))
 }
 
 fn duplicated(source: Source, message: MessageIndex, event: EventIndex, earlier: &Rows) -> Option<Text> {

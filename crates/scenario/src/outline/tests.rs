@@ -236,3 +236,13 @@ fn each_restart_names_its_node_and_its_loss() {
     assert!(steps.contains("a: Restarted\nOnly in memory"), "{steps}");
     assert!(steps.contains("a crashes and forgets “data”"), "{steps}");
 }
+
+#[test]
+fn a_restarted_node_starts_over() {
+    let steps = told(
+        "2pc-unlogged-abort",
+        "drop=stock1:prepare-reply:coordinator&crash=coordinator@after:finish:stock1&restart=coordinator@2s",
+    );
+    assert!(steps.contains("coordinator starts over, and sends prepare() again."), "{steps}");
+    assert!(steps.contains("outcome (abort) is already set"), "{steps}");
+}

@@ -15,7 +15,7 @@ impl Source<'_> {
         let wait = self.at(event).since(self.at(self.timer_set(event)?)).short();
         let label = match self.timed_out(event) {
             Some(request) => {
-                let call = literal(self.call_name(request));
+                let call = self.call_label(request);
                 say!("{call} times out", "{call:#}超时")
             }
             None if self.is_expiry(event) => return Some(Text::new("TTL expires", "TTL 到期")),
