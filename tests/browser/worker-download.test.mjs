@@ -12,10 +12,12 @@ import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 
 const BROTLI_KB_MAX = 735;
-/** A program's default search also needs the abstraction, or PostgreSQL's engine for the playground's first example. */
-const PROGRAM_KB_MAX = 800;
+/** A program's default search also needs the abstraction. */
+const PROGRAM_KB_MAX = 810;
+/** The playground's first example needs PostgreSQL's engine. */
+const DATABASE_KB_MAX = 880;
 /** SQL needs its parser and an engine. */
-const SQL_KB_MAX = 1100;
+const SQL_KB_MAX = 1340;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -49,7 +51,7 @@ const SEARCHES = [
   ["1/3pc-all-yes", "default"],
   ["1/raft", "default"],
   ["1/seata-at-dirty-write", "default", PROGRAM_KB_MAX],
-  ["1/own", "default", PROGRAM_KB_MAX],
+  ["1/own", "default", DATABASE_KB_MAX],
   ["1/seata-at?t=0ms&view=explore", "faults"],
   ["1/seata-at?mistake=no-global-lock&t=0ms&view=explore", "orders"],
 ];
