@@ -310,7 +310,7 @@ fn a_fix_is_not_checked_after_a_cancelled_search_or_a_lost_worker() {
     }
 }
 
-mod slow {
+mod release {
     use super::*;
 
     /// Applies the fixes that are offered for a property, and returns the final link and verdict.
@@ -326,7 +326,7 @@ mod slow {
 
     /// The remedies are those of each product's documentation.
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn the_offered_fixes_lead_to_the_known_remedy() {
         for (link, property, remedies) in [
             ("1/kafka-replication-acks-all?min-isr=1", "no-loss", &["min-isr=2"][..]),
@@ -343,7 +343,7 @@ mod slow {
 
     /// A delete or an update can always be lost, so only the TTL bounds staleness.
     #[test]
-    #[ignore = "slow"]
+    #[ignore = "release"]
     fn no_fix_makes_cache_aside_converge_before_the_ttl() {
         let (fixed, verdict) = fixed("1/cache-beside-database-late-fill?", "cache-agrees");
         assert!(fixed.contains("way="), "{fixed}");
