@@ -93,7 +93,7 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
 #[test]
 fn the_cause_has_only_the_faults_that_the_failure_needs() {
     let query = format!("jump=client@500ms+1h&{CRASH}");
-    assert_tells(REFUNDS, &query, &["Cause: shop crashes and forgets “seen” (step"]);
+    assert_tells(REFUNDS, &query, &["Trigger: shop crashes and forgets “seen” (step"]);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use faultline_protocol::card::literal;
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
+pub(super) const UPSERT: &str = "upsert";
 /// A shorter line of a verdict is read at a glance.
 const TABLE_BYTES_MIN: usize = 48;
 /// Fewer seconds are easy to read as they are.
@@ -16,16 +17,18 @@ pub(super) fn request(label: Text) -> Text {
     upsert(&label.en).or_else(plain_set).map_or(label, literal)
 }
 
-/// Only if a conflict sets every column but the key to the inserted value.
+/// Only if a conflict sets every column but the key to the inserted value. It must not look like SQL that a server accepts.
 fn upsert(sql: &str) -> Option<String> {
     let statement = sql.strip_prefix("INSERT INTO ")?;
     let clauses = [" ON CONFLICT (id) DO UPDATE SET ", " ON DUPLICATE KEY UPDATE "];
     let (insert, update) = clauses.iter().find_map(|clause| statement.split_once(clause))?;
     let (table, row) = insert.split_once(" VALUES ")?;
 
-    let pairs = code::call(table)?.1.into_iter().zip(code::call(row)?.1).filter(|(column, _)| *column != "id");
-    let repeated: Vec<String> = pairs.map(|(column, value)| format!("{column} = {value}")).collect();
-    (repeated.join(", ") == update).then(|| format!("UPSERT INTO {insert}"))
+    let (table, columns) = code::call(table)?;
+    let pairs = columns.into_iter().zip(code::call(row)?.1);
+    let pairs: Vec<String> = pairs.map(|(column, value)| format!("{column} = {value}")).collect();
+    let (key, others) = pairs.split_first().filter(|(key, _)| key.starts_with("id = "))?;
+    (others.join(", ") == update).then(|| format!("{UPSERT}({}, {key}, {update})", table.trim_end()))
 }
 
 /// A verdict's long "a.rows = {…}" without the entries on which all nodes' `rows` agree, if they have the same keys.

@@ -66,7 +66,7 @@ fn is_harmful(run: &Run, fault: &Fault) -> bool {
     !is_action(run, fault) && !fault.is_recovery()
 }
 
-/// "Cause: shop crashes and forgets “seen” (step 3)".
+/// "Trigger: shop crashes and forgets “seen” (step 3)". "Cause" would blame the fault for a bug in the design.
 pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
     let causes = &source.diagnosis.causes;
     let steps = numbered(parts);
@@ -94,7 +94,7 @@ pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
     let has_row = |cause: &Cause| steps.iter().any(|part| part.items.contains(&cause.item));
     let is_complete = !causes.is_empty() && causes.iter().all(has_row);
     let all = joined(clauses.into_iter(), "; ");
-    is_complete.then(|| say!("Cause: {all}", "原因：{}", all.zh))
+    is_complete.then(|| say!("Trigger: {all}", "触发条件：{}", all.zh))
 }
 
 fn shared_clause(source: Source, alike: &[&Cause]) -> Option<Text> {

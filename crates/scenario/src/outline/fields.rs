@@ -31,9 +31,7 @@ pub(super) fn assigned(
         let matters = |field: &&Field| is_quoted(source, field) || source.diagnosis.involves(node, &field.label.en);
         let has_better = fields.iter().any(matters);
         let is_noise = |field: &Field| {
-            (has_better && is_flag(field))
-                || (is_counter(field) && (has_better || is_callers(source, last)))
-                || repeats_arrow(source, &card, field, last)
+            (has_better && (is_flag(field) || is_counter(field))) || repeats_arrow(source, &card, field, last)
         };
         fields.retain(|field| matters(field) || !is_noise(field));
     }
@@ -66,7 +64,8 @@ fn repeats_arrow(source: Source, card: &Card, field: &Field, event: EventIndex) 
         return card.icon == Icon::Cache && is_plain && is_alone();
     }
 
-    value(field).is_some_and(|value| value.en == "True") && is_callers(source, event)
+    let is_set = value(field).is_some_and(|value| value.en == "True");
+    is_set && !source.sent_in(event..event + 1).is_empty() && !source.is_timeout(source.trigger_at_node(event))
 }
 
 /// For each node, a bit for each field that the violated property reads.

@@ -171,7 +171,8 @@ impl Source<'_> {
             (0..message).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(message, *it));
         let label = self.full_label(request.unwrap_or(message));
 
-        let command = label.en.split(' ').next().filter(|word| word.chars().all(|char| char.is_ascii_uppercase()));
+        let is_command = |word: &&str| *word == brevity::UPSERT || word.chars().all(|char| char.is_ascii_uppercase());
+        let command = label.en.split([' ', '(']).next().filter(is_command);
         command.unwrap_or(self.message(message).name.kind.trim_end_matches("-reply")).replace('-', "_")
     }
 

@@ -23,14 +23,14 @@ fn told(program: &str, query: &str) -> String {
 fn a_late_write_that_overwrites_a_newer_one_is_the_red_row() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
     assert!(steps.contains("*5 backfill"), "{steps}");
-    assert!(steps.contains("UPSERT of step 4, but arrives later and overwrites users[ann][email]."), "{steps}");
+    assert!(steps.contains("upsert() of step 4, but arrives later and overwrites users[ann][email]."), "{steps}");
     assert!(steps.contains("overwrites a newer value (step 5)"), "{steps}");
 }
 
 #[test]
 fn an_upsert_and_a_verdict_do_not_repeat_values() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
-    assert!(steps.contains("UPSERT INTO users"), "{steps}");
+    assert!(steps.contains("upsert(users, id = "), "{steps}");
     assert!(steps.contains("new.users = {ann: {email: ann@old.example}, …}"), "{steps}");
     assert!(!steps.contains("ON CONFLICT"), "{steps}");
 }
@@ -46,7 +46,7 @@ fn an_upsert_that_adds_is_written_out() {
          &restart=cron@5606min",
     );
     assert!(steps.contains("SET cents = interest.cents + 5"), "{steps}");
-    assert!(!steps.contains("UPSERT"), "{steps}");
+    assert!(!steps.contains("upsert("), "{steps}");
 }
 
 #[test]
@@ -96,19 +96,6 @@ fn a_duplicate_is_red_and_idle_acknowledgements_have_no_row() {
     assert!(steps.contains("*9 worker"), "{steps}");
     assert!(steps.contains("It overwrites state, which step 8 had set."), "{steps}");
     assert!(!steps.contains("scheduler to worker"), "{steps}");
-}
-
-#[test]
-fn a_callers_counter_has_no_tag() {
-    let steps = told(
-        "order-delivery-toggle",
-        "do=app@800ms:toggle\
-         &do=app@after:deliveries:update-reply:toggle\
-         &do=app@after:deliveries:update-reply*2:toggle\
-         &twice=app:update:deliveries*2+4ms",
-    );
-    assert!(steps.contains("is_active = False"), "{steps}");
-    assert!(!steps.contains("synced"), "{steps}");
 }
 
 #[test]
