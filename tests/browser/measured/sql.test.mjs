@@ -6,10 +6,28 @@ import assert from "node:assert/strict";
 import { visiting } from "../lib/search.mjs";
 import { answer, levels, paste, updates } from "../lib/sql.mjs";
 
+const LEDGER = `CREATE TABLE wallet (id INT PRIMARY KEY, owner INT UNIQUE, balance INT);
+CREATE TABLE entry (id INT PRIMARY KEY AUTO_INCREMENT, wallet_id INT, amount INT, KEY (amount), FOREIGN KEY (wallet_id) REFERENCES wallet (id));
+INSERT INTO wallet VALUES (1, 1, 100), (2, 2, 100);`;
+
+/**
+ * Five statements between BEGIN and COMMIT. Each index is a step, and each order of the inserts generates other keys.
+ * @param {number} id
+ */
+const payments = (id) => `-- session ${id}
+BEGIN;
+SELECT balance FROM wallet WHERE owner = ${id};
+INSERT INTO entry (wallet_id, amount) VALUES (${id}, 5);
+UPDATE wallet SET balance = balance + 5 WHERE owner = ${id};
+INSERT INTO entry (wallet_id, amount) VALUES (${id}, -1);
+UPDATE wallet SET balance = balance - 1 WHERE owner = ${id};
+COMMIT;`;
+
 /** Sessions that never wait for each other have the most interleavings. */
 const WORKLOADS = {
   "the same rows": updates([1, 2, 3]),
   "different rows": updates([4, 5, 6]).replace("(3, 9)", "(3, 9), (4, 9), (5, 9), (6, 9)"),
+  "different rows, and insert into an indexed child table": [LEDGER, payments(1), payments(2)].join("\n"),
 };
 
 for (const [engine, count] of Object.entries({ mysql: 4, postgresql: 3 })) {
