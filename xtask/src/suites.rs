@@ -12,23 +12,18 @@ pub const MEASURED: &str = "measured";
 /// The quick tier, on the development site.
 pub const SMOKE: &[&str] = &["development-server", "journeys"];
 
-/// The slow tier, on the release site: the download limits, the digests, and each user journey.
+/// The slow tier, on the release site: the download limits, the digests, and the main user journeys.
 pub const JOURNEYS: &[&str] = &[
-    "arrived",
     "course",
     "digests",
-    "element",
     "journeys",
     "live",
-    "offline",
     "page",
     "playground",
-    "puzzles",
     "rig",
     "sleeps",
     "sql",
     "steps",
-    "story",
     "verdicts",
     "worker-download",
 ];
@@ -52,7 +47,7 @@ pub const AREAS: &[Area] = &[
     Area { name: "catalogue", tests: Tests::Native },
     Area {
         name: "pictures",
-        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "views"]),
+        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "story", "views"]),
     },
     Area {
         name: "player",
@@ -78,11 +73,12 @@ pub const AREAS: &[Area] = &[
     },
     Area {
         name: "sharing",
-        tests: Tests::Browser(&["embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
+        tests: Tests::Browser(&["element", "embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
     },
     Area {
         name: "pages",
         tests: Tests::Browser(&[
+            "arrived",
             "backup",
             "chapter-phone",
             "chapters",
@@ -90,7 +86,9 @@ pub const AREAS: &[Area] = &[
             "hosting",
             "interview",
             "manual",
+            "offline",
             "pages",
+            "puzzles",
             "redeploy",
             "scroll",
         ]),
