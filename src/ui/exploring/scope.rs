@@ -31,6 +31,8 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
     let reported = reported(inquiry);
     let verdicts = reported.as_ref().map(|(_, verdicts)| &**verdicts);
     let finished = reported.as_ref().filter(|_| inquiry.course == SearchPhase::Answered).map(|(report, _)| *report);
+    let assumed = finished.and_then(|it| it.verdicts.assumptions.clone()).unwrap_or_else(|| statement(scenario));
+
     let from = inquiry.asked.from.map(instant);
     let from = from.map(|from| say!("Faults are added only after {from}.", "只在 {from} 之后注入故障。"));
     let design = from.into_iter().chain(non_default(scenario));
@@ -38,7 +40,7 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
         <>
             if let Some(report) = finished { { verdicts::caveats(app, &report.verdicts) } }
             <h3>{ app.text(&ASSUMPTIONS) }</h3>
-            <p class="assumed small">{ app.text(&statement(scenario)) }</p>
+            <p class="assumed small">{ app.text(&assumed) }</p>
             { for design.map(|text| html! { <p class="small">{ app.text(&text) }</p> }) }
             <AssumptionsForm app={app.clone()} />
             if let Some(verdicts) = verdicts {
