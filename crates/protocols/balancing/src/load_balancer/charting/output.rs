@@ -30,7 +30,7 @@ impl Load {
             ),
             chart(
                 "in-flight",
-                Text::new("In flight", "在途请求数"),
+                Text::new("Requests in flight", "在途请求数"),
                 Text::new("Requests awaiting a response.", "已发出、负载均衡器仍在等待响应的请求。"),
                 Unit::Count,
                 Shape::Steps,
