@@ -68,7 +68,7 @@ pub fn expected(settings: &Settings) -> Option<Formula> {
     let Settings { keys, size, .. } = *settings;
     let is_lru = settings.evicts && settings.servers == 1 && size < keys && per_ttl >= 100 * u128::from(size) * ONE;
     (is_lru && settings.popularity == Popularity::Zipf && settings.absent == 0).then(|| {
-        let name = Text::new("Predicted: Che's approximation (%)", "理论值，Che 近似（%）");
+        let name = Text::new("Predicted LRU hit ratio (%)", "LRU 命中率理论值（%）");
         percent(Quantity::Hits, name, lru_hits(keys, size))
     })
 }

@@ -57,7 +57,7 @@ pub mod property {
         "故障后能恢复：连续成功的请求数达到请求总数的 10%",
     )
     .so_far("Reads failing; not yet recovered", "有请求失败，还没恢复")
-    .broken("Reads still failing near the end", "临近结束仍有请求失败")
+    .broken("The service did not recover", "服务未能恢复")
     .held("Reads succeed by the end of the run", "运行结束时请求能正常处理")
     .source("Bronson 2021: a metastable failure persists after its trigger is removed");
 }
