@@ -34,7 +34,7 @@ pub mod property {
             .source("RFC 9110, §15.3.3: an accepted request may still be rejected when it is processed");
     pub const IN_TIME: PropertySpec = always("in-time", "No request times out", "请求不会超时")
         .so_far("No timeout so far", "目前没有请求超时")
-        .broken("A request timed out", "有请求超时")
+        .broken("Requests timed out", "有请求超时")
         .held("No request timed out", "没有请求超时")
         .source("Little 1961: queueing delay is the backlog divided by the throughput");
     pub const NOT_OVERRUN: PropertySpec =
