@@ -23,7 +23,7 @@ pub mod property {
     )
     .so_far("A row's latest write is still missing", "有一行尚未同步最新写入")
     .broken("A committed write is lost", "已提交的写入丢失")
-    .held("Every row is up to date on its shard", "每一行在所属分片上都是最新值")
+    .held("No committed write was lost", "已提交的写入没有丢失")
     .source("a migration must not change the data");
     pub const STAYS_DELETED: PropertySpec =
         eventually("stays-deleted", "Deleted rows stay deleted", "删除的数据不会复活")
