@@ -34,7 +34,7 @@ pub mod property {
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
             .broken("The system never recovered", "系统始终没有恢复")
-            .held("Recovered: most requests now succeed", "最近的请求多数成功")
+            .held("The system recovered", "系统已恢复")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
     pub const GOODPUT: PropertySpec = always(
         "goodput",
@@ -47,7 +47,7 @@ pub mod property {
     .source("Google SRE, Handling Overload: serve up to capacity, and reject the rest");
     pub const ANSWERED: PropertySpec = always("answered", "Every request succeeds", "所有请求都成功")
         .so_far("No request has failed so far", "目前没有请求失败")
-        .broken("A request failed", "有请求失败")
+        .broken("Not every request succeeded", "有请求失败")
         .held("No request failed", "没有请求失败")
         .source("the purpose of retries");
     pub const CONTAINED: PropertySpec = always(
@@ -56,8 +56,8 @@ pub mod property {
         "故障隔离：第二条调用链路上的请求不会失败",
     )
     .so_far("No failure on the second path so far", "目前第二条路径没有失败")
-    .broken("A request on the second path failed", "第二条路径的请求失败")
-    .held("No request on the second path failed", "第二条路径没有请求失败")
+    .broken("The failure was not contained", "故障未被隔离")
+    .held("No failure spread to other requests", "其他请求未受故障波及")
     .source("services are split so that they fail independently");
     pub const ONE_ORDER: PropertySpec =
         always("one-order", "A request creates at most one order", "一个请求最多生成一笔订单")
