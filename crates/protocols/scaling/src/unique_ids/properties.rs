@@ -40,7 +40,7 @@ pub mod property {
             .source("Snowflake: the timestamp is in the highest bits");
     pub const IN_TIME: PropertySpec = always("in-time", "Every order gets an ID in time", "每笔订单都及时拿到 ID")
         .so_far("No request has failed so far", "目前没有取号失败")
-        .broken("An order got no ID", "有订单没拿到 ID")
+        .broken("ID generation was unavailable", "发号服务不可用")
         .held("No request for an ID failed", "取号均未失败")
         .source("without an ID no row can be written");
     pub const EVEN: PropertySpec =
