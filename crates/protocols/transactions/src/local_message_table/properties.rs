@@ -23,7 +23,7 @@ pub const IN_ORDER: PropertySpec = always(
 pub const OUTBOX_EMPTY: PropertySpec =
     eventually("the-table-empties", "The outbox eventually drains", "消息表里的消息最终都会处理完")
         .so_far("A message is pending in the outbox", "消息表里有待处理消息")
-        .broken("A message is stuck in the outbox", "有消息滞留在消息表里")
+        .broken("An outbox message is stuck", "有消息一直未能处理")
         .held("The outbox has drained", "消息表里没有待处理消息")
         .source("Richardson, Microservices Patterns, 2018, §3.3");
 
