@@ -14,6 +14,7 @@ mod interface;
 mod library;
 pub mod limits;
 mod lint;
+mod memo;
 mod probe;
 mod process;
 mod property;

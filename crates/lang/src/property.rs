@@ -1,19 +1,27 @@
 //! Evaluation of properties, which read every node's fields and change nothing.
 
 use crate::bytecode::{Class, Module, Op, Property, PropertyKind, Symbol};
+use crate::memo::Memo;
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::{Heap, UsedTime};
 use crate::runtime::machine::{Host, Stop, Trap};
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
-use crate::system::{Snapshot, System};
+use crate::system::{NodeSpec, Snapshot, System};
+use crate::{Identity, limits};
 use faultline_text::{Text, say};
+use std::cell::RefCell;
 use std::fmt;
 use std::ops::RangeInclusive;
 
 /// An explanation lists this many of the fields that were read last.
 const FIELDS_LISTED: usize = 4;
+
+thread_local! {
+    /// Each result with the steps that it took.
+    static EVALUATIONS: RefCell<Memo<(Result<(), Failure>, u32)>> = const { RefCell::new(Memo::new()) };
+}
 
 /// Why a property is not true now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,6 +86,12 @@ impl Module {
         code.into_iter().filter_map(|op| if let Op::Field(name) = op { Some(name) } else { None }).collect()
     }
 
+    pub(crate) fn nodes_read_by(&self, property: &Property, nodes: &[NodeSpec]) -> Vec<u8> {
+        let names = self.fields_read_by(property);
+        let read = (0..).zip(nodes).filter(|(_, spec)| spec.fields.iter().any(|field| names.contains(&field.name)));
+        read.map(|(node, _)| node).collect()
+    }
+
     /// The code of these functions, and of the functions and the methods of `classes` that they may call.
     fn reachable_code(&self, mut unvisited: Vec<u16>, classes: &[Class]) -> Vec<Op> {
         let mut is_visited = vec![false; self.functions.len()];
@@ -131,7 +145,7 @@ impl System {
 
     /// The values of those of a node's fields that have one of these names. `None` if they are too large to pack.
     pub fn packed_fields(&self, node: u8, snapshot: Snapshot, names: &[Symbol]) -> Option<Packed> {
-        let mut heap = self.heap(crate::limits::STEPS);
+        let mut heap = self.heap(limits::STEPS);
         let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
         let values: Vec<Value> = fields.filter(|(field, _)| names.contains(&field.name)).map(|(_, it)| it).collect();
         heap.pack(&values, Destination::Memory).ok()
@@ -144,7 +158,33 @@ impl System {
         snapshot: &dyn Fn(u8) -> Snapshot<'s>,
         run_steps: &mut u32,
     ) -> Result<(), Failure> {
-        self.evaluate_untimed(index, snapshot, run_steps).map(drop)
+        if *run_steps < limits::STEPS {
+            return self.evaluate_untimed(index, snapshot, run_steps).map(drop);
+        }
+
+        EVALUATIONS.with_borrow_mut(|evaluations| {
+            let key = evaluations.begin_key(self);
+            key.number(index as u64);
+            for node in &self.observed_nodes[index] {
+                match snapshot(*node) {
+                    Snapshot::Up(memory) => memory.identify_fields(key),
+                    Snapshot::Down { disk } => {
+                        key.number(0);
+                        disk.identify(key);
+                    }
+                }
+            }
+            if let Some((result, steps)) = evaluations.get() {
+                *run_steps -= steps;
+                return result.clone();
+            }
+
+            let steps_before = *run_steps;
+            let result = self.evaluate_untimed(index, snapshot, run_steps).map(drop);
+            let bytes = result.as_ref().err().map_or(0, |failure| failure.why.en.len() + failure.why.zh.len());
+            evaluations.insert((result.clone(), steps_before - *run_steps), bytes);
+            result
+        })
     }
 
     /// The same. If the property is true, this tells whether that depends on a clock reading.

@@ -153,7 +153,7 @@ impl ProgramNode {
     }
 
     fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
-        let mut report = self.process.handle(&self.instance.system, event, now.wall.as_micros());
+        let report = self.process.handle_memoised(&self.instance.system, event, now.wall.as_micros());
         let Instance { system, kinds, first_limit, .. } = &*self.instance;
         if let Some(error) = self.process.error().filter(|_| self.process.is_at_limit()) {
             let limit = at_limit(&system.names[usize::from(self.me)], error);
@@ -161,7 +161,7 @@ impl ProgramNode {
             self.limit = Some(Arc::new(limit));
         }
         let is_component = |node| system.component(node).is_some();
-        let sends = report.sends.drain(..).map(|(to, message)| {
+        let sends = report.sends.iter().cloned().map(|(to, message)| {
             // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
             let is_request = matches!(message.body, faultline_lang::Body::Request { .. });
             let connected = is_component(if is_request { to } else { self.me });
@@ -171,7 +171,7 @@ impl ProgramNode {
             (timer, Some(micros)) => Effect::Set { timer, after: Span::micros(*micros) },
             (timer, None) => Effect::Cancel { timer },
         });
-        let record = report.disk.take().filter(|fields| *fields != self.written);
+        let record = report.disk.as_ref().filter(|fields| **fields != self.written).cloned();
         let must_sync = record.is_some() || (!self.syncing.is_empty() && sends.len() > 0);
         if must_sync {
             // A timer that is cancelled late could fire in the meantime.
@@ -185,7 +185,7 @@ impl ProgramNode {
         if let Some(record) = record {
             self.written = record;
         }
-        self.report = Some(Arc::new(report));
+        self.report = Some(report);
         let memory = self.process.memory().cloned();
         match (must_sync, self.syncing.last_mut().zip(memory.clone())) {
             (true, _) => self.syncing.extend(memory),

@@ -5,6 +5,7 @@
 
 mod calls;
 mod database;
+mod memoised;
 mod message;
 mod queue;
 mod turn;

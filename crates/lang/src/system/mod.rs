@@ -28,13 +28,15 @@ use faultline_text::Text;
 use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use top_level::TopLevel;
 
 pub(crate) const ASSUME_AT_TOP_LEVEL: Text = Text::new(
     "Call assume(…) once, at the top level, after creating the nodes.",
     "请在顶层创建节点之后调用 assume(…)，且只调用一次。",
 );
+
+static SYSTEMS_BUILT: AtomicU64 = AtomicU64::new(0);
 
 #[derive(Debug)]
 pub struct System {
@@ -52,6 +54,10 @@ pub struct System {
     /// For each line, whether any run of this system has reached it, on any thread.
     reached: Vec<AtomicBool>,
     pub(crate) probes: Probes,
+    /// No two systems have the same.
+    pub(crate) serial_number: u64,
+    /// For each property, the nodes that have a field which it may read.
+    pub(crate) observed_nodes: Vec<Vec<u8>>,
 }
 
 #[derive(Debug)]
@@ -140,6 +146,7 @@ impl System {
         let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
         let globals = globals.into_owned();
         let probes = Probes::of(&module);
+        let observed_nodes = module.properties.iter().map(|it| module.nodes_read_by(it, &nodes)).collect();
         Ok(System {
             module,
             nodes,
@@ -152,6 +159,8 @@ impl System {
             globals,
             reached,
             probes,
+            serial_number: SYSTEMS_BUILT.fetch_add(1, Ordering::Relaxed),
+            observed_nodes,
         })
     }
 

@@ -55,8 +55,17 @@ impl Network {
     }
 
     pub fn handle(&mut self, node: u8, event: Event) {
-        let Report { sends, timers, disk, is_ignored, .. } =
-            self.processes[usize::from(node)].handle(&self.system, event, self.now as i64);
+        let process = &mut self.processes[usize::from(node)];
+        let copies = [process.clone(), process.clone()];
+        let report = process.handle(&self.system, event, self.now as i64);
+
+        // The first copy may reuse an earlier event, and the second reuses the first.
+        for mut copy in copies {
+            let reused = copy.handle_memoised(&self.system, event, self.now as i64);
+            assert_eq!(format!("{reused:?} {copy:?}"), format!("{report:?} {process:?}"));
+        }
+
+        let Report { sends, timers, disk, is_ignored, .. } = report;
         self.messages.extend(sends.into_iter().map(|(to, message)| (node, to, message)));
         for (timer, duration) in timers {
             self.timers.retain(|(_, owner, other)| (*owner, *other) != (node, timer));

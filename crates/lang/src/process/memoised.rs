@@ -1,0 +1,112 @@
+//! Handles an event by reusing the result of an equal one, in an equal state.
+
+use super::database::Server;
+use super::{Body, Event, Identity, Message, Process, Report};
+use crate::limits;
+use crate::memo::{Key, Memo};
+use crate::system::System;
+use std::cell::RefCell;
+use std::sync::Arc;
+
+/// A database's tables and locks take about this many times the bytes of their encoding.
+const SERVER_BYTES_FACTOR: usize = 32;
+
+thread_local! {
+    static TURNS: RefCell<Memo<KnownTurn>> = const { RefCell::new(Memo::new()) };
+}
+
+struct KnownTurn {
+    after: Process,
+    report: Arc<Report>,
+    steps: u32,
+    /// The key has its address, which must not be reused.
+    _server_before: Option<Arc<Server>>,
+}
+
+impl Process {
+    /// The same as [`Process::handle`], for a caller that repeats its events.
+    pub fn handle_memoised(&mut self, system: &System, event: Event, now: i64) -> Arc<Report> {
+        // An identity has neither the step budget nor the text of an error.
+        let is_misuse = matches!(event, Event::Message { message: Message { body: Body::Misuse { .. }, .. }, .. });
+        if is_misuse || self.error.is_some() || self.steps_left < limits::STEPS {
+            return Arc::new(self.handle(system, event, now));
+        }
+
+        TURNS.with_borrow_mut(|turns| {
+            self.write_key(turns.begin_key(system));
+            event.write_key(&mut turns.key);
+            if let Some(known) = turns.get() {
+                return self.repeat(known);
+            }
+
+            // A handler that reads the clock is kept for that instant only.
+            turns.key.number(now as u64);
+            if let Some(known) = turns.get() {
+                return self.repeat(known);
+            }
+
+            let turn = self.record(system, event, now);
+            let report = turn.report.clone();
+            if !report.reads_clock {
+                turns.key.pop();
+            }
+            if self.error.is_none() {
+                let bytes = turn.heap_bytes();
+                turns.insert(turn, bytes);
+            }
+            report
+        })
+    }
+
+    fn record(&mut self, system: &System, event: Event, now: i64) -> KnownTurn {
+        let server = self.server.clone();
+        let steps_before = self.steps_left;
+        let report = Arc::new(self.handle(system, event, now));
+        KnownTurn { after: self.clone(), report, steps: steps_before - self.steps_left, _server_before: server }
+    }
+
+    fn repeat(&mut self, known: &KnownTurn) -> Arc<Report> {
+        *self = Process { steps_left: self.steps_left - known.steps, ..known.after.clone() };
+        known.report.clone()
+    }
+
+    /// A database counts by its address, because its encoding leaves out what only pictures show.
+    fn write_key(&self, key: &mut Key) {
+        key.number(self.retries_max.map_or(u64::MAX, u64::from));
+        key.number(self.server.as_ref().map_or(0, |server| Arc::as_ptr(server).addr() as u64));
+        self.identify(key);
+    }
+}
+
+impl Event<'_> {
+    fn write_key(self, key: &mut Key) {
+        let mut tagged = |tag: u64, number: u32| key.number(tag << 32 | u64::from(number));
+        match self {
+            Event::Start { disk } => {
+                tagged(0, 0);
+                disk.identify(key);
+            }
+            Event::Message { from, message } => {
+                let line = if let Body::Request { line, .. } = message.body { line } else { 0 };
+                tagged(1, u32::from(line) << 8 | u32::from(from));
+                message.identify(key);
+            }
+            Event::Timer(timer) => tagged(2, (timer.kind as u32) << 8 | u32::from(timer.slot)),
+            Event::Disconnected(peer) => tagged(3, peer.into()),
+            Event::Action(action) => tagged(4, action.0.into()),
+            Event::Preempt(preemption) => {
+                tagged(5, preemption.step);
+                key.number(preemption.micros);
+            }
+        }
+    }
+}
+
+impl KnownTurn {
+    /// Whatever a handler packs or sends costs it steps, so they stand in for the size of its report.
+    fn heap_bytes(&self) -> usize {
+        let memory = self.after.memory.as_ref().map_or(0, |memory| memory.packed.bytes.len());
+        let server = self.after.server.as_ref().map_or(0, |server| server.encoding.bytes.len() * SERVER_BYTES_FACTOR);
+        size_of::<Report>() + size_of_val(&self.after.tasks[..]) + 2 * memory + server + self.steps as usize
+    }
+}
