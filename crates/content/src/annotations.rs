@@ -19,7 +19,9 @@ fn scenario(node: Node) -> Result<String> {
     node.with_keys(&[
         "keep",
         "apart",
+        "omit",
         "columns",
+        "idle",
         "hide-tags",
         "results",
         "show",
@@ -34,7 +36,9 @@ fn scenario(node: Node) -> Result<String> {
     for (key, variant) in [
         ("keep", "Keep"),
         ("apart", "Apart"),
+        ("omit", "Omit"),
         ("columns", "Columns"),
+        ("idle", "Idle"),
         ("hide-tags", "HideTags"),
         ("results", "Results"),
     ] {

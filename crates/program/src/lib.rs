@@ -16,6 +16,7 @@ mod picture;
 pub mod preemption;
 mod program;
 mod properties;
+mod redis;
 pub mod specification;
 pub mod trace;
 mod views;

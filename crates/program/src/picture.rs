@@ -1,8 +1,8 @@
 //! Cards, arrow labels and line marks, derived from a program's fields and calls.
 
-use crate::database;
 use crate::node::ProgramNode;
 use crate::payload::Item;
+use crate::{database, redis};
 use faultline_lang::{Body, Component, PropertyKind, System, Wait, excerpt, limits};
 use faultline_protocol::EventContext;
 use faultline_protocol::card::{Band, BandKind, Card, FieldValue, Icon, MessageLabel, literal};
@@ -128,14 +128,24 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
     label(system, sent).filter(|label| label.long == *usual)?;
     let content = Item::message(&*sent.payload)?;
     let to = sent.name.to.0;
+    let method = system.module.name(content.method);
 
-    let label = match content.body {
-        Body::Request { .. } if !is_statement(system, sent) => {
-            format!("{}({})", system.module.name(content.method), system.content_naming(content, to, true))
-        }
-        _ if system.component(sent.name.from.0) == Some(Component::Database)
-            && let Some(label) = database::response_label(system, content) =>
+    let label = match (&content.body, system.component(sent.name.from.0), system.component(to)) {
+        (Body::Request { .. }, _, Some(Component::Redis))
+            if let Some(command) = redis::command(method, &system.named_arguments(content, to)) =>
         {
+            command
+        }
+        (Body::Request { .. }, ..) if !is_statement(system, sent) => {
+            format!("{method}({})", system.content_naming(content, to, true))
+        }
+        (Body::Response { .. }, Some(Component::Redis), _)
+            if let Some(reply) = redis::reply(method, &system.content(content, to)) =>
+        {
+            reply.to_owned()
+        }
+        (Body::Response { .. }, _, Some(Component::Queue)) => "ack".to_owned(),
+        (_, Some(Component::Database), _) if let Some(label) = database::response_label(system, content) => {
             return Some(label);
         }
         _ => message(system, sent)?.0,

@@ -15,6 +15,8 @@ pub enum Annotation {
     Keep(&'static [&'static str]),
     /// The messages that share their row with no other.
     Apart(&'static [&'static str]),
+    /// The messages, operations and recoveries that would otherwise have a row, or share one.
+    Omit(&'static [&'static str]),
     /// The row to mark as the cause of the failure, if that is not where it is detected.
     Culprit(&'static str),
     /// Why a row matters.
@@ -29,6 +31,8 @@ pub enum Annotation {
     Reason(Text),
     /// The order of the nodes.
     Columns(&'static [&'static str]),
+    /// The nodes that have a column although they take part in no row.
+    Idle(&'static [&'static str]),
     /// The state tags to omit, by the beginning of their English text.
     HideTags(&'static [&'static str]),
     /// The IDs of the properties and measures that answer the question.

@@ -23,10 +23,13 @@ pub(crate) fn undone(run: &Run, original: Values) -> Vec<Scenario> {
     if original != scenario.values && !variants.contains(&original) {
         variants.push(original);
     }
-    let with = |values| {
-        let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
-        let faults = scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
-        Scenario { values, faults, ..scenario.clone() }
-    };
-    variants.into_iter().map(with).collect()
+    variants.into_iter().map(|values| with_values(run, values)).collect()
+}
+
+/// The run's scenario with other settings, and those of its faults whose nodes still exist.
+pub(crate) fn with_values(run: &Run, values: Values) -> Scenario {
+    let protocol = run.scenario.protocol;
+    let map = NodeMap { protocol, from: &run.topology, to: &protocol.topology(&values) };
+    let faults = run.scenario.faults.iter().filter_map(|fault| map.fault(fault)).collect();
+    Scenario { values, faults, ..run.scenario.clone() }
 }

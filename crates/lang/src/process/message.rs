@@ -104,7 +104,6 @@ impl System {
 
     /// If it `names_numbers`, an argument that means nothing by itself has its parameter's name: `ballot=1`.
     pub fn content_naming(&self, message: &Message, to: u8, names_numbers: bool) -> String {
-        let module = &self.module;
         let mut heap = self.heap(0);
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
 
@@ -117,22 +116,37 @@ impl System {
             Body::Misuse { .. } => "Error".to_owned(),
             Body::SwitchMaster { old } => self.names[usize::from(*old)].clone(),
             Body::Request { arguments, .. } => {
-                let function =
-                    self.class(to).method(message.method).map(|function| &module.functions[usize::from(function)]);
-                let parameters = function.into_iter().flat_map(|function| &function.parameters[1..]);
+                let parameters = self.parameters_of(message, to);
                 let values = heap.unpack(arguments);
 
                 let is_bare = |value| {
                     matches!(value, Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_) | Value::Time(_))
                 };
-                let shown =
-                    |((name, default), value): (&(Symbol, Option<u16>), Value)| match (module.name(*name), default) {
-                        (name, _) if value == Value::Unset || name.starts_with('_') => None,
-                        (_, None) if !(names_numbers && is_bare(value)) => Some(heap.shown(value)),
-                        (name, _) => Some(format!("{name}={}", heap.shown(value))),
-                    };
+                let shown = |((name, default), value): (&(Symbol, Option<u16>), Value)| match (
+                    self.module.name(*name),
+                    default,
+                ) {
+                    (name, _) if value == Value::Unset || name.starts_with('_') => None,
+                    (_, None) if !(names_numbers && is_bare(value)) => Some(heap.shown(value)),
+                    (name, _) => Some(format!("{name}={}", heap.shown(value))),
+                };
                 parameters.zip(values).filter_map(shown).collect::<Vec<_>>().join(", ")
             }
         }
+    }
+
+    /// The arguments that a request passes, each with its parameter's name.
+    pub fn named_arguments(&self, message: &Message, to: u8) -> Vec<(&str, String)> {
+        let Body::Request { arguments, .. } = &message.body else { return Vec::new() };
+        let mut heap = self.heap(0);
+        let values = heap.unpack(arguments);
+
+        let passed = self.parameters_of(message, to).zip(values).filter(|(_, value)| *value != Value::Unset);
+        passed.map(|((name, _), value)| (self.module.name(*name), heap.shown(value))).collect()
+    }
+
+    fn parameters_of(&self, request: &Message, to: u8) -> impl Iterator<Item = &(Symbol, Option<u16>)> {
+        let function = self.class(to).method(request.method);
+        function.into_iter().flat_map(|function| &self.module.functions[usize::from(function)].parameters[1..])
     }
 }

@@ -28,10 +28,16 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
     let mut strips = Vec::new();
 
     for (index, (row, time)) in rows.iter().zip(times(grid, rows)).enumerate() {
-        let mut drawing = Drawing { grid, row, time, strip: Strip::default() };
+        let idle = vec![Lifeline::IDLE; row.lifelines.len()];
+        let before = index.checked_sub(1).map_or(&idle, |previous| &rows[previous].lifelines);
+        let wall = before.iter().zip(&row.lifelines).position(|(old, new)| old.has_wall != new.has_wall);
+        let wall = wall.filter(|_| row.kind != RowKind::Fold).map(|column| grid.edges[column + 1]);
+
+        let mut drawing = Drawing { grid, row, time, wall, strip: Strip::default() };
         let anchor = drawing.contents();
         drawing.effects(anchor);
-        drawing.note();
+        drawing.note(row.note.as_ref(), ("column", if row.is_culprit { "number culprit" } else { "fault" }));
+        drawing.note(row.fix.as_ref(), ("effect held", "activation held"));
         drawing.gutter(anchor);
         let anchor = anchor + drawing.time_above();
         let Drawing { mut strip, .. } = drawing;
@@ -39,9 +45,7 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
 
         let positions = |flights: &[(MessageIndex, f64)]| flights.iter().map(|(_, x)| *x).collect::<Vec<_>>();
         let mut behind = String::new();
-        let before = index.checked_sub(1).map(|previous| &rows[previous].lifelines[..]);
-        let idle = vec![Lifeline::IDLE; row.lifelines.len()];
-        lifelines::draw(&mut behind, grid, before.unwrap_or(&idle), &positions(&flights), (0.0, anchor));
+        lifelines::draw(&mut behind, grid, before, &positions(&flights), (0.0, anchor));
         update_flights(grid, &mut flights, row);
         if index + 1 < rows.len() || !matches!(row.kind, RowKind::Verdict(_)) {
             lifelines::draw(&mut behind, grid, &row.lifelines, &positions(&flights), (anchor, strip.height));
@@ -95,6 +99,8 @@ struct Drawing<'a> {
     grid: &'a Grid,
     row: &'a Row,
     time: Option<String>,
+    /// The position of the partition that it begins or heals.
+    wall: Option<f64>,
     strip: Strip,
 }
 
@@ -130,26 +136,32 @@ impl Drawing<'_> {
     }
 
     fn messages(&mut self, arrow: &Arrow) -> f64 {
+        let row = self.row;
+        let y = self.arrow(row.itemised.first().map_or(&row.label, |(label, _)| label), arrow);
+        for (label, response) in row.itemised.iter().skip(1) {
+            self.arrow(label, response);
+        }
+        y
+    }
+
+    /// Adds an arrow under its label, and returns the height of its shaft.
+    fn arrow(&mut self, label: &Text, arrow: &Arrow) -> f64 {
         let tone = match arrow.tone {
             _ if self.row.is_culprit => "culprit",
             Tone::Reply => "reply",
             Tone::Request | Tone::Decision(_) => "request",
         };
-        let block = self.label(&self.row.label, if self.row.is_culprit { STRONG } else { LABEL }, 0.0);
+        let block = self.label(label, if self.row.is_culprit { STRONG } else { LABEL }, 0.0);
         let (left, right) = arrow::extent(self.grid, arrow);
         let x = self.place(f64::midpoint(left, right), block.width);
+        let top = self.strip.height.max(PADDING_PX);
 
         // The label hides the lifelines that it crosses.
-        svg::rect(
-            &mut self.strip.svg,
-            "ground",
-            Area { x, y: PADDING_PX, width: block.width, height: block.height() },
-            3.0,
-        );
-        self.strip.write(&block, tone, x + block.width / 2.0, PADDING_PX);
+        svg::rect(&mut self.strip.svg, "ground", Area { x, y: top, width: block.width, height: block.height() }, 3.0);
+        self.strip.write(&block, tone, x + block.width / 2.0, top);
 
-        let y = PADDING_PX + block.height() + arrow::REACH_PX;
-        self.strip.height = y - arrow::REACH_PX;
+        self.strip.height = top + block.height();
+        let y = self.strip.height + arrow::REACH_PX;
         for line in arrow::lines(arrow) {
             let y = self.strip.height + arrow::REACH_PX;
             arrow::draw(&mut self.strip, self.grid, &line, tone, y);
@@ -160,22 +172,27 @@ impl Drawing<'_> {
 
     fn pill(&mut self, columns: &[usize], style: Style<'static>, classes: (&str, &str)) -> f64 {
         // The label names its nodes unless its place shows them.
-        let block = self.label(&self.row.label, style, INSET_PX);
-        let is_placed = columns.len() == 1 && self.covers_only(columns[0], block.width + 2.0 * INSET_PX);
-        let block =
-            if is_placed { block } else { self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX) };
+        let placed = if let [column] = columns { self.at_lifeline(*column, style) } else { None };
+        let block = placed.unwrap_or_else(|| self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX));
+        let middle = self.wall.filter(|_| columns.is_empty()).unwrap_or_else(|| self.grid.middle(columns));
 
         let width = block.width + 2.0 * INSET_PX;
-        let area = Area {
-            x: self.place(self.grid.middle(columns), width),
-            y: PADDING_PX,
-            width,
-            height: block.height() + 4.0,
-        };
+        let area = Area { x: self.place(middle, width), y: PADDING_PX, width, height: block.height() + 4.0 };
 
         self.strip.write_boxed(&block, classes, area);
         self.strip.height = area.y + area.height;
         area.y + area.height / 2.0
+    }
+
+    /// The row's label on one line or two, if it then fits between the neighbouring lifelines.
+    fn at_lifeline(&self, column: usize, style: Style<'static>) -> Option<Block> {
+        let whole = self.label(&self.row.label, style, INSET_PX);
+        let halved = Block::halved(self.row.label.in_language(self.grid.language), style);
+        let mut fitting =
+            [Some(whole), halved].into_iter().flatten().map(|block| (block.width + 2.0 * INSET_PX, block));
+        fitting
+            .find(|(width, _)| self.grid.left + width <= self.right() && self.covers_only(column, *width))
+            .map(|(_, block)| block)
     }
 
     /// Whether a box at a column stays clear of the other lifelines, and so shows which one it belongs to.
@@ -188,14 +205,16 @@ impl Drawing<'_> {
     fn effects(&mut self, anchor: f64) {
         let Drawing { grid, row, strip, .. } = self;
         let ends = if let RowKind::Messages(arrow) = &row.kind { Some(arrow::extent(grid, arrow)) } else { None };
+        let ends = ends.filter(|_| row.itemised.is_empty());
         if !ends.is_some_and(|ends| tags::draw_beside(strip, grid, &row.effects, ends, anchor)) {
             tags::draw_below(strip, grid, &row.effects);
         }
     }
 
-    fn note(&mut self) {
+    /// The classes are those of its ground and of the bar at its left.
+    fn note(&mut self, note: Option<&Text>, (ground, accent): (&str, &str)) {
         let Drawing { grid, row, strip, .. } = self;
-        let Some(note) = &row.note else { return };
+        let Some(note) = note else { return };
         let (left, right) = match &row.kind {
             RowKind::Messages(arrow) => arrow::extent(grid, arrow),
             RowKind::Fault(columns) | RowKind::Local(columns) => grid.span(columns),
@@ -203,13 +222,12 @@ impl Drawing<'_> {
         };
 
         let block = Block::filled(note.in_language(grid.language), PROSE, grid.room() - INSET_PX - ACCENT_PX);
-        let is_wide = grid.is_narrow || block.height() > LINE_PX;
+        let is_wide = grid.is_narrow || block.height() > LINE_PX || row.number.is_none();
         let width = if is_wide { grid.room() } else { block.width + INSET_PX + ACCENT_PX };
         let x = grid.place(f64::midpoint(left, right), width);
         let area = Area { x, y: strip.height + PADDING_PX, width, height: block.height() + 4.0 };
-        let accent = if row.is_culprit { "number culprit" } else { "fault" };
 
-        svg::rect(&mut strip.svg, "column", area, 3.0);
+        svg::rect(&mut strip.svg, ground, area, 3.0);
         svg::rect(&mut strip.svg, accent, Area { width: ACCENT_PX, ..area }, 0.0);
         strip.write(&block, "", x + INSET_PX, area.y + 2.0);
         strip.height = area.y + area.height;

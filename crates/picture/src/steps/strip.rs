@@ -49,7 +49,10 @@ impl Block {
         let by_clause = by_response.replacen(" → ", "\n→ ", 1);
         let by_remark = text.replacen(" (", "\n(", 1).replacen('（', "\n（", 1);
         let slack = usize::from(plain.lines.len() > 2 || (plain.lines.len() > 1 && by_response != text));
+        let by_keyword =
+            [" WHERE ", " VALUES "].iter().fold(text.to_owned(), |sql, it| sql.replace(it, &format!("\n{}", &it[1..])));
         broken(by_clause.clone(), 0)
+            .or_else(|| broken(by_keyword, 0))
             .or_else(|| broken(by_response, 0))
             .or_else(|| broken(by_clause, slack))
             .or_else(|| broken(by_remark, 0))
@@ -61,6 +64,12 @@ impl Block {
         let lines = lines(text, style, room);
         let has_orphan = lines.last().is_some_and(|last| style.width(last) < room / 6.0);
         if has_orphan { Block::of(text, style, room) } else { Block::new(lines, style) }
+    }
+
+    /// On two lines of about equal length, if its words allow that.
+    pub fn halved(text: &str, style: Style<'static>) -> Option<Block> {
+        let wrapped = [0.55, 0.7].map(|share| wrapped_by_phrase(text, style.width(text) * share, style.size));
+        wrapped.into_iter().find(|lines| lines.len() == 2).map(|lines| Block::new(lines, style))
     }
 
     pub fn of(text: &str, style: Style<'static>, room: f64) -> Block {

@@ -28,11 +28,12 @@ impl Texts {
 pub struct Annotations {
     pub show: Option<Show>,
     pub charts: Option<&'static [usize]>,
-    /// The names that match nothing in the run. They are ignored, and fail the protocol's tests.
+    /// The names that match nothing in the run, or nothing that can be omitted. They are ignored, and fail the protocol's tests.
     pub unknown: Vec<&'static str>,
     pub(super) subject_at: Option<EventIndex>,
     pub(super) kept: Vec<Item>,
     pub(super) apart: Vec<MessageIndex>,
+    omitted: Vec<Item>,
     pub(super) culprit: Option<Item>,
     pub(super) notes: Texts,
     pub(super) folds: Texts,
@@ -40,6 +41,7 @@ pub struct Annotations {
     pub(super) details: Texts,
     pub(super) reason: Option<&'static Text>,
     pub(super) columns: Vec<NodeId>,
+    pub(super) idle: Vec<NodeId>,
     pub(super) hidden_tags: &'static [&'static str],
     pub(super) results: Option<&'static [&'static str]>,
 }
@@ -81,10 +83,12 @@ impl Annotations {
                     };
                     texts.extend(item.map(|item| (item, text)));
                 }
-                Annotation::Columns(names) => {
-                    all.columns =
-                        names.iter().filter_map(|name| all.known(name, source.run.topology.named(name))).collect();
+                Annotation::Omit(names) => {
+                    let omissible = |name| source.item_named(name).filter(|item| source.is_omissible(*item));
+                    all.omitted = names.iter().filter_map(|name| all.known(name, omissible(name))).collect();
                 }
+                Annotation::Columns(names) => all.columns = all.nodes(source, names),
+                Annotation::Idle(names) => all.idle = all.nodes(source, names),
                 Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
                 Annotation::Culprit(name) => all.culprit = all.keep(source, name),
                 Annotation::Reason(text) => all.reason = Some(text),
@@ -103,6 +107,11 @@ impl Annotations {
         !self.kept.is_empty()
     }
 
+    /// Whether one row has room for what the author says of two.
+    pub(super) fn can_join(&self, first: &Part, second: &Part) -> bool {
+        self.folds.of(second).is_none() && self.notes.of(first).and(self.notes.of(second)).is_none()
+    }
+
     /// The last event of the chosen rows. A late message's arrival counts only if it is named.
     pub(super) fn last(&self, source: Source) -> Option<EventIndex> {
         let end = |item: &Item| match *item {
@@ -111,6 +120,10 @@ impl Annotations {
             Item::Expiry(index) => source.story.expiries[index].event,
         };
         self.kept.iter().map(end).max()
+    }
+
+    fn nodes(&mut self, source: Source, names: &[&'static str]) -> Vec<NodeId> {
+        names.iter().filter_map(|name| self.known(name, source.run.topology.named(name))).collect()
     }
 
     fn keep(&mut self, source: Source, name: &'static str) -> Option<Item> {
@@ -129,6 +142,23 @@ impl Source<'_> {
     /// The author's red row. It may come long before the failure, and would then give away a host page's guess.
     pub fn named_culprit(self) -> Option<Item> {
         self.annotations.culprit.filter(|_| self.narrated.is_empty())
+    }
+
+    /// Either end of a message stands for the whole. A host page may narrate anything, so it gets every row.
+    pub fn omits(self, item: Item) -> bool {
+        let whole = |item| if let Item::End(message, _) = item { Item::Send(message) } else { item };
+        self.narrated.is_empty() && self.annotations.omitted.iter().any(|own| whole(*own) == whole(item))
+    }
+
+    /// Anything but a harmful fault, or a message that a fault hits.
+    fn is_omissible(self, item: Item) -> bool {
+        match item {
+            Item::Send(message) | Item::End(message, _) => {
+                self.run.scenario.faults.iter().all(|fault| fault.message() != Some(self.message(message).name))
+            }
+            Item::Local(event) => !self.is_fault(event) || self.is_operation(event),
+            Item::Expiry(_) | Item::Verdict(_) => false,
+        }
     }
 
     /// What shows an event, or the one whose fsync it completes.

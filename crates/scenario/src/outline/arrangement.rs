@@ -97,6 +97,7 @@ impl Arrangement<'_> {
             let is_same =
                 |it: &MessageIndex| self.traffic.is_response(*it) && source.label(*it).long == source.label(*echo).long;
             !shown.contains(echo)
+                && !source.omits(Item::Send(*echo))
                 && !source.is_lost(*echo)
                 && !outlives_receiver(*echo)
                 && (!is_late(source, *echo) || source.is_buffered(*echo))

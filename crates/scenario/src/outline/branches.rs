@@ -12,7 +12,7 @@ use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 /// How many events are read of each run. A scene evaluates every property.
-const EVENTS_MAX: EventIndex = 200;
+pub(super) const EVENTS_MAX: EventIndex = 200;
 const BRANCHES_MAX: usize = 2;
 /// A longer condition is hard to read without its source.
 const CONDITION_CHARS_MAX: usize = 70;
@@ -81,7 +81,7 @@ impl Branch {
         let ran = marks(&scene).map_or(&[][..], |marks| &marks.ran);
         let operands = Operands { source, lines: &lines(source.run), event: self.event, line: self.line, ran };
 
-        let node = source.names(&[self.node]);
+        let node = source.name(self.node);
         let finding = code::without_self(&self.finding.words(&|side| operands.described(side)), &node);
         say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。")
     }
@@ -131,6 +131,17 @@ pub(super) fn deciding(source: Source, calm: &Run, losses: &[Loss]) -> Vec<Branc
         chosen.extend(of_scene(run, &lines(run), &run.scene(handler)).pop().filter(Branch::is_invisible));
     }
     chosen
+}
+
+/// The result that an `except` clause makes up at this event, which its caller cannot tell from a real one.
+pub(super) fn fallback(run: &Run, event: EventIndex) -> Option<&str> {
+    let lines = lines(run);
+    let scene = run.scene(event);
+    let ran = marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line));
+
+    let mut clause = ran.skip_while(|code| !code.starts_with("except")).skip(1);
+    let result = clause.find(|code| code::condition(code).is_none())?.strip_prefix("return ")?;
+    (!result.contains([' ', '(', '.'])).then_some(result)
 }
 
 /// Quotes the docstring of the method that an event runs. It states an intent, which the run may well contradict.

@@ -8,13 +8,24 @@ use faultline_text::Text;
 pub(super) const UPSERT: &str = "upsert";
 /// A shorter line of a verdict is read at a glance.
 const TABLE_BYTES_MIN: usize = 48;
+/// A shorter statement fits one line on a phone.
+const STATEMENT_BYTES_MIN: usize = 40;
 /// Fewer seconds are easy to read as they are.
 const ROUNDED_MIN: Span = Span::seconds(100);
 
-/// A request without what goes without saying.
-pub(super) fn request(label: Text) -> Text {
-    let plain_set = || label.en.starts_with("set(").then(|| label.en.replace(", nx=False", ""));
-    upsert(&label.en).or_else(plain_set).map_or(label, literal)
+/// A message without what goes without saying.
+pub(super) fn message(label: Text) -> Text {
+    if label.en.starts_with("Failed: Timeout: ") {
+        return literal("Failed: timeout");
+    }
+    upsert(&label.en).map_or(label, literal)
+}
+
+/// The beginning of a long statement that an earlier row has in full.
+pub(super) fn recalled(label: Text) -> Text {
+    let end = [" (", " SET ", " WHERE "].iter().filter_map(|clause| label.en.find(clause)).min();
+    let start = end.filter(|_| label.en.len() >= STATEMENT_BYTES_MIN).map(|end| format!("{} …", &label.en[..end]));
+    start.map_or(label, literal)
 }
 
 /// Only if a conflict sets every column but the key to the inserted value. It must not look like SQL that a server accepts.
@@ -57,6 +68,7 @@ pub(super) fn round_times(rows: &mut [Row]) {
     for row in rows {
         texts.push(&mut row.label);
         texts.push(&mut row.sentence);
+        texts.extend(row.itemised.iter_mut().map(|(label, _)| label));
         texts.extend(&mut row.note);
         texts.extend(&mut row.details);
         texts.extend(row.effects.iter_mut().map(|effect| &mut effect.label));

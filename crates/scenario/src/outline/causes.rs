@@ -8,6 +8,7 @@ use crate::program::PREEMPT;
 use crate::run::Run;
 use crate::words::{clock_jump, span};
 use faultline_check::Verdict;
+use faultline_protocol::card::Icon;
 use faultline_sim::disk::STALL;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
@@ -27,7 +28,10 @@ pub(super) struct Cause {
 
 /// The same scenario with only these faults.
 pub(super) fn rerun(run: &Run, faults: Vec<Fault>) -> Run {
-    let scenario = Scenario { faults, schedule: None, ..run.scenario.clone() };
+    bounded(Scenario { faults, schedule: None, ..run.scenario.clone() })
+}
+
+pub(super) fn bounded(scenario: Scenario) -> Run {
     Run::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() })
 }
 
@@ -66,7 +70,7 @@ fn is_harmful(run: &Run, fault: &Fault) -> bool {
     !is_action(run, fault) && !fault.is_recovery()
 }
 
-/// "Trigger: shop crashes and forgets “seen” (step 3)". "Cause" would blame the fault for a bug in the design.
+/// "Trigger: Shop crashes and forgets “seen” (step 3)". "Cause" would blame the fault for a bug in the design.
 pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
     let causes = &source.diagnosis.causes;
     let steps = numbered(parts);
@@ -94,7 +98,7 @@ pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
     let has_row = |cause: &Cause| steps.iter().any(|part| part.items.contains(&cause.item));
     let is_complete = !causes.is_empty() && causes.iter().all(has_row);
     let all = joined(clauses.into_iter(), "; ");
-    is_complete.then(|| say!("Trigger: {all}", "触发条件：{}", all.zh))
+    is_complete.then(|| say!("Trigger: {all}.", "触发条件：{}。", all.zh))
 }
 
 fn shared_clause(source: Source, alike: &[&Cause]) -> Option<Text> {
@@ -125,7 +129,7 @@ fn cause(source: Source, index: usize) -> Option<Cause> {
         }
         Fault::Partition { .. } => Text::new("the network is partitioned", "发生网络分区"),
         Fault::SlowLink { from, to, .. } => {
-            let [from, to] = [from, to].map(|node| source.names(&[*node]));
+            let [from, to] = [from, to].map(|node| source.name(*node));
             say!("the link from {from} to {to} is slow", "{from:#}到{to:#}的链路变慢")
         }
         _ => at_node(source, fault, event)?,
@@ -144,7 +148,7 @@ fn of_message(source: Source, fault: &Fault, message: MessageIndex) -> Option<Ca
 
 fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
     let node = fault.node()?;
-    let name = source.names(&[node]);
+    let name = source.name(node);
     Some(match fault {
         Fault::Crash { .. } => with_loss(source, event, say!("{name} crashes", "{name:#}宕机")),
         Fault::PowerLoss { .. } => with_loss(source, event, say!("{name} loses power", "{name:#}断电")),
@@ -169,6 +173,9 @@ fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
 
 fn with_loss(source: Source, crash: EventIndex, clause: Text) -> Text {
     match forgotten(source, crash) {
+        Some(_) if source.icon(source.run.trace.event(crash).node) == Icon::Cache => {
+            say!("{clause} and loses its keys", "{}，key 全部丢失", clause.zh)
+        }
         Some(field) => say!("{clause} and forgets “{field}”", "{}，丢失了 {field}", clause.zh),
         None => clause,
     }

@@ -64,7 +64,7 @@ fn timeout(source: Source, steps: &[&Part], message: MessageIndex) -> Option<Tex
         let is_missing = source.is_lost(message) || source.ends(message).all(|end| end > event);
         let request = source.timed_out(event).filter(|request| is_missing && source.is_of_call(message, *request))?;
         let name = source.message(request).name;
-        let [caller, callee] = [name.from, name.to].map(|node| source.names(&[node]));
+        let [caller, callee] = [name.from, name.to].map(|node| source.name(node));
 
         let words = say!(", so {caller} times out (step {step})", "，导致{caller:#}等待超时（第 {step} 步）");
         Some(match source.ends(request).any(|end| end <= source.last && source.applies(request, end)) {
@@ -85,7 +85,7 @@ fn outdated(source: Source, steps: &[&Part], response: MessageIndex) -> Option<T
     first(steps, &|item| {
         let Item::End(request, end) = item else { return None };
         let name = source.message(request).name;
-        let sender = source.names(&[name.from]);
+        let sender = source.name(name.from);
         let call = source.call_noun(request);
 
         let intervenes = flight.contains(&end) && name.to == message.name.from && source.applies(request, end);
@@ -146,7 +146,7 @@ fn during_pause(source: Source, steps: &[&Part], pause: EventIndex) -> Option<Te
     first(steps, &|item| {
         let Item::Local(event) = item else { return None };
         let node = source.node_of(event).filter(|_| events.contains(&event) && !source.is_fault(event))?;
-        let name = source.names(&[node]);
+        let name = source.name(node);
 
         if source.is_expiry(event) {
             return Some(say!(", and meanwhile a key expires in {name}", "，其间{name:#}中的 key 过期"));

@@ -8,11 +8,11 @@ use faultline_sim::trace::EventIndex;
 
 /// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
 pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
-    let failed = source.run.failed()?;
     if let Some(item) = source.named_culprit() {
         return parts.iter().position(|part| part.items.contains(&item));
     }
 
+    let failed = source.run.failed()?;
     let event = source.violation()?;
     if let Some(position) = stale_request(source, parts, event) {
         return Some(position);
@@ -31,7 +31,11 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
 /// The `last` change before a program settles in a wrong state is to blame only if a late or repeated message makes it.
 /// Otherwise it is the latest restart that loses state, or else the latest timeout or crash.
 fn setback(source: Source, parts: &[Part], last: EventIndex) -> Option<usize> {
-    if source.handled(last).is_some_and(|message| is_late(source, message) || source.ends(message).count() > 1) {
+    let is_retry = |message| {
+        let first = source.timed_out(source.trigger_at_node(source.sent(message)));
+        first.is_some_and(|first| source.label(first).long == source.label(message).long)
+    };
+    if source.handled(last).is_some_and(|it| is_late(source, it) || source.ends(it).count() > 1 || is_retry(it)) {
         return None;
     }
     let latest = |applies: &dyn Fn(EventIndex) -> bool| {

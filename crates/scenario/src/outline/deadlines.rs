@@ -37,7 +37,7 @@ fn of_handler(source: Source, event: EventIndex, is_culprit: bool) -> Option<Tex
         }
 
         let [left, right] = is_culprit.then(|| [left, right].map(|side| operands.described(side)))?;
-        let node = source.names(&[source.node_of(event)?]);
+        let node = source.name(source.node_of(event)?);
         let test = code::without_self(&say!("{left}{operator}{right}", "{}{operator}{}", left.zh, right.zh), &node);
         Some(say!("{node} has a time check here: {test}.", "{node:#}在这里有时间判断：{}。", test.zh))
     })
@@ -55,7 +55,7 @@ fn passed(operands: &Operands, field: &str) -> Option<Text> {
     let now = Some(source.at(operands.event)).filter(|now| Instant::START < deadline && deadline < *now)?;
 
     let ago = now.since(deadline).short();
-    let node = source.names(&[source.node_of(operands.event)?]);
+    let node = source.name(source.node_of(operands.event)?);
     let field = field.strip_prefix("self.")?;
     Some(say!("The time in {node}.{field} passed {ago} ago.", "{node}.{field} 已在 {ago} 前到期。"))
 }

@@ -3,25 +3,34 @@
 use super::branches::{self, Branch};
 use super::causes::{self, Cause};
 use super::fields::{self, Loss};
-use super::{Source, aftermath};
+use super::{Source, aftermath, fix};
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_protocol::card::literal;
+use faultline_sim::payload::Tone;
+use faultline_sim::sorted::SortedSet;
+use faultline_sim::trace::{EventIndex, Message, NodeId};
 use faultline_text::{Text, say};
 
 /// Two longer values are hard to compare by eye.
 const CONTRAST_CHARS_MAX: usize = 100;
+const PRINTED_MAX: usize = 5;
 
 /// Empty for any other run.
 #[derive(Debug, Default)]
 pub(super) struct Diagnosis {
     /// For each node, a bit for each field that the failed property reads.
-    pub quoted: Vec<u32>,
+    quoted: Vec<u32>,
     pub losses: Vec<Loss>,
     pub branches: Vec<Branch>,
     pub causes: Vec<Cause>,
     pub aftermath: Vec<EventIndex>,
+    /// What the program prints, whether it fails or not: its author's notes.
+    pub printed: Vec<(EventIndex, Text)>,
+    pub fix: Option<Text>,
+    /// The request that a liveness failure waits for in vain.
+    pub omission: Option<Text>,
     /// The fields that end with another value than without the faults, each with a line that has both.
     stuck: Vec<(String, Text)>,
 }
@@ -29,24 +38,38 @@ pub(super) struct Diagnosis {
 impl Diagnosis {
     pub fn of(source: Source) -> Diagnosis {
         let run = source.run;
-        if run.failed().is_none() || run.is_remote() {
+        if run.is_remote() {
             return Diagnosis::default();
+        }
+
+        let printed = printed(source);
+        if run.failed().is_none() {
+            return Diagnosis { printed, ..Diagnosis::default() };
         }
 
         let actions = run.scenario.faults.iter().filter(|fault| causes::is_action(run, fault));
         let calm = causes::rerun(run, actions.cloned().collect());
         let losses = fields::losses(source);
         let branches = branches::deciding(source, &calm, &losses);
+        let is_comparable = is_comparable(run, &calm);
 
         let known = Diagnosis {
             quoted: fields::quoted(source),
+            printed,
             losses,
             branches,
             causes: Vec::new(),
             aftermath: aftermath::of(source),
-            stuck: stuck(run, &calm),
+            fix: fix::confirmed(run),
+            omission: is_comparable.then(|| omission(source, &calm)).flatten(),
+            stuck: if is_comparable { stuck(run, &calm) } else { Vec::new() },
         };
         Diagnosis { causes: causes::of(Source { diagnosis: &known, ..source }), ..known }
+    }
+
+    /// Whether the failed property reads one of these fields, given as bits.
+    pub fn is_quoted(&self, node: NodeId, fields: u32) -> bool {
+        self.quoted.get(node.index()).is_some_and(|bits| bits & fields != 0)
     }
 
     /// Whether a crash loses a field, or a deciding condition reads it.
@@ -62,13 +85,42 @@ impl Diagnosis {
     }
 }
 
-/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
-fn stuck(run: &Run, calm: &Run) -> Vec<(String, Text)> {
-    let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
-    if !is_liveness || !causes::holds_in(run, calm) || untriggered(calm).next().is_some() {
+/// The latest few, each with its first event.
+fn printed(source: Source) -> Vec<(EventIndex, Text)> {
+    if !branches::lines(source.run).iter().any(|line| line.contains("print(")) {
         return Vec::new();
     }
 
+    let mut all: Vec<(EventIndex, Text)> = Vec::new();
+    for scene in source.run.scenes().take(branches::EVENTS_MAX.min(source.last + 1) as usize) {
+        let words = branches::marks(&scene).and_then(|marks| marks.printed.last()).map_or(Text::NONE, literal);
+        if words != Text::NONE && all.iter().all(|(_, known)| *known != words) {
+            all.push((scene.event, words));
+        }
+    }
+    all.split_off(all.len().saturating_sub(PRINTED_MAX))
+}
+
+/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
+fn is_comparable(run: &Run, calm: &Run) -> bool {
+    let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
+    is_liveness && causes::holds_in(run, calm) && untriggered(calm).next().is_none()
+}
+
+/// The first call that a node makes only without the faults.
+fn omission(source: Source, calm: &Run) -> Option<Text> {
+    let call = |message: &Message| (message.name.from, message.name.kind, message.name.to);
+    let made: SortedSet<_> = source.run.trace.messages.iter().map(call).collect();
+    let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
+    let (from, kind, to) = requests.map(call).find(|call| !made.contains(call))?;
+
+    let from = source.name(from);
+    let callee = source.run.topology.name(to);
+    let method = kind.trim_end_matches("-request");
+    Some(say!("{from} never calls {callee}.{method}()", "{from:#}始终没有调用 {callee}.{method}()"))
+}
+
+fn stuck(run: &Run, calm: &Run) -> Vec<(String, Text)> {
     let expected = fields::finals(calm);
     let contrast = |(path, value): (String, Text)| {
         let (_, usual) = expected.iter().find(|(own, usual)| *own == path && *usual != value)?;

@@ -24,8 +24,6 @@ pub(super) struct Effects<'a> {
     named: SortedMap<(NodeId, u32), &'a BandSpan>,
     /// For each node of a program, the latest event whose assignments have been named.
     assigned: SortedMap<NodeId, EventIndex>,
-    /// For each node, whether it is a client.
-    clients: Vec<bool>,
     pub is_above_verdict: bool,
 }
 
@@ -34,14 +32,12 @@ type State = (BandKind, Text);
 
 impl<'a> Effects<'a> {
     pub fn new(source: Source<'a>, parts: &'a [Part], columns: &'a [Column]) -> Effects<'a> {
-        let clients = source.run.scene(0).cards.iter().map(|card| card.icon == Icon::Client).collect();
         let mut effects = Effects {
             source,
             parts,
             columns,
             named: SortedMap::new(),
             assigned: SortedMap::new(),
-            clients,
             is_above_verdict: true,
         };
 
@@ -66,7 +62,6 @@ impl<'a> Effects<'a> {
     pub fn of_part(&mut self, part: &Part, after: &Gap) -> Vec<Effect> {
         let source = self.source;
         let own = self.events_of(part);
-        let clients = self.clients.clone();
         let is_wanted = |span: &BandSpan| {
             let takes_part = own.iter().any(|(node, _)| *node == span.node);
             match span.band.kind {
@@ -86,9 +81,7 @@ impl<'a> Effects<'a> {
                 // A fault can block other nodes.
                 BandKind::Waiting if matches!(part.items[0], Item::Local(_)) => begins_at(source, span, part, &own),
                 // A client's result repeats the response.
-                BandKind::Value if clients.get(span.node.index()) == Some(&true) && !part.messages().is_empty() => {
-                    false
-                }
+                BandKind::Value if source.icon(span.node) == Icon::Client && !part.messages().is_empty() => false,
                 _ => takes_part && begins_at(source, span, part, &own),
             }
         };
@@ -149,11 +142,11 @@ impl<'a> Effects<'a> {
     ) -> Option<State> {
         let source = self.source;
         if source.is_own_program() {
-            // What a crash loses is named at the restart.
+            // What a crash loses is named at the restart, and an expired key by its row's label.
+            let is_said = |event| source.is_crash(event) || source.is_expiry(source.trigger_at_node(event));
             let named = self.assigned.get(&node).copied();
-            let is_assigning = |event| {
-                events(event) && !source.is_crash(event) && named < Some(event) && !self.is_too_late(node, event)
-            };
+            let is_assigning =
+                |event| events(event) && !is_said(event) && named < Some(event) && !self.is_too_late(node, event);
             let (last, label) = fields::assigned(source, node, &is_assigning)?;
             self.assigned.insert(node, last);
             return Some((BandKind::Value, label));

@@ -28,7 +28,7 @@ impl Source<'_> {
             }
             Fault::Partition { groups, .. } => self.partition_label(groups),
             Fault::SlowLink { from, to, by, .. } => {
-                let [from, to] = [from, to].map(|node| self.run.topology.display_name(*node));
+                let [from, to] = [from, to].map(|node| self.name(*node));
                 let by = span(*by);
                 say!("Slow link from {from} to {to}: +{by}", "{from:#}到{to:#}的延迟增加 {by}")
             }
@@ -88,7 +88,9 @@ impl Source<'_> {
 
     /// What a program's node has lost, if this event restarts it.
     pub fn loss_note(self, event: EventIndex) -> Option<Text> {
-        let lost = fields::lost(self, self.node_of(event)?, self.restarted(event)?)?;
-        Some(say!("Only in memory, so lost in the crash: {lost}", "只在内存中，宕机时已丢失：{}", lost.zh))
+        let node = self.node_of(event)?;
+        let lost = fields::lost(self, node, self.restarted(event)?)?;
+        let name = self.name(node);
+        Some(say!("{name} has lost what was only in memory: {lost}.", "{name:#}丢失了只在内存中的状态：{}。", lost.zh))
     }
 }

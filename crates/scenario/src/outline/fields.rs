@@ -1,9 +1,9 @@
 //! The fields of a node's card as a row names them: what a program assigns, and what a restart loses.
 
-use super::Source;
 use super::labels::{joined, titled};
+use super::{Source, code, components};
 use crate::run::Run;
-use faultline_protocol::card::{Card, Field, FieldValue, Icon};
+use faultline_protocol::card::{Card, Field, FieldValue, Icon, literal};
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StretchKind};
@@ -37,7 +37,8 @@ pub(super) fn assigned(
     }
 
     sort_by_key(&mut fields, |field| !is_quoted(source, field));
-    Some((last, listed(fields.into_iter().filter_map(assignment))?))
+    let assignments = fields.into_iter().filter_map(assignment);
+    Some((last, listed(assignments.map(|it| components::state(card.icon, it)))?))
 }
 
 fn is_counter(field: &Field) -> bool {
@@ -60,7 +61,7 @@ pub(super) fn is_callers(source: Source, event: EventIndex) -> bool {
 fn repeats_arrow(source: Source, card: &Card, field: &Field, event: EventIndex) -> bool {
     if let Some(message) = source.handled(event) {
         let is_plain = ["set", "incr", "delete"].iter().any(|it| source.message(message).name.kind.starts_with(it));
-        let is_alone = || source.run.scene(0).cards.iter().filter(|it| it.icon == Icon::Cache).count() == 1;
+        let is_alone = || source.icons.iter().filter(|icon| **icon == Icon::Cache).count() == 1;
         return card.icon == Icon::Cache && is_plain && is_alone();
     }
 
@@ -79,12 +80,12 @@ pub(super) fn quoted(source: Source) -> Vec<u32> {
 
 /// Whether an event changes more than a number in a field that the violated property reads. Without a violation, any field counts.
 pub(super) fn changes_quoted(source: Source, event: EventIndex) -> bool {
-    source.story.changes.iter().filter(|change| change.event == event && change.fields != 0 && !change.is_routine).any(
-        |change| {
-            source.story.note.is_none()
-                || source.diagnosis.quoted.get(change.node.index()).is_some_and(|bits| bits & change.fields != 0)
-        },
-    )
+    source
+        .story
+        .changes
+        .iter()
+        .filter(|change| change.event == event && change.fields != 0 && !change.is_routine)
+        .any(|change| source.story.note.is_none() || source.diagnosis.is_quoted(change.node, change.fields))
 }
 
 /// "Initially db.stock = {pen: 5}", for the fields that a program's violated property reads, unless they start empty.
@@ -157,7 +158,14 @@ pub(super) fn losses(source: Source) -> Vec<Loss> {
 
 /// "seen = {1}" for what a program's node has lost at its `start`.
 pub(super) fn lost(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
-    let lost: Vec<Text> = lost_fields(source, node, start)?.iter().filter_map(equation).take(FIELDS_MAX).collect();
+    let mut fields = lost_fields(source, node, start)?;
+    if fields.iter().any(|field| !is_flag(field)) {
+        let is_read = |field: &Field| source.diagnosis.branches.iter().any(|it| it.reads(node, &field.label.en));
+        fields.retain(|field| !is_flag(field) || is_read(field) || is_quoted(source, field));
+    }
+
+    let equations = fields.iter().filter_map(equation).take(FIELDS_MAX);
+    let lost: Vec<Text> = equations.map(|it| components::state(source.icon(node), it)).collect();
     (!lost.is_empty()).then(|| Text::list(lost))
 }
 
@@ -177,7 +185,7 @@ fn lost_fields(source: Source, node: NodeId, start: EventIndex) -> Option<Vec<Fi
 
 /// Whether every class that has a field of this name declares it durable. A built-in component has no class.
 fn is_durable(source: Source, node: NodeId, field: &Field) -> bool {
-    if matches!(card_at(source, node, 0).icon, Icon::Cache | Icon::Database | Icon::Queue) {
+    if matches!(source.icon(node), Icon::Cache | Icon::Database | Icon::Queue) {
         return false;
     }
 
@@ -250,10 +258,16 @@ fn assignment(field: &Field) -> Option<Text> {
         _ => None,
     };
     match excerpt {
-        Some(excerpt) => Some(titled(label, excerpt)),
+        Some(excerpt) => Some(subscripted(&label.en, &excerpt.en).unwrap_or_else(|| titled(label, excerpt))),
         None if field.value == FieldValue::Absent => Some(say!("{label}: empty", "{}：空", label.zh)),
         None => equation(field),
     }
+}
+
+/// "orders[a] = 1" for a card's single change "a=1".
+fn subscripted(field: &str, change: &str) -> Option<Text> {
+    let [key, value] = code::split(change, "=")[..] else { return None };
+    (!key.contains(['.', ' '])).then(|| literal(format!("{field}[{key}] = {value}")))
 }
 
 fn equation(field: &Field) -> Option<Text> {

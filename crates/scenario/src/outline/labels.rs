@@ -4,8 +4,8 @@ use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::order::{Item, is_late, lateness};
 use super::{Arrow, Leg, Source, brevity};
-use crate::story::{category, term};
-use faultline_protocol::card::literal;
+use crate::story::{category, hash, term};
+use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
@@ -48,7 +48,7 @@ impl Source<'_> {
                 Some(term(run, run.trace.local(timer).name.kind)).filter(names_timeout)?
             }
             StepKind::Disconnected(peer) => {
-                let peer = run.topology.display_name(peer);
+                let peer = self.name(peer);
                 say!("Connection to {peer} lost", "与{peer:#}的连接断开")
             }
             _ => return None,
@@ -63,44 +63,59 @@ impl Source<'_> {
 
     /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
     pub fn arrow_label(self, traffic: &Traffic, arrow: &Arrow) -> Text {
-        let Arrow { messages, responses, .. } = arrow;
-        let sender = |message: &MessageIndex| self.message(*message).name.from;
-        let is_broadcast = messages.iter().all(|it| sender(it) == sender(&messages[0]));
+        let label = self.request_label(traffic, arrow);
+        if arrow.responses.is_empty() {
+            return label;
+        }
+
+        let kinds = self.response_kinds(arrow);
+        let responses = joined(kinds.iter().map(|kind| self.response_label(kind, self.is_divided(arrow))), "; ");
+        let en = without_topic(&label.en, &responses.en, ": ");
+        say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："))
+    }
+
+    /// Whether it is a broadcast to which not every receiver gives the same response.
+    pub fn is_divided(self, arrow: &Arrow) -> bool {
+        let is_partial = (1..arrow.messages.len()).contains(&arrow.responses.len());
+        self.has_one_sender(&arrow.messages) && (is_partial || self.response_kinds(arrow).len() > 1)
+    }
+
+    pub fn response_kinds(self, arrow: &Arrow) -> Vec<Vec<MessageIndex>> {
+        let is_exact = self.is_own_program() || (self.has_one_sender(&arrow.messages) && arrow.to.len() > 1);
+        by_kind(&arrow.responses, &|message| match &self.label(message).long.en {
+            words if is_exact => hash(0, &mut words.bytes()),
+            words => category(0, words),
+        })
+    }
+
+    pub fn response_label(self, responses: &[MessageIndex], names_senders: bool) -> Text {
+        let label = self.summary(responses);
+        let senders = self.names(&responses.iter().map(|it| self.message(*it).name.from).collect::<Vec<_>>());
+        if names_senders { say!("{label} (from {senders})", "{}（{}）", label.zh, senders.zh) } else { label }
+    }
+
+    fn has_one_sender(self, messages: &[MessageIndex]) -> bool {
+        messages.windows(2).all(|pair| self.message(pair[0]).name.from == self.message(pair[1]).name.from)
+    }
+
+    /// An arrow's label without its responses.
+    pub fn request_label(self, traffic: &Traffic, arrow: &Arrow) -> Text {
+        let messages = &arrow.messages;
 
         // A program's response is a bare value, so it names its call.
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
         let call = request.map(|it| self.call_label(it)).filter(|call| !call.en.contains(' '));
         let label = self.summary(messages);
-        let label = call.map_or_else(|| label.clone(), |call| say!("{call} returns {label}", "{call:#}返回{label:#}"));
-        let label = if is_broadcast { label } else { times(messages.len(), &label) };
-        let label = match self.remark(arrow) {
+        let label = match (call, self.icon(self.message(messages[0]).name.to)) {
+            (_, Icon::Database) if self.is_own_program() && arrow.leg == Leg::Arrival => brevity::recalled(label),
+            (None, _) | (_, Icon::Queue) => label,
+            (Some(call), _) => result(&call, &label),
+        };
+        let label = if self.has_one_sender(messages) { label } else { times(messages.len(), &label) };
+        match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
             None => label,
-        };
-        if responses.is_empty() {
-            return label;
         }
-
-        // A broadcast's responses name their senders, unless every receiver gives the same.
-        let kinds = by_kind(responses, &|message| category(0, &self.label(message).long.en));
-        let is_unanimous = kinds.len() == 1 && responses.len() >= messages.len();
-        let named = kinds.iter().map(|kind| {
-            let response = self.summary(kind);
-            let senders = self.names(&kind.iter().map(sender).collect::<Vec<_>>());
-            match is_broadcast && !is_unanimous {
-                true => say!("{response} (from {senders})", "{}（{}）", response.zh, senders.zh),
-                false => response,
-            }
-        });
-        let dropped = messages
-            .iter()
-            .filter(|it| self.ends(**it).any(|end| self.kind(end) == StepKind::Lose(**it, Loss::Dropped)));
-        let missing = self.names(&dropped.map(|it| self.message(*it).name.to).collect::<Vec<_>>());
-        let dropped =
-            (missing != Text::NONE).then(|| say!("dropped on the way to {missing}", "发往{missing:#}的请求丢失"));
-        let responses = joined(named.chain(dropped), "; ");
-        let en = without_topic(&label.en, &responses.en, ": ");
-        say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："))
     }
 
     fn remark(self, arrow: &Arrow) -> Option<Text> {
@@ -110,19 +125,30 @@ impl Source<'_> {
             (Leg::Departure, _) => Some(self.departure(arrow)),
             (Leg::Arrival, []) => Some(self.arrival(messages[0])),
             (Leg::Duplicate, []) => Some(Text::new("duplicate", "重复投递")),
-            (Leg::Whole, []) => None,
+            (Leg::Whole, []) => is_late(self, messages[0]).then(|| self.arrival(messages[0])),
             (_, [first, ..]) if lost.len() == messages.len() => {
                 let reason =
                     self.loss(*first).filter(|reason| lost.iter().all(|it| self.loss(*it).as_ref() == Some(reason)));
-                reason.or(Some(Text::new("lost", "丢失")))
+                let reason = reason.unwrap_or(Text::new("lost", "丢失"));
+                let is_delayed = *leg == Leg::Whole && is_late(self, *first);
+                Some(if is_delayed { say!("delayed, then {reason}", "延迟，{}", reason.zh) } else { reason })
             }
             // The crosses show who misses a broadcast, and the responses name the others.
-            _ if !responses.is_empty() => None,
+            _ if !responses.is_empty() => self.dropped(&lost),
             _ => {
                 let receivers = self.names(&lost.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
                 Some(say!("does not reach {receivers}", "未送达{receivers:#}"))
             }
         }
+    }
+
+    /// A drop is a fault, and has no other row that would name it.
+    fn dropped(self, lost: &[MessageIndex]) -> Option<Text> {
+        let is_dropped =
+            |it: &&MessageIndex| self.ends(**it).any(|end| self.kind(end) == StepKind::Lose(**it, Loss::Dropped));
+        let missing =
+            self.names(&lost.iter().filter(is_dropped).map(|it| self.message(*it).name.to).collect::<Vec<_>>());
+        (missing != Text::NONE).then(|| say!("dropped on the way to {missing}", "发往{missing:#}的请求丢失"))
     }
 
     fn summary(self, messages: &[MessageIndex]) -> Text {
@@ -162,7 +188,7 @@ impl Source<'_> {
         let source = self.run.scenario.protocol.source();
         let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
         let full = full.unwrap_or_else(|| usual.clone());
-        if self.is_own_program() { brevity::request(full) } else { full }
+        if self.is_own_program() { brevity::message(full) } else { full }
     }
 
     /// The method or the SQL command of a program's message, as its row has it.
@@ -216,8 +242,9 @@ impl Source<'_> {
         let state = if is_delayed { Text::new("delayed", "延迟") } else { Text::new("in flight", "在途") };
         match (&from[..], &to[..], &messages[..]) {
             ([from], [to], [message]) if from.abs_diff(*to) > 1 => {
-                let receiver = self.names(&[self.message(*message).name.to]);
-                say!("to {receiver}, {state}", "发往{receiver:#}，{state:#}")
+                let receiver = self.name(self.message(*message).name.to);
+                let state_on_way = if is_delayed { "delayed on its way" } else { "on its way" };
+                say!("{state_on_way} to {receiver}", "发往{receiver:#}，{state:#}")
             }
             _ => state,
         }
@@ -290,6 +317,14 @@ impl Source<'_> {
 /// "Client 1: holds the lock".
 pub fn titled(names: &Text, label: &Text) -> Text {
     if *names == Text::NONE { label.clone() } else { say!("{names}: {label}", "{}：{}", names.zh, label.zh) }
+}
+
+/// "pay returns 7", "pay fails: no stock".
+fn result(call: &Text, response: &Text) -> Text {
+    match response.en.strip_prefix("Failed: ") {
+        Some(reason) => say!("{call} fails: {reason}", "{call:#}失败：{reason}"),
+        None => say!("{call} returns {response}", "{call:#}返回{response:#}"),
+    }
 }
 
 fn names_timeout(label: &Text) -> bool {

@@ -18,6 +18,7 @@ mod brevity;
 mod causes;
 mod code;
 mod columns;
+mod components;
 mod consequences;
 mod culprit;
 mod deadlines;
@@ -26,9 +27,11 @@ mod effects;
 mod exchanges;
 mod faults;
 mod fields;
+mod fix;
 mod gaps;
 mod labels;
 mod lifelines;
+mod names;
 mod notes;
 mod novelty;
 mod operands;
@@ -51,7 +54,7 @@ use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
 use diagnosis::Diagnosis;
 use faultline_protocol::annotation::{Annotation, Show};
-use faultline_protocol::card::BandKind;
+use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::driver::Limits;
 use faultline_sim::payload::Tone;
 use faultline_sim::recorder::Status;
@@ -84,6 +87,7 @@ struct Basis {
     beginning: Option<Story>,
     decisive: EventIndex,
     last: EventIndex,
+    icons: Vec<Icon>,
     relevance: Relevance,
     diagnosis: Diagnosis,
     annotations: Annotations,
@@ -112,12 +116,16 @@ pub struct Row {
     pub begins: Instant,
     /// "SET NX → OK", "Paused for 40 s".
     pub label: Text,
+    /// For a broadcast whose receivers respond differently: the request and each response as labelled arrows of their own.
+    pub itemised: Vec<(Text, Arrow)>,
     /// "Client 1 to Redis", "Client 1". Empty if the row has no node, or its label names it.
     pub subject: Text,
     /// What a verdict adds to its label: the reason for a failure, and the measures that answer the question.
     pub details: Vec<Text>,
     /// Why it matters, if it is one of the few rows that tell most.
     pub note: Option<Text>,
+    /// Under a program's verdict: the fix that its author offers, if that prevents this failure.
+    pub fix: Option<Text>,
     /// The label with its nodes and its effects: "Client 1 to Redis: SET NX → OK [Redis: lock = Client 1]".
     pub sentence: Text,
     /// Whether it causes the violation.
@@ -249,6 +257,8 @@ struct Source<'a> {
     decisive: EventIndex,
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
     last: EventIndex,
+    /// For each node, what kind it is.
+    icons: &'a [Icon],
     relevance: &'a Relevance,
     diagnosis: &'a Diagnosis,
     annotations: &'a Annotations,
@@ -271,7 +281,8 @@ impl Basis {
         let observed = story.scores.len().saturating_sub(1) as EventIndex;
         let last = if failure.is_some() { decisive } else { observed.max(decisive) };
 
-        let mut basis = Basis { beginning, decisive, last, ..Basis::default() };
+        let icons = run.scene(0).cards.iter().map(|card| card.icon).collect();
+        let mut basis = Basis { beginning, decisive, last, icons, ..Basis::default() };
         basis.annotations = Annotations::resolve(basis.source(run, &[]), annotations);
         let source = basis.source(run, &[]);
         match basis.annotations.last(source) {
@@ -283,9 +294,9 @@ impl Basis {
     }
 
     fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
-        let Basis { beginning, decisive, last, relevance, diagnosis, annotations } = self;
+        let Basis { beginning, decisive, last, icons, relevance, diagnosis, annotations } = self;
         let story = beginning.as_ref().unwrap_or(run.story());
-        Source { run, story, decisive: *decisive, last: *last, relevance, diagnosis, annotations, narrated }
+        Source { run, story, decisive: *decisive, last: *last, icons, relevance, diagnosis, annotations, narrated }
     }
 }
 

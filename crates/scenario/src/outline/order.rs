@@ -77,7 +77,7 @@ impl Part {
     fn of(source: Source, item: Item) -> Part {
         let trace = &source.run.trace;
         let (event, phase) = match item {
-            Item::Send(message) => (source.sent(message), Phase::Sending),
+            Item::Send(message) => (source.determined(message), Phase::Sending),
             Item::End(_, event) | Item::Local(event) => (event, Phase::During),
             Item::Expiry(index) => (source.story.expiries[index].event, Phase::Before),
             Item::Verdict(event) => (event, Phase::After),
@@ -285,6 +285,7 @@ impl<'a> Order<'a> {
         let is_local = |item: &Item| matches!(item, Item::Local(_) | Item::Expiry(_));
         let locals: Vec<Item> = self.parts.iter().map(|part| part.items[0]).filter(is_local).collect();
         self.merge_each(&locals);
+        self.join_halves();
 
         // The verdict waits for the responses to what caused it.
         let is_response =
@@ -292,6 +293,26 @@ impl<'a> Order<'a> {
         if let Some(verdict) = self.parts.iter().position(Part::is_verdict) {
             let responses = self.parts[verdict + 1..].iter().take_while(is_response).count();
             self.parts[verdict..=verdict + responses].rotate_left(1);
+        }
+    }
+
+    /// A late message takes one row if no row or fold would come between its ends.
+    fn join_halves(&mut self) {
+        let source = self.source;
+        if !source.narrated.is_empty() {
+            return;
+        }
+
+        for index in (1..self.parts.len()).rev() {
+            if let [Item::Send(sent)] = self.parts[index - 1].items[..]
+                && let Item::End(message, end) = self.parts[index].items[0]
+                && message == sent
+                && (source.annotations.has_rows() || source.sent_in(source.sent(message) + 1..end).is_empty())
+                && source.annotations.can_join(&self.parts[index - 1], &self.parts[index])
+            {
+                let arrival = self.parts.remove(index);
+                self.parts[index - 1].absorb(arrival);
+            }
         }
     }
 
@@ -395,6 +416,18 @@ impl<'a> Order<'a> {
 }
 
 impl<'a> Source<'a> {
+    /// The event that sends a message. For a program's response that waits only for a short fsync, it is the handler,
+    /// because no request in between can change it.
+    fn determined(self, index: MessageIndex) -> EventIndex {
+        let sent = self.sent(index);
+        let handler = self.trigger_at_node(sent);
+        let is_prompt = self.is_own_program()
+            && self.parent(index).is_some_and(|request| self.is_of_call(index, request))
+            && self.at(sent).since(self.at(handler)) <= self.latencies(SLOW_LATENCIES)
+            && !(handler..sent).any(|event| self.is_fault(event));
+        if is_prompt { handler } else { sent }
+    }
+
     pub fn start_of(self, part: &Part) -> Instant {
         match part.items[0] {
             Item::Expiry(index) => self.story.expiries[index].at,

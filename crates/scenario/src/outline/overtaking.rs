@@ -89,7 +89,7 @@ fn damage(source: Source, message: MessageIndex, end: EventIndex, newer: EventIn
 
     // An increment or an append builds on the value. Only a state, or one that the message carries, replaces it.
     let is_state = |value: &str| value.chars().all(char::is_alphabetic);
-    let is_carried = |value: &str| label.split(['(', ')', ',', '=', '\'']).any(|word| word.trim() == value);
+    let is_carried = |value: &str| label.split(['(', ')', ',', '=', '\'', ' ']).any(|word| word == value);
     let mut gone =
         written.into_iter().filter(|it| !original.contains(it) && before.contains(it) && !after.contains(it));
     gone.find_map(|Leaf { path, .. }| {

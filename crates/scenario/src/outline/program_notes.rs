@@ -1,12 +1,14 @@
-//! The notes of a user's program, which has no author: what a fault does, what a timeout leaves open, and which condition
+//! The notes of a user's program: what it prints, or else what a fault does, what a timeout leaves open, and which condition
 //! lets the violation happen.
 
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
 use super::overtaking::{Damage, Overtaking};
 use super::{Leg, Row, RowKind, Source, branches, deadlines, fields};
 use crate::words::instant;
+use faultline_protocol::card::Icon;
 use faultline_sim::payload::Tone;
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind, StretchKind};
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind, StretchKind};
 use faultline_text::{Text, say};
 
 type Rows<'a> = [(&'a mut Row, &'a Part)];
@@ -14,9 +16,16 @@ type Rows<'a> = [(&'a mut Row, &'a Part)];
 /// The note of the last of these rows.
 pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let ((row, part), earlier) = rows.split_last()?;
+    if let Some((_, printed)) = source.diagnosis.printed.iter().rfind(|(event, _)| shows(source, part, *event))
+        && earlier.iter().all(|(other, _)| other.note.as_ref() != Some(printed))
+    {
+        return Some(printed.clone());
+    }
+
     let of_event = match (&row.kind, part.items[0]) {
         (RowKind::Fault(_), Item::Local(event)) => source
             .loss_note(event)
+            .or_else(|| source.failover_note(event))
             .or_else(|| survived(source, event))
             .or_else(|| started_over(source, event))
             .or_else(|| resumed(source, event, earlier)),
@@ -25,16 +34,22 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
             duplicated(source, message, event, earlier)
         }
         (RowKind::Messages(_), Item::End(message, end)) if !source.is_lost(message) => {
+            let overtaking = overtaking(source, message, end, earlier);
+            let is_destructive = overtaking.as_ref().is_some_and(|it| it.damage.is_some());
             reapplied(source, message, earlier)
-                .or_else(|| overtaking(source, message, end, earlier).map(|it| it.sentence(source)))
+                .filter(|_| !is_destructive)
+                .or_else(|| overtaking.map(|it| it.sentence(source)))
                 .or_else(|| abandoned(source, message, end, earlier))
         }
-        (RowKind::Messages(_), Item::Send(message)) => {
-            preempted(source, message).or_else(|| held_back(source, message)).or_else(|| {
+        (RowKind::Messages(arrow), Item::Send(message)) => preempted(source, message)
+            .or_else(|| held_back(source, message))
+            .or_else(|| redelivered(source, message, earlier))
+            .or_else(|| hasty(source, &arrow.messages))
+            .or_else(|| part.messages().into_iter().find_map(|it| source.rollback_note(it)))
+            .or_else(|| {
                 row.is_culprit
                     .then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
-            })
-        }
+            }),
         _ => None,
     };
     let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
@@ -45,10 +60,12 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
 
     let sentences = [of_event, intent, condition, pending].into_iter().flatten();
     let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
+    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note)).then_some(note)
+}
 
-    // Two nodes can lose the same value.
-    let is_elsewhere = |other: &Row| matches!(row.kind, RowKind::Fault(_)) && other.subject != row.subject;
-    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note) || is_elsewhere(other)).then_some(note)
+/// A timer that only sends a request has no row but that request's.
+fn shows(source: Source, part: &Part, event: EventIndex) -> bool {
+    part.moments.iter().any(|(_, moment)| source.trigger_at_node(moment.event) == event)
 }
 
 fn step_of(rows: &Rows, message: MessageIndex) -> Option<u32> {
@@ -78,7 +95,7 @@ fn started_over(source: Source, restart: EventIndex) -> Option<Text> {
     let is_applied = |index: &MessageIndex| source.ends(*index).any(|end| end < restart && source.applies(*index, end));
     let is_repeated = source.sent_in(0..restart).filter(is_applied).any(|it| request(it) == request(again));
 
-    let name = source.names(&[source.node_of(restart)?]);
+    let name = source.name(source.node_of(restart)?);
     let call = source.call_noun(again);
     is_repeated.then(|| say!("{name} starts over, and sends {call} again.", "{name:#}从头开始执行，再次发出 {call}。"))
 }
@@ -97,7 +114,7 @@ fn duplicated(source: Source, message: MessageIndex, event: EventIndex, earlier:
         ));
     }
 
-    let name = source.names(&[source.message(message).name.to]);
+    let name = source.name(source.message(message).name.to);
     Some(match source.ends(message).filter(|end| *end <= event).all(|end| source.assigns(end)) {
         true => say!("{repeats}, and {name} applies it again.", "{}，{name:#}又执行了一次。", repeats.zh),
         false => say!("{repeats}.", "{}。", repeats.zh),
@@ -115,7 +132,7 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
 
     // Labels without arguments (COMMIT), or with abridged ones, can be equal for different requests.
     let request = applied(message)
-        .filter(|(_, it)| it.en.contains(['(', '=']) && !it.en.ends_with("()") && !it.en.contains('…'))?;
+        .filter(|(_, it)| it.en.contains(['(', ' ']) && !it.en.ends_with("()") && !it.en.contains('…'))?;
 
     // An equal request before a late one says nothing about the delay, but a retry does.
     let is_rival = |other: MessageIndex| other > message || (other < message && !is_late(source, message));
@@ -125,7 +142,7 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
         .find(|it| is_rival(*it) && applied(*it).as_ref() == Some(&request))?;
 
     let step = step_of(earlier, first)?;
-    let name = source.names(&[request.0]);
+    let name = source.name(request.0);
     Some(say!(
         "The same request as in step {step}: {name} applies both.",
         "与第 {step} 步的请求相同，{name:#}两次都执行了。"
@@ -144,7 +161,7 @@ fn retried(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text
     let first = messages.find(|it| applied(*it) == Some(own) && gave_up(source, *it, earlier).is_some())?;
 
     let step = step_of(earlier, first)?;
-    let name = source.names(&[own.1]);
+    let name = source.name(own.1);
     let call = source.call_noun(message);
     Some(say!(
         "{name} applies both this {call} and that of step {step}.",
@@ -167,7 +184,7 @@ fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
         Some((*peer, row.number?))
     })?;
 
-    let [name, peer] = [node, peer].map(|node| source.names(&[node]));
+    let [name, peer] = [node, peer].map(|node| source.name(node));
     Some(say!(
         "{name} does not know that {peer} changed at step {step}.",
         "{name:#}不知道{peer:#}的状态已在第 {step} 步改变。"
@@ -191,7 +208,7 @@ fn gave_up(source: Source, message: MessageIndex, earlier: &Rows) -> Option<u32>
 fn abandoned(source: Source, index: MessageIndex, end: EventIndex, earlier: &Rows) -> Option<Text> {
     let step = gave_up(source, index, earlier)?;
     let message = source.message(index);
-    let [from, to] = [message.name.from, message.name.to].map(|node| source.names(&[node]));
+    let [from, to] = [message.name.from, message.name.to].map(|node| source.name(node));
 
     match message.payload.tone() {
         Tone::Request => source.assigns(end).then(|| {
@@ -229,28 +246,68 @@ fn held_back(source: Source, message: MessageIndex) -> Option<Text> {
         false => Text::new("but was waiting for its disk", "但一直在等刷盘"),
     };
 
-    let name = source.names(&[sender]);
+    let name = source.name(sender);
     let ready = instant(ready);
     is_held.then(|| {
         say!("{name} had this ready at {ready}, {reason}.", "{name:#}在 {ready} 时就要发出它，{}。", reason.zh)
     })
 }
 
+/// How the caller covers a timeout up, or else that the request may have had an effect.
 fn timed_out(source: Source, event: EventIndex) -> Option<Text> {
     let request = source.timed_out(event)?;
     let name = source.message(request).name;
-    let [caller, callee] = [name.from, name.to].map(|node| source.names(&[node]));
-    match source.kind(source.ends(request).find(|end| *end < event)?) {
-        StepKind::Deliver(_) => Some(say!(
-            "{callee} got the request, but {caller} cannot tell.",
-            "{callee:#}已收到请求，但{caller:#}无从得知。"
-        )),
-        StepKind::Lose(_, Loss::Dropped) => Some(say!(
-            "{callee} never got the request, but {caller} cannot tell.",
-            "{callee:#}没有收到请求，但{caller:#}无从得知。"
-        )),
-        _ => None,
+    let [caller, callee] = [name.from, name.to].map(|node| source.name(node));
+    if let Some(result) = branches::fallback(source.run, event) {
+        return Some(say!(
+            "{caller} catches the timeout and returns {result}.",
+            "{caller:#}捕获超时异常，返回 {result}。"
+        ));
     }
+
+    let arrival = source.ends(request).find(|end| *end < event).filter(|_| !source.is_lost(request))?;
+    let is_passed_on = source.sent_in(arrival..arrival + 1).any(|it| !source.is_of_call(it, request));
+    let is_answered = source.sent_in(arrival..event).any(|it| source.is_of_call(it, request));
+    (source.assigns(arrival) || (is_passed_on && is_answered)).then(|| {
+        say!("{callee} got the request, but {caller} cannot tell.", "{callee:#}已收到请求，但{caller:#}无从得知。")
+    })
+}
+
+/// A queue's second attempt at a message that was not acknowledged in time.
+fn redelivered(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
+    let queue = Some(source.message(message).name.from).filter(|node| source.icon(*node) == Icon::Queue)?;
+    let first = source.timed_out(source.trigger_at_node(source.sent(message)))?;
+    let step = step_of(earlier, first).filter(|_| source.full_label(first) == source.full_label(message))?;
+
+    let name = source.name(queue);
+    Some(say!("{name} redelivers the message of step {step}.", "{name:#}重新投递第 {step} 步的消息。"))
+}
+
+/// A caller that goes on without a majority, although the other responses would tell it something else.
+fn hasty(source: Source, requests: &[MessageIndex]) -> Option<Text> {
+    let [first, _, ..] = *requests else { return None };
+    let later = source.sent_in(source.sent(first)..source.run.len());
+    let responses =
+        later.filter(|it| !requests.contains(it) && requests.iter().any(|own| source.is_of_call(*it, *own)));
+    let mut responses: Vec<_> = responses.filter_map(|it| Some((source.ends(it).next()?, it))).collect();
+    responses.retain(|(_, response)| !source.is_lost(*response));
+    sort_by_key(&mut responses, |(end, _)| *end);
+
+    let resumes = |end| branches::marks(&source.run.scene(end)).is_some_and(|marks| !marks.ran.is_empty());
+    let count = responses.iter().take(requests.len() / 2).position(|(end, _)| resumes(*end))? + 1;
+    let (read, unread) = responses.split_at(count);
+    let is_news = |other| read.iter().all(|(_, own)| source.label(*own).long != source.label(other).long);
+
+    let caller = source.message(first).name.from;
+    let is_broadcast = requests.iter().all(|it| source.sent(*it) == source.sent(first));
+    let name = source.name(caller);
+    let senders = source.names(&read.iter().map(|(_, it)| source.message(*it).name.from).collect::<Vec<_>>());
+    (is_broadcast && unread.iter().any(|(_, other)| is_news(*other))).then(|| {
+        say!(
+            "{name} goes on as soon as it hears from {senders}, although other responses differ.",
+            "{name:#}收到{senders:#}的响应就继续执行，而其他响应与之不同。"
+        )
+    })
 }
 
 /// The first delayed message of these rows that is still on its way at the violation.
@@ -261,7 +318,7 @@ fn in_flight(source: Source, rows: &Rows) -> Option<Text> {
     };
     let message = rows.split_last()?.1.iter().flat_map(|(_, part)| part.messages()).find(is_pending)?;
     let step = step_of(rows, message)?;
-    let receiver = source.names(&[source.message(message).name.to]);
+    let receiver = source.name(source.message(message).name.to);
     Some(say!(
         "The message of step {step} has not reached {receiver} yet.",
         "第 {step} 步的消息此时还没到达{receiver:#}。"

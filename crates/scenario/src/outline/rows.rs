@@ -22,7 +22,7 @@ struct Writer<'a> {
     effects: Effects<'a>,
     /// The position of the part that causes the violation.
     culprit: Option<usize>,
-    /// The last line of a program's verdict.
+    /// The note of a program's verdict.
     cause: Option<Text>,
     rows: Vec<Row>,
 }
@@ -172,15 +172,15 @@ impl Writer<'_> {
     }
 
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
-        let Some(Summary { ending, label, mut details }) = Summary::of(self.source) else { return };
-        details.extend(self.cause.take());
+        let Some(Summary { ending, label, details }) = Summary::of(self.source) else { return };
+        let fix = self.source.diagnosis.fix.clone();
         self.effects.is_above_verdict = false;
 
         let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);
-        let sentence = details.iter().fold(ending.signed(&label), append);
+        let sentence = details.iter().chain(&fix).fold(ending.signed(&label), append);
 
         let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));
-        self.rows.push(Row { details, sentence, ..row });
+        self.rows.push(Row { details, sentence, note: self.cause.take(), fix, ..row });
     }
 
     /// With its label, and the names of its senders and receivers.
@@ -200,10 +200,17 @@ impl Writer<'_> {
             (false, _) => Leg::Arrival,
         };
 
-        let senders: Vec<NodeId> = messages.iter().map(|it| source.message(*it).name.from).collect();
-        let receivers: Vec<NodeId> = messages.iter().map(|it| source.message(*it).name.to).collect();
+        let [from, to] = self.ends(&messages).map(|nodes| source.names(&nodes));
+        let arrow = self.arrow_of(messages, responses, leg);
+        let label = source.arrow_label(self.traffic, &arrow);
+        (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
+    }
+
+    fn arrow_of(&self, messages: Vec<MessageIndex>, responses: Vec<MessageIndex>, leg: Leg) -> Arrow {
+        let source = self.source;
+        let [senders, receivers] = self.ends(&messages);
         let lost = messages.iter().filter(|it| leg != Leg::Departure && source.is_lost(**it));
-        let arrow = Arrow {
+        Arrow {
             from: self.columns_of(&senders),
             to: self.columns_of(&receivers),
             lost: self.columns_of(&lost.map(|it| source.message(*it).name.to).collect::<Vec<_>>()),
@@ -216,11 +223,26 @@ impl Writer<'_> {
             },
             messages,
             responses,
+        }
+    }
+
+    /// The sender of each message, and its receiver.
+    fn ends(&self, messages: &[MessageIndex]) -> [Vec<NodeId>; 2] {
+        let names = messages.iter().map(|message| self.source.message(*message).name);
+        names.map(|name| (name.from, name.to)).unzip::<_, _, Vec<_>, Vec<_>>().into()
+    }
+
+    /// See [`Row::itemised`].
+    fn itemised(&self, request: &Arrow) -> Vec<(Text, Arrow)> {
+        let source = self.source;
+        let response = |messages: Vec<MessageIndex>| {
+            let arrow = self.arrow_of(messages, Vec::new(), Leg::Whole);
+            let nodes: usize = arrow.from.iter().map(|column| self.columns[*column].nodes.len()).sum();
+            (source.response_label(&arrow.messages, arrow.messages.len() < nodes), arrow)
         };
 
-        let label = source.arrow_label(self.traffic, &arrow);
-        let [from, to] = [senders, receivers].map(|nodes| source.names(&nodes));
-        (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
+        let responses = source.response_kinds(request).into_iter().map(response);
+        [(source.request_label(self.traffic, request), request.clone())].into_iter().chain(responses).collect()
     }
 
     fn columns_of(&self, nodes: &[NodeId]) -> Vec<usize> {
@@ -237,7 +259,7 @@ impl Writer<'_> {
         state: (Vec<Lifeline>, Vec<Effect>),
     ) -> Row {
         let (lifelines, effects) = state;
-        // A program's node may be called "a".
+        // A program's node may be called "A".
         let is_named = match self.source.is_own_program() {
             true => label.en.split(' ').any(|word| word == subject.en),
             false => label.en.contains(&*subject.en),
@@ -251,16 +273,22 @@ impl Writer<'_> {
             sentence = say!("{sentence} [{effects}]", "{}【{}】", sentence.zh, effects.zh);
         }
 
+        let itemised = match &kind {
+            RowKind::Messages(arrow) if self.source.is_divided(arrow) => self.itemised(arrow),
+            _ => Vec::new(),
+        };
         Row {
             kind,
             number: None,
             event,
             at: None,
             begins: self.source.at(event),
+            itemised,
             label,
             subject,
             details: Vec::new(),
             note: None,
+            fix: None,
             sentence,
             is_culprit: false,
             is_operation: false,

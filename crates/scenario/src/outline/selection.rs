@@ -46,20 +46,23 @@ fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> P
     for request in named.iter().filter(|message| !traffic.is_response(**message)) {
         let sender = source.message(*request).name.from;
         let own = traffic.wave(*request).exchanges.iter().filter(|it| source.message(it.request).name.from == sender);
-        messages.extend(own.flat_map(|exchange| [Some(exchange.request), exchange.response]).flatten());
+        for exchange in own {
+            let both = [Some(exchange.request), exchange.response].into_iter().flatten();
+            messages.extend(both.take_while(|message| !source.omits(Item::Send(*message))));
+        }
     }
 
     let is_minor = &|message| !named.contains(&message);
     Arrangement { source, traffic, is_minor, is_ordinary: is_minor }.plan(messages, &others, opened)
 }
 
-/// What an author cannot leave out: the faults, the violation, and the events that a host page narrates.
+/// What has a row without being named: the faults, the violation, and the events that a host page narrates.
 fn required(source: Source) -> Vec<Item> {
     let trace = &source.run.trace;
     let last = source.narrated.iter().copied().fold(source.last, EventIndex::max);
     let faults = trace.struck.iter().flatten().map(|step| trace.event_of(*step));
     let faults = faults.filter(|event| source.is_fault(*event) && (*event <= last || !source.is_recovery(*event)));
-    let mut items: Vec<Item> = faults.map(Item::Local).collect();
+    let mut items: Vec<Item> = faults.map(Item::Local).filter(|item| !source.omits(*item)).collect();
 
     for name in source.run.scenario.faults.iter().filter_map(Fault::message) {
         let hit = trace.messages.iter().position(|message| message.name == name);
@@ -69,7 +72,8 @@ fn required(source: Source) -> Vec<Item> {
         Some(Item::Send(message)) => source.sent(message) == *event,
         culprit => culprit == Some(Item::Local(*event)),
     };
-    items.extend(source.violation().filter(|event| !shows(event)).map(|event| source.item_at(event)));
+    let detection = source.violation().filter(|event| !shows(event)).map(|event| source.item_at(event));
+    items.extend(detection.filter(|item| source.named_culprit().is_none() || !source.omits(*item)));
 
     for event in source.narrated {
         let local =

@@ -14,11 +14,14 @@ impl Source<'_> {
     pub fn timer_label(self, event: EventIndex) -> Option<Text> {
         let wait = self.at(event).since(self.at(self.timer_set(event)?)).short();
         let label = match self.timed_out(event) {
+            Some(_) if self.icon(self.node_of(event)?) == Icon::Queue => Text::new("No ack", "未收到 ack"),
             Some(request) => {
                 let call = self.call_label(request);
                 say!("{call} times out", "{call:#}超时")
             }
-            None if self.is_expiry(event) => return Some(Text::new("TTL expires", "TTL 到期")),
+            None if self.is_expiry(event) => {
+                return self.expired_keys(event).or(Some(Text::new("TTL expires", "TTL 到期")));
+            }
             None if self.is_timeout(event) => self.wait_label(event).unwrap_or(Text::new("Timeout", "等待超时")),
             None => match self.sleep_label(event) {
                 Some(label) => label,
@@ -38,7 +41,7 @@ impl Source<'_> {
         let arguments = code::split(line.split_once("wait_until(lambda: ")?.1, ", timeout=");
         let [condition, _] = arguments[..] else { return None };
 
-        let condition = code::without_self(&literal(condition), &self.names(&[self.node_of(event)?]));
+        let condition = code::without_self(&literal(condition), &self.name(self.node_of(event)?));
         Some(say!("The wait for {condition} times out", "等待 {condition} 超时"))
     }
 
@@ -65,13 +68,6 @@ impl Source<'_> {
 
         let mut waiting = marks.waiting.iter().filter(|(own, line)| *own == node && marks.ran.contains(line));
         waiting.next().filter(|_| waiting.next().is_none()).map(|(_, line)| *line)
-    }
-
-    /// Whether a timer of a program's Redis removes a key.
-    pub fn is_expiry(self, event: EventIndex) -> bool {
-        let node = self.run.trace.event(event).node;
-        self.assigns(event)
-            && self.run.scene(event).cards.get(node.index()).is_some_and(|card| card.icon == Icon::Cache)
     }
 
     /// The call that times out at this event: the unanswered request of the handler that set the timer.
@@ -119,7 +115,7 @@ impl Source<'_> {
         let overdue = |later: EventIndex| {
             let StepKind::Fire(timer) = self.kind(later) else { return None };
             let due = Some(trace.local(timer).due).filter(|due| *due < self.at(event))?;
-            let node = self.names(&[trace.event(later).node]);
+            let node = self.name(trace.event(later).node);
             let late = self.at(event).since(due).short();
             Some(say!(
                 "A timer of {node} is delayed: it was due {late} ago",

@@ -1,16 +1,13 @@
 //! The closing row: what became of the headline property, and the measures that answer the question.
 
-use super::labels::joined;
-use super::{Ending, Source, brevity};
+use super::labels::{joined, titled};
+use super::{Ending, Source, brevity, components};
 use crate::figures::{LOAD_EVENTS_MIN, answering, named};
 use crate::run::PropertyVerdict;
 use crate::untriggered::untriggered;
 use faultline_check::{PropertyKind, Verdict};
-use faultline_sim::trace::EventIndex;
+use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
-
-/// A program's values share one line if they are this short together.
-const VALUES_BYTES_MAX: usize = 64;
 
 pub(super) struct Summary {
     pub ending: Ending,
@@ -37,6 +34,12 @@ impl Summary {
         let mut lines = results.iter().map(|(ending, label)| ending.signed(label));
         if run.failed().is_some() {
             return Some(Summary { ending, label, details: reason.into_iter().chain(lines).collect() });
+        }
+
+        // Measures only support the author's conclusion.
+        let has_verdict = results.first().is_some_and(|(ending, _)| *ending != Ending::Measured);
+        if let Some(conclusion) = source.annotations.reason.filter(|_| !has_verdict) {
+            return Some(Summary { ending: Ending::Measured, label: conclusion.clone(), details: lines.collect() });
         }
 
         let first = lines.next()?;
@@ -102,9 +105,34 @@ impl Source<'_> {
 
         let brief =
             |line: &Text| brevity::differing(line, &lines).unwrap_or_else(|| self.diagnosis.contrasted(line.clone()));
-        let lines: Vec<Text> = lines.iter().map(brief).collect();
-        let all = joined(lines.iter().cloned(), "; ");
-        if (1..=VALUES_BYTES_MAX).contains(&all.en.len()) { vec![all] } else { lines }
+        let lines = self.by_node(lines.iter().map(brief));
+        lines.into_iter().chain(self.diagnosis.omission.clone()).collect()
+    }
+
+    /// "Store: x = 1; y = 2" for the lines "store.x = 1" and "store.y = 2". Nodes with the same values share a line.
+    fn by_node(self, lines: impl Iterator<Item = Text>) -> Vec<Text> {
+        let mut states: Vec<(Option<NodeId>, Text)> = Vec::new();
+        for line in lines {
+            let (node, state) = self.owned(&line).map_or((None, line), |(node, state)| (Some(node), state));
+            match states.iter_mut().find(|(own, _)| *own == node) {
+                Some((_, known)) => *known = joined([known.clone(), state].into_iter(), "; "),
+                None => states.push((node, state)),
+            }
+        }
+
+        let line = |alike: &[(Option<NodeId>, Text)]| {
+            let nodes: Vec<NodeId> = alike.iter().filter_map(|(node, _)| *node).collect();
+            titled(&self.names(&nodes), &alike[0].1)
+        };
+        states.chunk_by(|one, other| one.1 == other.1).map(line).collect()
+    }
+
+    /// The node whose field a line begins with, and the line without it.
+    fn owned(self, line: &Text) -> Option<(NodeId, Text)> {
+        let (name, en) = line.en.split_once('.')?;
+        let (_, zh) = line.zh.split_once('.')?;
+        let node = self.run.topology.named(name)?;
+        Some((node, components::state(self.icon(node), say!("{en}", "{zh}"))))
     }
 
     /// Splits "a.x = [1, 2], b.y = 3" before each node's name.

@@ -36,6 +36,8 @@ const SETUP_DIVISOR: u32 = 2;
 const AFTERMATH_DIVISOR: u32 = 3;
 /// The latest so many expiries are causes, such as those of one lock on five servers.
 const EXPIRY_CAUSES: u32 = 5;
+/// So many of the latest writes to what a property reads are traced back.
+const WRITES_MAX: usize = 3;
 
 #[derive(Clone, Copy)]
 pub(super) enum Candidate {
@@ -75,6 +77,10 @@ impl<'a> Weights<'a> {
         for branch in &source.diagnosis.branches {
             weights.events[branch.event as usize] += CAUSE;
         }
+        for (event, _) in &source.diagnosis.printed {
+            weights.events[*event as usize] += CAUSE;
+        }
+        weights.add_reads();
         if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
             weights.events[event as usize] += CAUSE;
         }
@@ -136,6 +142,18 @@ impl<'a> Weights<'a> {
             let novelty = if recurs && span.band.kind != BandKind::Waiting { LAST_CHANGE } else { 0 };
             self.events[span.event as usize] +=
                 novelty + if (is_current || before.is_none()) && is_claim { LAST_CHANGE } else { 0 };
+        }
+    }
+
+    /// A program's write makes no sense without the response that it rests on.
+    fn add_reads(&mut self) {
+        let source = self.source;
+        let changes = source.story.changes_between(None, source.last).iter().rev();
+        let writes = changes.filter(|it| source.diagnosis.is_quoted(it.node, it.fields)).take(WRITES_MAX);
+        for message in writes.filter_map(|write| source.handled(write.event)) {
+            if source.parent(message).is_some_and(|it| self.traffic.is_response(it)) {
+                self.events[source.sent(message) as usize] += CAUSE;
+            }
         }
     }
 
@@ -216,7 +234,7 @@ impl<'a> Weights<'a> {
         }
     }
 
-    /// Whether a program's wave comes too late to matter, or is the second response to a duplicated request.
+    /// Whether a program's wave comes too late to matter, is a handshake, or is the second response to a duplicated request.
     fn is_idle(&self, wave: &Wave) -> bool {
         let source = self.source;
         let is_idle = |message: MessageIndex| {
@@ -225,7 +243,7 @@ impl<'a> Weights<'a> {
                 source.is_of_call(message, it)
                     && self.traffic.response(it).is_some_and(|first| !source.is_lost(first) && !is_late(source, first))
             }) && !source.ends(message).any(|end| source.assigns(end));
-            is_second || events.all(|event| source.diagnosis.aftermath.contains(&event))
+            is_second || source.is_handshake(message) || events.all(|event| source.diagnosis.aftermath.contains(&event))
         };
         source.is_own_program() && wave.exchanges.iter().all(|it| is_idle(it.request))
     }

@@ -1,0 +1,94 @@
+//! What a reader has to know about a program's Redis, queue and database, whose code is not in the program.
+
+use super::labels::joined;
+use super::{Source, code, fields};
+use faultline_protocol::card::{Icon, literal};
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_text::{Text, counted, say};
+
+/// The field that holds a Redis's keys.
+const KEYS: &str = "data";
+
+/// Rewords "field = value" as a Redis's keys, or as a table's rows.
+pub(super) fn state(icon: Icon, equation: Text) -> Text {
+    let reworded = equation.en.split_once(" = ").and_then(|(field, value)| match icon {
+        Icon::Cache if field == KEYS => keys(value),
+        Icon::Database => rows(field, value),
+        _ => None,
+    });
+    reworded.unwrap_or(equation)
+}
+
+fn keys(dict: &str) -> Option<Text> {
+    let keys = code::entries(dict)?.into_iter().map(|(key, value)| literal(format!("{key} = {value}")));
+    Some(joined(keys, "; "))
+}
+
+/// `None` for a table of plain values, which reads well as a dict.
+fn rows(table: &str, dict: &str) -> Option<Text> {
+    let row = |(id, columns): (&str, &str)| Some(format!("{id} ({})", columns.strip_prefix('{')?.strip_suffix('}')?));
+    let rows: Vec<String> = code::entries(dict)?.into_iter().map(row).collect::<Option<_>>()?;
+
+    let count = counted(rows.len() as u64, "row");
+    let list = rows.join(", ");
+    Some(say!("{table} has {count}: {list}", "{table} 有 {} 行：{list}", rows.len()))
+}
+
+impl Source<'_> {
+    pub fn icon(self, node: NodeId) -> Icon {
+        self.icons.get(node.index()).copied().unwrap_or(Icon::Server)
+    }
+
+    /// Whether a timer of a Redis removes a key.
+    pub fn is_expiry(self, event: EventIndex) -> bool {
+        let step = self.run.trace.event(event);
+        matches!(step.kind, StepKind::Fire(_)) && self.icon(step.node) == Icon::Cache && self.assigns(event)
+    }
+
+    /// "The TTL of lock expires", unless the card abridges the keys.
+    pub fn expired_keys(self, event: EventIndex) -> Option<Text> {
+        let node = self.node_of(event)?;
+        let before = fields::value_at(self.run, node, KEYS, event.checked_sub(1)?)?;
+        let after = fields::value_at(self.run, node, KEYS, self.synced(event).unwrap_or(event))?;
+
+        let left = code::entries(&after.en).unwrap_or_default();
+        let gone = code::entries(&before.en)?.into_iter().filter(|(key, _)| left.iter().all(|(own, _)| own != key));
+        let keys = joined(gone.map(|(key, _)| literal(key)), ", ");
+        let is_known = keys != Text::NONE && !after.en.contains('…');
+        is_known.then(|| say!("The TTL of {keys} expires", "{keys:#}的 TTL 到期"))
+    }
+
+    /// Whether a message only rearranges two Redis servers after a failover.
+    pub fn is_handshake(self, message: MessageIndex) -> bool {
+        let name = self.message(message).name;
+        self.icon(name.from) == Icon::Cache && ["replicaof", "psync"].contains(&name.kind)
+    }
+
+    pub fn failover_note(self, event: EventIndex) -> Option<Text> {
+        let StepKind::Strike(index) = self.kind(event) else { return None };
+        let Fault::Intervention { node, key: "failover", .. } = self.run.scenario.faults.get(usize::from(index))?
+        else {
+            return None;
+        };
+
+        let name = self.name(*node);
+        (self.icon(*node) == Icon::Cache && self.assigns(event)).then(|| {
+            say!(
+                "Replication is asynchronous: any write to the old primary that has not reached {name} by now will be lost.",
+                "复制是异步的：旧主库上的写入，只要此时还没到达{name:#}，都会丢失。"
+            )
+        })
+    }
+
+    /// Of PostgreSQL's response to the `COMMIT` of a failed transaction.
+    pub fn rollback_note(self, response: MessageIndex) -> Option<Text> {
+        let is_rollback = self.icon(self.message(response).name.from) == Icon::Database
+            && self.full_label(response).en == "ROLLBACK"
+            && self.call_name(response) == "COMMIT";
+        is_rollback.then_some(Text::new(
+            "An earlier error aborted the transaction, so COMMIT rolls all of it back.",
+            "之前的错误已使事务失效，所以 COMMIT 会回滚整个事务。",
+        ))
+    }
+}

@@ -1,0 +1,72 @@
+//! What columns and sentences call one node, or several.
+
+use super::Source;
+use super::labels::joined;
+use faultline_protocol::card::literal;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
+
+const ACRONYMS: [&str; 8] = ["api", "cdn", "db", "dlq", "dns", "gc", "lb", "mq"];
+
+impl Source<'_> {
+    /// "Client 1, Servers 2–4".
+    pub fn names(self, nodes: &[NodeId]) -> Text {
+        let mut nodes = nodes.to_vec();
+        sort_by_key(&mut nodes, |node| *node);
+        nodes.dedup();
+        joined(
+            nodes.chunk_by(|one, other| self.role(*one) == self.role(*other)).map(|alike| self.name_of_alike(alike)),
+            ", ",
+        )
+    }
+
+    /// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
+    pub fn name(self, node: NodeId) -> Text {
+        let name = self.run.topology.display_name(node);
+        if self.is_own_program() && name.en == name.zh { literal(proper(&name.en)) } else { name }
+    }
+
+    fn name_of_alike(self, nodes: &[NodeId]) -> Text {
+        let names: Vec<Text> = nodes.iter().map(|node| self.name(*node)).collect();
+        let stem = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
+        let numbers: Option<Vec<u32>> = names.iter().map(|name| name.en[stem(&name.en).len()..].parse().ok()).collect();
+        let Some(mut numbers) = numbers.filter(|numbers| numbers.len() > 1) else {
+            return joined(names.into_iter(), ", ");
+        };
+
+        sort_by_key(&mut numbers, |number| *number);
+        let is_range = numbers.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
+        let numbers = match is_range {
+            true => format!("{}–{}", numbers[0], numbers[numbers.len() - 1]),
+            false => numbers.iter().map(u32::to_string).collect::<Vec<_>>().join(", "),
+        };
+
+        let en = plural(&stem(&names[0].en));
+        say!("{en}{numbers}", "{}{numbers}", stem(&names[0].zh))
+    }
+}
+
+/// Of a name before its number. Only a plain noun has one: not Redis, ZooKeeper or etcd.
+fn plural(stem: &str) -> String {
+    let is_plain = |noun: &&str| noun.chars().enumerate().all(|(index, it)| it.is_uppercase() == (index == 0));
+    match stem.strip_suffix(' ').filter(is_plain) {
+        Some(noun) if noun.ends_with("ry") => format!("{}ies ", &noun[..noun.len() - 1]),
+        Some(noun) if !noun.ends_with(['s', 'x', 'h']) && !noun.ends_with("xy") => format!("{noun}s "),
+        _ => stem.to_owned(),
+    }
+}
+
+/// `order_api2` is "Order API 2".
+fn proper(variable: &str) -> String {
+    let stem = variable.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let (stem, number) = if stem.len() > 1 { variable.split_at(stem.len()) } else { (variable, "") };
+    let words = stem.split(['_', ' ']).chain([number]).filter(|word| !word.is_empty());
+    let words = words.map(|word| if ACRONYMS.contains(&word) { word.to_ascii_uppercase() } else { word.to_owned() });
+
+    let mut name = words.collect::<Vec<_>>().join(" ");
+    if let Some(initial) = name.get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
+    name
+}
