@@ -10,9 +10,6 @@ const NUMERALS: &str = "一二三四五六七八";
 /// What reports call their sessions.
 const LABELS: &str = "transaction|connection|terminal|client|thread|trx|txn|tx|事务|连接|终端|窗口|客户端|线程";
 
-/// [`read`] or [`read_with_labels`].
-pub(super) type Reader = fn(&str) -> Result<Option<Marker>, Text>;
-
 pub(crate) enum Marker {
     Session(String),
     Assertion(String),
@@ -39,7 +36,7 @@ pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
     rest.map(|rest| name(rest, "assert no-overdraft").map(Marker::Assertion)).transpose()
 }
 
-/// Also reads `-- Transaction 1`, `-- T2` and `-- 事务A`. In a file with `-- session`, those describe parts of a session instead.
+/// Also reads `-- Transaction 1`, `-- T2` and `-- 事务A`. They begin sessions in a file without `-- session`.
 pub(super) fn read_with_labels(line: &str) -> Result<Option<Marker>, Text> {
     let Some(label) = comment(line).and_then(label) else { return read(line) };
     let name = name(label, "session Alice")?;
@@ -48,6 +45,17 @@ pub(super) fn read_with_labels(line: &str) -> Result<Option<Marker>, Text> {
     }
     Ok(Some(Marker::Session(name)))
 }
+
+/// Whether a comment begins with a label other than that of this session, which may be named `2` or `T2`.
+pub(super) fn has_other_label(line: &str, session: &str) -> bool {
+    let own = label(session).unwrap_or(session);
+    comment(line).and_then(label).and_then(ordinal).is_some_and(|other| !other.eq_ignore_ascii_case(own))
+}
+
+pub(super) const AMBIGUOUS_LABEL: Text = Text::new(
+    "This label may mean another connection. If so, put `-- session NAME` before its statements instead. If this is an ordinary comment, begin it with another word.",
+    "这个标记可能表示另一个连接。如果是，请改为在它的语句之前写 `-- session 名称`；如果只是普通注释，请换一个词开头。",
+);
 
 /// The comment from the number or letter of its label on.
 fn label(comment: &str) -> Option<&str> {

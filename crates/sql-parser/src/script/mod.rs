@@ -50,10 +50,10 @@ impl Script {
     pub fn split(text: &str, engine: Option<Engine>) -> Result<Script> {
         let text = text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n");
         let lines: Vec<&str> = text.lines().collect();
-        let read_marker = if crate::has_sessions(&text) { marker::read } else { marker::read_with_labels };
+        let has_markers = crate::has_sessions(&text);
 
         let scan = |dialect| {
-            let mut scanner = Scanner::new(dialect, read_marker);
+            let mut scanner = Scanner::new(dialect, has_markers);
             let outcome = scanner.scan(&lines);
             let evidence = detect::evidence(dialect, &scanner.items, &lines);
             let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));

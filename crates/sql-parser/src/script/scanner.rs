@@ -5,7 +5,8 @@ use std::mem::take;
 use faultline_database::Engine;
 use faultline_text::{Text, say};
 
-use super::{Item, Record, Source, begins, begins_any, boundary, is_in_word, marker, transcript};
+use super::marker::{self, Marker};
+use super::{Item, Record, Source, begins, begins_any, boundary, is_in_word, transcript};
 use crate::refusal::{At, Result, Unsupported, excerpt};
 
 /// Client commands that do not affect the statements.
@@ -31,7 +32,10 @@ enum Expected {
 pub(super) struct Scanner {
     pub items: Vec<Item>,
     dialect: Engine,
-    read_marker: marker::Reader,
+    /// Whether the text has `-- session`. If not, labels such as `-- T2` begin its sessions.
+    has_markers: bool,
+    /// The line of a label that is an error unless a marker comes before the next statement.
+    ambiguous_label: Option<u32>,
     delimiter: String,
     line: u32,
     mode: Mode,
@@ -44,11 +48,12 @@ pub(super) struct Scanner {
 }
 
 impl Scanner {
-    pub fn new(dialect: Engine, read_marker: marker::Reader) -> Scanner {
+    pub fn new(dialect: Engine, has_markers: bool) -> Scanner {
         Scanner {
             items: Vec::new(),
             dialect,
-            read_marker,
+            has_markers,
+            ambiguous_label: None,
             delimiter: ";".to_owned(),
             line: 1,
             mode: Mode::Code,
@@ -124,11 +129,16 @@ impl Scanner {
             return Ok(line);
         }
 
-        if let Some(marker) = (self.read_marker)(line).map_err(|message| message.at(self.line))? {
+        if let Some(marker) = self.marker(line)? {
+            self.ambiguous_label = None;
             self.finish_statement();
             self.items.push(Item::Marker { line: self.line, marker });
             return Ok("");
         }
+        if self.may_change_session(line) {
+            self.ambiguous_label = Some(self.line);
+        }
+
         if self.delimiter == ";" && boundary::precedes(&self.pending.outline, line) {
             self.finish_statement();
         }
@@ -137,6 +147,21 @@ impl Scanner {
             return Ok("");
         }
         Ok(line)
+    }
+
+    fn marker(&self, comment: &str) -> Result<Option<Marker>> {
+        let read = if self.has_markers { marker::read } else { marker::read_with_labels };
+        read(comment).map_err(|message| message.at(self.line))
+    }
+
+    /// Whether ignoring a comment could merge two sessions. Before a section's first statement, a label only describes it.
+    fn may_change_session(&self, comment: &str) -> bool {
+        let follows_statement = !self.pending.text.is_empty() || matches!(self.items.last(), Some(Item::Statement(_)));
+        let section = self.items.iter().rev().find_map(|item| match item {
+            Item::Marker { marker: Marker::Session(name) | Marker::Assertion(name), .. } => Some(name.as_str()),
+            Item::Statement(_) => None,
+        });
+        follows_statement && marker::has_other_label(comment, section.unwrap_or_default())
     }
 
     /// Consumes a line if a client printed it.
@@ -240,12 +265,21 @@ impl Scanner {
         } else {
             return Ok(None);
         };
-        if self.pending.text.is_empty() && matches!((self.read_marker)(comment), Ok(Some(_))) {
+        if self.pending.text.is_empty() && matches!(self.marker(comment), Ok(Some(_))) {
             let message = Text::new(
                 "Put this comment on a line of its own, before the statements that it names.",
                 "请把这条注释单独写成一行，放在它所标记的语句之前。",
             );
             return Err(message.at(self.line));
+        }
+
+        // Some reports label each statement on its own line, as in `COMMIT; -- T2`.
+        let is_beside_statement = self.open_parentheses == 0 && self.ambiguous_label != Some(self.line);
+        if is_beside_statement
+            && matches!(marker::read_with_labels(comment), Ok(Some(_)))
+            && self.may_change_session(comment)
+        {
+            return Err(marker::AMBIGUOUS_LABEL.at(self.line));
         }
         Ok(Some(if rest.starts_with("/*") { 2 } else { rest.len() }))
     }
@@ -267,6 +301,10 @@ impl Scanner {
 
     fn code(&mut self, typed: char, rest: &str) -> Result<usize> {
         let letter = ascii(typed);
+        if let Some(line) = self.ambiguous_label.filter(|_| letter != ' ') {
+            return Err(marker::AMBIGUOUS_LABEL.at(line));
+        }
+
         let follows_word = self.pending.text.ends_with(is_in_word);
         if rest.starts_with(&self.delimiter) || letter == ';' && self.delimiter == ";" {
             self.finish_statement();

@@ -86,7 +86,7 @@ fn a_command_has_its_lines_and_its_text_for_the_server() {
 
 #[test]
 fn a_second_begin_suggests_a_missing_marker() {
-    let workload = read(MYSQL, &format!("{START}BEGIN; COMMIT; BEGIN;\n-- T2\nBEGIN;"));
+    let workload = read(MYSQL, &format!("{START}BEGIN; COMMIT; BEGIN;\n-- Bob\nBEGIN;"));
     assert_eq!(Vec::from_iter(workload.notes.iter().map(|note| note.line)), [Some(6)]);
 }
 
@@ -96,7 +96,28 @@ fn labels_begin_sessions_in_a_file_without_markers() {
     {
         let text = format!("-- transactions\n-- 事务一致性\n-- T1\nBEGIN\n-- {label}\nBEGIN");
         assert_eq!(read(MYSQL, &text).sessions[1].name, name);
-        assert_eq!(read(MYSQL, &format!("{START}{text}")).sessions.len(), 1);
+        assert_eq!(error(MYSQL, &format!("{START}{text}")).line, Some(8));
+    }
+}
+
+#[test]
+fn a_label_among_markers_is_refused_if_it_may_begin_a_session() {
+    for text in [
+        "-- session A\nBEGIN;\n-- 事务B等待\nCOMMIT",
+        "-- session A\nBEGIN;\nCOMMIT; -- T2",
+        "-- session A\nBEGIN\nCOMMIT -- T2",
+        "-- session A\nBEGIN;\n/* T2 */ COMMIT",
+        "CREATE TABLE t (id INT);\n\n-- T1\nDELETE FROM t;\n-- session B\nBEGIN",
+    ] {
+        let error = error(MYSQL, text);
+        assert!(error.line == Some(3) && error.message.en.contains("another connection"), "{text}: {error}");
+    }
+
+    for text in [
+        "-- T1 pays\n-- session A\n-- T1\nBEGIN; -- T2 waits for this\n-- T2\n-- session B\nBEGIN",
+        "-- session T1\nBEGIN; -- T1\n-- session B\nBEGIN;\n-- 事务B提交\nCOMMIT;\n-- T1 fails",
+    ] {
+        assert_eq!(read(MYSQL, text).sessions.len(), 2, "{text}");
     }
 }
 
