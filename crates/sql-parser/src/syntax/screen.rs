@@ -71,6 +71,31 @@ pub(crate) fn complexity(lexemes: &[Lexeme]) -> Result<()> {
     Ok(())
 }
 
+/// At its recursion limit, `sqlparser` reads `NOT` and `CASE` as names and reports a syntax error, so this counts ahead of it.
+fn recursion(lexemes: &[Lexeme]) -> Result<()> {
+    // The query, its outermost expression and the innermost operand.
+    const BASE: usize = 3;
+
+    let mut enclosing = Vec::new();
+    let mut level = BASE;
+    for lexeme in lexemes {
+        if lexeme.is_any("(|CASE") {
+            level += 1;
+            enclosing.push(level);
+        } else if lexeme.is_any("NOT|AND|OR|+|-|*|/|%|=|<>|!=|<|<=|>|>=") {
+            level += 1;
+        } else {
+            enclosing.pop_if(|_| lexeme.is_any(")|END"));
+            level = enclosing.last().copied().unwrap_or(BASE);
+        }
+
+        if level > RECURSION {
+            return Err(too_deep().at(lexeme.line));
+        }
+    }
+    Ok(())
+}
+
 pub(crate) fn too_deep() -> Error {
     Error::new(say!(
         "This expression is nested too deeply: the limits are {NESTING} levels of parentheses, {RECURSION} of nested expressions and {HEIGHT} of chained operators. Simplify it.",
@@ -95,7 +120,7 @@ pub(crate) fn clauses(lexemes: &[Lexeme], engine: Engine) -> Result<()> {
             return Err(foreign(engine, clause, replacement).at(lexemes[index].line));
         }
     }
-    Ok(())
+    recursion(lexemes)
 }
 
 /// The error for a statement of a kind that is not read.

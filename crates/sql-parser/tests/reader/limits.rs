@@ -52,3 +52,17 @@ fn deep_nesting_is_refused_even_on_a_small_stack() {
     };
     thread::Builder::new().stack_size(1 << 20).spawn(run).unwrap().join().unwrap();
 }
+
+#[test]
+fn nested_keywords_are_refused_with_the_limit() {
+    for (open, close, limit) in
+        [("NOT ", "", 13), ("CASE WHEN 1 THEN ", " END", 13), ("1 + CASE WHEN 1 THEN ", " END", 6), ("NOT (", ")", 6)]
+    {
+        let file = |depth| format!("{START}SELECT {}n{} FROM t", open.repeat(depth), close.repeat(depth));
+        read(MYSQL, &file(limit));
+        for depth in limit + 1..40 {
+            let error = error(MYSQL, &file(depth));
+            assert!(error.message.en.contains("nested too deeply"), "{depth} of {open}: {error}");
+        }
+    }
+}
