@@ -91,7 +91,7 @@ fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>
         sessions,
         assertions,
         variables,
-        ignored_reference: setup.ignored_reference,
+        has_ignored_reference: setup.has_ignored_reference,
         notes,
     })
 }

@@ -30,7 +30,7 @@ pub(crate) struct Setup {
     pub sql: Vec<String>,
     pub variables: Variables,
     pub checks_foreign_keys: bool,
-    pub ignored_reference: Option<u32>,
+    pub has_ignored_reference: bool,
 }
 
 /// What waits for the schema.
@@ -228,7 +228,7 @@ impl Reader<'_> {
 
     fn finish(self) -> Result<Setup> {
         let Reader { draft, mut sql, checks_foreign_keys, .. } = self;
-        let ignored_reference = draft.ignored_reference;
+        let has_ignored_reference = draft.has_ignored_reference;
         let mut catalog = draft.build(self.notes)?;
         catalog.schema.isolation = self.isolation.unwrap_or(catalog.schema.isolation);
         let schema = &catalog.schema;
@@ -253,7 +253,7 @@ impl Reader<'_> {
             sql.insert(0, "SET foreign_key_checks = 0".to_owned());
             sql.push("SET foreign_key_checks = 1".to_owned());
         }
-        Ok(Setup { catalog, steps, sql, variables, checks_foreign_keys, ignored_reference })
+        Ok(Setup { catalog, steps, sql, variables, checks_foreign_keys, has_ignored_reference })
     }
 }
 

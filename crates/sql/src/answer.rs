@@ -199,10 +199,9 @@ pub struct TableRows {
 impl Answer {
     /// The finding to show first: the first with the worst verdict, preferably one with a warning.
     pub fn headline(&self) -> Option<&Finding> {
-        self.findings
-            .iter()
-            .filter(|finding| finding.verdict == self.verdict())
-            .min_by_key(|finding| !finding.has_warning)
+        let mut worst = self.findings.iter().filter(|finding| finding.verdict == self.verdict());
+        // The warning of a lost update comes last, and is more specific than that of a missing `BEGIN`.
+        worst.clone().rfind(|finding| finding.has_warning).or(worst.next())
     }
 
     /// The worst verdict.

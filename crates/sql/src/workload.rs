@@ -1,7 +1,7 @@
 //! A SQL file with its names resolved, as the parser builds it.
 
 use crate::answer::Note;
-use faultline_database::{Advisory, Begin, Isolation, Query, Schema, Statement};
+use faultline_database::{Action, Advisory, Begin, Isolation, Query, Schema, Statement};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
@@ -17,8 +17,8 @@ pub struct Workload {
     pub assertions: Vec<Assertion>,
     /// How many variables there are. Each session has its own copy of them, starting with the setup's values.
     pub variables: usize,
-    /// The line of the first `REFERENCES` that MySQL accepts without creating a foreign key.
-    pub ignored_reference: Option<u32>,
+    /// Whether MySQL accepts a `REFERENCES` without creating a foreign key.
+    pub has_ignored_reference: bool,
     pub notes: Vec<Note>,
 }
 
@@ -127,6 +127,15 @@ impl Command {
     pub(crate) fn is_unchecked_try_lock(&self) -> bool {
         matches!(self.statement, Statement::Advisory(Advisory::Lock { waits: false, .. }))
             && self.captures.iter().all(|it| matches!(it.source, Source::GeneratedKey | Source::RowCount))
+    }
+
+    /// The level that it sets for its transaction or its session.
+    pub(crate) fn chosen_level(&self) -> Option<Isolation> {
+        if let Statement::Begin(begin) = self.statement { begin.isolation } else { self.isolation }
+    }
+
+    pub(crate) fn inserted_table(&self) -> Option<usize> {
+        self.query().filter(|it| matches!(it.action, Action::Insert(..))).map(|it| it.table)
     }
 
     pub fn query(&self) -> Option<&Query> {

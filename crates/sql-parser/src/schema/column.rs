@@ -134,7 +134,7 @@ impl Draft {
                 "MySQL 8.4 ignores REFERENCES in a column's definition, so this is not a foreign key. To get one, write FOREIGN KEY (…) REFERENCES ….",
                 "MySQL 8.4 会忽略列定义中的 REFERENCES，因此这不是外键。如需外键，请写 FOREIGN KEY (…) REFERENCES …。",
             );
-            self.ignored_reference.get_or_insert(line);
+            self.has_ignored_reference = true;
             self.notes.push(Note::new(Some(line), text));
         } else {
             self.tables[table].constraints.push(Constraint { name, line, rule });

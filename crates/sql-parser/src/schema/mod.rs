@@ -51,8 +51,8 @@ pub(crate) struct Draft {
     /// The database's default.
     collation: Option<Collation>,
     notes: Vec<Note>,
-    /// The first line on which MySQL ignores a column's `REFERENCES`.
-    pub ignored_reference: Option<u32>,
+    /// Whether MySQL ignores a column's `REFERENCES`.
+    pub has_ignored_reference: bool,
 }
 
 struct TableDraft {
@@ -75,7 +75,7 @@ impl Draft {
             sequences: Vec::new(),
             collation: None,
             notes: Vec::new(),
-            ignored_reference: None,
+            has_ignored_reference: false,
         }
     }
 

@@ -257,13 +257,32 @@ fn the_headline_warns_of_a_possible_index_merge() {
 
 #[test]
 fn the_headline_warns_of_statements_that_never_take_their_locks() {
-    let headline = |setup: &str, session| sentence(&file(setup, &[session; 2]), "");
-    assert!(headline(TABLE, "DELETE FROM t WHERE id = 7").contains("line 3 matches none"));
-    assert!(headline(TABLE, "INSERT INTO t (v) VALUES (1)").contains("line 3 gets error 1364"));
+    let assert_warning = |setup: &str, session, words, line| {
+        let answer = answer(&file(setup, &[session; 2]), "");
+        assert!(answer.headline().unwrap().sentence.en.contains(words), "{words}");
+        assert_eq!(answer.notes[0].line, Some(line), "{words}");
+    };
+    assert_warning(TABLE, "DELETE FROM t WHERE id = 7", "A's DELETE matches none", 3);
+    assert_warning(TABLE, "INSERT INTO t (v) VALUES (1)", "A's INSERT gets error 1364", 3);
     assert!(sentence(&example("gap-lock"), "isolation=read-committed").starts_with("No: "));
 
     let child = format!("{TABLE} CREATE TABLE c (id INT REFERENCES t (id));");
-    assert!(headline(&child, "INSERT INTO c VALUES (1)").contains("ignores the REFERENCES on line 1"));
+    assert_warning(&child, "INSERT INTO c VALUES (1)", "ignores REFERENCES", 1);
+}
+
+#[test]
+fn each_property_keeps_its_own_warning() {
+    let session = "SELECT v INTO @v FROM t WHERE id = 1 FOR UPDATE; UPDATE t SET v = @v + 1 WHERE id = 1;";
+    let source = file(TABLE, &[session; 2]);
+    assert!(answer(&source, "").findings.iter().all(|it| it.has_warning));
+    assert!(sentence(&source, "property=no-deadlock").contains("A has no BEGIN"));
+}
+
+#[test]
+fn a_read_may_merge_indexes_at_a_level_that_its_session_sets() {
+    let setup = "CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, v INT, KEY (a), KEY (b));";
+    let read = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; BEGIN; SELECT * FROM t WHERE a = 1 AND b = 1;";
+    assert!(sentence(&file(setup, &[read; 2]), "").contains("index merge"));
 }
 
 #[test]

@@ -78,11 +78,8 @@ fn assigned<'e>(executed: &'e Executed, read: &Query, column: &Column) -> Option
 }
 
 impl Anomaly<'_> {
-    /// "Bob's SELECT".
     fn subject(&self) -> Text {
-        let name = words::name(self.design, self.executed.session);
-        let verb = words::verb(&self.design.command(self.executed.session, self.executed.command).sql);
-        say!("{name}'s {verb}", "{name:#}的 {verb}")
+        words::statement(self.design, self.executed.session, self.executed.command)
     }
 
     /// The statement's transaction, unless it uses savepoints, which could have undone any of its writes.

@@ -1,11 +1,12 @@
 //! What the verdicts rest on: the assumed indexes, the scope of the search, and notes on what may hide a problem.
 
-use super::{split, words};
+use super::caveat::Caveats;
+use super::words;
 use crate::answer::{Note, Plan};
-use crate::run::{Design, Outcome, Report, Trace, access_name};
+use crate::run::{Design, Trace, access_name};
 use crate::search::{Conclusion, Results};
 use crate::workload::{Command, Session};
-use faultline_database::{self as database, Access, Action, Engine, Isolation, Mode, Query, Statement};
+use faultline_database::{self as database, Access, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -23,7 +24,7 @@ fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
             let variables = sent.map_or(&design.variables[..], |(state, _)| state.variables(session));
 
             if let Statement::Query(query) = command.statement.bound(variables)
-                && !matches!(query.action, Action::Insert(..))
+                && command.inserted_table().is_none()
             {
                 queries.push((command.line, query));
             }
@@ -43,9 +44,12 @@ pub(super) fn index_merges(design: &Design, alone: &[Trace]) -> Vec<Note> {
         "MySQL may use an index merge here, which takes other locks and is not modelled. If EXPLAIN shows index_merge, use FORCE INDEX or a composite index, or split an OR into separate statements.",
         "MySQL 在这里可能使用索引合并，它加的锁不同，而且没有建模。如果 EXPLAIN 显示 index_merge，请使用 FORCE INDEX 或联合索引，或把 OR 拆成多条语句。",
     );
+
+    let mut levels = design.commands().filter_map(Command::chosen_level).chain([schema.isolation]);
+    let reads_may_lock = levels.any(|level| level == Isolation::Serializable);
     planned_queries(design, alone)
         .iter()
-        .filter(|(_, query)| query.locking().is_some() || schema.isolation == Isolation::Serializable)
+        .filter(|(_, query)| query.locking().is_some() || reads_may_lock)
         .filter(|(_, query)| database::Plan::may_merge_indexes(schema, query))
         .map(|(line, _)| Note::new(Some(*line), text.clone()))
         .collect()
@@ -96,14 +100,12 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
     )
 }
 
-pub(super) fn notes(design: &Design, alone: &[Trace]) -> Vec<Note> {
+pub(super) fn notes(design: &Design, alone: &[Trace], caveats: &Caveats) -> Vec<Note> {
     let mut notes = design.workload.notes.clone();
     notes.extend((0..design.schema().tables.len()).filter_map(|table| empty_table(design, table)));
-    notes.extend(alone.iter().flat_map(Trace::reports).filter_map(|(_, report)| without_effect(design, report)));
+    notes.extend(caveats.notes());
     notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
-    notes.extend(index_merges(design, alone));
     if design.sessions.len() > 1 {
-        notes.extend(split::warning(design));
         notes.extend(unended(design));
         notes.extend(design.sessions.iter().filter_map(without_transaction));
     } else {
@@ -135,44 +137,13 @@ fn predicate_locks(design: &Design) -> Option<Note> {
 
 fn empty_table(design: &Design, table: usize) -> Option<Note> {
     let name = words::verbatim(&design.schema().tables[table].name);
-    let command = design
-        .commands()
-        .find(|it| it.query().is_some_and(|it| it.table == table && !matches!(it.action, Action::Insert(..))))?;
+    let command =
+        design.commands().find(|it| it.query().is_some_and(|it| it.table == table) && it.inserted_table().is_none())?;
     let text = say!(
         "{name} starts without rows, and locks depend on the rows. If yours has some, insert a few before the first session.",
         "{name:#}一开始没有数据，而加哪些锁取决于数据。如果实际的表不是空的，请在第一个会话之前插入几行。"
     );
     design.database.committed(table).is_empty().then(|| Note::new(Some(command.line), text))
-}
-
-fn without_effect(design: &Design, report: &Report) -> Option<Note> {
-    let Outcome::Finished(result) = &report.outcome else { return None };
-    let commands = &design.sessions[report.session].commands[report.command?..];
-    let text = match result {
-        Err(error) => {
-            let error = words::error(design.schema().engine, error);
-            say!(
-                "This statement gets {error} even when its session runs alone.",
-                "即使单独执行这个会话，这条语句也会遇到{error:#}。"
-            )
-        }
-        Ok(reply) => {
-            let table = commands[0].query().filter(|_| reply.count == 0)?.table;
-            // Finding nothing is the point of a check before an insert, and an empty table has its own note.
-            let inserts = commands
-                .iter()
-                .filter_map(Command::query)
-                .any(|it| it.table == table && matches!(it.action, Action::Insert(..)));
-            if inserts || design.database.committed(table).is_empty() {
-                return None;
-            }
-            Text::new(
-                "This statement matches no row when its session runs alone. If it should, add that row to the setup.",
-                "单独执行这个会话时，这条语句匹配不到任何行。如果本应匹配，请在初始数据中加上这一行。",
-            )
-        }
-    };
-    Some(Note::new((!commands[0].is_added()).then_some(commands[0].line), text))
 }
 
 fn try_lock(command: &Command) -> Option<Note> {
@@ -184,8 +155,7 @@ fn try_lock(command: &Command) -> Option<Note> {
 }
 
 fn own_level(command: &Command) -> Option<Note> {
-    let own = if let Statement::Begin(begin) = command.statement { begin.isolation } else { None };
-    let level = own.or(command.isolation)?.name();
+    let level = command.chosen_level()?.name();
     let text = say!(
         "The SQL sets {level} here, whichever level is selected.",
         "SQL 在这里指定了 {level}，不受所选隔离级别的影响。"

@@ -1,6 +1,7 @@
 //! A property's question, and the sentence that answers it.
 
-use super::{anomaly, caveat, deadlock, run, words};
+use super::caveat::Caveats;
+use super::{anomaly, deadlock, run, words};
 use crate::answer::{Finding, Run, Status};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
@@ -14,11 +15,11 @@ pub(super) fn of(
     property: Property,
     conclusion: &Conclusion,
     results: &Results,
-    alone: &[Trace],
+    caveats: &Caveats,
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let warning = caveat::sentence(design, property, alone).filter(|_| matches!(conclusion, Conclusion::Holds));
+    let warning = caveats.sentence(property).filter(|_| matches!(conclusion, Conclusion::Holds));
 
     let mut counterexample = None;
     let sentence = match conclusion {

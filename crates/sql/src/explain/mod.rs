@@ -18,6 +18,7 @@ use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
 use crate::search::{Property, Results};
+use caveat::Caveats;
 use faultline_database::{Datum, Table};
 use faultline_text::{Text, say};
 
@@ -33,10 +34,11 @@ pub(crate) fn answer(
 
     let alone: Vec<Trace> =
         (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect();
+    let caveats = Caveats::of(design, &alone);
     let findings = properties
         .iter()
         .zip(&results.conclusions)
-        .map(|(property, conclusion)| finding::of(design, *property, conclusion, results, &alone));
+        .map(|(property, conclusion)| finding::of(design, *property, conclusion, results, &caveats));
 
     Ok(Answer {
         engine: design.schema().engine,
@@ -46,7 +48,7 @@ pub(crate) fn answer(
         lock_summary: (design.sessions.len() == 1).then(|| lock_summary(&example.steps)),
         example,
         plans: assumptions::plans(design, &alone),
-        notes: assumptions::notes(design, &alone),
+        notes: assumptions::notes(design, &alone, &caveats),
         scope: assumptions::scope(design, results),
         states: results.states,
         transitions: results.transitions,

@@ -35,6 +35,13 @@ pub(super) fn verb(sql: &str) -> String {
         .to_ascii_uppercase()
 }
 
+/// "Bob's SELECT".
+pub(super) fn statement(design: &Design, session: usize, command: usize) -> Text {
+    let name = name(design, session);
+    let verb = verb(&design.command(session, command).sql);
+    say!("{name}'s {verb}", "{name:#}的 {verb}")
+}
+
 pub(super) fn literals(values: &[Datum]) -> String {
     values.iter().map(Datum::literal).collect::<Vec<_>>().join(", ")
 }

@@ -118,8 +118,8 @@ impl<'w> Design<'w> {
 
         is_used.then_some(()).ok_or_else(|| {
             Error::new(say!(
-                "“index.{line}” needs a session's SELECT, UPDATE or DELETE that starts on line {line}. Correct the number, or remove the option.",
-                "“index.{line}”要求第 {line} 行是会话中某条 SELECT、UPDATE 或 DELETE 的开头。请改正行号，或删除该选项。"
+                "“index.{line}” needs a session's SELECT, UPDATE or DELETE that starts on line {line} of the SQL. Correct the number, or remove the option.",
+                "“index.{line}”要求 SQL 的第 {line} 行是会话中某条 SELECT、UPDATE 或 DELETE 的开头。请改正行号，或删除该选项。"
             ))
         })
     }

@@ -14,7 +14,7 @@ use crate::error::Error;
 use crate::run::{Design, Trace};
 use crate::schedule::{Move, Schedule};
 use faultline_check::search::{End, Options, Progress, Search, Watch};
-use faultline_database::{Action, Engine};
+use faultline_database::Engine;
 use model::Sessions;
 
 /// A state counts once more against the budget for each this many bytes in the encoding of the rows.
@@ -71,7 +71,7 @@ impl Stage {
     }
 
     fn concerns(self, design: &Design, property: Property) -> bool {
-        let inserts = design.commands().filter_map(|it| it.query()).any(|it| matches!(it.action, Action::Insert(..)));
+        let inserts = design.commands().any(|it| it.inserted_table().is_some());
         self != Stage::IgnoredErrors
             || (matches!(property, Property::NoDeadlock) && design.schema().engine == Engine::InnoDb && inserts)
     }
