@@ -45,6 +45,16 @@ fn the_exit_code_is_that_of_the_chosen_level_and_properties() {
 }
 
 #[test]
+fn a_verdict_with_a_warning_is_complete_but_no_proof() {
+    let folder = Folder::new("sql-warning");
+    let file = folder.write("a.sql", ORDERS.replace("BEGIN;", ""));
+    for command in ["explore", "check", "sweep"] {
+        assert_eq!(cli(&[command, &file, "--require-complete"]).0, FINE, "{command}");
+        assert_eq!(cli(&[command, &file, "--require-proof"]).0, INCOMPLETE, "{command}");
+    }
+}
+
+#[test]
 fn a_counterexample_is_a_link_that_replays_and_exports() {
     let folder = Folder::new("sql-link");
     let found = objects(&["explore", &(folder.write("a.SQL", ORDERS) + "?lang=zh")]).remove(0);

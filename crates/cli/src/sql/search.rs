@@ -71,9 +71,13 @@ impl Searched {
         }
     }
 
-    /// A complete search of SQL is a proof, so both requirements are the same.
     pub fn meets(&self, requirement: Requirement) -> bool {
-        !requirement.requires_complete() || self.verdicts.is_complete()
+        match requirement {
+            Requirement::Nothing => true,
+            Requirement::Complete => self.verdicts.is_complete(),
+            // A warning says that a violation may be hidden.
+            Requirement::Proof => self.verdicts.is_complete() && !self.answer.findings.iter().any(|it| it.has_warning),
+        }
     }
 
     pub fn exit_code(&self, requirement: Requirement) -> i32 {

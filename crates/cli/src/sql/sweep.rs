@@ -27,6 +27,9 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         points = values.split(',').flat_map(with_value).collect::<Result<_, _>>()?;
     }
 
+    let budget = one_level(arguments.number("steps"));
+    let searches: Vec<_> = points.iter().map(|point| Searched::of(point, budget, &mut |_| None)).collect();
+
     let properties: Vec<&str> = answer.findings.iter().map(|finding| finding.property.as_str()).collect();
     let labelled =
         |Axis { key, values }: &Axis| (say!("{key}", "{key}"), values.split(',').map(str::to_owned).collect());
@@ -36,13 +39,14 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         title: Text { en: properties.join("” or “").into(), zh: properties.join("”或“").into() },
         axes: axes.iter().map(labelled).collect(),
         faults: say!("Unless varied: {title}.", "未扫描的选项：{title}。"),
-        cells: points.iter().map(|point| cell(point, arguments.number("steps"))).collect(),
+        cells: points.iter().zip(&searches).map(|(point, search)| cell(point, search)).collect(),
     };
 
+    let requirement = Requirement::read(arguments);
     // SQL that the model refuses for one engine may still run on it, so that cell is not checked.
-    let has_refusal = grid.count(|outcome| matches!(outcome, Outcome::Refused(_))) > 0;
+    let is_met = searches.iter().all(|search| search.as_ref().is_ok_and(|it| it.meets(requirement)));
     match crate::sweep::report(&grid, &axes, arguments, out)? {
-        FINE if has_refusal && Requirement::read(arguments).requires_complete() => Ok(INCOMPLETE),
+        FINE if !is_met && requirement.requires_complete() => Ok(INCOMPLETE),
         code => Ok(code),
     }
 }
@@ -79,9 +83,9 @@ fn axis(text: &str, answer: &Answer) -> Result<Axis, Failure> {
     Ok(Axis { key: key.to_owned(), values })
 }
 
-fn cell(design: &Design, states: Option<u64>) -> Cell {
-    let outcome = match Searched::of(design, one_level(states), &mut |_| None) {
-        Ok(searched) => outcome(&searched),
+fn cell(design: &Design, search: &Result<Searched, Failure>) -> Cell {
+    let outcome = match search {
+        Ok(searched) => outcome(searched),
         Err(failure) => Outcome::Refused(say!("{failure}", "{failure}")),
     };
     let link = match &outcome {
