@@ -54,6 +54,18 @@ pub fn of(scenario: &Scenario) -> Option<Draft> {
     programs().into_iter().find(|draft| draft.encoded == encoded(scenario))
 }
 
+/// Whether one edit has replaced most of a text.
+pub fn is_replaced(old: &str, new: &str) -> bool {
+    let start = old.bytes().zip(new.bytes()).take_while(|(old, new)| old == new).count();
+    let end = old.bytes().rev().zip(new.bytes().rev()).take_while(|(old, new)| old == new).count();
+    start + end < old.len() / 4
+}
+
+/// Whether the old text should stay a draft of its own after an edit.
+pub fn is_another_text(old: &str, new: &str) -> bool {
+    is_replaced(old, new) && old.trim().lines().count() > 2 && !new.trim().is_empty()
+}
+
 impl Draft {
     pub fn read(created: u64) -> Option<Draft> {
         let value = environment::stored(&key(created))?;

@@ -112,16 +112,6 @@ fn is_bare_address() -> bool {
     path == PATH && query.split('&').all(is_appearance)
 }
 
-/// Whether one edit has replaced the title and most lines, so that the old text should stay a draft of its own.
-fn is_another_program(old: &str, new: &str) -> bool {
-    let lines = || old.lines().filter(|line| !line.trim().is_empty());
-    let kept = lines().filter(|line| new.lines().any(|other| other == *line)).count();
-    !new.trim().is_empty()
-        && lines().count() > 2
-        && old.lines().next() != new.lines().next()
-        && 2 * kept < lines().count()
-}
-
 impl Workspace {
     fn run(&mut self, app: &AppContext, scenario: Scenario) {
         if scenario != self.running {
@@ -215,7 +205,8 @@ impl Workspace {
         if self.replaced.as_ref().is_some_and(|(document, _)| document.text == text) {
             return self.undo(&context.props().app);
         }
-        if is_another_program(&self.document.text, &text) {
+        let has_new_title = self.document.text.lines().next() != text.lines().next();
+        if has_new_title && drafts::is_another_text(&self.document.text, &text) {
             self.document.draft = self.drafts.iter().find(|draft| draft.text == text).cloned();
             self.document.name = None;
         }

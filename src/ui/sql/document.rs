@@ -15,7 +15,7 @@ pub struct Document {
 
 impl Document {
     pub fn new(link: Link) -> Document {
-        let draft = drafts::sql().into_iter().find(|draft| draft.text == link.source);
+        let draft = draft_of(&link.source);
         Document { link, draft, chosen: Options::default() }
     }
 
@@ -45,18 +45,18 @@ impl Document {
     /// Takes an edited text, and drops the options that applied only to the old one.
     pub fn edit(&mut self, text: String) {
         let Link { source, options, .. } = &mut self.link;
-        let start = source.bytes().zip(text.bytes()).take_while(|(old, new)| old == new).count();
-        let end = source.bytes().rev().zip(text.bytes().rev()).take_while(|(old, new)| old == new).count();
-        let is_replaced = start + end < source.len() / 4;
         // SQL that is pasted over an example may be for the other engine.
-        if is_replaced {
+        if drafts::is_replaced(source, &text) {
             *options = self.chosen.clone();
         }
 
         // Neither pasting nor undoing it may overwrite another text's draft.
-        let same = drafts::sql().into_iter().find(|draft| draft.text == text);
-        if same.is_some() || (is_replaced && source.lines().count() > 2 && !text.trim().is_empty()) {
-            self.draft = same;
+        if drafts::is_another_text(source, &text) {
+            self.draft = draft_of(&text);
+        } else if drafts::is_replaced(&text, source)
+            && let Some(draft) = draft_of(&text)
+        {
+            self.draft = Some(draft);
         }
 
         let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
@@ -88,4 +88,8 @@ impl Document {
         let options = format!("{SQL}?{}", self.link.options);
         self.draft = Some(Draft::write(self.draft.as_ref(), &options, &self.link.source));
     }
+}
+
+fn draft_of(text: &str) -> Option<Draft> {
+    drafts::sql().into_iter().find(|draft| draft.text == text)
 }
