@@ -11,7 +11,6 @@ use std::io::Cursor;
 
 /// The keyword of the PNG text chunk that holds the link.
 const KEYWORD: &str = "Faultline";
-const SQL_LINK: &str = "1/sql?";
 
 /// The maximum width and height, in pixels.
 const SIDE_PX_MAX: u32 = 32_000;
@@ -41,11 +40,16 @@ pub(super) fn is_picture(width: u32, height: u32, pixels: &[u8]) -> bool {
 
 /// Reads the link embedded in a file: a PNG text chunk, a GIF comment, or plain text. The file's head and tail are
 /// enough. The file is untrusted, so the link is parsed and its embed options are removed, except `loop` and `only`.
-pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
+pub fn read(file: &[u8], catalogue: Catalogue) -> Result<String, Text> {
     let mut wrong = None;
     for address in &addresses(file) {
+        if let Some(link) = sql_link(address) {
+            return Ok(link);
+        }
         match Link::read(address, catalogue) {
-            Ok(link) => return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }),
+            Ok(link) => {
+                return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }.to_string());
+            }
             Err(bad) => wrong = wrong.or_else(|| Some(bad.sentence())),
         }
     }
@@ -57,12 +61,11 @@ pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
     }))
 }
 
-/// Reads the link embedded in a figure of the SQL page, without its embed option. That page checks the rest.
-pub fn read_sql(file: &[u8]) -> Option<String> {
-    let address = addresses(file).first()?.replace("&amp;", "&");
-    let link = address.split_once('#').map_or(&*address, |(_, link)| link);
-    let options = link.strip_prefix(SQL_LINK)?.split('&').filter(|option| !option.starts_with("embed"));
-    Some(SQL_LINK.to_owned() + &options.collect::<Vec<_>>().join("&"))
+/// A link to the SQL page, without its embed option. That page checks the rest.
+fn sql_link(address: &str) -> Option<String> {
+    let query = faultline_sql::Link::query(address)?.replace("&amp;", "&");
+    let options: Vec<&str> = query.split('&').filter(|option| !option.starts_with("embed")).collect();
+    Some(format!("{VERSION}/sql?{}", options.join("&")))
 }
 
 fn addresses(file: &[u8]) -> Vec<String> {
@@ -126,14 +129,14 @@ mod tests {
         write(2, 3, &[9; 24], address).expect("a picture")
     }
 
-    fn read(file: &[u8]) -> Result<Link, Text> {
+    fn read(file: &[u8]) -> Result<String, Text> {
         super::read(file, Catalogue(CATALOGUE))
     }
 
     #[test]
     fn a_png_embeds_its_link_under_any_base_url() {
         let link = read(&picture(&format!("https://example.org/lab/#{LINK}&embed=1&readonly=1"))).unwrap();
-        assert_eq!(link.to_string(), LINK);
+        assert_eq!(link, LINK);
         // A truncated file is enough.
         let file = picture(&format!("https://example.org/#{LINK}"));
         assert!(file.len() > 120);
@@ -172,16 +175,16 @@ mod tests {
             format!("%% {LINK}\nsequenceDiagram\n"),
             format!("#\tTime\n1\t0 ms\nhttps://example.org/lab/#{LINK}\t\t\n"),
         ] {
-            assert_eq!(read(text.as_bytes()).unwrap().to_string(), LINK, "{text}");
+            assert_eq!(read(text.as_bytes()).unwrap(), LINK, "{text}");
         }
     }
 
     #[test]
     fn a_figure_of_sql_has_its_link() {
         let svg = b"<metadata>https://example.org/#1/sql?embed=1&amp;engine=mysql&amp;code=eJz</metadata>";
-        assert_eq!(read_sql(svg).unwrap(), "1/sql?engine=mysql&code=eJz");
-        assert_eq!(read_sql(&picture("1/sql?code=eJz")).unwrap(), "1/sql?code=eJz");
-        assert_eq!(read_sql(&picture(LINK)), None);
+        assert_eq!(read(svg).unwrap(), "1/sql?engine=mysql&code=eJz");
+        assert_eq!(read(&picture("1/sql?code=eJz")).unwrap(), "1/sql?code=eJz");
+        assert_eq!(read(&picture(LINK)).unwrap(), LINK);
     }
 
     /// TSV and JSON exports have their link in the last line.
@@ -192,7 +195,7 @@ mod tests {
             let parts = looked_at(text.len() as u64).map(|(from, to)| &text.as_bytes()[from as usize..to as usize]);
             let seen = parts.concat();
             assert!(seen.len() == text.len().min(2 * BYTES_READ_MAX), "{rows} rows");
-            assert_eq!(read(&seen).unwrap().to_string(), LINK, "{rows} rows");
+            assert_eq!(read(&seen).unwrap(), LINK, "{rows} rows");
         }
     }
 

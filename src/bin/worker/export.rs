@@ -53,7 +53,7 @@ impl Exporter {
                     Err(error) => Err(error),
                 }
             }
-            Work::Read => match carried_link(&attachment.to_vec()) {
+            Work::Read => match carrier::read(&attachment.to_vec(), Catalogue(CATALOGUE)) {
                 Ok(link) => return report(number, ExportStatus::Carried(link), &[]),
                 Err(_) if history::is_likely(&attachment.to_vec()) => {
                     return report(number, ExportStatus::History, &[]);
@@ -129,11 +129,4 @@ fn check(number: u32, source: Source, reading: Option<Reading>, mapping: &str) -
     // Numbers and text always encode.
     history::open_with(source, reading, mapping, &progress)
         .map(|opened| postcard::to_allocvec(&opened).unwrap_or_default())
-}
-
-fn carried_link(file: &[u8]) -> Result<String, Text> {
-    match carrier::read_sql(file) {
-        Some(link) => Ok(link),
-        None => carrier::read(file, Catalogue(CATALOGUE)).map(|link| link.to_string()),
-    }
 }
