@@ -19,8 +19,8 @@ struct Reader<'a, 'c> {
     transaction: Option<usize>,
     /// What `SET TRANSACTION` has chosen for the next transaction, and its line.
     upcoming: Option<(Begin, u32)>,
-    /// A savepoint's number is its position. One that MySQL has replaced has no name.
-    savepoints: Vec<String>,
+    /// Each name with a number that is never reused, so that a failure finds its own savepoint. One that MySQL has replaced has no name.
+    savepoints: Vec<(String, u32)>,
 }
 
 pub(crate) fn read(section: &Section, block: &mut Block) -> Result<()> {
@@ -99,19 +99,19 @@ impl Reader<'_, '_> {
                 ));
             }
             if self.engine == Engine::InnoDb {
-                self.savepoints.iter_mut().filter(|own| name.is(own)).for_each(String::clear);
+                self.savepoints.iter_mut().map(|(own, _)| own).filter(|own| name.is(own)).for_each(String::clear);
             }
-            let number = self.savepoints.len();
-            self.savepoints.push(name.text);
-            self.push_savepoint(entry, Statement::Savepoint, "SAVEPOINT", number);
+            let position = self.savepoints.len();
+            self.savepoints.push((name.text, self.block.commands.len() as u32));
+            self.push_savepoint(entry, Statement::Savepoint, "SAVEPOINT", position);
         } else if cursor.eat("RELEASE") {
-            let number = self.savepoint(cursor)?;
-            self.push_savepoint(entry, Statement::Release, "RELEASE SAVEPOINT", number);
-            self.savepoints.truncate(number);
+            let position = self.savepoint(cursor)?;
+            self.push_savepoint(entry, Statement::Release, "RELEASE SAVEPOINT", position);
+            self.savepoints.truncate(position);
         } else if cursor.eat("ROLLBACK TO|ROLLBACK WORK TO|ROLLBACK TRANSACTION TO") {
-            let number = self.savepoint(cursor)?;
-            self.push_savepoint(entry, Statement::Restore, "ROLLBACK TO SAVEPOINT", number);
-            self.savepoints.truncate(number + 1);
+            let position = self.savepoint(cursor)?;
+            self.push_savepoint(entry, Statement::Restore, "ROLLBACK TO SAVEPOINT", position);
+            self.savepoints.truncate(position + 1);
         } else if let Some(commits) = cursor.choose(&[("COMMIT|END", true), ("ROLLBACK|ABORT", false)]) {
             cursor.eat("WORK|TRANSACTION");
             cursor.eat("AND NO CHAIN");
@@ -124,13 +124,15 @@ impl Reader<'_, '_> {
 
     fn savepoint(&self, cursor: &mut Cursor) -> Result<usize> {
         cursor.eat("SAVEPOINT");
-        let newer = cursor.name()?.find(Noun::Savepoint, self.savepoints.iter().rev().map(String::as_str))?;
+        let newer =
+            cursor.name()?.find(Noun::Savepoint, self.savepoints.iter().rev().map(|(name, _)| name.as_str()))?;
         Ok(self.savepoints.len() - 1 - newer)
     }
 
-    fn push_savepoint(&mut self, entry: &Entry, statement: fn(u32) -> Statement, verb: &str, number: usize) {
-        let name = replay::quoted(&self.savepoints[number], self.engine);
-        self.push(entry.command(statement(number as u32)), &format!("{verb} {name}"));
+    fn push_savepoint(&mut self, entry: &Entry, statement: fn(u32) -> Statement, verb: &str, position: usize) {
+        let (name, number) = &self.savepoints[position];
+        let name = replay::quoted(name, self.engine);
+        self.push(entry.command(statement(*number)), &format!("{verb} {name}"));
     }
 
     fn begin(&mut self, mut command: Command, modes: Modes) -> Result<()> {

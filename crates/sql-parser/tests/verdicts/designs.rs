@@ -151,3 +151,10 @@ fn a_cycle_that_mysql_does_not_detect_is_a_deadlock() {
     let update = "BEGIN; UPDATE t SET v = 0 WHERE id = 1;";
     expect(&file(TABLE, &[&format!("{lock} {update}"), &format!("{update} {lock}")]), NO_DEADLOCK, "xxxx", "");
 }
+
+#[test]
+fn a_later_savepoint_does_not_catch_an_earlier_error() {
+    let session = "BEGIN; DELETE FROM t WHERE id = 1; SAVEPOINT a; INSERT INTO t VALUES (2, 0); RELEASE SAVEPOINT a; \
+                   SAVEPOINT b; ROLLBACK TO b; COMMIT;";
+    expect(&(file(TABLE, &[session]) + "-- assert kept\nSELECT count(*) = 2 FROM t;"), "kept", ".", ".");
+}
