@@ -316,3 +316,18 @@ fn large_tables_get_fewer_states_and_a_short_counterexample() {
     let answer = check(file(&format!("{table} {fill}"), &scans));
     assert!(answer.findings[0].counterexample.as_ref().unwrap().steps.len() < 50);
 }
+
+#[test]
+fn a_write_without_effect_leaves_no_stale_status() {
+    let last_result = |session: &str, query| {
+        let source = file("CREATE TABLE t (id SERIAL PRIMARY KEY, v INT UNIQUE);", &[session]);
+        answer(&source, query).example.steps.pop().unwrap().result.en
+    };
+
+    let failed = "INSERT INTO t (v) VALUES (1); SELECT ROW_COUNT();".repeat(2);
+    assert_eq!(last_result(&failed, "engine=mysql"), "returns -1");
+    assert_eq!(last_result(&failed, "engine=postgresql"), "returns 0");
+
+    let ignored = "INSERT INTO t (v) VALUES (1) ON CONFLICT DO NOTHING; SELECT lastval();".repeat(2);
+    assert_eq!(last_result(&ignored, "engine=postgresql"), "returns 2");
+}

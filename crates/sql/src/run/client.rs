@@ -77,7 +77,7 @@ impl Reply {
                 }
                 Source::OnlyRow(column) | Source::LastRow(column) => last(column),
                 Source::Subquery(column) => last(column).or(Some(Datum::Null)),
-                Source::GeneratedKey => self.generated.filter(|_| self.count > 0).map(Datum::Int),
+                Source::GeneratedKey => self.generated.map(Datum::Int),
                 Source::RowCount => Some(Datum::Int(self.count as i64)),
             };
             if let Some(value) = value {
@@ -162,6 +162,10 @@ impl Client {
         }
 
         let is_mysql = design.schema().engine == Engine::InnoDb;
+        for capture in commands[self.position].captures.iter().filter(|it| it.source == Source::RowCount) {
+            self.variables[capture.variable] = Datum::Int(if is_mysql { -1 } else { 0 });
+        }
+
         let keeps_savepoints = !(is_mysql && *error == database::Error::Deadlock);
         match transactions::recovery(commands, self.position, keeps_savepoints) {
             _ if !design.handles_errors => self.go_to(design, self.position + 1),
