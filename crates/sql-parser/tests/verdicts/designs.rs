@@ -158,3 +158,10 @@ fn a_later_savepoint_does_not_catch_an_earlier_error() {
                    SAVEPOINT b; ROLLBACK TO b; COMMIT;";
     expect(&(file(TABLE, &[session]) + "-- assert kept\nSELECT count(*) = 2 FROM t;"), "kept", ".", ".");
 }
+
+#[test]
+fn the_keys_of_several_new_rows_are_no_anomaly() {
+    let table = "CREATE TABLE t (id SERIAL PRIMARY KEY, v INT UNIQUE);";
+    let insert = "INSERT INTO t (v) VALUES (1), (2);";
+    expect(&file(table, &[insert]), SERIALIZABLE, "....", "...");
+}

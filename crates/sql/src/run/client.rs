@@ -15,8 +15,8 @@ pub struct Reply {
     pub rows: Vec<Vec<Datum>>,
     /// The rows returned or matched.
     pub count: usize,
-    /// An insert's first generated key.
-    pub generated: Option<i64>,
+    /// The generated keys that the engine reports for an insert. MySQL reports only the first, and the others follow it.
+    pub generated: Vec<i64>,
 }
 
 /// A statement that has succeeded, with its variables replaced.
@@ -37,6 +37,8 @@ pub(super) struct Client {
     /// The command that is running, has failed or comes next.
     pub position: usize,
     pub phase: Phase,
+    /// By the running statement.
+    pub generated: Vec<i64>,
     pub variables: Vec<Datum>,
     pub uncommitted: Vec<Arc<Executed>>,
 }
@@ -44,14 +46,14 @@ pub(super) struct Client {
 #[derive(Clone, Copy)]
 pub(super) enum Phase {
     Ready,
-    Running { generated: Option<i64> },
+    Running,
     Failed { recovery: Recovery, may_ignore: bool },
     RollingBack,
     Finished,
 }
 
 impl Reply {
-    pub(super) fn of(output: &Output, generated: Option<i64>) -> Reply {
+    pub(super) fn of(output: &Output, generated: Vec<i64>) -> Reply {
         match output {
             Output::Values(rows) => Reply { rows: rows.clone(), count: rows.len(), generated },
             Output::Rows(rows) => {
@@ -77,7 +79,7 @@ impl Reply {
                 }
                 Source::OnlyRow(column) | Source::LastRow(column) => last(column),
                 Source::Subquery(column) => last(column).or(Some(Datum::Null)),
-                Source::GeneratedKey => self.generated.map(Datum::Int),
+                Source::GeneratedKey => self.generated.last().copied().map(Datum::Int),
                 Source::RowCount => Some(Datum::Int(self.count as i64)),
             };
             if let Some(value) = value {
@@ -91,7 +93,14 @@ impl Reply {
 impl Client {
     pub fn new(design: &Design, session: usize) -> Client {
         let variables = design.variables.clone();
-        let mut client = Client { session, position: 0, phase: Phase::Ready, variables, uncommitted: Vec::new() };
+        let mut client = Client {
+            session,
+            position: 0,
+            phase: Phase::Ready,
+            generated: Vec::new(),
+            variables,
+            uncommitted: Vec::new(),
+        };
         client.go_to(design, 0);
         client
     }
@@ -123,7 +132,8 @@ impl Client {
             _ => {}
         }
 
-        self.phase = Phase::Running { generated: None };
+        self.phase = Phase::Running;
+        self.generated.clear();
         let statement = &design.command(self.session, self.position).statement;
         if self.variables.is_empty() { statement.clone() } else { statement.bound(&self.variables) }
     }
@@ -188,7 +198,7 @@ impl Client {
             Phase::Finished => return out.bytes.push(0),
             Phase::Ready => (1, None),
             Phase::RollingBack => (2, None),
-            Phase::Running { generated } => (3, generated),
+            Phase::Running => (3, Some(self.generated.len() as i64)),
             Phase::Failed { recovery: Recovery::Rollback(next) | Recovery::Savepoint(next), may_ignore } => {
                 (4 + u8::from(may_ignore), Some(next as i64))
             }
@@ -198,6 +208,9 @@ impl Client {
         out.add(&detail.map_or(Datum::Null, Datum::Int));
         out.add(&Datum::Int(self.position as i64));
         self.variables.iter().for_each(|value| out.add(value));
+        if matches!(self.phase, Phase::Running) {
+            self.generated.iter().for_each(|key| out.add(&Datum::Int(*key)));
+        }
     }
 
     fn record(&mut self, statement: &Statement, reply: &Reply) {

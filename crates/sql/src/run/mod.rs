@@ -33,10 +33,10 @@ pub(crate) fn execute_alone(database: &mut Database, statement: Statement) -> Re
     database.set_stepped(false);
     database.execute(OBSERVER, statement, &mut effects);
 
-    let mut generated = None;
+    let mut generated = Vec::new();
     for event in effects.events {
         match event {
-            Event::Generated(OBSERVER, _, key) => generated = Some(key),
+            Event::Generated(OBSERVER, _, key) => generated.push(key),
             Event::Finished(OBSERVER, _, result) => return result.map(|output| Reply::of(&output, generated)),
             _ => {}
         }

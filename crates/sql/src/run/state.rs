@@ -74,7 +74,7 @@ impl State {
 
     /// Whether it has sent a statement that has not finished.
     pub fn is_running(&self, session: usize) -> bool {
-        self.clients.get(session).is_some_and(|client| matches!(client.phase, Phase::Running { .. }))
+        self.clients.get(session).is_some_and(|client| matches!(client.phase, Phase::Running))
     }
 
     /// Whether the sessions wait for each other in a cycle that the server does not detect.
@@ -196,19 +196,19 @@ impl State {
         };
         let session = position(*own);
         let client = &mut self.clients[session];
-        let (command, generated) = match client.phase {
-            Phase::Running { generated } => (Some(client.position), generated),
-            Phase::RollingBack => (None, None),
+        let command = match client.phase {
+            Phase::Running => Some(client.position),
+            Phase::RollingBack => None,
             _ => return Ok(None),
         };
 
         let outcome = match event {
             Event::Generated(_, _, key) => {
-                Arc::make_mut(client).phase = Phase::Running { generated: Some(*key) };
+                Arc::make_mut(client).generated.push(*key);
                 return Ok(None);
             }
             Event::Finished(_, statement, Ok(output)) => {
-                let reply = Reply::of(output, generated);
+                let reply = Reply::of(output, client.generated.clone());
                 self.committed.extend(Arc::make_mut(client).succeed(design, statement, &reply)?);
                 Outcome::Finished(Ok(reply))
             }

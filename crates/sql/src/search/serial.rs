@@ -1,7 +1,10 @@
 //! Serializability: whether the committed transactions, run one at a time in some order, give the same results and rows.
 
 use crate::run::{Design, Executed, Reply, State, Transaction, committed_rows, execute_alone, hash};
-use faultline_database::{Begin, Database, Datum, Encoding, Error, Isolation, Query, Statement, Wait};
+use faultline_database::{
+    Action, Begin, Database, Datum, Encoding, Engine, Error, Expression, Initial, Isolation, NewRow, Query, Statement,
+    Wait,
+};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -78,19 +81,38 @@ fn replay(database: &mut Database, transaction: &Transaction) -> Option<Differen
 
 fn repeat(database: &mut Database, executed: &Arc<Executed>) -> Option<Difference> {
     let seen = &executed.reply;
-    if let Statement::Query(query) = &executed.statement {
+    let mut statement = executed.statement.clone();
+    if let Statement::Query(query) = &mut statement {
         if skips_locked(query) || (query.is_select() && query.limit.is_some() && query.order.is_empty()) {
             return repeat_subset(database, executed, query);
         }
-        // Sequences are not transactional, so no order is expected to explain their values.
-        if let Some(key) = seen.generated {
-            database.set_next_key(query.table, key);
+        if !seen.generated.is_empty() {
+            reuse_keys(database, Arc::make_mut(query), &seen.generated);
         }
     }
 
-    let result = execute_alone(database, executed.statement.clone());
+    let result = execute_alone(database, statement);
     let is_same = result.as_ref().is_ok_and(|reply| reply.count == seen.count && same_rows(&reply.rows, &seen.rows));
     (!is_same).then(|| Difference::Result(executed.clone(), result))
+}
+
+/// Sequences are not transactional, so no order is expected to explain their values.
+fn reuse_keys(database: &mut Database, query: &mut Query, keys: &[i64]) {
+    if database.schema().engine == Engine::InnoDb {
+        return database.set_next_key(query.table, keys[0]);
+    }
+
+    // In PostgreSQL, another session can take a key between two rows.
+    let columns = &database.schema().tables[query.table].columns;
+    let column = columns.iter().find(|it| it.initial == Initial::Generated).map(|it| it.column());
+    let (Some(column), Action::Insert(rows, _)) = (column, &mut query.action) else { return };
+    let without_key = rows.iter_mut().filter_map(|row| match row {
+        NewRow::Values(values) if values.iter().all(|(own, _)| *own != column) => Some(values),
+        _ => None,
+    });
+    for (values, key) in without_key.rev().zip(keys.iter().rev()) {
+        values.push((column.clone(), Expression::Constant(Datum::Int(*key))));
+    }
 }
 
 fn skips_locked(query: &Query) -> bool {
