@@ -331,3 +331,9 @@ fn a_write_without_effect_leaves_no_stale_status() {
     let ignored = "INSERT INTO t (v) VALUES (1) ON CONFLICT DO NOTHING; SELECT lastval();".repeat(2);
     assert_eq!(last_result(&ignored, "engine=postgresql"), "returns 2");
 }
+
+#[test]
+fn two_spellings_of_a_named_lock_are_one_lock() {
+    let sessions = ["DO GET_LOCK('a', 9); DO GET_LOCK('b', 9);", "DO GET_LOCK('B', 9); DO GET_LOCK('A', 9);"];
+    assert_eq!(sentence(&file(TABLE, &sessions), "").matches("X lock on advisory key").count(), 2);
+}

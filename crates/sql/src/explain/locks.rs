@@ -124,7 +124,9 @@ impl Locks {
         let mut index =
             Index { table: String::new(), name: ADVISORY.to_owned(), records: Vec::new(), locks: Vec::new() };
         for (key, lock) in locks {
-            let label = tuple(key.parts());
+            // MySQL's names match in any case.
+            let spelling = locks.iter().map(|(other, _)| other).find(|other| *other == key).unwrap_or(key);
+            let label = tuple(spelling.parts());
             let record = index.records.iter().take_while(|it| it.label != label).count();
             if record == index.records.len() {
                 index.records.push(Record { label: label.clone(), is_deleted: false });
