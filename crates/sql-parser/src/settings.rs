@@ -97,6 +97,11 @@ pub(crate) fn read(cursor: &mut Cursor, dialect: Engine) -> Result<Vec<(Extent, 
         return Ok(Vec::new());
     }
 
+    // It ends with the transaction, so it never applies to one.
+    if cursor.sees("LOCAL default_transaction_isolation") {
+        return Err(cursor.unexpected());
+    }
+
     let mut settings = Vec::new();
     loop {
         settings.push(assignment(&mut cursor.until(",")?, session)?);

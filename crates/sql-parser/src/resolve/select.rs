@@ -163,6 +163,7 @@ impl Resolver<'_> {
         let having = core.having.map(|condition| self.expression(condition)).transpose()?;
         let projection = Projection { items, group_by, having, is_distinct: core.is_distinct };
         self.check_groups(&query, &projection)?;
+        self.check_having(&projection)?;
         if let Some(LockingClause { locking, of }) = locking {
             of.as_ref().map(|table| self.qualified(table)).transpose()?;
             if projection.is_summary() && self.engine == Engine::Postgres {
@@ -311,6 +312,19 @@ impl Resolver<'_> {
         Err(invalid(
             "A column here is neither grouped nor aggregated. Add it to GROUP BY, or remove it.",
             "这里有一列既未分组也未聚合。请把它加入 GROUP BY，或去掉它。",
+        ))
+    }
+
+    /// In MySQL's `HAVING`, a name that is neither a grouped nor a selected column can only be an alias.
+    fn check_having(&self, Projection { items, group_by, having, .. }: &Projection) -> Result<()> {
+        let selected = items.iter().filter(|item| matches!(item, Expression::Column(_)));
+        let visible = Vec::from_iter(selected.chain(group_by).cloned());
+        if self.engine == Engine::Postgres || having.iter().all(|condition| is_grouped(condition, &visible)) {
+            return Ok(());
+        }
+        Err(invalid(
+            "HAVING can use only aggregates, and grouped or selected columns. Move this condition to WHERE, without aliases.",
+            "HAVING 只能使用聚合函数，以及已分组或已查询的列。请把这个条件移到 WHERE 中，且不要使用别名。",
         ))
     }
 

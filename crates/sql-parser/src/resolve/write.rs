@@ -77,6 +77,9 @@ impl Resolver<'_> {
             self.require(Engine::InnoDb, "UPDATE / DELETE … ORDER BY / LIMIT", "SELECT … LIMIT 1 FOR UPDATE \\gset")?;
         }
         query.order = self.order(order, &[])?;
+        for key in &query.order {
+            without_aggregate(key.expression.clone())?;
+        }
         query.limit = limit.map(|limit| self.count(limit)).transpose()?;
         Ok(())
     }
@@ -92,6 +95,11 @@ impl Resolver<'_> {
             let position = self.target(table, name)?;
             let definition = &self.catalog.schema.tables[table].columns[position];
             self.check_writable(table, position, false)?;
+            let is_repeated =
+                assignments.iter().any(|it| matches!(it, Assignment::Set(column, _) if *column == definition.column()));
+            if is_repeated && self.engine == Engine::Postgres {
+                return Err(Name::last(name)?.repeated());
+            }
 
             let value =
                 if is_default(value) { self.default(table, position)? } else { self.stored(table, position, value)? };

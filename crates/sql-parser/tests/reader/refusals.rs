@@ -79,6 +79,8 @@ fn on_one_engine() {
         SELECT SQL_CALC_FOUND_ROWS * FROM t LIMIT 1 => clause
         SELECT * FROM t WHERE BINARY s = 'a' => operator
         UPDATE IGNORE t SET id = 1 => IGNORE
+        UPDATE t SET n = 1 ORDER BY max(n) => aggregate
+        SELECT n + 100 AS n FROM t HAVING n > 50 => without aliases
         SELECT * FROM t IGNORE INDEX (by_s) => hint
         BEGIN; SET TRANSACTION READ ONLY => right before BEGIN";
     let postgres = "
@@ -90,6 +92,8 @@ fn on_one_engine() {
         INSERT INTO t VALUES (1) ON CONFLICT (n) DO NOTHING => unique key
         INSERT INTO t VALUES (1) ON CONFLICT (id) DO UPDATE SET n = n + 1 => ambiguous
         SELECT * FROM t WHERE s = 7 => in quotes
+        UPDATE t SET n = 1, n = 2 => already in use
+        SET LOCAL default_transaction_isolation = 'serializable' => not modelled
         BEGIN READ ONLY DEFERRABLE => DEFERRABLE";
     check(MYSQL, START, mysql);
     check(POSTGRES, START, postgres);
