@@ -94,7 +94,10 @@ impl Document {
 
 impl Entry {
     pub fn new(text: &str, line: u32, dialect: Engine) -> Result<Entry> {
-        let lexemes = lex(text, line, dialect)?;
+        let mut lexemes = lex(text, line, dialect)?;
+        if lexemes.begin("TABLE") {
+            lexemes.splice(..1, lex("SELECT * FROM", line, dialect)?);
+        }
         screen::complexity(&lexemes)?;
         Ok(Entry { line, lexemes, gset: None, records: Vec::new() })
     }

@@ -143,6 +143,10 @@ impl Resolver<'_> {
             BinaryOperator::And => Function::And,
             BinaryOperator::Or => Function::Or,
             BinaryOperator::Eq => Function::Compare(Operator::Equal),
+            // As PostgreSQL logs the check of a foreign key.
+            BinaryOperator::PGCustomBinaryOperator(name) if *name == ["pg_catalog", "="] => {
+                Function::Compare(Operator::Equal)
+            }
             BinaryOperator::NotEq => Function::Compare(Operator::NotEqual),
             BinaryOperator::Lt => Function::Compare(Operator::Less),
             BinaryOperator::LtEq => Function::Compare(Operator::LessOrEqual),

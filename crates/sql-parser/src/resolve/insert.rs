@@ -1,5 +1,7 @@
 //! `INSERT`, `REPLACE` and upserts.
 
+use std::iter::successors;
+
 use faultline_database::{Action, Engine, Expression, Index, NewRow, OnConflict, Query};
 use faultline_sql::Error;
 use faultline_text::say;
@@ -108,8 +110,10 @@ impl Resolver<'_> {
 
     fn rows(&mut self, destination: &Destination, source: &ast::Query) -> Result<Vec<NewRow>> {
         let outer = Outer::of(source).ok().filter(Outer::is_bare).ok_or(Unsupported::InsertSelect)?;
-        let SetExpr::Values(Values { explicit_row: _, value_keyword: _, rows }) = outer.body else {
-            return self.selected_rows(destination, outer.body);
+        let rows = match outer.body {
+            SetExpr::Values(Values { explicit_row: _, value_keyword: _, rows }) => rows,
+            SetExpr::Query(parenthesised) => return self.rows(destination, parenthesised),
+            body => return self.selected_rows(destination, body),
         };
 
         limits::rows(rows.len())?;
@@ -134,7 +138,11 @@ impl Resolver<'_> {
             (None, Some(call)) => (SERIES, Call::of(values[call])?.arguments),
             _ => return Err(Unsupported::InsertSelect.into()),
         };
-        let [first, last] = arguments[..] else { return Err(Unsupported::InsertSelect.into()) };
+        let (first, last, step) = match arguments[..] {
+            [first, last] => (first, last, 1),
+            [first, last, step] if self.integer(step)? > 0 => (first, last, self.integer(step)?),
+            _ => return Err(Unsupported::InsertSelect.into()),
+        };
 
         // A call in the select list stands for the series' column.
         let column = Expr::Identifier(name.into());
@@ -143,7 +151,9 @@ impl Resolver<'_> {
         }
 
         let mut rows = Vec::new();
-        for value in self.integer(first)?..=self.integer(last)? {
+        let series = successors(Some(self.integer(first)?), |value| value.checked_add(step));
+        let last = self.integer(last)?;
+        for value in series.take_while(|value| *value <= last) {
             self.series = Some((name.to_owned(), value));
             rows.push(self.row(destination, &values)?);
             limits::rows(rows.len())?;

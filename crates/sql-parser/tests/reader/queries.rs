@@ -14,6 +14,7 @@ fn check(engine: Engine, table: &str) {
 fn standard_sql_has_the_same_results_on_both_engines() {
     let table = r"
         SELECT id FROM t WHERE n NOT BETWEEN 5 AND 15 OR n IS NULL ORDER BY id DESC => 3; 2
+        TABLE t ORDER BY id LIMIT 1 => 1, 10, 'a'
         SELECT count(*) FROM t WHERE id NOT IN (1, NULL) => 0
         SELECT id FROM t WHERE NOT id = 1 AND n > -1 => 2
         SELECT id FROM t WHERE (n > 10) IS NOT TRUE ORDER BY 1 => 1; 3
@@ -63,6 +64,8 @@ fn postgres_has_its_own_syntax_and_comparisons() {
         UPDATE t SET (n, s) = (1, 'x') WHERE id = 1 RETURNING s INTO @s; SELECT @s => 'x'
         INSERT INTO t SELECT i, i * 2 FROM generate_series(5, 6) g(i) RETURNING n => 10; 12
         INSERT INTO t SELECT generate_series(5, 6), 0 RETURNING id => 5; 6
+        INSERT INTO t (SELECT generate_series(5, 10, 2)) RETURNING id => 5; 7; 9
+        SELECT n FROM ONLY public.t x WHERE id OPERATOR(pg_catalog.=) 2 FOR KEY SHARE OF x => 20
         SELECT pg_try_advisory_xact_lock(hashtext('a')) => TRUE";
     check(POSTGRES, table);
 }
