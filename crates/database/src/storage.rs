@@ -62,8 +62,8 @@ pub(crate) struct Outcome {
     pub rows: Vec<Row>,
     /// Of a write.
     pub count: usize,
-    /// MySQL's `LAST_INSERT_ID()`, or PostgreSQL's `lastval()`.
-    pub generated: Option<i64>,
+    /// MySQL's `LAST_INSERT_ID()`, or every key in PostgreSQL.
+    pub generated: Vec<i64>,
 }
 
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.

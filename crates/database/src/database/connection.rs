@@ -131,7 +131,7 @@ impl Database {
             (Statement::Query(query), _) => {
                 let next_key = self.counters.get_mut(query.table).map(|it| Cell::from_mut(&mut it.key));
                 let outcome = self.storage.run(&Task { session, query, rows: &connection.rows, next_key, pace })?;
-                effects.events.extend(outcome.generated.map(|key| Event::Generated(session, query.table, key)));
+                effects.events.extend(outcome.generated.iter().map(|&key| Event::Generated(session, query.table, key)));
                 Ok(query.output(engine, outcome)?)
             }
             _ => Ok(Output::Done),

@@ -61,7 +61,7 @@ pub enum Event {
     Resumed(Session),
     /// The first runs while the second is in the middle of a statement and could go on. Typing cannot reproduce that.
     Overtakes(Session, Session),
-    /// An insert's table, and its generated key: the first in MySQL, and the last in PostgreSQL.
+    /// An insert's table, and a generated key: only the first in MySQL, and each in PostgreSQL.
     Generated(Session, usize, i64),
 }
 

@@ -49,7 +49,7 @@ impl InnoDb {
         Ok(Outcome {
             rows: std::mem::take(&mut cursor.rows),
             count: cursor.count,
-            generated: cursor.insertion.keys.first_used,
+            generated: Vec::from_iter(cursor.insertion.keys.first_used),
         })
     }
 

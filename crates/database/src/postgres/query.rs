@@ -18,9 +18,9 @@ use crate::value::{Datum, Row};
 pub(super) struct Cursor {
     step: Step,
     scan: Scan,
-    /// The rows of an insert that it has started on, and the last key that it has generated for one.
+    /// The rows of an insert that it has started on, and the keys that it has generated for them.
     proposed: Vec<Row>,
-    pub generated: Option<i64>,
+    pub generated: Vec<i64>,
     /// The tuples that it has selected, written or deleted.
     pub results: Vec<usize>,
 }
@@ -114,7 +114,7 @@ impl Postgres {
             let key = sequence.replace(sequence.get().saturating_add(1));
             definition.column().set(&mut row, definition.kind.stored(Engine::Postgres, Datum::Int(key))?);
             table.derive(Engine::Postgres, &mut row)?;
-            cursor.generated = Some(key);
+            cursor.generated.push(key);
         }
 
         cursor.proposed.push(row);

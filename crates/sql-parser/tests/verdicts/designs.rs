@@ -164,4 +164,6 @@ fn the_keys_of_several_new_rows_are_no_anomaly() {
     let table = "CREATE TABLE t (id SERIAL PRIMARY KEY, v INT UNIQUE);";
     let insert = "INSERT INTO t (v) VALUES (1), (2);";
     expect(&file(table, &[insert]), SERIALIZABLE, "....", "...");
+    expect(&file(table, &[insert, "INSERT INTO t (v) VALUES (3), (4);"]), SERIALIZABLE, "....", "...");
+    expect(&file(table, &[insert, "INSERT INTO t (v) VALUES (1), (3) ON CONFLICT DO NOTHING;"]), SERIALIZABLE, "", ".");
 }
