@@ -146,12 +146,13 @@ impl Drawing<'_> {
 
     /// Adds an arrow under its label, and returns the height of its shaft.
     fn arrow(&mut self, label: &Text, arrow: &Arrow) -> f64 {
+        let is_culprit = self.row.is_culprit && (self.row.itemised.is_empty() || arrow.tone != Tone::Reply);
         let tone = match arrow.tone {
-            _ if self.row.is_culprit => "culprit",
+            _ if is_culprit => "culprit",
             Tone::Reply => "reply",
             Tone::Request | Tone::Decision(_) => "request",
         };
-        let block = self.label(label, if self.row.is_culprit { STRONG } else { LABEL }, 0.0);
+        let block = self.label(label, if is_culprit { STRONG } else { LABEL }, 0.0);
         let (left, right) = arrow::extent(self.grid, arrow);
         let x = self.place(f64::midpoint(left, right), block.width);
         let top = self.strip.height.max(PADDING_PX);

@@ -22,7 +22,7 @@ pub(super) fn draw(
     };
     let room = right - left - 2.0 * INSET_PX;
     let heading = Block::of(ending.signed(&row.label).in_language(language), STRONG, room);
-    let details = row.details.iter().map(|detail| (Block::of(detail.in_language(language), LABEL, room), ""));
+    let details = row.details.iter().map(|detail| (Block::label(detail.in_language(language), LABEL, room), ""));
     let blocks: Vec<(Block, &str)> = [(heading, tone)].into_iter().chain(details).collect();
 
     let height = blocks.iter().map(|(block, _)| block.height()).sum::<f64>() + 2.0 * PADDING_PX;

@@ -61,8 +61,9 @@ impl Source<'_> {
 
     /// Whether a message only rearranges two Redis servers after a failover.
     pub fn is_handshake(self, message: MessageIndex) -> bool {
-        let name = self.message(message).name;
-        self.icon(name.from) == Icon::Cache && ["replicaof", "psync"].contains(&name.kind)
+        let is_request = |it| ["replicaof", "psync"].contains(&self.message(it).name.kind);
+        self.icon(self.message(message).name.from) == Icon::Cache
+            && (is_request(message) || self.parent(message).is_some_and(is_request))
     }
 
     pub fn failover_note(self, event: EventIndex) -> Option<Text> {

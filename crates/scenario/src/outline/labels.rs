@@ -320,7 +320,7 @@ pub fn titled(names: &Text, label: &Text) -> Text {
 }
 
 /// "pay returns 7", "pay fails: no stock".
-fn result(call: &Text, response: &Text) -> Text {
+pub(super) fn result(call: &Text, response: &Text) -> Text {
     match response.en.strip_prefix("Failed: ") {
         Some(reason) => say!("{call} fails: {reason}", "{call:#}失败：{reason}"),
         None => say!("{call} returns {response}", "{call:#}返回{response:#}"),

@@ -421,8 +421,9 @@ impl<'a> Source<'a> {
     fn determined(self, index: MessageIndex) -> EventIndex {
         let sent = self.sent(index);
         let handler = self.trigger_at_node(sent);
+        let is_single = |request| self.sent_in(self.sent(request)..self.sent(request) + 1).len() == 1;
         let is_prompt = self.is_own_program()
-            && self.parent(index).is_some_and(|request| self.is_of_call(index, request))
+            && self.parent(index).is_some_and(|request| self.is_of_call(index, request) && is_single(request))
             && self.at(sent).since(self.at(handler)) <= self.latencies(SLOW_LATENCIES)
             && !(handler..sent).any(|event| self.is_fault(event));
         if is_prompt { handler } else { sent }

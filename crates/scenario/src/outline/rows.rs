@@ -4,7 +4,7 @@ use super::arrangement::Plan;
 use super::effects::Effects;
 use super::exchanges::Traffic;
 use super::gaps::Gap;
-use super::labels::{joined, titled};
+use super::labels::{joined, result, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
@@ -238,7 +238,9 @@ impl Writer<'_> {
         let response = |messages: Vec<MessageIndex>| {
             let arrow = self.arrow_of(messages, Vec::new(), Leg::Whole);
             let nodes: usize = arrow.from.iter().map(|column| self.columns[*column].nodes.len()).sum();
-            (source.response_label(&arrow.messages, arrow.messages.len() < nodes), arrow)
+            let label = source.response_label(&arrow.messages, arrow.messages.len() < nodes);
+            let call = source.is_own_program().then(|| source.call_label(request.messages[0]));
+            (call.map_or_else(|| label.clone(), |call| result(&call, &label)), arrow)
         };
 
         let responses = source.response_kinds(request).into_iter().map(response);
