@@ -10,7 +10,8 @@ use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::{Diagram, Link};
 use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline::scenario::run::Run;
-use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline::sim::fault::Fault;
+use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
 use faultline::text::Language;
 use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::BandKind;
@@ -191,16 +192,25 @@ fn every_column_reads_in_its_true_order() {
     }
 }
 
+fn is_omitted(listed: &Listed, run: &Run, step: StepIndex) -> bool {
+    let is_its_name = |name: &&str| run.find_event(name, 0) == Some(run.trace.event_of(step));
+    let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
+    let mut annotations = written.flat_map(|(_, annotations)| *annotations);
+    run.outline().annotations().has_rows()
+        && annotations.any(|it| matches!(it, Annotation::Omit(names) if names.iter().any(is_its_name)))
+}
+
 #[test]
 fn every_fault_and_every_violation_has_a_row() {
     for (listed, run) in both_ways() {
         let id = listed.entry.id;
         let outline = run.outline();
-        for (fault, _) in run.scenario.faults.iter().zip(&run.trace.struck).filter(|(_, steps)| !steps.is_empty()) {
+        for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck).filter(|(_, steps)| !steps.is_empty()) {
             let has_row = match (fault.message(), fault.node()) {
                 (Some(name), _) => arrows(outline)
                     .flat_map(|arrow| arrow.messages.iter().chain(&arrow.responses))
                     .any(|message| run.trace.message(*message).name == name),
+                _ if is_omitted(listed, run, steps[0]) => matches!(fault, Fault::Intervention { .. }) || fault.is_recovery(),
                 (_, Some(node)) if !fault.is_recovery() => outline.rows.iter().any(|row| {
                     matches!(&row.kind, RowKind::Fault(columns) if columns.iter().any(|it| outline.columns[*it].nodes.contains(&node)))
                 }),
@@ -246,6 +256,27 @@ fn annotations_hide_neither_a_fault_nor_a_violation() {
         assert!(rows.contains(phrase), "{rows}");
     }
     assert_eq!(run.outline().annotations().unknown, ["c9 starts"]);
+}
+
+#[test]
+fn a_harmful_fault_cannot_be_omitted() {
+    let run = run("1/redis-lock-pause");
+    let pause: &str = run.event_names(run.trace.event_of(run.trace.struck[0][0]))[0].clone().leak();
+    let run = run
+        .with_annotations(vec![Annotation::Keep(&["c1 sends set to m"]), Annotation::Omit(vec![pause].leak())].leak());
+
+    assert!(sentences(run.outline()).join("\n").contains("Paused for 40 s"));
+    assert_eq!(run.outline().annotations().unknown, [pause]);
+}
+
+#[test]
+fn a_broadcast_has_an_arrow_for_each_kind_of_response() {
+    let run = plain("1/2pc-one-no");
+    let vote = run.outline().rows.iter().find(|row| row.label.en.starts_with("prepare")).unwrap();
+    let [(request, _), (response, arrow), ..] = &vote.itemised[..] else { panic!("{vote:?}") };
+
+    assert_eq!([&request.en, &response.en], ["prepare", "no"]);
+    assert_eq!(run.outline().columns[arrow.from[0]].name.en, "Payments");
 }
 
 /// A tag is a band, or a field that a restart resets.

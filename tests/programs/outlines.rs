@@ -1,6 +1,7 @@
 //! The steps of a user's program.
 
 use crate::run_of;
+use faultline::sim::show::Panel;
 
 const REFUNDS: &str = "
 class Shop(Node):
@@ -81,10 +82,10 @@ fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
 #[test]
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
     let phrases = [
-        "refund(key=1) → 10 [shop: paid = 10; seen = {1}]",
-        "lost in the crash: seen = {1}",
+        "refund(key=1) → 10 [Shop: paid = 10; seen = {1}]",
+        "only in memory: seen = {1}",
         "paid = 20",
-        "shop applies both. shop finds that key (1) is not in seen (empty).",
+        "Shop applies both. Shop found that key (1) was not in seen (empty).",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, CRASH, &phrases);
@@ -93,20 +94,20 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
 #[test]
 fn the_cause_has_only_the_faults_that_the_failure_needs() {
     let query = format!("jump=client@500ms+1h&{CRASH}");
-    assert_tells(REFUNDS, &query, &["Trigger: shop crashes and forgets “seen” (step"]);
+    assert_tells(REFUNDS, &query, &["Trigger: Shop crashes and forgets “seen” (step"]);
 }
 
 #[test]
 fn a_value_that_changes_before_its_comparison_is_left_out() {
     let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
-    assert_tells(&source, CRASH, &["shop finds that key is not in seen."]);
+    assert_tells(&source, CRASH, &["Shop found that key was not in seen."]);
 }
 
 #[test]
 fn a_counter_that_explains_nothing_has_no_tag_beside_a_field_that_does() {
     let source = REFUNDS.replace("seen = set()", "calls = durable(0)\n    seen = set()");
     let source = source.replace("self.paid += 10", "self.paid += 10\n        self.calls += 1");
-    assert_tells(&source, CRASH, &["[shop: paid = 10; seen = {1}]"]);
+    assert_tells(&source, CRASH, &["[Shop: paid = 10; seen = {1}]"]);
 }
 
 #[test]
@@ -118,13 +119,13 @@ fn the_docstring_of_the_violating_handler_is_quoted() {
 #[test]
 fn a_liveness_failure_names_the_field_that_is_stuck() {
     let source = REFUNDS.replace("@always", "@eventually").replace("<= 10", "== 10");
-    assert_tells(&source, CRASH, &["shop.paid ends up 20 (without faults: 10)"]);
+    assert_tells(&source, CRASH, &["Shop: paid ends up 20 (without faults: 10)"]);
 }
 
 #[test]
 fn a_timeout_says_whether_its_request_arrived() {
-    assert_tells(REFUNDS, "drop=client:refund:shop", &["refund times out after 1 s", "shop never got the request"]);
-    assert_tells(REFUNDS, "drop=shop:refund-reply:client", &["refund times out after 1 s", "shop got the request"]);
+    assert_tells(REFUNDS, "drop=client:refund:shop", &["refund(key=1) (dropped)", "refund times out after 1 s"]);
+    assert_tells(REFUNDS, "drop=shop:refund-reply:client", &["refund times out after 1 s", "Shop got the request"]);
 }
 
 #[test]
@@ -132,7 +133,7 @@ fn a_timer_that_a_scheduling_choice_holds_back_is_named() {
     assert_tells(
         LEASE,
         "first=timer:late:sleep@1s&first=late:acquire:server@3500ms&first=server:acquire-reply:late@3501ms",
-        &["A timer of early is delayed"],
+        &["A timer of Early is delayed"],
     );
 }
 
@@ -141,4 +142,71 @@ fn none_is_an_acknowledgement_only_from_a_method_without_a_result() {
     let run = run_of(REFUNDS, "until=10s");
     let labels: Vec<&str> = run.story().arrows.iter().map(|arrow| &*arrow.label.long.en).collect();
     assert_eq!(labels, ["open()", "OK", "refund(1)", "10", "refund(1)", "None"]);
+}
+
+#[test]
+fn a_fix_is_named_only_if_its_author_offers_it_and_it_prevents_the_failure() {
+    let fix = |comment: &str, condition: &str| {
+        let source = format!("CHECK = param(False)  # {comment}{}", REFUNDS.replace("key in self.seen", condition));
+        run_of(&source, CRASH).outline().rows.iter().find_map(|row| Some(row.fix.as_ref()?.to_string()))
+    };
+    let working = "key in self.seen or (CHECK and self.paid > 0)";
+
+    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix: check the ledger"));
+    assert_eq!(fix("Fix: check the ledger", "key in self.seen or (CHECK and self.paid > 10)"), None);
+    assert_eq!(fix("Only one refund", working), None);
+}
+
+#[test]
+fn what_a_program_prints_is_the_note_of_its_step() {
+    let source = REFUNDS.replace("return self.paid", "print(f\"Paid {self.paid} so far\")\n        return self.paid");
+    assert_tells(&source, CRASH, &["refund(key=1)", "Paid 10 so far", "Crashed", "refund(key=1)", "Paid 20 so far"]);
+}
+
+#[test]
+fn a_comparison_of_times_has_the_values_that_the_node_saw() {
+    let source = LEASE.replace("ms(3500)", "ms(1500)");
+    assert_tells(&source, "jump=server@1s+10s", &["Server found that now() (11.5 s) exceeded expires (3 s)."]);
+}
+
+#[test]
+fn redis_calls_read_as_commands() {
+    let source = "
+class Client(Node):
+    def main(self):
+        redis.set('lock', 'a', nx=True, px=seconds(2))
+        redis.set('lock', 'b', nx=True)
+        sleep(seconds(3))
+        redis.get('lock')
+        redis.incr('count', 5)
+        redis.delete('count')
+
+client, redis = Client(), Redis()
+";
+    let phrases = [
+        "SET lock a NX, TTL 2s → OK",
+        "SET lock b NX → nil",
+        "The TTL of lock expires",
+        "GET lock → nil",
+        "INCRBY count 5 → 5",
+        "DEL count → 1",
+    ];
+    assert_tells(source, "until=10s", &phrases);
+}
+
+/// The interpreter reuses the result of the first poll for the others.
+#[test]
+fn an_event_that_repeats_the_last_one_exactly_still_runs_its_lines() {
+    let source = "
+class Poller(Node):
+    def main(self):
+        while True:
+            sleep(seconds(1))
+            print('poll')
+
+poller = Poller()
+";
+    let run = run_of(source, "until=4500ms");
+    let prints = |panel: &Panel| matches!(panel, Panel::Program(marks) if marks.printed == ["poll"]);
+    assert_eq!(run.scenes().filter(|scene| scene.panels.iter().any(prints)).count(), 4);
 }

@@ -10,7 +10,6 @@ use faultline_protocol::EventContext;
 use faultline_protocol::card::literal;
 use faultline_sim::trace::StepKind;
 use faultline_text::{Text, say};
-use std::sync::Arc;
 
 /// The most consequences that a sentence lists.
 const LISTED_MAX: usize = 3;
@@ -24,10 +23,7 @@ fn nodes<'a>(context: &EventContext<'a>) -> Option<(&'a ProgramNode, &'a Program
 
 /// Whether the event reached the node's process.
 pub fn has_run(context: &EventContext) -> bool {
-    nodes(context).is_some_and(|(before, after)| match (&before.report, &after.report) {
-        (Some(old), Some(new)) => !Arc::ptr_eq(old, new),
-        (_, new) => new.is_some(),
-    })
+    nodes(context).is_some_and(|(before, after)| after.report.is_some() && before.reports != after.reports)
 }
 
 /// None for a fault or a lost message, which every protocol narrates alike.

@@ -65,6 +65,8 @@ pub struct ProgramNode {
     /// The rest describes the latest event, and is no part of the node's identity.
     pub has_changed: bool,
     pub report: Option<Arc<Report>>,
+    /// How many reports it has had. Equal events share one.
+    pub reports: u32,
     shown: OnceLock<Arc<[(String, String)]>>,
     past: Option<Arc<Past>>,
 }
@@ -85,6 +87,7 @@ impl ProgramNode {
             limit: None,
             has_changed: true,
             report: None,
+            reports: 0,
             shown: OnceLock::new(),
             past: None,
         }
@@ -186,6 +189,7 @@ impl ProgramNode {
             self.written = record;
         }
         self.report = Some(report);
+        self.reports = self.reports.wrapping_add(1);
         let memory = self.process.memory().cloned();
         match (must_sync, self.syncing.last_mut().zip(memory.clone())) {
             (true, _) => self.syncing.extend(memory),

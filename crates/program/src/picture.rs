@@ -144,7 +144,7 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
         {
             reply.to_owned()
         }
-        (Body::Response { .. }, _, Some(Component::Queue)) => "ack".to_owned(),
+        (Body::Response { .. }, None, Some(Component::Queue)) => "ack".to_owned(),
         (_, Some(Component::Database), _) if let Some(label) = database::response_label(system, content) => {
             return Some(label);
         }

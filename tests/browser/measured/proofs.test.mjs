@@ -16,7 +16,7 @@ import { concluded, rows, visiting } from "../lib/search.mjs";
 const EXAMPLES = [
   ["paxos.py?majority=on", "At most one value is chosen"],
   ["commit.py", "No two shards decide differently"],
-  ["lock.py?fencing=on", "No acknowledged increment is lost"],
+  ["lock.py?fencing=on", "No applied increment is lost"],
   ["pay.py?send-key=on", "The card is charged at most once"],
 ];
 

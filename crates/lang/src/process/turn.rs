@@ -83,7 +83,8 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         process.is_at_limit = machine.heap.has_reached_limit();
     }
 
-    Report { used_time: machine.heap.used_time.get(), durations: machine.heap.durations, ..report }
+    let Heap { used_time, durations, time_checks, .. } = machine.heap;
+    Report { used_time: used_time.get(), durations, time_checks, ..report }
 }
 
 impl Turn<'_> {

@@ -169,7 +169,9 @@ impl Machine<'_> {
                         if let Some(probe) = self.probes.get(usize::from(probe)) {
                             probe.observe(heap, comparison, left, right);
                         }
-                        Value::Bool(heap.compare(comparison, left, right)?)
+                        let is_true = heap.compare(comparison, left, right)?;
+                        heap.note_comparison(instruction.at, [left, right], is_true);
+                        Value::Bool(is_true)
                     }
                     Op::Format(is_repr) => {
                         heap.formatted(right, is_repr).and_then(|text| heap.joined("", &[left, text]))?

@@ -4,7 +4,7 @@ use super::{Grid, Strip};
 use crate::flow::Area;
 use crate::path::Path;
 use crate::svg;
-use faultline_scenario::outline::{Arrow, Leg};
+use faultline_scenario::outline::{Arrow, Leg, Lifeline};
 
 /// Half the height of an arrow with its head.
 pub(super) const REACH_PX: f64 = 5.0;
@@ -61,7 +61,14 @@ pub(super) fn lines(arrow: &Arrow) -> Vec<Arrow> {
     groups.into_iter().map(line).collect()
 }
 
-pub(super) fn draw(strip: &mut Strip, grid: &Grid, arrow: &Arrow, tone: &str, y: f64) {
+/// Where a partition stops the message to a column.
+fn wall(grid: &Grid, arrow: &Arrow, to: usize, lifelines: &[Lifeline]) -> Option<f64> {
+    let [from] = arrow.from[..] else { return None };
+    let column = (from.min(to)..from.max(to)).find(|column| lifelines[*column].has_wall)?;
+    (arrow.leg == Leg::Whole && arrow.lost.contains(&to)).then(|| grid.edges[column + 1])
+}
+
+pub(super) fn draw(strip: &mut Strip, grid: &Grid, (arrow, lifelines): (&Arrow, &[Lifeline]), tone: &str, y: f64) {
     let (left, right) = extent(grid, arrow);
     let mut ends = (left, right);
     let mut tips = Path::default();
@@ -73,7 +80,14 @@ pub(super) fn draw(strip: &mut Strip, grid: &Grid, arrow: &Arrow, tone: &str, y:
     }
     for &to in &arrow.to {
         let direction = direction(arrow, to);
-        let x = grid.x(to) - direction * CLEARANCE_PX;
+        let wall = wall(grid, arrow, to, lifelines);
+        let x = wall.unwrap_or(grid.x(to)) - direction * CLEARANCE_PX;
+        if let Some(wall) = wall {
+            // The rest of its way shows whom it was for.
+            let mut rest = Path::default();
+            rest.stroke((wall + direction * CLEARANCE_PX, y), (grid.x(to), y));
+            svg::path(&mut strip.svg, "stem dead", rest);
+        }
         if matches!(arrow.leg, Leg::Departure | Leg::Arrival) {
             rings.circle(waiting_point(grid, arrow, to), y, DOT_PX);
         }

@@ -124,6 +124,9 @@ impl Drawing<'_> {
         let row = self.row;
         match &row.kind {
             RowKind::Messages(arrow) => self.messages(arrow),
+            RowKind::Fault(columns) if row.is_operation && row.is_culprit => {
+                self.pill(columns, STRONG, ("culprit", "culprit"))
+            }
             RowKind::Fault(columns) if row.is_operation => self.pill(columns, STRONG, ("operation", "")),
             RowKind::Fault(columns) => self.pill(columns, STRONG, ("fault", "fault")),
             RowKind::Local(columns) if row.is_culprit => self.pill(columns, LABEL, ("culprit", "culprit")),
@@ -165,7 +168,7 @@ impl Drawing<'_> {
         let y = self.strip.height + arrow::REACH_PX;
         for line in arrow::lines(arrow) {
             let y = self.strip.height + arrow::REACH_PX;
-            arrow::draw(&mut self.strip, self.grid, &line, tone, y);
+            arrow::draw(&mut self.strip, self.grid, (&line, &self.row.lifelines), tone, y);
             self.strip.height = y + arrow::REACH_PX;
         }
         y

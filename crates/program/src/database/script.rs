@@ -3,7 +3,7 @@
 use crate::node::ProgramNode;
 use faultline_database::script::{Entry, Script};
 use faultline_database::{Event, Row, Session};
-use faultline_lang::{Report, client};
+use faultline_lang::client;
 use faultline_sim::node::Node;
 use faultline_text::{Language, Text};
 use std::sync::Arc;
@@ -64,8 +64,7 @@ impl History {
             (false, true) => return self.crash(node),
             (_, false) => {}
         }
-        let report = |node: &ProgramNode| node.report.as_ref().map(Arc::<Report>::as_ptr);
-        if report(node) != report(&self.node) {
+        if node.reports != self.node.reports {
             self.entries
                 .extend(node.report.iter().flat_map(|it| it.statements.events.iter().cloned().map(Entry::Event)));
         }

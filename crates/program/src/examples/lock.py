@@ -1,4 +1,4 @@
-"""Can a worker that pauses with a Redis lock lose an update?"""
+"""Can an update be lost when a Redis lock expires?"""
 
 FENCING = param(False)  # Fix: the store rejects stale fencing tokens
 LEASE = param(seconds(10))  # The lock's TTL
@@ -37,5 +37,5 @@ workers, redis, store = many(Worker, 2), Redis(persist=True), Store()
 
 @always
 def no_lost_update():
-    """No acknowledged increment is lost"""
+    """No applied increment is lost"""
     return store.value == len(store.writers)

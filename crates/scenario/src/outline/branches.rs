@@ -17,18 +17,18 @@ const BRANCHES_MAX: usize = 2;
 /// A longer condition is hard to read without its source.
 const CONDITION_CHARS_MAX: usize = 70;
 const DOCSTRING_CHARS_MAX: usize = 120;
-/// Each operator, and what it says in words if it is true and if it is false. One that contains another comes first.
+/// Each operator, and what it says in words if it is true and if it is false, before the row's effects. One that contains another comes first.
 const COMPARISONS: [[&str; 3]; 10] = [
-    [" not in ", "is not in", "is in"],
-    [" in ", "is in", "is not in"],
-    [" is not ", "is not", "is"],
-    [" is ", "is", "is not"],
-    [" == ", "equals", "differs from"],
-    [" != ", "differs from", "equals"],
-    [" < ", "is less than", "is not less than"],
-    [" > ", "is greater than", "is not greater than"],
-    [" <= ", "is at most", "exceeds"],
-    [" >= ", "has reached", "has not reached"],
+    [" not in ", "was not in", "was in"],
+    [" in ", "was in", "was not in"],
+    [" is not ", "was not", "was"],
+    [" is ", "was", "was not"],
+    [" == ", "equalled", "differed from"],
+    [" != ", "differed from", "equalled"],
+    [" < ", "was less than", "was not less than"],
+    [" > ", "was greater than", "was not greater than"],
+    [" <= ", "was at most", "exceeded"],
+    [" >= ", "had reached", "had not reached"],
 ];
 
 /// One comparison in a condition, with its outcome.
@@ -65,10 +65,10 @@ impl Finding {
         let [operator, if_true, if_false] = self.comparison;
 
         // Of "x is None" or "x equals 0", the value is said already.
-        let is_evident = ["is", "equals"].contains(if self.is_true { &if_true } else { &if_false });
+        let is_evident = ["was", "equalled"].contains(if self.is_true { &if_true } else { &if_false });
         let [left, right] = self.sides.each_ref().map(|side| if is_evident { literal(side) } else { describe(side) });
         match self.is_true {
-            _ if right.en == "None" && !is_evident => say!("{left} is already set", "{left:#}已有值"),
+            _ if right.en == "None" && !is_evident => say!("{left} was already set", "{left:#}已有值"),
             true => say!("{left} {if_true} {right}", "{}{operator}{right:#}成立", left.zh),
             false => say!("{left} {if_false} {right}", "{}{operator}{right:#}不成立", left.zh),
         }
@@ -83,7 +83,7 @@ impl Branch {
 
         let node = source.name(self.node);
         let finding = code::without_self(&self.finding.words(&|side| operands.described(side)), &node);
-        say!("{node} finds that {finding}.", "{node:#}判断{finding:#}。")
+        say!("{node} found that {finding}.", "{node:#}判断{finding:#}。")
     }
 
     pub fn reads(&self, node: NodeId, field: &str) -> bool {
@@ -102,7 +102,7 @@ impl Branch {
 
         // A tag already names the state that a node is in.
         let names_state = self.finding.sides.iter().any(|side| side.starts_with(['"', '\'']));
-        (!self.finding.is_true && !names_state) || words.contains("now()") || words.ends_with(" is None")
+        (!self.finding.is_true && !names_state) || words.ends_with(" was None")
     }
 
     fn repeats(&self, other: &Branch) -> bool {
@@ -190,7 +190,7 @@ fn of_scene(run: &Run, lines: &[&str], scene: &Scene) -> Vec<Branch> {
     marks.ran.iter().copied().filter(|line| !is_open(*line)).filter_map(branches).flatten().collect()
 }
 
-/// What an `if` has found out about fields or the time, by plain comparisons.
+/// What an `if` has found out about fields, by plain comparisons. Those of times are in [`deadlines`](super::deadlines).
 fn findings(code: &str, is_taken: bool) -> Vec<Finding> {
     let Some(test) = code::condition(code) else { return Vec::new() };
 
@@ -200,7 +200,7 @@ fn findings(code: &str, is_taken: bool) -> Vec<Finding> {
         return Vec::new();
     }
 
-    let reads_state = |operand: &&str| operand.contains("self.") || operand.contains("now()");
+    let reads_state = |operand: &&str| operand.contains("self.") && !operand.contains("now()");
     let operands = code::split(test, known).into_iter().filter(reads_state);
     operands.filter(|it| it.chars().count() <= CONDITION_CHARS_MAX).filter_map(|it| Finding::of(it, is_taken)).collect()
 }
@@ -212,11 +212,11 @@ mod tests {
     #[test]
     fn a_finding_follows_from_the_way_that_the_branch_went() {
         for (code, is_taken, expected) in [
-            ("if key in self.seen:", false, Some("key is not in self.seen")),
-            ("if self.stamp is None or stamp > self.stamp:", false, Some("stamp is not greater than self.stamp")),
+            ("if key in self.seen:", false, Some("key was not in self.seen")),
+            ("if self.stamp is None or stamp > self.stamp:", false, Some("stamp was not greater than self.stamp")),
             ("if self.stamp is None or stamp > self.stamp:", true, None),
-            ("if ready and now() >= self.due:", true, Some("now() has reached self.due")),
-            ("if ready and now() >= self.due:", false, None),
+            ("if ready and count >= self.due:", true, Some("count had reached self.due")),
+            ("if ready and count >= self.due:", false, None),
             ("if 0 < self.count < 3:", false, None),
             ("if not self.count > 3:", true, None),
             ("if check(self.count > 3):", true, None),

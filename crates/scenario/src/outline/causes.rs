@@ -127,6 +127,10 @@ fn cause(source: Source, index: usize) -> Option<Cause> {
             let [one, other] = [groups.first()?, groups.last()?].map(|side| source.names(side));
             say!("a partition separates {one} from {other}", "{one:#}与{other:#}之间发生网络分区")
         }
+        Fault::Partition { groups, .. } if groups.len() == 2 => {
+            let [from, to] = [groups.first()?, groups.last()?].map(|side| source.names(side));
+            say!("{from} cannot reach {to}", "{from:#}发不到{to:#}")
+        }
         Fault::Partition { .. } => Text::new("the network is partitioned", "发生网络分区"),
         Fault::SlowLink { from, to, .. } => {
             let [from, to] = [from, to].map(|node| source.name(*node));
@@ -174,19 +178,17 @@ fn at_node(source: Source, fault: &Fault, event: EventIndex) -> Option<Text> {
 fn with_loss(source: Source, crash: EventIndex, clause: Text) -> Text {
     match forgotten(source, crash) {
         Some(_) if source.icon(source.run.trace.event(crash).node) == Icon::Cache => {
-            say!("{clause} and loses its keys", "{}，key 全部丢失", clause.zh)
+            say!("{clause} and loses its data", "{}，数据丢失", clause.zh)
         }
         Some(field) => say!("{clause} and forgets “{field}”", "{}，丢失了 {field}", clause.zh),
         None => clause,
     }
 }
 
-/// The field that a crash loses and a deciding condition then reads, or else its only loss that is more than a flag.
+/// What a crash loses and is known to matter: a field that a deciding condition then reads, or a Redis's keys.
 pub(super) fn forgotten(source: Source<'_>, crash: EventIndex) -> Option<&str> {
-    let losses = || source.diagnosis.losses.iter().filter(|loss| loss.crash == crash);
-    let is_read = |loss: &&fields::Loss| source.diagnosis.branches.iter().any(|branch| branch.misses(loss));
-
-    let mut data = losses().filter(|loss| !loss.is_flag);
-    let only = data.next().filter(|_| data.next().is_none());
-    Some(&losses().find(is_read).or(only)?.field)
+    let matters = |loss: &&fields::Loss| {
+        source.icon(loss.node) == Icon::Cache || source.diagnosis.branches.iter().any(|branch| branch.misses(loss))
+    };
+    Some(&source.diagnosis.losses.iter().filter(|loss| loss.crash == crash).find(matters)?.field)
 }

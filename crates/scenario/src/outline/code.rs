@@ -3,6 +3,12 @@
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
+/// What binds less tightly than a comparison.
+const BOUNDARIES: [&str; 14] = [
+    " if ", " elif ", " else ", " while ", " for ", " return ", " assert ", " and ", " or ", " not ", " = ", ",", ":",
+    "#",
+];
+
 /// Lines count from 1.
 pub(super) fn line<'a>(lines: &[&'a str], number: u16) -> Option<&'a str> {
     lines.get(usize::from(number).checked_sub(1)?).copied()
@@ -44,6 +50,26 @@ pub(super) fn names(code: &str) -> impl Iterator<Item = &str> {
 /// The condition of an `if` or an `elif`.
 pub(super) fn condition(code: &str) -> Option<&str> {
     code.strip_prefix("if ").or(code.strip_prefix("elif "))?.strip_suffix(':')
+}
+
+/// The operands of a comparison, given the text before and after its operator. `None` for a chain such as `a < b < c`.
+pub(super) fn operands<'a>(before: &'a str, after: &'a str) -> Option<[&'a str; 2]> {
+    let mut depth = 0;
+    let opens = |char: char| {
+        depth += i32::from(")]}".contains(char)) - i32::from("([{".contains(char));
+        depth < 0
+    };
+    let mut left = before.rsplit(opens).next()?;
+    let mut right = enclosed(after);
+
+    for boundary in BOUNDARIES {
+        // The space after a keyword may also be the one before the next.
+        let kept = split(left, boundary).pop()?.len() + usize::from(boundary.ends_with(' '));
+        left = &left[left.len().saturating_sub(kept)..];
+        right = split(right, boundary).first()?;
+    }
+    let is_plain = |side: &&str| !side.is_empty() && !side.contains(['<', '>', '=']);
+    Some([left, right].map(str::trim)).filter(|sides| sides.iter().all(is_plain))
 }
 
 /// Whether a line may assign or mutate a name, or hand it to code that does.

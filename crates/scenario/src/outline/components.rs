@@ -59,9 +59,9 @@ impl Source<'_> {
         is_known.then(|| say!("The TTL of {keys} expires", "{keys:#}的 TTL 到期"))
     }
 
-    /// Whether a message only rearranges two Redis servers after a failover.
+    /// Whether a message only rearranges Redis servers and their clients after a failover.
     pub fn is_handshake(self, message: MessageIndex) -> bool {
-        let is_request = |it| ["replicaof", "psync"].contains(&self.message(it).name.kind);
+        let is_request = |it| ["replicaof", "psync", "switch-master"].contains(&self.message(it).name.kind);
         self.icon(self.message(message).name.from) == Icon::Cache
             && (is_request(message) || self.parent(message).is_some_and(is_request))
     }
@@ -79,6 +79,18 @@ impl Source<'_> {
                 "Replication is asynchronous: any write to the old primary that has not reached {name} by now will be lost.",
                 "复制是异步的：旧主库上的写入，只要此时还没到达{name:#}，都会丢失。"
             )
+        })
+    }
+
+    /// Of an old primary's data that reaches its successor.
+    pub fn replication_note(self, message: MessageIndex) -> Option<Text> {
+        let name = self.message(message).name;
+        let is_replication = name.kind == "replicate" && self.icon(name.to) == Icon::Cache && !self.is_lost(message);
+        let arrival = self.ends(message).next().filter(|_| is_replication)?;
+
+        let receiver = self.name(name.to);
+        (fields::value_at(self.run, name.to, "role", arrival)?.en == "primary").then(|| {
+            say!("{receiver} is already promoted, and ignores this.", "{receiver:#}已成为主库，会忽略这次复制。")
         })
     }
 

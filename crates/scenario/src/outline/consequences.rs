@@ -2,7 +2,7 @@
 
 use super::order::{Item, Part, is_late};
 use super::overtaking::Overtaking;
-use super::{Source, causes, fields};
+use super::{Source, fields};
 use faultline_protocol::card::literal;
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind, StretchKind};
@@ -110,7 +110,7 @@ fn cut_off(source: Source, steps: &[&Part], partition: EventIndex) -> Option<Tex
 /// The call that a crash cuts short, or else the first message that the node misses.
 fn interrupted(source: Source, steps: &[&Part], crash: EventIndex) -> Option<Text> {
     let outage = source.run.trace.stretches.iter().find(|it| it.what == StretchKind::Down && it.from == crash)?;
-    if causes::forgotten(source, crash).is_some() {
+    if source.diagnosis.losses.iter().any(|loss| loss.crash == crash) {
         return None;
     }
 

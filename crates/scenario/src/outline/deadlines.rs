@@ -1,77 +1,91 @@
-//! A handler's comparisons with `now()`. In a conditional expression or a comprehension, the lines that it runs do not
-//! show the outcome, so [`branches`](super::branches) has nothing to say about them.
+//! The comparison of times that decides a user's counterexample, with the values that the program saw.
 
-use super::operands::Operands;
-use super::order::{Item, Part};
-use super::{Source, branches, code};
-use faultline_sim::fault::Fault;
-use faultline_sim::time::Instant;
-use faultline_sim::trace::EventIndex;
+use super::{Source, code};
+use crate::run::Run;
+use faultline_program::{Location, ProgramNode, TimeCheck};
+use faultline_protocol::card::literal;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::node::Node;
+use faultline_sim::recorder::Recorder;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{EventIndex, Step, StepKind};
 use faultline_text::{Text, say};
+use std::cmp::Ordering;
+use std::sync::Arc;
 
-/// Says that a deadline in a field has passed. Any other comparison is quoted, but only on the red row.
-pub(super) fn note(source: Source, part: &Part, is_culprit: bool) -> Option<Text> {
-    let violation = source.violation()?;
-    let handlers = part.items.iter().filter_map(|item| match *item {
-        Item::End(message, end) if source.applies(message, end) => Some(end),
-        Item::Local(event) if is_culprit => Some(event),
-        _ => None,
-    });
-    handlers.filter(|event| *event <= violation).find_map(|event| of_handler(source, event, is_culprit))
+/// A longer operand is hard to read without its source.
+const OPERAND_CHARS_MAX: usize = 40;
+
+#[derive(Default)]
+struct Checks {
+    events: EventIndex,
+    found: Vec<(EventIndex, TimeCheck)>,
 }
 
-fn of_handler(source: Source, event: EventIndex, is_culprit: bool) -> Option<Text> {
-    let lines = branches::lines(source.run);
-    // A scene takes a replay.
-    lines.iter().find_map(|code| comparison(code))?;
-    let scene = source.run.scene(event);
-    let ran = &branches::marks(&scene)?.ran;
-
-    ran.iter().find_map(|&line| {
-        let [left, operator, right] = comparison(code::line(&lines, line)?)?;
-        let operands = Operands { source, lines: &lines, event, line, ran };
-        if let ("now()", field) | (field, "now()") = (left, right)
-            && operands.field(field).is_some()
+impl Recorder for Checks {
+    fn step(&mut self, step: Step, nodes: &[Arc<dyn Node>]) {
+        if matches!(step.kind, StepKind::Start | StepKind::Deliver(_) | StepKind::Fire(_))
+            && let Some(report) = ProgramNode::of(&*nodes[step.node.index()]).and_then(|node| node.report.as_ref())
         {
-            return passed(&operands, field);
+            self.found.extend(report.time_checks.iter().map(|check| (self.events, *check)));
         }
-
-        let [left, right] = is_culprit.then(|| [left, right].map(|side| operands.described(side)))?;
-        let node = source.name(source.node_of(event)?);
-        let test = code::without_self(&say!("{left}{operator}{right}", "{}{operator}{}", left.zh, right.zh), &node);
-        Some(say!("{node} has a time check here: {test}.", "{node:#}在这里有时间判断：{}。", test.zh))
-    })
+        self.events += EventIndex::from(step.kind.is_event());
+    }
 }
 
-fn passed(operands: &Operands, field: &str) -> Option<Text> {
-    let source = operands.source;
-    let skews = |fault: &Fault| matches!(fault, Fault::ClockJump { .. } | Fault::ClockRate { .. });
-    if source.run.scenario.schedule.is_some() || source.run.scenario.faults.iter().any(skews) {
+/// Up to the violation: the first that has an outcome which it never has in the `calm` run, or else the latest whose outcome is
+/// new in this run.
+pub(super) fn deciding(source: Source, calm: &Run) -> Option<(EventIndex, Text)> {
+    let program = source.run.scenario.own_source().filter(|program| program.text().contains("now()"))?;
+    let violation = source.violation()?;
+    let usual = checks(calm, calm.len());
+    let own = checks(source.run, violation + 1);
+
+    let is_among = |others: &[(EventIndex, TimeCheck)], check: &TimeCheck| {
+        others.iter().any(|(_, other)| (other.at, other.is_true) == (check.at, check.is_true))
+    };
+    let unusual = own.iter().find(|(_, check)| !is_among(&usual, check));
+    let turn = || own.get((0..own.len()).rfind(|index| !is_among(&own[..*index], &own[*index].1))?);
+    let (event, check) = unusual.or_else(turn)?;
+
+    let node = source.name(source.node_of(*event)?);
+    let finding = code::without_self(&finding(program.text(), check)?, &node);
+    Some((*event, say!("{node} found that {finding}.", "{node:#}判断{finding:#}。")))
+}
+
+/// A trace has no values, so this takes another run.
+fn checks(run: &Run, events_max: EventIndex) -> Vec<(EventIndex, TimeCheck)> {
+    let scenario = &run.scenario;
+    let limits = Limits { events_max, ..Limits::default() };
+    let mut driver =
+        Driver::new(&run.topology, scenario.seed, &scenario.faults, Instant::START + scenario.until, limits)
+            .following(scenario.schedule.clone(), &run.topology);
+
+    let mut checks = Checks::default();
+    while driver.advance(&mut checks).is_none() {}
+    checks.found.retain(|(event, _)| *event < events_max);
+    checks.found
+}
+
+/// "now() - heard (46 s) exceeded TIMEOUT (30 s)".
+fn finding(program: &str, TimeCheck { at, operands, .. }: &TimeCheck) -> Option<Text> {
+    let Location { line, column, length } = *at;
+    let line = program.lines().nth(usize::from(line).checked_sub(1)?)?;
+    let (operator, _) = line.char_indices().nth(usize::from(column).checked_sub(1)?)?;
+    let sides = code::operands(&line[..operator], line.get(operator + usize::from(length)..)?)?;
+    if sides.iter().any(|side| side.chars().count() > OPERAND_CHARS_MAX) {
         return None;
     }
 
-    // Zero stands for a deadline that was never set.
-    let deadline = Instant::START + code::time(&operands.field(field)?.en)?;
-    let now = Some(source.at(operands.event)).filter(|now| Instant::START < deadline && deadline < *now)?;
-
-    let ago = now.since(deadline).short();
-    let node = source.name(source.node_of(operands.event)?);
-    let field = field.strip_prefix("self.")?;
-    Some(say!("The time in {node}.{field} passed {ago} ago.", "{node}.{field} 已在 {ago} 前到期。"))
-}
-
-/// The sides and the operator of an inequality with `now()`, in the condition after a line's `if`.
-fn comparison(code: &str) -> Option<[&str; 3]> {
-    let code = code.split('#').next()?.trim_end();
-    let test = code::condition(code).or_else(|| Some(code::enclosed(code.split_once(" if ")?.1)))?;
-
-    let mut operand = *code::split(test, " else ").first()?;
-    for separator in [" or ", " and "] {
-        operand = code::split(operand, separator).into_iter().find(|it| it.contains("now()"))?;
-    }
-
-    [" < ", " <= ", " > ", " >= "].into_iter().find_map(|operator| {
-        let [left, right] = code::split(operand, operator)[..] else { return None };
-        Some([left, operator, right])
-    })
+    let [left, right] = sides.map(literal);
+    let [one, other] = operands.map(|micros| {
+        let sign = if micros < 0 { "-" } else { "" };
+        format!("{sign}{}", Span::micros(micros.unsigned_abs()).short())
+    });
+    let relation = match operands[0].cmp(&operands[1]) {
+        Ordering::Less => Text::new("was below", "小于"),
+        Ordering::Equal => Text::new("had reached", "等于"),
+        Ordering::Greater => Text::new("exceeded", "大于"),
+    };
+    Some(say!("{left} ({one}) {relation} {right} ({other})", "{left}（{one}）{} {right}（{other}）", relation.zh))
 }

@@ -3,7 +3,7 @@
 use super::branches::{self, Branch};
 use super::causes::{self, Cause};
 use super::fields::{self, Loss};
-use super::{Source, aftermath, fix};
+use super::{Source, aftermath, deadlines, fix};
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
@@ -24,6 +24,7 @@ pub(super) struct Diagnosis {
     quoted: Vec<u32>,
     pub losses: Vec<Loss>,
     pub branches: Vec<Branch>,
+    pub deadline: Option<(EventIndex, Text)>,
     pub causes: Vec<Cause>,
     pub aftermath: Vec<EventIndex>,
     /// What the program prints, whether it fails or not: its author's notes.
@@ -58,6 +59,7 @@ impl Diagnosis {
             printed,
             losses,
             branches,
+            deadline: deadlines::deciding(source, &calm),
             causes: Vec::new(),
             aftermath: aftermath::of(source),
             fix: fix::confirmed(run),

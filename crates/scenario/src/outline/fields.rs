@@ -134,7 +134,6 @@ pub(super) struct Loss {
     pub node: NodeId,
     pub crash: EventIndex,
     pub field: String,
-    pub is_flag: bool,
 }
 
 /// Of every restart up to the last row.
@@ -146,24 +145,14 @@ pub(super) fn losses(source: Source) -> Vec<Loss> {
             .filter(|it| source.node_of(*it) == Some(node))
             .find_map(|it| source.restarted(it));
         let fields = start.and_then(|start| lost_fields(source, node, start)).unwrap_or_default();
-        all.extend(fields.iter().map(|field| Loss {
-            node,
-            crash: outage.from,
-            field: field.label.en.to_string(),
-            is_flag: is_flag(field),
-        }));
+        all.extend(fields.iter().map(|field| Loss { node, crash: outage.from, field: field.label.en.to_string() }));
     }
     all
 }
 
 /// "seen = {1}" for what a program's node has lost at its `start`.
 pub(super) fn lost(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
-    let mut fields = lost_fields(source, node, start)?;
-    if fields.iter().any(|field| !is_flag(field)) {
-        let is_read = |field: &Field| source.diagnosis.branches.iter().any(|it| it.reads(node, &field.label.en));
-        fields.retain(|field| !is_flag(field) || is_read(field) || is_quoted(source, field));
-    }
-
+    let fields = lost_fields(source, node, start)?;
     let equations = fields.iter().filter_map(equation).take(FIELDS_MAX);
     let lost: Vec<Text> = equations.map(|it| components::state(source.icon(node), it)).collect();
     (!lost.is_empty()).then(|| Text::list(lost))

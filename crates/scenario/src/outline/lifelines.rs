@@ -55,6 +55,13 @@ impl<'a> Lifelines<'a> {
     fn advance(&mut self, part: Option<&Part>, next: usize, until: Moment) {
         let source = self.source;
 
+        // A partition also ends if its healing has no row.
+        let trace = &source.run.trace;
+        let events = trace.struck.iter().flatten().map(|step| trace.event_of(*step));
+        for event in events.filter(|event| *event <= until.event && source.omits(Item::Local(*event))) {
+            self.update_cuts(event);
+        }
+
         // A bystander's state may change with a fault that has been moved to a later row.
         let locals = self.parts[next..].iter().filter(|part| matches!(part.items[0], Item::Local(_)));
         let of_bystanders = locals.map(|part| Moment { phase: Phase::Before, ..part.start() }).fold(until, Moment::min);

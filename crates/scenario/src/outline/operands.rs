@@ -38,7 +38,7 @@ impl Operands<'_> {
         value.filter(|value| value.en.chars().count() <= VALUE_CHARS_MAX)
     }
 
-    pub fn field(&self, name: &str) -> Option<Text> {
+    fn field(&self, name: &str) -> Option<Text> {
         let source = self.source;
         let field = name.strip_prefix("self.")?;
         let earlier = self.ran.iter().take_while(|line| **line != self.line);

@@ -3,7 +3,7 @@
 
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
 use super::overtaking::{Damage, Overtaking};
-use super::{Leg, Row, RowKind, Source, branches, deadlines, fields};
+use super::{Leg, Row, RowKind, Source, branches, fields};
 use crate::words::instant;
 use faultline_protocol::card::Icon;
 use faultline_sim::payload::Tone;
@@ -45,7 +45,11 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
             .or_else(|| held_back(source, message))
             .or_else(|| redelivered(source, message, earlier))
             .or_else(|| hasty(source, &arrow.messages))
-            .or_else(|| part.messages().into_iter().find_map(|it| source.rollback_note(it)))
+            .or_else(|| {
+                part.messages()
+                    .into_iter()
+                    .find_map(|it| source.rollback_note(it).or_else(|| source.replication_note(it)))
+            })
             .or_else(|| {
                 row.is_culprit
                     .then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
@@ -53,8 +57,10 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
         _ => None,
     };
     let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
-    let condition = branch.map(|it| it.sentence(source)).or_else(|| deadlines::note(source, part, row.is_culprit));
-    let pending = row.is_culprit.then(|| in_flight(source, rows)).flatten();
+    let is_first = |event| shows(source, part, event) && !earlier.iter().any(|(_, other)| shows(source, other, event));
+    let deadline = source.diagnosis.deadline.as_ref().filter(|(event, _)| is_first(*event));
+    let condition = deadline.map(|(_, words)| words.clone()).or_else(|| branch.map(|it| it.sentence(source)));
+    let pending = row.is_culprit.then(|| in_flight(source, rows).or_else(|| unfinished(source, part))).flatten();
     let handler = source.violation().filter(|event| part.is_at(source, *event));
     let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
 
@@ -299,15 +305,33 @@ fn hasty(source: Source, requests: &[MessageIndex]) -> Option<Text> {
     let is_news = |other| read.iter().all(|(_, own)| source.label(*own).long != source.label(other).long);
 
     let caller = source.message(first).name.from;
+    let all = requests.len();
     let is_broadcast = requests.iter().all(|it| source.sent(*it) == source.sent(first));
     let name = source.name(caller);
     let senders = source.names(&read.iter().map(|(_, it)| source.message(*it).name.from).collect::<Vec<_>>());
     (is_broadcast && unread.iter().any(|(_, other)| is_news(*other))).then(|| {
         say!(
-            "{name} goes on as soon as it hears from {senders}, although other responses differ.",
-            "{name:#}收到{senders:#}的响应就继续执行，而其他响应与之不同。"
+            "{name} waits for only {count} of {all} responses, from {senders}.",
+            "{name:#}只等 {all} 个响应中的 {count} 个，来自{senders:#}。"
         )
     })
+}
+
+/// A broadcast that goes on to change a node after the verdict has quoted it.
+fn unfinished(source: Source, part: &Part) -> Option<Text> {
+    let violation = source.invariant_violation()?;
+    let is_later = |item: &Item| match *item {
+        Item::End(message, end) if source.applies(message, end) => {
+            source.synced(end).unwrap_or(end) > violation && fields::is_named(source, source.message(message).name.to)
+        }
+        _ => false,
+    };
+
+    let name = source.name(source.node_of(violation)?);
+    part.items
+        .iter()
+        .any(is_later)
+        .then(|| say!("The property fails as soon as {name} has handled it.", "{name:#}一处理完，性质就不成立了。"))
 }
 
 /// The first delayed message of these rows that is still on its way at the violation.

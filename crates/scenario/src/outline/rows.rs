@@ -137,7 +137,7 @@ impl Writer<'_> {
         };
 
         let is_culprit = self.culprit == Some(position);
-        let is_operation = matches!(part.items[0], Item::Local(own) if source.is_operation(own));
+        let is_operation = part.items.iter().all(|item| matches!(item, Item::Local(own) if source.is_operation(*own)));
         let at = self.time_of(part);
         let messages = part.messages().len() as u32;
         let fold = (messages > 2).then(|| Fold { events: part.start().event..part.end() + 1, messages });
@@ -216,13 +216,25 @@ impl Writer<'_> {
             lost: self.columns_of(&lost.map(|it| source.message(*it).name.to).collect::<Vec<_>>()),
             receivers: receivers.iter().flat_map(|node| self.columns_of(&[*node])).collect(),
             leg,
-            tone: if self.traffic.is_response(messages[0]) {
-                Tone::Reply
-            } else {
-                source.message(messages[0]).payload.tone()
-            },
+            tone: self.tone(messages[0]),
             messages,
             responses,
+        }
+    }
+
+    /// Some protocols style replication as a response, although nobody has asked for it.
+    fn tone(&self, index: MessageIndex) -> Tone {
+        let messages = &self.source.run.trace.messages;
+        let message = self.source.message(index);
+        let has_asked = || {
+            messages[..index as usize]
+                .iter()
+                .any(|other| other.name.from == message.name.to && other.payload.tone() != Tone::Reply)
+        };
+        match message.payload.tone() {
+            _ if self.traffic.is_response(index) => Tone::Reply,
+            Tone::Reply if !has_asked() => Tone::Request,
+            tone => tone,
         }
     }
 

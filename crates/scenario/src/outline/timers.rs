@@ -6,13 +6,14 @@ use super::{Source, branches};
 use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
+use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepIndex, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
     /// "charge times out after 1 s".
     pub fn timer_label(self, event: EventIndex) -> Option<Text> {
-        let wait = self.at(event).since(self.at(self.timer_set(event)?)).short();
+        let wait = self.at(event).since(self.at(self.timer_set(event)?));
         let label = match self.timed_out(event) {
             Some(_) if self.icon(self.node_of(event)?) == Icon::Queue => Text::new("No ack", "未收到 ack"),
             Some(request) => {
@@ -28,9 +29,10 @@ impl Source<'_> {
                 None => return Some(Text::new("Timer fires", "定时器触发")),
             },
         };
-        Some(if self.run.scenario.schedule.is_some() {
+        Some(if self.run.scenario.schedule.is_some() || wait == Span::ZERO {
             label
         } else {
+            let wait = wait.short();
             say!("{label} after {wait}", "{}（{wait}）", label.zh)
         })
     }

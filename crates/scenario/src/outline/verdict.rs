@@ -132,6 +132,9 @@ impl Source<'_> {
         let (name, en) = line.en.split_once('.')?;
         let (_, zh) = line.zh.split_once('.')?;
         let node = self.run.topology.named(name)?;
+        if let Some((field, "set()" | "[]" | "{}")) = en.split_once(" = ") {
+            return Some((node, say!("{field} is empty", "{field} 为空")));
+        }
         Some((node, components::state(self.icon(node), say!("{en}", "{zh}"))))
     }
 

@@ -77,7 +77,7 @@ impl<'a> Weights<'a> {
         for branch in &source.diagnosis.branches {
             weights.events[branch.event as usize] += CAUSE;
         }
-        for (event, _) in &source.diagnosis.printed {
+        for (event, _) in source.diagnosis.printed.iter().chain(&source.diagnosis.deadline) {
             weights.events[*event as usize] += CAUSE;
         }
         weights.add_reads();
