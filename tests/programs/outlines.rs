@@ -82,7 +82,7 @@ fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
 #[test]
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
     let phrases = [
-        "refund(key=1) → 10 [Shop: paid = 10; seen = {1}]",
+        "refund(key=1) → paid = 10 [Shop: paid = 10; seen = {1}]",
         "only in memory: seen = {1}",
         "paid = 20",
         "Shop applies both. Shop found that key (1) was not in seen (empty).",
@@ -152,7 +152,7 @@ fn a_fix_is_named_only_if_its_author_offers_it_and_it_prevents_the_failure() {
     };
     let working = "key in self.seen or (CHECK and self.paid > 0)";
 
-    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix: check the ledger"));
+    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix for step 5: check the ledger"));
     assert_eq!(fix("Fix: check the ledger", "key in self.seen or (CHECK and self.paid > 10)"), None);
     assert_eq!(fix("Only one refund", working), None);
 }
@@ -184,7 +184,7 @@ class Client(Node):
 client, redis = Client(), Redis()
 ";
     let phrases = [
-        "SET lock a NX, TTL 2s → OK",
+        "SET lock a NX, TTL 2 s → OK",
         "SET lock b NX → nil",
         "The TTL of lock expires",
         "GET lock → nil",
@@ -209,4 +209,18 @@ poller = Poller()
     let run = run_of(source, "until=4500ms");
     let prints = |panel: &Panel| matches!(panel, Panel::Program(marks) if marks.printed == ["poll"]);
     assert_eq!(run.scenes().filter(|scene| scene.panels.iter().any(prints)).count(), 4);
+}
+
+#[test]
+fn a_crash_names_the_background_task_that_it_ends() {
+    let later = "self.settle(wait=False)\n\n    def settle(self):\n        sleep(seconds(3))\n\n    def refund";
+    let source = REFUNDS.replace("return\n\n    def refund", later);
+    assert_tells(&source, CRASH, &["Shop starts settle() in the background", "The crash ends settle()"]);
+}
+
+#[test]
+fn a_single_cause_is_followed_to_what_it_interrupts() {
+    let source = REFUNDS.replace("(5))\n        shop.refund(1)", "(5))\n        shop.refund(2)");
+    let source = source.replace("@always", "@eventually").replace("<= 10", "== 20");
+    assert_tells(&source, "drop=shop:refund-reply:client", &["although Shop applies the request"]);
 }

@@ -47,7 +47,8 @@ impl Block {
 
         let by_response = text.replace("; ", ";\n").replace('；', "；\n");
         let by_clause = by_response.replacen(" → ", "\n→ ", 1);
-        let by_remark = text.replacen(" (", "\n(", 1).replacen('（', "\n（", 1);
+        let (message, remark) = text.split_at(text.rfind(" (").or(text.rfind('（')).unwrap_or(text.len()));
+        let by_remark = format!("{message}\n{}", remark.trim_start());
         let slack = usize::from(plain.lines.len() > 2 || (plain.lines.len() > 1 && by_response != text));
         let by_keyword =
             [" WHERE ", " VALUES "].iter().fold(text.to_owned(), |sql, it| sql.replace(it, &format!("\n{}", &it[1..])));

@@ -45,6 +45,8 @@ pub(super) struct Branch {
     node: NodeId,
     line: u16,
     finding: Finding,
+    /// Whether it is taken, and ends its method at once.
+    is_refusal: bool,
 }
 
 impl Finding {
@@ -76,13 +78,16 @@ impl Finding {
 }
 
 impl Branch {
+    /// With the other chosen comparisons of its condition.
     pub fn sentence(&self, source: Source) -> Text {
         let scene = source.run.scene(self.event);
         let ran = marks(&scene).map_or(&[][..], |marks| &marks.ran);
         let operands = Operands { source, lines: &lines(source.run), event: self.event, line: self.line, ran };
 
         let node = source.name(self.node);
-        let finding = code::without_self(&self.finding.words(&|side| operands.described(side)), &node);
+        let own = source.diagnosis.branches.iter().filter(|other| other.event == self.event);
+        let findings = own.map(|branch| branch.finding.words(&|side| operands.described(side)));
+        let finding = code::without_self(&Text::list(findings), &node);
         say!("{node} found that {finding}.", "{node:#}判断{finding:#}。")
     }
 
@@ -102,7 +107,13 @@ impl Branch {
 
         // A tag already names the state that a node is in.
         let names_state = self.finding.sides.iter().any(|side| side.starts_with(['"', '\'']));
-        (!self.finding.is_true && !names_state) || words.ends_with(" was None")
+        self.is_refusal || (!self.finding.is_true && !names_state) || words.ends_with(" was None")
+    }
+
+    /// Whether it finds that a field is not `None`. After a loss, that field has been restored.
+    fn finds_value(&self) -> bool {
+        let Finding { sides, comparison, is_true } = &self.finding;
+        sides[1] == "None" && *is_true == [" is not ", " != "].contains(&comparison[0])
     }
 
     fn repeats(&self, other: &Branch) -> bool {
@@ -118,17 +129,24 @@ pub(super) fn deciding(source: Source, calm: &Run, losses: &[Loss]) -> Vec<Branc
     let usual = of_run(calm, EVENTS_MAX);
     let all = of_run(run, handler + 1);
 
-    let misled = losses.iter().filter_map(|loss| all.iter().find(|branch| branch.misses(loss)));
+    let misled =
+        losses.iter().filter_map(|loss| all.iter().find(|branch| branch.misses(loss))).filter(|it| !it.finds_value());
     let unusual = all.iter().rev().filter(|it| it.is_invisible() && !usual.iter().any(|other| other.repeats(it)));
     let mut chosen: Vec<Branch> = Vec::new();
     for branch in misled.take(1).chain(unusual) {
         if chosen.len() < BRANCHES_MAX && chosen.iter().all(|it| it.event != branch.event && it.line != branch.line) {
-            chosen.push(branch.clone());
+            // A refusal has its whole condition as the reason.
+            let is_part = |other: &&Branch| match branch.is_refusal {
+                true => (other.event, other.line) == (branch.event, branch.line),
+                false => std::ptr::eq(*other, branch),
+            };
+            chosen.extend(all.iter().filter(is_part).cloned());
         }
     }
 
     if chosen.is_empty() {
-        chosen.extend(of_scene(run, &lines(run), &run.scene(handler)).pop().filter(Branch::is_invisible));
+        let is_telling = |it: &Branch| it.is_invisible() && it.finding.comparison[0] != " != ";
+        chosen.extend(of_scene(run, &lines(run), &run.scene(handler)).pop().filter(is_telling));
     }
     chosen
 }
@@ -137,9 +155,11 @@ pub(super) fn deciding(source: Source, calm: &Run, losses: &[Loss]) -> Vec<Branc
 pub(super) fn fallback(run: &Run, event: EventIndex) -> Option<&str> {
     let lines = lines(run);
     let scene = run.scene(event);
-    let ran = marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line));
+    let ran = &marks(&scene)?.ran;
+    let begins_clause =
+        |line: &u16| code::line(&lines, line.saturating_sub(1)).is_some_and(|above| above.starts_with("except"));
 
-    let mut clause = ran.skip_while(|code| !code.starts_with("except")).skip(1);
+    let mut clause = ran.iter().skip_while(|line| !begins_clause(line)).filter_map(|line| code::line(&lines, *line));
     let result = clause.find(|code| code::condition(code).is_none())?.strip_prefix("return ")?;
     (!result.contains([' ', '(', '.'])).then_some(result)
 }
@@ -185,7 +205,8 @@ fn of_scene(run: &Run, lines: &[&str], scene: &Scene) -> Vec<Branch> {
         let (code, below) = lines.get(usize::from(line).checked_sub(1)?..)?.split_first()?;
         let body = usize::from(line) + 1 + below.iter().position(|code| !code.is_empty() && !code.starts_with('#'))?;
         let is_taken = marks.ran.iter().any(|own| usize::from(*own) == body);
-        Some(findings(code, is_taken).into_iter().map(move |finding| Branch { event, node, line, finding }))
+        let is_refusal = is_taken && ["raise", "return"].iter().any(|word| lines[body - 1].starts_with(word));
+        Some(findings(code, is_taken).into_iter().map(move |finding| Branch { event, node, line, finding, is_refusal }))
     };
     marks.ran.iter().copied().filter(|line| !is_open(*line)).filter_map(branches).flatten().collect()
 }

@@ -10,15 +10,20 @@ pub(super) const UPSERT: &str = "upsert";
 const TABLE_BYTES_MIN: usize = 48;
 /// A shorter statement fits one line on a phone.
 const STATEMENT_BYTES_MIN: usize = 40;
-/// Fewer seconds are easy to read as they are.
-const ROUNDED_MIN: Span = Span::seconds(100);
 
 /// A message without what goes without saying.
 pub(super) fn message(label: Text) -> Text {
     if label.en.starts_with("Failed: Timeout: ") {
         return literal("Failed: timeout");
     }
-    upsert(&label.en).map_or(label, literal)
+    upsert(&label.en).or_else(|| queued_tuple(&label.en)).map_or(label, literal)
+}
+
+/// `publish((a, 1))` without its second pair of brackets.
+fn queued_tuple(label: &str) -> Option<String> {
+    let (method @ ("publish" | "consume"), arguments) = code::call(label)? else { return None };
+    let [tuple] = arguments[..] else { return None };
+    tuple.starts_with('(').then(|| format!("{method}{tuple}"))
 }
 
 /// The beginning of a long statement that an earlier row has in full.
@@ -75,15 +80,12 @@ pub(super) fn round_times(rows: &mut [Row]) {
     }
 
     let is_boundary = |char: char| !char.is_ascii_alphanumeric() && !".-_".contains(char);
-    let long = |word: &str| code::time(word).filter(|time| *time >= ROUNDED_MIN);
-    let times: Vec<Span> = texts.iter().flat_map(|text| text.en.split(is_boundary)).filter_map(long).collect();
-    if times.iter().any(|one| times.iter().any(|other| one != other && one.short() == other.short())) {
-        return;
-    }
+    let times: Vec<Span> = texts.iter().flat_map(|text| text.en.split(is_boundary)).filter_map(code::time).collect();
+    let is_distinct = |time: &Span| times.iter().all(|other| other == time || other.short() != time.short());
 
     let rounded = |piece: &str| {
         let word = piece.trim_end_matches(is_boundary).trim_end_matches('.');
-        long(word).map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))
+        code::time(word).filter(is_distinct).map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))
     };
     for words in texts.into_iter().flat_map(|text| [&mut text.en, &mut text.zh]) {
         *words = words.split_inclusive(is_boundary).map(rounded).collect::<String>().into();

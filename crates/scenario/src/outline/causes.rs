@@ -75,30 +75,26 @@ pub(super) fn sentence(source: Source, parts: &[Part]) -> Option<Text> {
     let causes = &source.diagnosis.causes;
     let steps = numbered(parts);
     let mut clauses = Vec::new();
-    let mut previous = Text::NONE;
+    let mut consequence = None;
 
     for (part, step) in steps.iter().zip(1..) {
         let own: Vec<&Cause> = causes.iter().filter(|cause| part.items.contains(&cause.item)).collect();
         for alike in own.chunk_by(|one, other| one.clause == other.clause) {
-            let full = shared_clause(source, alike)?;
-            let consequence = consequences::of(source, &steps, alike.first()?.item).unwrap_or(Text::NONE);
-            let is_repeated = full == previous && consequence == Text::NONE;
-
-            let clause = if is_repeated { Text::new("then again", "之后又发生一次") } else { full.clone() };
-            clauses.push(say!(
-                "{clause} (step {step}){consequence}",
-                "{}（第 {step} 步）{}",
-                clause.zh,
-                consequence.zh
-            ));
-            previous = full;
+            let clause = shared_clause(source, alike)?;
+            consequence = consequences::of(source, &steps, alike.first()?.item).filter(|_| clauses.is_empty());
+            clauses.push(say!("{clause} (step {step})", "{}（第 {step} 步）", clause.zh));
         }
     }
+
+    // Beside a fix, a list of all the faults would only repeat their rows.
+    let faults = source.run.scenario.faults.iter().filter(|fault| is_harmful(source.run, fault)).count();
+    let is_news = causes.len() < faults || source.diagnosis.fix.is_none();
+    let consequence = consequence.or(is_news.then_some(Text::NONE))?;
 
     let has_row = |cause: &Cause| steps.iter().any(|part| part.items.contains(&cause.item));
     let is_complete = !causes.is_empty() && causes.iter().all(has_row);
     let all = joined(clauses.into_iter(), "; ");
-    is_complete.then(|| say!("Trigger: {all}.", "触发条件：{}。", all.zh))
+    is_complete.then(|| say!("Trigger: {all}{consequence}.", "触发条件：{}{}。", all.zh, consequence.zh))
 }
 
 fn shared_clause(source: Source, alike: &[&Cause]) -> Option<Text> {

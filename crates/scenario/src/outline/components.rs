@@ -4,7 +4,7 @@ use super::labels::joined;
 use super::{Source, code, fields};
 use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, counted, say};
 
 /// The field that holds a Redis's keys.
@@ -32,7 +32,7 @@ fn rows(table: &str, dict: &str) -> Option<Text> {
 
     let count = counted(rows.len() as u64, "row");
     let list = rows.join(", ");
-    Some(say!("{table} has {count}: {list}", "{table} 有 {} 行：{list}", rows.len()))
+    Some(say!("{table} table has {count}: {list}", "{table} 表有 {} 行：{list}", rows.len()))
 }
 
 impl Source<'_> {
@@ -64,6 +64,13 @@ impl Source<'_> {
         let is_request = |it| ["replicaof", "psync", "switch-master"].contains(&self.message(it).name.kind);
         self.icon(self.message(message).name.from) == Icon::Cache
             && (is_request(message) || self.parent(message).is_some_and(is_request))
+    }
+
+    /// Whether a queue tries a consumer that is down. It will try again.
+    pub fn is_vain_redelivery(self, message: MessageIndex) -> bool {
+        self.icon(self.message(message).name.from) == Icon::Queue
+            && self.is_timeout(self.trigger_at_node(self.sent(message)))
+            && self.ends(message).any(|end| self.kind(end) == StepKind::Lose(message, Loss::ReceiverDown))
     }
 
     pub fn failover_note(self, event: EventIndex) -> Option<Text> {

@@ -14,7 +14,8 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
 
     let failed = source.run.failed()?;
     let event = source.violation()?;
-    if let Some(position) = stale_request(source, parts, event) {
+    let mistake = source.diagnosis.fix.as_ref().and_then(|fix| fix.position(source, parts));
+    if let Some(position) = mistake.or_else(|| stale_request(source, parts, event)) {
         return Some(position);
     }
 

@@ -5,6 +5,7 @@ use crate::run::Run;
 use faultline_program::{Location, ProgramNode, TimeCheck};
 use faultline_protocol::card::literal;
 use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::fault::Fault;
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::time::{Instant, Span};
@@ -33,8 +34,8 @@ impl Recorder for Checks {
     }
 }
 
-/// Up to the violation: the first that has an outcome which it never has in the `calm` run, or else the latest whose outcome is
-/// new in this run.
+/// Up to the violation: the first that has an outcome which it never has in the `calm` run. Otherwise it is the latest,
+/// or with correct clocks the latest whose outcome is new.
 pub(super) fn deciding(source: Source, calm: &Run) -> Option<(EventIndex, Text)> {
     let program = source.run.scenario.own_source().filter(|program| program.text().contains("now()"))?;
     let violation = source.violation()?;
@@ -46,7 +47,9 @@ pub(super) fn deciding(source: Source, calm: &Run) -> Option<(EventIndex, Text)>
     };
     let unusual = own.iter().find(|(_, check)| !is_among(&usual, check));
     let turn = || own.get((0..own.len()).rfind(|index| !is_among(&own[..*index], &own[*index].1))?);
-    let (event, check) = unusual.or_else(turn)?;
+    let is_skewed =
+        source.run.scenario.faults.iter().any(|it| matches!(it, Fault::ClockJump { .. } | Fault::ClockRate { .. }));
+    let (event, check) = unusual.or(own.last().filter(|_| is_skewed)).or_else(turn)?;
 
     let node = source.name(source.node_of(*event)?);
     let finding = code::without_self(&finding(program.text(), check)?, &node);
@@ -83,6 +86,8 @@ fn finding(program: &str, TimeCheck { at, operands, .. }: &TimeCheck) -> Option<
         format!("{sign}{}", Span::micros(micros.unsigned_abs()).short())
     });
     let relation = match operands[0].cmp(&operands[1]) {
+        Ordering::Less if one == other => Text::new("was just below", "略小于"),
+        Ordering::Greater if one == other => Text::new("was just past", "略大于"),
         Ordering::Less => Text::new("was below", "小于"),
         Ordering::Equal => Text::new("had reached", "等于"),
         Ordering::Greater => Text::new("exceeded", "大于"),

@@ -3,7 +3,8 @@
 use super::branches::{self, Branch};
 use super::causes::{self, Cause};
 use super::fields::{self, Loss};
-use super::{Source, aftermath, deadlines, fix};
+use super::fix::{self, Fix};
+use super::{Source, aftermath, deadlines};
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
@@ -29,7 +30,7 @@ pub(super) struct Diagnosis {
     pub aftermath: Vec<EventIndex>,
     /// What the program prints, whether it fails or not: its author's notes.
     pub printed: Vec<(EventIndex, Text)>,
-    pub fix: Option<Text>,
+    pub fix: Option<Fix>,
     /// The request that a liveness failure waits for in vain.
     pub omission: Option<Text>,
     /// The fields that end with another value than without the faults, each with a line that has both.
@@ -67,6 +68,11 @@ impl Diagnosis {
             stuck: if is_comparable { stuck(run, &calm) } else { Vec::new() },
         };
         Diagnosis { causes: causes::of(Source { diagnosis: &known, ..source }), ..known }
+    }
+
+    /// See [`Fix::mistake`].
+    pub fn mistake(&self) -> Option<EventIndex> {
+        self.fix.as_ref()?.mistake
     }
 
     /// Whether the failed property reads one of these fields, given as bits.

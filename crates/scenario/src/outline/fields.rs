@@ -6,7 +6,7 @@ use crate::run::Run;
 use faultline_protocol::card::{Card, Field, FieldValue, Icon, literal};
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{EventIndex, NodeId, StretchKind};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind, StretchKind};
 use faultline_text::{Text, say};
 
 /// How many fields of one node a row names.
@@ -31,7 +31,9 @@ pub(super) fn assigned(
         let matters = |field: &&Field| is_quoted(source, field) || source.diagnosis.involves(node, &field.label.en);
         let has_better = fields.iter().any(matters);
         let is_noise = |field: &Field| {
-            (has_better && (is_flag(field) || is_counter(field))) || repeats_arrow(source, &card, field, last)
+            (has_better && (is_flag(field) || is_counter(field)))
+                || (is_flag(field) && source.kind(source.trigger_at_node(last)) == StepKind::Start)
+                || repeats_arrow(source, &card, field, last)
         };
         fields.retain(|field| matters(field) || !is_noise(field));
     }
@@ -88,15 +90,25 @@ pub(super) fn changes_quoted(source: Source, event: EventIndex) -> bool {
         .any(|change| source.story.note.is_none() || source.diagnosis.is_quoted(change.node, change.fields))
 }
 
-/// "Initially db.stock = {pen: 5}", for the fields that a program's violated property reads, unless they start empty.
+/// "Initially DB's stock = {pen: 5}", for a program's tables and the fields that its violated property reads, unless they start empty.
 pub(super) fn initial(source: Source) -> Option<Text> {
     let mut all = Vec::new();
     for (card, node) in source.run.scene(0).cards.iter().zip(0..=u8::MAX) {
         let name = source.run.topology.name(NodeId(node));
-        let is_set = |field: &&Field| value(field).is_some_and(|it| !["none", "0", "False", "True"].contains(&&*it.en));
-        let is_read = |field: &&Field| quotes(source, &format!("{name}.{} ", field.label.en));
-        let equations = card.fields.iter().filter(is_read).filter(is_set).filter_map(equation);
-        all.extend(equations.map(|it| say!("{name}.{it}", "{name}.{}", it.zh)));
+        // A word such as "idle" is a state from which everything starts.
+        let is_set =
+            |field: &&Field| value(field).is_some_and(|it| it.en != "0" && !it.en.chars().all(char::is_alphabetic));
+        let is_read =
+            |field: &&Field| card.icon == Icon::Database || quotes(source, &format!("{name}.{} ", field.label.en));
+        let equations = card
+            .fields
+            .iter()
+            .filter(is_read)
+            .filter(is_set)
+            .filter_map(equation)
+            .map(|it| components::state(card.icon, it));
+        let owner = source.name(NodeId(node));
+        all.extend(equations.map(|it| say!("{owner}'s {it}", "{owner:#}的 {}", it.zh)));
     }
     let all = listed(all.into_iter())?;
     Some(say!("Initially {all}", "初始状态：{}", all.zh))
@@ -113,7 +125,12 @@ pub(super) fn is_named(source: Source, node: NodeId) -> bool {
 
 /// The reason for a violation quotes the fields that the property reads.
 fn is_quoted(source: Source, field: &Field) -> bool {
-    quotes(source, &format!(".{} ", field.label.en))
+    is_read(source, &field.label.en)
+}
+
+/// The same by its name.
+pub(super) fn is_read(source: Source, field: &str) -> bool {
+    quotes(source, &format!(".{field} "))
 }
 
 /// The fields whose bits are set.

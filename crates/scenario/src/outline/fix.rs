@@ -1,17 +1,46 @@
 //! The switch that a program's author offers as its fix, if a further run confirms that it prevents the failure.
 
-use super::causes;
-use crate::run::Run;
+use super::order::{Item, Part, numbered};
+use super::{Source, branches, causes, code};
+use crate::run::{Run, Scene};
 use crate::variants;
 use faultline_protocol::{Parameter, Value};
+use faultline_sim::payload::Tone;
+use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::{Text, say};
 
 /// Each takes a run.
 const SWITCHES_MAX: usize = 3;
 const PREFIXES: [&str; 3] = ["Fix:", "修复：", "修复:"];
 
-/// "Fix: send the bank an idempotency key".
-pub(super) fn confirmed(run: &Run) -> Option<Text> {
+#[derive(Debug)]
+pub(super) struct Fix {
+    description: String,
+    /// The first event that goes differently with it, if that follows a fault and reads its switch.
+    pub mistake: Option<EventIndex>,
+}
+
+impl Fix {
+    /// "Fix: send the bank an idempotency key".
+    pub fn sentence(&self, source: Source, parts: &[Part]) -> Text {
+        let description = &self.description;
+        match self.position(source, parts).map(|position| numbered(&parts[..=position]).len()) {
+            Some(step) => say!("Fix for step {step}: {description}", "修复第 {step} 步：{description}"),
+            None => say!("Fix: {description}", "修复：{description}"),
+        }
+    }
+
+    /// The part that shows its mistake. A handler that only makes the next call is shown by that.
+    pub fn position(&self, source: Source, parts: &[Part]) -> Option<usize> {
+        let event = self.mistake?;
+        let is_call = |it: &MessageIndex| source.message(*it).payload.tone() == Tone::Request;
+        let call = source.sent_in(event..event + 1).find(is_call).filter(|_| !source.assigns(event));
+        let of_call = call.and_then(|call| parts.iter().position(|part| part.items.contains(&Item::Send(call))));
+        of_call.or_else(|| parts.iter().position(|part| part.shows(source, event)))
+    }
+}
+
+pub(super) fn confirmed(run: &Run) -> Option<Fix> {
     let scenario = &run.scenario;
     // A fixed interleaving fits no other design.
     if scenario.schedule.is_some() {
@@ -20,17 +49,32 @@ pub(super) fn confirmed(run: &Run) -> Option<Text> {
 
     let is_off = |switch: &&Parameter| scenario.values.get(switch.key) == Some(Value::Choice("off"));
     let switches = scenario.protocol.parameters().iter().filter(is_off);
-    let offered = switches.filter_map(|switch| Some((switch.parse("on").ok()?, switch.key, description(switch)?)));
+    let offered = switches.filter_map(|switch| Some((switch.parse("on").ok()?, switch, description(switch)?)));
 
-    offered.take(SWITCHES_MAX).find_map(|(on, key, description)| {
+    offered.take(SWITCHES_MAX).find_map(|(on, switch, description)| {
         let mut values = scenario.values.clone();
-        values.set(key, on);
+        values.set(switch.key, on);
 
         let is_valid = scenario.protocol.conflict(&values).is_none();
         let fixed = is_valid.then(|| causes::bounded(variants::with_values(run, values)))?;
         let prevents = fixed.failed().is_none() && causes::holds_in(run, &fixed);
-        prevents.then(|| say!("Fix: {description}", "修复：{description}"))
+        prevents.then(|| Fix { description: description.to_owned(), mistake: mistake(run, &fixed, switch) })
     })
+}
+
+/// Before any fault, a fix only prepares for one, and the first step that it changes need not be one that matters.
+fn mistake(run: &Run, fixed: &Run, switch: &Parameter) -> Option<EventIndex> {
+    let steps = |run: &Run, scene: &Scene| run.trace.steps_of(scene.event).len();
+    let mut pairs = run.scenes().zip(fixed.scenes()).take(branches::EVENTS_MAX as usize);
+    let (scene, _) = pairs.find(|(own, other)| {
+        own.narration != other.narration || own.cards != other.cards || steps(run, own) != steps(fixed, other)
+    })?;
+
+    let lines = branches::lines(run);
+    let mut ran = branches::marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line));
+    let reads_switch = ran.any(|code| code::names(code).any(|name| name == switch.name.en));
+    let follows_fault = run.trace.struck.iter().flatten().any(|step| run.trace.event_of(*step) < scene.event);
+    (reads_switch && follows_fault).then_some(scene.event)
 }
 
 /// Any other switch may only turn the workload off.

@@ -1,9 +1,10 @@
 //! The words on a row.
 
+use super::code::{self, Method};
 use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::order::{Item, is_late, lateness};
-use super::{Arrow, Leg, Source, brevity};
+use super::{Arrow, Leg, Source, branches, brevity};
 use crate::story::{category, hash, term};
 use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
@@ -153,10 +154,24 @@ impl Source<'_> {
 
     fn summary(self, messages: &[MessageIndex]) -> Text {
         let label = self.common_label(messages);
+        let field = messages.first().filter(|_| self.is_own_program()).and_then(|it| self.returned_field(*it));
+        let label = field.map_or(label.clone(), |field| say!("{field} = {label}", "{field} = {}", label.zh));
         match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {
             Some(detail) => say!("{label}, {detail}", "{}，{}", label.zh, detail.zh),
             None => label,
         }
+    }
+
+    /// The field that a response has, if that is a number, which means nothing by itself.
+    fn returned_field(self, response: MessageIndex) -> Option<String> {
+        self.label(response).long.en.parse::<i64>().ok()?;
+        let sent = self.sent(response);
+        let scene = self.run.scene(self.trigger_at_node(sent));
+        let line = *branches::marks(&scene)?.ran.last().filter(|_| self.sent_in(sent..sent + 1).len() == 1)?;
+
+        let field = code::line(&branches::lines(self.run), line)?.strip_prefix("return self.")?;
+        let is_handler = Method::around(&branches::lines(self.run), line)?.name == self.call_name(response);
+        (is_handler && field.chars().all(|char| char.is_alphanumeric() || char == '_')).then(|| field.to_owned())
     }
 
     /// The labels of similar messages: one if they are equal, and otherwise the first and the last.

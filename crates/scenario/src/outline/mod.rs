@@ -41,6 +41,7 @@ mod program_notes;
 mod relevance;
 mod rows;
 mod selection;
+mod tasks;
 #[cfg(test)]
 mod tests;
 mod timers;

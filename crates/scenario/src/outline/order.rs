@@ -164,6 +164,12 @@ impl Part {
         })
     }
 
+    /// The same, or what that event sends. A timer that only sends a request has no other row.
+    pub fn shows(&self, source: Source, event: EventIndex) -> bool {
+        let handler = source.trigger_at_node(event);
+        !self.is_verdict() && self.moments.iter().any(|(_, moment)| source.trigger_at_node(moment.event) == handler)
+    }
+
     pub fn is_whole(&self, message: MessageIndex) -> bool {
         self.items.contains(&Item::Send(message))
             && self.items.iter().any(|item| matches!(item, Item::End(own, _) if *own == message))
@@ -231,7 +237,10 @@ impl<'a> Order<'a> {
         // That a late message arrives after the violation, or after the author's last row, explains nothing.
         let is_cut_short = source.ending() == Some(Ending::Violated) || source.annotations.has_rows();
         let is_moot = move |message, end| {
-            is_cut_short && source.is_aftermath(end) && is_late(source, message) && !source.is_narrated(message)
+            is_cut_short
+                && (source.is_aftermath(end) || source.is_futile(message, end))
+                && is_late(source, message)
+                && !source.is_narrated(message)
         };
         let ends = |message: MessageIndex| {
             source.ends(message).filter(move |end| !is_moot(message, *end)).map(move |end| Item::End(message, end))
@@ -423,15 +432,27 @@ impl<'a> Source<'a> {
         let handler = self.trigger_at_node(sent);
         let is_single = |request| self.sent_in(self.sent(request)..self.sent(request) + 1).len() == 1;
         let is_prompt = self.is_own_program()
-            && self.parent(index).is_some_and(|request| self.is_of_call(index, request) && is_single(request))
+            && self.parent(index).is_some_and(|request| {
+                self.is_of_call(index, request) && is_single(request) && !is_late(self, request)
+            })
             && self.at(sent).since(self.at(handler)) <= self.latencies(SLOW_LATENCIES)
             && !(handler..sent).any(|event| self.is_fault(event));
         if is_prompt { handler } else { sent }
     }
 
+    /// Whether a program's read of a component arrives after its timeout.
+    fn is_futile(self, request: MessageIndex, end: EventIndex) -> bool {
+        self.is_own_program()
+            && self.kind(end) == StepKind::Deliver(request)
+            && ["SELECT", "GET"].contains(&&*self.call_name(request))
+            && !self.full_label(request).en.contains(" FOR ")
+            && (self.sent(request)..end).any(|event| self.timed_out(event) == Some(request))
+    }
+
     pub fn start_of(self, part: &Part) -> Instant {
         match part.items[0] {
             Item::Expiry(index) => self.story.expiries[index].at,
+            Item::Send(message) if self.is_own_program() => self.at(self.sent(message)),
             _ => self.at(part.start().event),
         }
     }

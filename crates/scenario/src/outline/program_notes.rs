@@ -3,7 +3,7 @@
 
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
 use super::overtaking::{Damage, Overtaking};
-use super::{Leg, Row, RowKind, Source, branches, fields};
+use super::{Leg, Row, RowKind, Source, branches, fields, tasks};
 use crate::words::instant;
 use faultline_protocol::card::Icon;
 use faultline_sim::payload::Tone;
@@ -16,16 +16,19 @@ type Rows<'a> = [(&'a mut Row, &'a Part)];
 /// The note of the last of these rows.
 pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let ((row, part), earlier) = rows.split_last()?;
-    if let Some((_, printed)) = source.diagnosis.printed.iter().rfind(|(event, _)| shows(source, part, *event))
+    if let Some((_, printed)) = source.diagnosis.printed.iter().rfind(|(event, _)| part.shows(source, *event))
         && earlier.iter().all(|(other, _)| other.note.as_ref() != Some(printed))
     {
         return Some(printed.clone());
     }
 
+    let handler = source.violation().filter(|event| part.is_at(source, *event));
+    let is_key = row.is_culprit || handler.is_some();
     let of_event = match (&row.kind, part.items[0]) {
         (RowKind::Fault(_), Item::Local(event)) => source
             .loss_note(event)
             .or_else(|| source.failover_note(event))
+            .or_else(|| tasks::ended(source, event))
             .or_else(|| survived(source, event))
             .or_else(|| started_over(source, event))
             .or_else(|| resumed(source, event, earlier)),
@@ -43,7 +46,7 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
         }
         (RowKind::Messages(arrow), Item::Send(message)) => preempted(source, message)
             .or_else(|| held_back(source, message))
-            .or_else(|| redelivered(source, message, earlier))
+            .or_else(|| redelivered(source, message))
             .or_else(|| hasty(source, &arrow.messages))
             .or_else(|| {
                 part.messages()
@@ -51,27 +54,23 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
                     .find_map(|it| source.rollback_note(it).or_else(|| source.replication_note(it)))
             })
             .or_else(|| {
-                row.is_culprit
-                    .then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
+                is_key.then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
             }),
         _ => None,
     };
     let branch = source.diagnosis.branches.iter().rfind(|branch| part.is_at(source, branch.event));
-    let is_first = |event| shows(source, part, event) && !earlier.iter().any(|(_, other)| shows(source, other, event));
+    let is_first = |event| part.shows(source, event) && !earlier.iter().any(|(_, other)| other.shows(source, event));
     let deadline = source.diagnosis.deadline.as_ref().filter(|(event, _)| is_first(*event));
     let condition = deadline.map(|(_, words)| words.clone()).or_else(|| branch.map(|it| it.sentence(source)));
-    let pending = row.is_culprit.then(|| in_flight(source, rows).or_else(|| unfinished(source, part))).flatten();
-    let handler = source.violation().filter(|event| part.is_at(source, *event));
+    let task =
+        part.moments.iter().filter(|(_, it)| is_first(it.event)).find_map(|(_, it)| tasks::started(source, it.event));
+    let pending = handler.and_then(|_| in_flight(source, rows).or_else(|| unfinished(source, part)));
     let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
 
-    let sentences = [of_event, intent, condition, pending].into_iter().flatten();
-    let note = sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))?;
-    earlier.iter().all(|(other, _)| other.note.as_ref() != Some(&note)).then_some(note)
-}
-
-/// A timer that only sends a request has no row but that request's.
-fn shows(source: Source, part: &Part, event: EventIndex) -> bool {
-    part.moments.iter().any(|(_, moment)| source.trigger_at_node(moment.event) == event)
+    let is_new =
+        |sentence: &Text| !earlier.iter().flat_map(|(row, _)| &row.note).any(|note| note.en.contains(&*sentence.en));
+    let sentences = [of_event, task, intent, condition, pending].into_iter().flatten().filter(is_new);
+    sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))
 }
 
 fn step_of(rows: &Rows, message: MessageIndex) -> Option<u32> {
@@ -157,9 +156,10 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
 
 /// A call of the same method as one that has timed out, if both take effect.
 fn retried(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
+    let arrival = source.ends(message).next()?.min(source.last);
     let applied = |index: MessageIndex| {
         let name = source.message(index).name;
-        let is_applied = source.ends(index).any(|end| end <= source.last && source.applies(index, end));
+        let is_applied = source.ends(index).any(|end| end <= arrival && source.applies(index, end));
         is_applied.then_some((name.from, name.to, name.kind))
     };
     let own = applied(message)?;
@@ -280,18 +280,18 @@ fn timed_out(source: Source, event: EventIndex) -> Option<Text> {
 }
 
 /// A queue's second attempt at a message that was not acknowledged in time.
-fn redelivered(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
+fn redelivered(source: Source, message: MessageIndex) -> Option<Text> {
     let queue = Some(source.message(message).name.from).filter(|node| source.icon(*node) == Icon::Queue)?;
     let first = source.timed_out(source.trigger_at_node(source.sent(message)))?;
-    let step = step_of(earlier, first).filter(|_| source.full_label(first) == source.full_label(message))?;
+    let is_repeated = source.full_label(first) == source.full_label(message) && !source.is_lost(message);
 
     let name = source.name(queue);
-    Some(say!("{name} redelivers the message of step {step}.", "{name:#}重新投递第 {step} 步的消息。"))
+    is_repeated.then(|| say!("{name} redelivers the unacknowledged message.", "{name:#}重新投递未确认的消息。"))
 }
 
-/// A caller that goes on without a majority, although the other responses would tell it something else.
+/// A caller that goes on with a quorum, although the other responses would tell it something else.
 fn hasty(source: Source, requests: &[MessageIndex]) -> Option<Text> {
-    let [first, _, ..] = *requests else { return None };
+    let [first, _, _, ..] = *requests else { return None };
     let later = source.sent_in(source.sent(first)..source.run.len());
     let responses =
         later.filter(|it| !requests.contains(it) && requests.iter().any(|own| source.is_of_call(*it, *own)));
@@ -300,7 +300,7 @@ fn hasty(source: Source, requests: &[MessageIndex]) -> Option<Text> {
     sort_by_key(&mut responses, |(end, _)| *end);
 
     let resumes = |end| branches::marks(&source.run.scene(end)).is_some_and(|marks| !marks.ran.is_empty());
-    let count = responses.iter().take(requests.len() / 2).position(|(end, _)| resumes(*end))? + 1;
+    let count = responses.iter().position(|(end, _)| resumes(*end))? + 1;
     let (read, unread) = responses.split_at(count);
     let is_news = |other| read.iter().all(|(_, own)| source.label(*own).long != source.label(other).long);
 

@@ -24,13 +24,14 @@ struct Writer<'a> {
     culprit: Option<usize>,
     /// The note of a program's verdict.
     cause: Option<Text>,
+    fix: Option<Text>,
     rows: Vec<Row>,
 }
 
 pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
     let lifelines = Lifelines::new(source, parts, columns);
     let effects = Effects::new(source, parts, columns);
-    let cause = causes::sentence(source, parts);
+    let cause = causes::sentence(source, parts).filter(|_| source.diagnosis.mistake().is_none());
     let mut writer = Writer {
         source,
         traffic,
@@ -39,6 +40,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
         effects,
         culprit: culprit::of(source, parts),
         cause,
+        fix: source.diagnosis.fix.as_ref().map(|fix| fix.sentence(source, parts)),
         rows: Vec::new(),
     };
 
@@ -172,8 +174,14 @@ impl Writer<'_> {
     }
 
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
-        let Some(Summary { ending, label, details }) = Summary::of(self.source) else { return };
-        let fix = self.source.diagnosis.fix.clone();
+        let Some(Summary { ending, label, mut details }) = Summary::of(self.source) else { return };
+        let fix = self.fix.take();
+
+        // A value that the row above has just shown needs no line of its own.
+        let mut tags = self.rows.last().into_iter().flat_map(|row| &row.effects);
+        if tags.any(|tag| details == [titled(&tag.names, &tag.label)]) {
+            details.clear();
+        }
         self.effects.is_above_verdict = false;
 
         let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);

@@ -206,7 +206,7 @@ impl Planner<'_> {
         self.traffic.wave(request).exchanges.iter().any(|other| receiver(other.request) != receiver(request))
     }
 
-    /// Whether a program's response is an acknowledgement that changes nothing, or is ignored, or waits out a pause.
+    /// Whether a program's response is an acknowledgement that changes nothing, or is ignored, outlives its caller or waits out a pause.
     fn is_incidental(&self, response: MessageIndex, request: MessageIndex) -> bool {
         let source = self.source;
         let sent = source.sent(response);
@@ -218,7 +218,10 @@ impl Planner<'_> {
 
         let is_ignored =
             is_late(source, request) && (source.sent(request)..sent).any(|it| source.timed_out(it) == Some(request));
-        is_empty || is_ignored || source.is_buffered(response)
+        let caller = source.message(request).name.from;
+        let mut wait = source.sent(request)..source.ends(response).next().unwrap_or(sent);
+        let is_orphan = wait.any(|event| source.is_crash(event) && source.node_of(event) == Some(caller));
+        is_empty || is_ignored || is_orphan || source.is_buffered(response)
     }
 
     /// Whether a message is a response that needs no row of its own.

@@ -7,7 +7,8 @@ use crate::run::Run;
 /// The rows and notes, one to a line. The red row has a star.
 fn told(program: &str, query: &str) -> String {
     let path = format!("{}/../../tests/programs/corpus/tuning/{program}.py", env!("CARGO_MANIFEST_DIR"));
-    let code = code_of(&std::fs::read_to_string(path).unwrap()).unwrap();
+    // These rules must do without an author's fix.
+    let code = code_of(&std::fs::read_to_string(path).unwrap().replace("FIX", "SWITCH")).unwrap();
     let run = Run::of(scenario(&format!("1/own?{query}&code={code}")));
 
     let mut lines = Vec::new();
@@ -22,7 +23,7 @@ fn told(program: &str, query: &str) -> String {
 #[test]
 fn a_late_write_that_overwrites_a_newer_one_is_the_red_row() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
-    assert!(steps.contains("*5 backfill"), "{steps}");
+    assert!(steps.contains("*5 Backfill"), "{steps}");
     assert!(steps.contains("upsert() of step 4, but arrives later and overwrites users[ann][email]."), "{steps}");
     assert!(steps.contains("overwrites a newer value (step 5)"), "{steps}");
 }
@@ -31,7 +32,7 @@ fn a_late_write_that_overwrites_a_newer_one_is_the_red_row() {
 fn an_upsert_and_a_verdict_do_not_repeat_values() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
     assert!(steps.contains("upsert(users, id = "), "{steps}");
-    assert!(steps.contains("new.users = {ann: {email: ann@old.example}, …}"), "{steps}");
+    assert!(steps.contains("New: users = {ann: {email: ann@old.example}, …}"), "{steps}");
     assert!(!steps.contains("ON CONFLICT"), "{steps}");
 }
 
@@ -60,7 +61,7 @@ fn a_message_that_dies_with_its_sender_has_one_row() {
          &restart=cron@5606min",
     );
     assert!(steps.contains("(lost: the sender crashes)"), "{steps}");
-    assert!(steps.contains("then again (step 6)"), "{steps}");
+    assert!(steps.contains("; Cron crashes (step 6)"), "{steps}");
     assert!(!steps.contains("in flight"), "{steps}");
 }
 
@@ -73,13 +74,13 @@ fn a_late_request_says_what_it_removes_and_who_gave_up() {
          &delay=service:deregister:registry+3.1s",
     );
     assert!(steps.contains("removes endpoints[10.0.0.7]"), "{steps}");
-    assert!(steps.contains("service gave up at step 2, but registry still applies"), "{steps}");
+    assert!(steps.contains("Service gave up at step 2, but Registry still applies"), "{steps}");
 }
 
 #[test]
 fn a_late_append_overwrites_nothing() {
     let steps = told("lease-journal-then-command", "delay=controller1:program:switch*2+15s");
-    assert!(steps.contains("before the program() of step 6, but arrives later."), "{steps}");
+    assert!(steps.contains("before the program() of step 5, but arrives later."), "{steps}");
     assert!(!steps.contains("overwrites"), "{steps}");
     assert!(!steps.contains("The same request"), "{steps}");
 }
@@ -87,22 +88,22 @@ fn a_late_append_overwrites_nothing() {
 #[test]
 fn a_late_request_is_not_red_if_another_completes_the_violation() {
     let steps = told("transaction-joint-overdraft", "delay=atm1:commit:db+1s");
-    assert!(steps.contains("*9 atm2"), "{steps}");
+    assert!(steps.contains("*9 ATM 2"), "{steps}");
 }
 
 #[test]
 fn a_duplicate_is_red_and_idle_acknowledgements_have_no_row() {
     let steps = told("scheduler-failure-report", "delay=worker:download:source+1s&twice=worker:report:scheduler+5.1s");
-    assert!(steps.contains("*9 worker"), "{steps}");
+    assert!(steps.contains("*9 Worker"), "{steps}");
     assert!(steps.contains("It overwrites state, which step 8 had set."), "{steps}");
-    assert!(!steps.contains("scheduler to worker"), "{steps}");
+    assert!(!steps.contains("Scheduler to Worker"), "{steps}");
 }
 
 #[test]
 fn the_end_of_a_pause_has_no_row_if_it_comes_too_late() {
     let steps = told("2pc-cooperative-termination", "pause=coordinator@before:finish:branch2+10s");
     assert!(steps.contains("finish(commit) → OK"), "{steps}");
-    assert!(steps.contains("meanwhile branch2 times out (step 4)"), "{steps}");
+    assert!(steps.contains("meanwhile Branch 2 times out (step 4)"), "{steps}");
     assert!(!steps.contains("Resumed"), "{steps}");
     assert!(!steps.contains("in flight"), "{steps}");
 }
@@ -117,7 +118,7 @@ fn a_timeout_names_its_condition() {
 #[test]
 fn a_field_keeps_its_owner_beside_a_variable_of_its_name() {
     let steps = told("raft-become-follower", "crash=server1@before:timer:sleep&restart=server1@6s");
-    assert!(steps.contains("term (1) is not greater than server3.term (1)"), "{steps}");
+    assert!(steps.contains("term (1) was not greater than Server 3.term (1)"), "{steps}");
 }
 
 #[test]
@@ -130,7 +131,7 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
          &pause=deployer@before:timer:sleep.1+40s",
     );
     assert!(steps.contains("leak_memory() wakes up after 25 s"), "{steps}");
-    assert!(steps.contains("does not know that canary changed at step 7"), "{steps}");
+    assert!(steps.contains("does not know that Canary changed at step 7"), "{steps}");
     assert!(!steps.contains("halted"), "{steps}");
 }
 
@@ -138,16 +139,16 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
 fn a_deadline_that_has_passed_has_a_note() {
     let steps = told("tcc-reservation-expiry", "until=16min&pause=agent@before:reserve:venue2+15min");
     assert!(steps.contains("deadline = 15 min"), "{steps}");
-    assert!(steps.contains("venue1.deadline passed 4 ms ago"), "{steps}");
+    assert!(steps.contains("Venue 1 found that now() (15 min) was just past deadline (15 min)"), "{steps}");
     assert!(steps.contains("between reserve() (step 1) and reserve() (step 4)"), "{steps}");
     assert!(!steps.contains("does not know"), "{steps}");
-    assert!(!steps.contains("venue2.deadline"), "{steps}");
+    assert!(!steps.contains("Venue 2 found"), "{steps}");
 }
 
 #[test]
 fn a_time_check_in_a_comprehension_is_quoted() {
     let steps = told("idempotency-key-retention", "until=26h&delay=client:transfer:api+25h");
-    assert!(steps.contains("now() - v[\"at\"] < RETENTION (24 h)"), "{steps}");
+    assert!(steps.contains("now() - v[\"at\"] (25 h) exceeded RETENTION (24 h)"), "{steps}");
     assert!(!steps.contains("90000"), "{steps}");
 }
 
@@ -163,7 +164,7 @@ fn a_durable_write_survives_a_crash() {
     );
     assert!(steps.contains("survives the crash: serving = True"), "{steps}");
     assert!(steps.contains("after it applies install(), but before it responds"), "{steps}");
-    assert!(!steps.contains("Only in memory"), "{steps}");
+    assert!(!steps.contains("only in memory"), "{steps}");
 }
 
 #[test]
@@ -186,20 +187,19 @@ fn a_pause_is_not_blamed_on_the_disk() {
 }
 
 #[test]
-fn the_cause_follows_a_dropped_response_to_its_timeout() {
+fn several_causes_are_only_listed() {
     let steps = told(
         "2pc-unlogged-abort",
         "drop=stock1:prepare-reply:coordinator&crash=coordinator@after:finish:stock1&restart=coordinator@2s",
     );
-    assert!(steps.contains("times out (step 3) although stock1 applies"), "{steps}");
-    assert!(steps.contains("before its finish() returns"), "{steps}");
+    assert!(steps.contains("is dropped (step 2); Coordinator crashes (step 5)."), "{steps}");
     assert!(!steps.contains("done = True"), "{steps}");
 }
 
 #[test]
 fn the_cause_names_what_happens_while_a_response_is_delayed() {
     let steps = told("id-block-allocation", "delay=db:add-reply:service1+1s");
-    assert!(steps.contains("meanwhile service2's UPDATE takes effect (step 3)"), "{steps}");
+    assert!(steps.contains("meanwhile Service 2's UPDATE takes effect (step 3)"), "{steps}");
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn a_delayed_broadcast_is_one_cause() {
          &delay=leader:replicate:follower3+3ms\
          &delay=leader:replicate:follower4+3ms",
     );
-    assert!(steps.contains("the replicate request to follower2–4 is delayed"), "{steps}");
+    assert!(steps.contains("the replicate request to Followers 2–4 is delayed"), "{steps}");
 }
 
 #[test]
@@ -220,8 +220,8 @@ fn each_restart_names_its_node_and_its_loss() {
         "lock-redlock-three-servers",
         "crash=b@after:set-reply:worker1&restart=b@7s&crash=a@after:worker2:delete_if&restart=a@8s",
     );
-    assert!(steps.contains("a: Restarted\nOnly in memory"), "{steps}");
-    assert!(steps.contains("a crashes and forgets “data”"), "{steps}");
+    assert!(steps.contains("A: Restarted\nA has lost what was only in memory"), "{steps}");
+    assert!(steps.contains("B: Restarted\nB has lost"), "{steps}");
 }
 
 #[test]
@@ -230,6 +230,6 @@ fn a_restarted_node_starts_over() {
         "2pc-unlogged-abort",
         "drop=stock1:prepare-reply:coordinator&crash=coordinator@after:finish:stock1&restart=coordinator@2s",
     );
-    assert!(steps.contains("coordinator starts over, and sends prepare() again."), "{steps}");
-    assert!(steps.contains("outcome (abort) is already set"), "{steps}");
+    assert!(steps.contains("Coordinator starts over, and sends prepare() again."), "{steps}");
+    assert!(steps.contains("outcome (abort) was already set"), "{steps}");
 }

@@ -2,13 +2,16 @@
 
 use super::code::{self, Method};
 use super::order::is_late;
-use super::{Source, branches};
+use super::{Source, branches, fields};
 use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepIndex, StepKind};
 use faultline_text::{Text, say};
+
+/// A longer statement is hard to read without its source.
+const STATEMENT_CHARS_MAX: usize = 64;
 
 impl Source<'_> {
     /// "charge times out after 1 s".
@@ -24,6 +27,7 @@ impl Source<'_> {
                 return self.expired_keys(event).or(Some(Text::new("TTL expires", "TTL 到期")));
             }
             None if self.is_timeout(event) => self.wait_label(event).unwrap_or(Text::new("Timeout", "等待超时")),
+            None if let Some(statement) = self.computation(event) => return Some(statement),
             None => match self.sleep_label(event) {
                 Some(label) => label,
                 None => return Some(Text::new("Timer fires", "定时器触发")),
@@ -35,6 +39,22 @@ impl Source<'_> {
             let wait = wait.short();
             say!("{label} after {wait}", "{}（{wait}）", label.zh)
         })
+    }
+
+    /// "first = min(positions)": the statement with which an event computes a field that the failed property reads.
+    fn computation(self, event: EventIndex) -> Option<Text> {
+        let lines = branches::lines(self.run);
+        let scene = self.run.scene(event);
+        let computes = |code: &&str| {
+            let field = code::names(code).next().and_then(|name| name.strip_prefix("self."));
+            let is_constant = code.split_once(" = ").is_some_and(|(_, value)| !value.contains(['(', '[', '.']));
+            let is_whole = !code.ends_with(['(', '[', '{', ',']) && code.chars().count() <= STATEMENT_CHARS_MAX;
+            is_whole && !is_constant && field.is_some_and(|field| fields::is_read(self, field))
+        };
+
+        let statement =
+            branches::marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line)).rfind(computes)?;
+        Some(code::without_self(&literal(statement), &self.name(self.node_of(event)?)))
     }
 
     /// "The wait for done times out".

@@ -10,7 +10,7 @@ use super::order::{Item, is_late};
 use super::{Ending, Source, fields};
 use crate::story::category;
 use faultline_protocol::card::BandKind;
-use faultline_sim::fault::InjectionPoint;
+use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::Anchor;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
@@ -79,6 +79,9 @@ impl<'a> Weights<'a> {
         }
         for (event, _) in source.diagnosis.printed.iter().chain(&source.diagnosis.deadline) {
             weights.events[*event as usize] += CAUSE;
+        }
+        if let Some(weight) = source.diagnosis.mistake().and_then(|event| weights.events.get_mut(event as usize)) {
+            *weight += CAUSE;
         }
         weights.add_reads();
         if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
@@ -175,6 +178,24 @@ impl<'a> Weights<'a> {
             }
         }
 
+        // The first call of a restarted program is its recovery.
+        for loss in &source.diagnosis.losses {
+            let first = source.sent_in(loss.crash..source.last).find(|it| source.message(*it).name.from == loss.node);
+            if let Some(call) = first.filter(|it| source.parent(*it).is_none()) {
+                self.messages[call as usize] += CAUSE;
+            }
+        }
+
+        // A slow link means nothing without a message on it.
+        for fault in &source.run.scenario.faults {
+            let Fault::SlowLink { from, to, .. } = *fault else { continue };
+            let is_on_link =
+                |it: &MessageIndex| (source.message(*it).name.from, source.message(*it).name.to) == (from, to);
+            if let Some(first) = source.sent_in(0..source.last).filter(is_on_link).find(|it| is_late(source, *it)) {
+                self.messages[first as usize] += CAUSE;
+            }
+        }
+
         // A fault names the message that it hits, or at which it is injected.
         for (index, weight) in (0..).zip(&mut self.messages) {
             let message = source.message(index);
@@ -215,6 +236,10 @@ impl<'a> Weights<'a> {
             return 0;
         }
 
+        if heaviest < CAUSE && (self.is_poll(wave) || self.is_warm_up(wave)) {
+            return 0;
+        }
+
         let is_hit = is_late || wave.messages().any(|message| source.is_lost(message));
         let news = novelty.of(source, wave, is_hit.then(|| self.epoch(arrives)));
         let others = weights().map(|weight| weight.min(CAUSE)).sum::<u32>() - heaviest.min(CAUSE);
@@ -234,7 +259,7 @@ impl<'a> Weights<'a> {
         }
     }
 
-    /// Whether a program's wave comes too late to matter, is a handshake, or is the second response to a duplicated request.
+    /// Whether a program's wave comes too late to matter, is a component's routine, or is the second response to a duplicated request.
     fn is_idle(&self, wave: &Wave) -> bool {
         let source = self.source;
         let is_idle = |message: MessageIndex| {
@@ -243,9 +268,43 @@ impl<'a> Weights<'a> {
                 source.is_of_call(message, it)
                     && self.traffic.response(it).is_some_and(|first| !source.is_lost(first) && !is_late(source, first))
             }) && !source.ends(message).any(|end| source.assigns(end));
-            is_second || source.is_handshake(message) || events.all(|event| source.diagnosis.aftermath.contains(&event))
+            is_second
+                || source.is_handshake(message)
+                || source.is_vain_redelivery(message)
+                || events.all(|event| source.diagnosis.aftermath.contains(&event))
         };
         source.is_own_program() && wave.exchanges.iter().all(|it| is_idle(it.request))
+    }
+
+    /// Whether a program's wave changes nothing and leads to nothing, and its sender tries again before the failure.
+    fn is_poll(&self, wave: &Wave) -> bool {
+        let source = self.source;
+        let is_inert = |message: MessageIndex| {
+            let leads_on = |end| source.sent_in(end..end + 1).any(|it| self.traffic.response(message) != Some(it));
+            !source.is_lost(message)
+                && !is_late(source, message)
+                && !source.ends(message).any(|end| source.assigns(end) || leads_on(end))
+        };
+        self.recurs(wave.exchanges[0].request, source.last + 1) && wave.messages().all(is_inert)
+    }
+
+    /// Whether a program makes the same call again before its first fault, and the failed property cannot tell.
+    fn is_warm_up(&self, wave: &Wave) -> bool {
+        let source = self.source;
+        let request = wave.exchanges[0].request;
+        let is_repeated = self.faults.first().is_some_and(|fault| self.recurs(request, *fault));
+        is_repeated && source.parent(request).is_none() && !self.changes_state(wave)
+    }
+
+    /// Whether a failing program calls the same method of the same node again before an event.
+    fn recurs(&self, request: MessageIndex, end: EventIndex) -> bool {
+        let source = self.source;
+        let call = |index| {
+            let name = source.message(index).name;
+            (name.from, name.kind, name.to)
+        };
+        let mut later = source.sent_in(source.sent(request) + 1..end);
+        source.is_own_program() && source.violation().is_some() && later.any(|it| call(it) == call(request))
     }
 
     fn changes_state(&self, wave: &Wave) -> bool {

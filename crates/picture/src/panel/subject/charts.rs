@@ -9,6 +9,7 @@ use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::wrapped;
 use faultline_check::chart::{Chart, Series};
+use faultline_protocol::card::literal;
 use faultline_scenario::figures::amount;
 use faultline_scenario::run::{Run, Scene};
 use faultline_scenario::words::instant;
@@ -23,6 +24,7 @@ const LINE_PX: f64 = 17.0;
 /// The height of a plot that series share, and of a node's own.
 const PLOT_PX: f64 = 104.0;
 const TRACK_PX: f64 = 40.0;
+const BAR_PX: f64 = 20.0;
 const TICK_GAP_PX: f64 = 64.0;
 /// Green comes last, because the third series is usually the failures.
 const COLOURS: [usize; 8] = [0, 4, 3, 1, 5, 6, 7, 2];
@@ -79,6 +81,11 @@ impl Plots<'_, '_> {
         // The lines of similar nodes would hide each other.
         let series: Vec<(usize, &Series)> = chart.series.iter().enumerate().collect();
         let has_tracks = series.len() > 1 && chart.series.iter().all(|series| series.node.is_some());
+        let is_count = |series: &Series| series.points.iter().filter_map(|point| point.value).is_sorted();
+        if has_tracks && self.canvas.run.scenario.faults.is_empty() && chart.series.iter().all(is_count) {
+            return self.bars(chart);
+        }
+
         for shared in series.chunks(if has_tracks { 1 } else { series.len().max(1) }) {
             self.legend(chart, shared);
             if shared[0].0 == 0 {
@@ -87,6 +94,26 @@ impl Plots<'_, '_> {
             self.plot(chart, shared, if has_tracks { TRACK_PX } else { PLOT_PX });
         }
         self.time_axis();
+    }
+
+    /// Each node's count at the playhead. Without a fault, the shares matter more than when they grew.
+    fn bars(&mut self, chart: &Chart) {
+        let names = chart.series.iter().map(|series| self.canvas.width(MUTED, &series.name)).fold(0.0, f64::max);
+        let left = names.min(self.right / 2.0) + 2.0 * MARGIN_PX;
+        let scale = (self.right - AXIS_PX / 2.0 - left) / chart.greatest().max(1) as f64;
+
+        for Series { name, points, .. } in &chart.series {
+            let count =
+                points.iter().rev().filter(|point| point.at <= self.now).find_map(|point| point.value).unwrap_or(0);
+            let area = Area { x: left, y: self.top + 8.0, width: (count as f64 * scale).max(1.0), height: BAR_PX };
+            let baseline = area.y + BAR_PX - 6.0;
+
+            self.canvas.say(MUTED, (MARGIN_PX, baseline), name, left - MARGIN_PX);
+            svg::rect(&mut self.canvas.svg, "activation leader", area, 2.0);
+            self.canvas.say(STRONG, (left + area.width + 6.0, baseline), &literal(amount(count, chart.unit)), AXIS_PX);
+            self.top = area.y + BAR_PX;
+        }
+        self.top += MARGIN_PX;
     }
 
     /// The notes' numbers, each as near to its line as the others allow.
