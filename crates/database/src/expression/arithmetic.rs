@@ -3,7 +3,7 @@
 use super::{Arithmetic, Scope};
 use crate::error::Error;
 use crate::schema::Engine;
-use crate::value::{DAY, Datum, Decimal};
+use crate::value::{DAY, Datum, Decimal, Type};
 use faultline_text::say;
 
 /// MySQL's `div_precision_increment`.
@@ -78,4 +78,29 @@ pub(super) fn map_number(
 ) -> Result<Datum, Error> {
     let result = function(value.to_number(engine)?).ok_or_else(|| value.misfit())?;
     Ok(if matches!(value, Datum::Decimal(_)) { Datum::Decimal(result) } else { Datum::narrowed(result) })
+}
+
+/// Refuses a result of integers that needs more than a signed `BIGINT`. Only their types could tell whether it overflows.
+pub(super) fn within_64_bits(result: Datum, operands: &[Datum]) -> Result<Datum, Error> {
+    let is_wide = matches!(&result, Datum::Decimal(number) if number.scale() == 0);
+    if is_wide && operands.iter().all(|it| matches!(it, Datum::Int(_))) { Err(result.misfit()) } else { Ok(result) }
+}
+
+/// Neither server rounds a string such as `'1.7'` in a cast.
+pub(super) fn can_cast_to_integer(value: &Datum) -> bool {
+    value.as_text().is_none_or(|text| text.trim().parse::<i128>().is_ok())
+}
+
+/// MySQL wraps a negative integer. Any other value out of range is refused: its type decides whether it is clamped.
+pub(super) fn to_integer(value: &Datum, is_unsigned: bool) -> Result<Datum, Error> {
+    let integer = match value {
+        Datum::Int(number) if is_unsigned => Datum::number(&(*number as u64).to_string()),
+        // An enum gives its position.
+        Datum::Label(_, position) => Some(Datum::Int((*position).into())),
+        _ if can_cast_to_integer(value) => {
+            Type::Integer { bytes: 8, is_unsigned }.stored(Engine::InnoDb, value.clone()).ok()
+        }
+        _ => None,
+    };
+    integer.ok_or_else(|| value.misfit())
 }

@@ -1,6 +1,6 @@
 //! The value of an expression.
 
-use super::arithmetic::map_number;
+use super::arithmetic::{can_cast_to_integer, map_number, to_integer, within_64_bits};
 use super::{Aggregate, Arithmetic, Expression, Function, Operator, pattern};
 use crate::error::Error;
 use crate::schema::{Engine, sorted};
@@ -88,16 +88,7 @@ impl Expression {
             Expression::Proposed(column) => Ok(scope.proposed.map_or(Datum::Null, |row| column.of(row).clone())),
             Expression::Variable(_) => Ok(Datum::Null),
             Expression::Call(function, arguments) => function.call(arguments, scope),
-            Expression::Cast(argument, kind) => match (argument.evaluate(scope)?, kind) {
-                (value, Type::Text { length: Some(length), .. }) if !value.is_null() => {
-                    let text: String = value.to_text(scope.engine).chars().take(*length).collect();
-                    kind.stored(scope.engine, Datum::text(&text))
-                }
-                (value, _) => match kind.stored(scope.engine, value) {
-                    Err(Error::OutOfRange) => Err(Error::Overflow),
-                    result => result,
-                },
-            },
+            Expression::Cast(argument, kind) => cast(argument, kind, scope),
             Expression::Aggregate { function, argument, is_distinct } => function.over(argument, *is_distinct, scope),
         }
     }
@@ -140,6 +131,31 @@ fn connect(
     Ok(result)
 }
 
+fn cast(argument: &Expression, kind: &Type, scope: &Scope) -> Result<Datum, Error> {
+    let value = match (argument, kind) {
+        // The type is known here, so it decides what overflows.
+        (Expression::Call(function @ Function::Arithmetic(_), operands), Type::Integer { .. }) => {
+            let values = operands.iter().map(|operand| operand.evaluate(scope));
+            function.apply(&values.collect::<Result<Vec<_>, _>>()?, scope)?
+        }
+        _ => argument.evaluate(scope)?,
+    };
+
+    match kind {
+        Type::Text { length: Some(length), .. } if !value.is_null() => {
+            let text: String = value.to_text(scope.engine).chars().take(*length).collect();
+            kind.stored(scope.engine, Datum::text(&text))
+        }
+        Type::Integer { .. } if !can_cast_to_integer(&value) => Err(value.misfit()),
+        _ => kind.stored(scope.engine, value.clone()).map_err(|error| match (error, kind, scope.engine) {
+            // MySQL clamps the value in a read, and fails a write.
+            (Error::OutOfRange, Type::Decimal(_), Engine::InnoDb) => value.misfit(),
+            (Error::OutOfRange, ..) => Error::Overflow,
+            (error, ..) => error,
+        }),
+    }
+}
+
 fn case(arguments: &[Expression], scope: &Scope) -> Result<Datum, Error> {
     for branch in arguments.chunks(2) {
         match branch {
@@ -168,6 +184,10 @@ impl Function {
             (Function::Coalesce, _) => {
                 return values.find(|it| !matches!(it, Ok(Datum::Null))).unwrap_or(Ok(Datum::Null));
             }
+            (Function::Arithmetic(_) | Function::Abs | Function::Round, _) => {
+                let values = values.collect::<Result<Vec<_>, _>>()?;
+                return within_64_bits(self.apply(&values, scope)?, &values);
+            }
             _ => return self.apply(&values.collect::<Result<Vec<_>, _>>()?, scope),
         };
         Ok(truth.map_or(Datum::Null, |truth| scope.boolean(truth)))
@@ -189,6 +209,7 @@ impl Function {
             (Function::Least, _) => scope.extreme(values, Operator::Less),
             (Function::Arithmetic(operation), [left, right]) => operation.apply(left, right, scope),
             (Function::Abs, [value]) => map_number(value, engine, &|it| it.times((it.units().signum() as i64).into())),
+            (Function::ToInteger { is_unsigned }, [value]) => to_integer(value, is_unsigned),
             (Function::Floor, [value]) => map_number(value, engine, &|it| Some(it.floor())),
             (Function::Ceiling, [value]) => map_number(value, engine, &|it| Some(it.ceiling())),
             (Function::Round, [value]) => map_number(value, engine, &|it| it.rounded(0)),

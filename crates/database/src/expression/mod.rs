@@ -58,6 +58,10 @@ pub enum Function {
     Ceiling,
     /// With or without a number of digits.
     Round,
+    /// MySQL's `CAST(… AS SIGNED)` and `CAST(… AS UNSIGNED)`.
+    ToInteger {
+        is_unsigned: bool,
+    },
     Lower,
     Upper,
     CharLength,
@@ -206,6 +210,8 @@ impl Function {
             Function::Floor => "FLOOR",
             Function::Ceiling => "CEILING",
             Function::Round => "ROUND",
+            Function::ToInteger { is_unsigned: false } => "SIGNED",
+            Function::ToInteger { is_unsigned: true } => "UNSIGNED",
             Function::Lower => "LOWER",
             Function::Upper => "UPPER",
             Function::CharLength => "CHAR_LENGTH",

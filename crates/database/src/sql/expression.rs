@@ -29,6 +29,10 @@ pub(super) fn text(expression: &Expression, column: Option<&Column>, spelling: &
     }
 }
 
+fn without_casts(expression: &Expression) -> &Expression {
+    if let Expression::Cast(argument, _) = expression { without_casts(argument) } else { expression }
+}
+
 pub(super) fn list(expressions: &[Expression], spelling: &dyn Spelling) -> String {
     joined(expressions.iter().map(|it| text(it, None, spelling)))
 }
@@ -37,7 +41,7 @@ pub(super) fn call(function: Function, arguments: &[Expression], spelling: &dyn 
     use Function::*;
     let operands = |arguments: &[Expression]| -> Vec<String> {
         let column = if let [Expression::Column(column), ..] = arguments { Some(column) } else { None };
-        let operand = |argument: &Expression| match argument {
+        let operand = |argument: &Expression| match without_casts(argument) {
             Expression::Call(And | Or | Arithmetic(_), parts) if parts.len() > 1 && arguments.len() > 1 => {
                 format!("({})", text(argument, column, spelling))
             }
@@ -57,6 +61,7 @@ pub(super) fn call(function: Function, arguments: &[Expression], spelling: &dyn 
         (In, _) => membership(arguments, name),
         (Not, [Expression::Call(In, inner)]) if inner.len() > 1 => membership(inner, "NOT IN"),
         (Not, [Expression::Call(IsNull, inner)]) => format!("{} IS NOT NULL", list(inner, spelling)),
+        (ToInteger { .. }, _) => format!("CAST({} AS {name})", list(arguments, spelling)),
         (IsNull, _) => format!("{} {name}", list(arguments, spelling)),
         (And | Or | Compare(_) | Arithmetic(_) | Like | NotDistinct, _) => {
             operands(arguments).join(&format!(" {name} "))

@@ -2,7 +2,10 @@
 
 use faultline_database::Expression::{self, Call, Constant};
 use faultline_database::{Arithmetic, Datum, Engine, Function, Operator};
-use sqlparser::ast::{Array, BinaryOperator, CaseWhen, Expr, InTarget, SetExpr, UnaryOperator, Value};
+use sqlparser::ast::{
+    Array, ArrayElemTypeDef, BinaryOperator, CaseWhen, CastKind, DataType, Expr, InTarget, SetExpr, UnaryOperator,
+    Value,
+};
 
 use super::Resolver;
 use super::literal::{array_elements, string};
@@ -33,14 +36,20 @@ impl Resolver<'_> {
     pub(super) fn expression(&mut self, tree: &Expr) -> Result<Expression> {
         self.terms = if self.height == 0 { 1 } else { self.terms + 1 };
         limits::enforce(self.terms, limits::TERMS, "terms in an expression", "一个表达式中项数")?;
+        self.deeper(|resolver| {
+            resolver.operation(tree).map_err(|error| first_line(tree).into_iter().fold(error, At::at))
+        })
+    }
+
+    fn deeper(&mut self, resolve: impl FnOnce(&mut Self) -> Result<Expression>) -> Result<Expression> {
         if self.height == limits::HEIGHT {
             return Err(screen::too_deep());
         }
 
         self.height += 1;
-        let expression = self.operation(tree);
+        let expression = resolve(self);
         self.height -= 1;
-        expression.map_err(|error| first_line(tree).into_iter().fold(error, At::at))
+        expression
     }
 
     pub(super) fn call(&mut self, function: Function, arguments: &[&Expr]) -> Result<Expression> {
@@ -131,10 +140,8 @@ impl Resolver<'_> {
                 operands.reverse();
                 self.call(function, &operands)
             }
-            function => {
-                let operation = self.call(function, &[left, right])?;
-                Ok(self.sign_checked(operation))
-            }
+            Function::Arithmetic(operator) => self.arithmetic(left, operator, right),
+            function => self.call(function, &[left, right]),
         }
     }
 
@@ -216,13 +223,25 @@ impl Resolver<'_> {
         Ok(Call(Function::In, arguments))
     }
 
-    /// `= ANY (ARRAY[…])`, which is how PostgreSQL prints `IN`.
-    fn any(&mut self, value: &Expr, mut array: &Expr) -> Result<Expression> {
-        while let Expr::Nested(inner) | Expr::Cast { kind: _, expr: inner, data_type: _, format: None } = array {
-            array = inner;
-        }
+    /// `= ANY (ARRAY[…])`, which is how PostgreSQL prints `IN`. A cast of the array applies to each element.
+    fn any(&mut self, value: &Expr, array: &Expr) -> Result<Expression> {
         match array {
+            Expr::Nested(inner) => self.any(value, inner),
             Expr::Array(Array { elem, named: true }) => self.membership(value, elem),
+            Expr::Cast {
+                kind: CastKind::Cast | CastKind::DoubleColon,
+                expr,
+                data_type: DataType::Array(ArrayElemTypeDef::SquareBracket(element, _)),
+                format: None,
+            } => {
+                let Call(Function::In, mut arguments) = self.deeper(|resolver| resolver.any(value, expr))? else {
+                    return Err(Unsupported::Expression.into());
+                };
+                for item in &mut arguments[1..] {
+                    *item = self.cast(item.clone(), element)?;
+                }
+                Ok(Call(Function::In, arguments))
+            }
             _ => self.membership(value, &array_elements(array).ok_or(Unsupported::Expression)?),
         }
     }

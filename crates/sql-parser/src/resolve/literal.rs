@@ -1,7 +1,7 @@
 //! Literals, variables, casts and intervals.
 
 use faultline_database::Expression::{self, Constant};
-use faultline_database::{Collation, Datum, Engine, Scope, Type};
+use faultline_database::{Collation, Datum, Engine, Function, Scope, Type};
 use faultline_text::say;
 use sqlparser::ast::{CastKind, DataType, Expr, Interval, TypedString, Value, ValueWithSpan};
 
@@ -116,7 +116,7 @@ impl Resolver<'_> {
         matches!(class, Class::Bytes | Class::Opaque).then(|| Datum::Collated(text.into(), Collation::Binary))
     }
 
-    fn cast(&self, value: Expression, declared: &DataType) -> Result<Expression> {
+    pub(super) fn cast(&self, value: Expression, declared: &DataType) -> Result<Expression> {
         // In MySQL, a cast to CHAR has no length.
         let is_unbounded = matches!(declared, DataType::Char(None)) && self.engine == Engine::InnoDb;
         let (kind, class) = self.catalog.types.resolve(if is_unbounded { &DataType::Text } else { declared })?;
@@ -134,7 +134,19 @@ impl Resolver<'_> {
         {
             return Ok(value);
         }
-        Ok(self.folded(Expression::Cast(value.into(), kind)))
+
+        let converted = match (self.engine, kind) {
+            (Engine::InnoDb, Type::Integer { bytes: 8, is_unsigned }) => {
+                Expression::Call(Function::ToInteger { is_unsigned }, vec![value])
+            }
+            (Engine::Postgres, Type::Integer { is_unsigned: true, .. }) => return Err(Unsupported::Expression.into()),
+            // Unlike a CHAR column, the cast keeps trailing spaces.
+            (Engine::InnoDb, Type::Text { length, collation, .. }) => {
+                Expression::Cast(value.into(), Type::Text { length, is_fixed: false, collation })
+            }
+            (_, kind) => Expression::Cast(value.into(), kind),
+        };
+        Ok(self.folded(converted))
     }
 
     pub(super) fn boolean(&self, truth: bool) -> Datum {

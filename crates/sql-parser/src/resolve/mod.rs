@@ -7,9 +7,9 @@ mod expression;
 mod function;
 mod insert;
 mod literal;
+mod overflow;
 mod relation;
 mod select;
-mod unsigned;
 mod write;
 
 use faultline_database::{Datum, Engine, Statement};

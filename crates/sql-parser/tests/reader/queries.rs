@@ -10,6 +10,19 @@ fn check(engine: Engine, table: &str) {
     }
 }
 
+/// Each select list on the first row either fails with the server's code, or is refused on its line.
+fn check_failures(engine: Engine, table: &str) {
+    for (items, expected) in cases(table) {
+        let workload = read(engine, &format!("{START}SELECT {items} FROM t WHERE id = 1"));
+        let mut runner = Runner::new(&workload, &Options::default()).unwrap();
+        match runner.send(0).map(|mut reports| reports.remove(0).outcome) {
+            Ok(Outcome::Finished(Err(error))) => assert_eq!(error.code(engine), Some(expected), "{items}"),
+            Err(error) => assert_eq!((error.line, "refused"), (Some(4), expected), "{items}"),
+            other => panic!("{items}: {other:?}"),
+        }
+    }
+}
+
 #[test]
 fn standard_sql_has_the_same_results_on_both_engines() {
     let table = r"
@@ -115,4 +128,61 @@ fn postgres_has_array_literals_and_ilike() {
     assert_eq!(result(POSTGRES, &select("id = ANY ('{3, 1,NULL}'::int[])")), "1; 3");
     assert_eq!(result(POSTGRES, &select("s ILIKE 'b%'")), "2");
     assert_eq!(error(POSTGRES, &select("s = ANY ('{\"a,B\"}')")).line, Some(4));
+}
+
+#[test]
+fn mysql_casts_wrap_or_are_refused() {
+    let table = "
+        SELECT CAST(-1 AS UNSIGNED), CAST(n - 12 AS UNSIGNED) FROM t WHERE id = 1 => 18446744073709551615, 18446744073709551614
+        SELECT CAST(1.5 AS SIGNED), CAST('7' AS UNSIGNED), CAST(NULL AS SIGNED), CAST('a ' AS CHAR(3)) => 2, 7, NULL, 'a '";
+    check(MYSQL, table);
+
+    let table = "
+        CAST('1.7' AS SIGNED) => refused
+        CAST(18446744073709551615 AS SIGNED) => refused
+        CAST(1000 AS DECIMAL(3,1)) => refused";
+    check_failures(MYSQL, table);
+}
+
+#[test]
+fn integers_overflow_at_64_bits_in_mysql() {
+    let table = "
+        SELECT 2147483647 + 1, 9223372036854775808 + 1 => 2147483648, 9223372036854775809
+        SELECT 9223372036854775807 + CAST(1 AS UNSIGNED) => 9223372036854775808
+        SELECT sum(9223372036854775807) FROM t => 27670116110564327421";
+    check(MYSQL, table);
+
+    let table = "
+        9223372036854775807 + 1 => 1690
+        -9223372036854775808 - 1 => 1690
+        n * 9223372036854775807 => 1690
+        1 - 9223372036854775808 => 1690
+        CAST(1 AS UNSIGNED) - 2 => 1690
+        coalesce(n, 0) + 9223372036854775807 => refused
+        abs(-9223372036854775807 - 1) => refused";
+    check_failures(MYSQL, table);
+}
+
+#[test]
+fn integers_overflow_at_the_wider_operand_in_postgres() {
+    let table = "
+        SELECT 2147483647 + 1::bigint, 2147483648 + 1, 2147483647 + 1.0 => 2147483648, 2147483649, 2147483648.0";
+    check(POSTGRES, table);
+
+    let table = "
+        9223372036854775807 + 1 => 22003
+        n * 1000000000 => 22003
+        32767::smallint + 1::smallint => 22003";
+    check_failures(POSTGRES, table);
+}
+
+#[test]
+fn the_cast_of_an_array_applies_to_its_elements() {
+    let table = "
+        SELECT id FROM t WHERE id = ANY (ARRAY[1.2]::int[]) => 1
+        SELECT id FROM t WHERE id <> ALL ((ARRAY[1.46]::numeric(2,1)[])::int[]) => 1; 3";
+    check(POSTGRES, table);
+
+    check_failures(POSTGRES, "id = ANY ('{1.2}'::int[]) => refused");
+    assert_eq!(error(POSTGRES, &format!("{START}SELECT 1 = ANY (ARRAY[1]::int)")).line, Some(4));
 }
