@@ -164,6 +164,7 @@ impl Resolver<'_> {
         let projection = Projection { items, group_by, having, is_distinct: core.is_distinct };
         self.check_groups(&query, &projection)?;
         self.check_having(&projection)?;
+        self.check_distinct(&query, &projection)?;
         if let Some(LockingClause { locking, of }) = locking {
             of.as_ref().map(|table| self.qualified(table)).transpose()?;
             if projection.is_summary() && self.engine == Engine::Postgres {
@@ -312,6 +313,23 @@ impl Resolver<'_> {
         Err(invalid(
             "A column here is neither grouped nor aggregated. Add it to GROUP BY, or remove it.",
             "这里有一列既未分组也未聚合。请把它加入 GROUP BY，或去掉它。",
+        ))
+    }
+
+    /// Rows that `DISTINCT` merges must have one sort key. MySQL also allows an expression of selected columns.
+    fn check_distinct(&self, query: &Query, Projection { items, is_distinct, .. }: &Projection) -> Result<()> {
+        let is_unselected = |part: &Expression| {
+            matches!(part, Expression::Column(_) | Expression::Aggregate { .. }) && !items.contains(part)
+        };
+        let is_allowed =
+            |key: &Expression| items.contains(key) || (self.engine == Engine::InnoDb && !key.contains(&is_unselected));
+        if !is_distinct || query.order.iter().all(|key| is_allowed(&key.expression)) {
+            return Ok(());
+        }
+
+        Err(invalid(
+            "With DISTINCT, ORDER BY can use only what is selected. Add the sort key to the select list.",
+            "使用 DISTINCT 时，ORDER BY 只能使用查询列表中的项。请把排序键加入查询列表。",
         ))
     }
 

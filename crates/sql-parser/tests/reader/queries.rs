@@ -186,3 +186,14 @@ fn the_cast_of_an_array_applies_to_its_elements() {
     check_failures(POSTGRES, "id = ANY ('{1.2}'::int[]) => refused");
     assert_eq!(error(POSTGRES, &format!("{START}SELECT 1 = ANY (ARRAY[1]::int)")).line, Some(4));
 }
+
+#[test]
+fn distinct_is_ordered_only_by_what_it_selects() {
+    for engine in [MYSQL, POSTGRES] {
+        check(engine, "SELECT DISTINCT id % 2 FROM t ORDER BY id % 2 => 0; 1");
+        assert_eq!(error(engine, &format!("{START}SELECT DISTINCT id FROM t ORDER BY n")).line, Some(4));
+    }
+
+    check(MYSQL, "SELECT DISTINCT id FROM t ORDER BY -id => 3; 2; 1");
+    assert_eq!(error(POSTGRES, &format!("{START}SELECT DISTINCT id FROM t ORDER BY -id")).line, Some(4));
+}
