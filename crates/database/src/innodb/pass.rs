@@ -40,10 +40,14 @@ impl<'p> Pass<'p> {
         let index = plan.index;
         let range = plan.ranges.get(scan.pass)?;
 
+        // With more values than its limit, MySQL ignores the primary key's order. That is right only for unique ones.
+        let ignores_key_order = query.is_select() && range.is_unique && plan.limit < plan.ranges.len();
+
         // Equal entries are read forwards even by a descending scan, unless it is also ordered by the primary key.
         let columns = &table.indexes()[index].columns;
-        let is_descending =
-            plan.is_descending && (range.prefix.len() < columns.len() || is_ordered_beyond(schema, query, columns));
+        let is_descending = plan.is_descending
+            && !ignores_key_order
+            && (range.prefix.len() < columns.len() || is_ordered_beyond(schema, query, columns));
 
         let is_lookup = query.is_select() && plan.ranges.len() == 1 && !range.is_range();
         let is_single = range.is_unique || range.prefix.len() == table.entry_columns(index).count();
