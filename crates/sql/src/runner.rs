@@ -4,21 +4,24 @@ use crate::answer::Lock;
 use crate::error::Error;
 use crate::explain::Locks;
 use crate::options::Options;
-use crate::run::{Design, Report, State, committed_rows};
+use crate::run::{Design, Outcome, Report, State, committed_rows};
 use crate::schedule::Move;
+use crate::search::Stage;
 use crate::workload::Workload;
 use faultline_database::Datum;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Its sessions send exactly what is written: they neither roll back after an error nor end an open transaction.
 pub struct Runner<'w> {
-    design: Design<'w>,
+    design: Arc<Design<'w>>,
     state: State,
 }
 
 impl<'w> Runner<'w> {
     pub fn new(workload: &'w Workload, options: &Options) -> Result<Runner<'w>, Error> {
         let design = Design::literal(workload, options)?;
-        Ok(Runner { state: State::new(&design), design })
+        Ok(Runner { state: State::new(&design), design: design.into() })
     }
 
     /// Sends a session's next statement, and reports on it and on those that it wakes. Nothing happens if the session
@@ -26,6 +29,31 @@ impl<'w> Runner<'w> {
     pub fn send(&mut self, session: usize) -> Result<Vec<Report>, Error> {
         let next = Move::Statement(session);
         Ok(if self.state.allows(next) { self.state.apply(&self.design, next)?.reports } else { Vec::new() })
+    }
+
+    /// Like [`Runner::send`], but in every order that a search tries for the steps of this statement and of those that it
+    /// wakes. Returns each state in which none can go on, with the statements that have finished.
+    pub fn races(&self, session: usize) -> Result<Vec<(Runner<'w>, Vec<Report>)>, Error> {
+        let first = Move::Step(session);
+        let mut pending = Vec::from_iter(self.state.allows(first).then(|| (self.state.clone(), Vec::new(), first)));
+        let mut seen = BTreeSet::new();
+        let mut ends = Vec::new();
+
+        while let Some((mut state, mut finished, next)) = pending.pop() {
+            let reports = state.apply(&self.design, next)?.reports;
+            finished.extend(reports.into_iter().filter(|it| matches!(it.outcome, Outcome::Finished(_))));
+            if !seen.insert((state.fingerprint(true), format!("{finished:?}"))) {
+                continue;
+            }
+
+            let mut moves = Stage::Races.moves(&self.design);
+            moves.retain(|it| state.is_running(it.session()) && state.allows(*it));
+            pending.extend(moves.iter().map(|it| (state.clone(), finished.clone(), *it)));
+            if moves.is_empty() {
+                ends.push((Runner { design: self.design.clone(), state }, finished));
+            }
+        }
+        Ok(ends)
     }
 
     pub fn is_waiting(&self, session: usize) -> bool {

@@ -5,7 +5,7 @@ mod recording;
 
 use faultline_database::{Datum, Engine};
 use faultline_sql::answer::Lock;
-use faultline_sql::{Error, Options, Outcome, Report, Runner};
+use faultline_sql::{Error, Options, Outcome, Report, Runner, Workload};
 use recording::{Recording, Step, describe_lock, describe_success};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -41,13 +41,20 @@ fn source(recording: &Recording) -> String {
     source
 }
 
-/// The same steps, with the model's results and locks.
-fn replay(recording: &Recording) -> Result<Vec<Step>, Error> {
+fn read(recording: &Recording) -> Result<(Workload, Options), Error> {
     let options = Options::parse(&format!("engine={}&isolation={}", recording.engine.name(), recording.isolation))?;
     let workload = faultline_sql_parser::parse(&source(recording), options.engine).map_err(|mut all| all.remove(0))?;
+    Ok((workload, options))
+}
+
+fn sender(recording: &Recording, step: &Step) -> usize {
+    recording.sessions().into_iter().position(|name| name == step.session).expect("a session of the recording")
+}
+
+/// The same step, with the model's results and locks.
+fn observe(recording: &Recording, workload: &Workload, step: &Step, runner: &Runner, reports: Vec<Report>) -> Step {
     let engine = workload.schema.engine;
     let names: Vec<char> = recording.sessions().into_iter().collect();
-    let mut runner = Runner::new(&workload, &options)?;
 
     let result = |Report { session, command, outcome, .. }| {
         let sql = &workload.sessions[session].commands[command?].sql;
@@ -56,17 +63,40 @@ fn replay(recording: &Recording) -> Result<Vec<Step>, Error> {
     let is_listed = |lock: &Lock| engine == Engine::InnoDb && !lock.table.is_empty() && !lock.is_implicit;
     let lock = |it: Lock| describe_lock(names[it.session], [&it.table, &it.index, &it.mode, &it.data], it.is_waiting);
 
-    let mut steps = Vec::new();
-    for Step { session: name, sql, .. } in &recording.steps {
-        let session = names.binary_search(name).expect("a session of the recording");
-        let mut results: Vec<String> = runner.send(session)?.into_iter().filter_map(result).collect();
-        results.extend(runner.is_waiting(session).then(|| format!("{name} waits")));
-        results.sort();
+    let mut results: Vec<String> = reports.into_iter().filter_map(result).collect();
+    results.extend(runner.is_waiting(sender(recording, step)).then(|| format!("{} waits", step.session)));
+    results.sort();
 
-        let locks = runner.locks().into_iter().filter(is_listed).map(lock).collect();
-        steps.push(Step { results, locks, ..Step::new(*name, sql) });
+    let locks = runner.locks().into_iter().filter(is_listed).map(lock).collect();
+    Step { results, locks, ..Step::new(step.session, &step.sql) }
+}
+
+fn replay(recording: &Recording) -> Result<Vec<Step>, Error> {
+    let (workload, options) = read(recording)?;
+    let mut runner = Runner::new(&workload, &options)?;
+
+    let mut steps = Vec::new();
+    for step in &recording.steps {
+        let reports = runner.send(sender(recording, step))?;
+        steps.push(observe(recording, &workload, step, &runner, reports));
     }
     Ok(steps)
+}
+
+/// The first step whose results and locks no order of a search's moves gives.
+fn unreachable_step(recording: &Recording) -> Option<&Step> {
+    let (workload, options) = read(recording).unwrap();
+    let mut runners = vec![Runner::new(&workload, &options).unwrap()];
+
+    recording.steps.iter().find(|step| {
+        let ends = runners.iter().flat_map(|runner| runner.races(sender(recording, step)).unwrap());
+        let agreeing = ends.filter_map(|(runner, reports)| {
+            let model = observe(recording, &workload, step, &runner, reports);
+            (observations(&model) == observations(step)).then_some(runner)
+        });
+        runners = agreeing.collect();
+        runners.is_empty()
+    })
 }
 
 fn describe(engine: Engine, sql: &str, outcome: Outcome) -> Option<String> {
@@ -168,4 +198,14 @@ fn a_different_result_wait_or_lock_is_noticed() {
     ] {
         assert_eq!(kind(&text.replace(recorded, changed)), Some(expected), "{recorded}");
     }
+}
+
+#[test]
+fn a_search_reaches_every_recorded_outcome_of_a_mysql_race() {
+    let recordings = Recording::parse_all(&fs::read_to_string(format!("{FOLDER}/mysql-random.txt")).unwrap());
+    let differing = recordings.iter().filter(|it| difference(it).is_some());
+    let missed = Vec::from_iter(differing.filter(|it| unreachable_step(it).is_some()).map(Recording::heading));
+
+    // This one differs in its plan, and not by a race.
+    assert_eq!(missed, ["mysql serializable indexes-587"]);
 }
