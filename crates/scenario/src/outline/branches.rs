@@ -161,7 +161,8 @@ pub(super) fn fallback(run: &Run, event: EventIndex) -> Option<&str> {
 
     let mut clause = ran.iter().skip_while(|line| !begins_clause(line)).filter_map(|line| code::line(&lines, *line));
     let result = clause.find(|code| code::condition(code).is_none())?.strip_prefix("return ")?;
-    (!result.contains([' ', '(', '.'])).then_some(result)
+    // A number, such as an index, means nothing by itself.
+    (!result.contains([' ', '(', '.']) && result.parse::<i64>().is_err()).then_some(result)
 }
 
 /// Quotes the docstring of the method that an event runs. It states an intent, which the run may well contradict.

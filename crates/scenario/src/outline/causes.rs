@@ -123,10 +123,7 @@ fn cause(source: Source, index: usize) -> Option<Cause> {
             let [one, other] = [groups.first()?, groups.last()?].map(|side| source.names(side));
             say!("a partition separates {one} from {other}", "{one:#}与{other:#}之间发生网络分区")
         }
-        Fault::Partition { groups, .. } if groups.len() == 2 => {
-            let [from, to] = [groups.first()?, groups.last()?].map(|side| source.names(side));
-            say!("{from} cannot reach {to}", "{from:#}发不到{to:#}")
-        }
+        Fault::Partition { groups, one_way: true, .. } => source.one_way(groups),
         Fault::Partition { .. } => Text::new("the network is partitioned", "发生网络分区"),
         Fault::SlowLink { from, to, .. } => {
             let [from, to] = [from, to].map(|node| source.name(*node));

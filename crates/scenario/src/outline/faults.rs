@@ -22,9 +22,8 @@ impl Source<'_> {
                 say!("Paused for {lasting}", "停顿 {lasting}")
             }
             Fault::Partition { groups, one_way: true, .. } => {
-                let (first, others) = groups.split_at(groups.len().min(1));
-                let [from, to] = [first, others].map(|sides| self.names(&sides.concat()));
-                say!("One-way partition: {from} cannot reach {to}", "单向分区：{from:#}发不到{to:#}")
+                let clause = self.one_way(groups);
+                say!("One-way partition: {clause}", "单向分区：{}", clause.zh)
             }
             Fault::Partition { groups, .. } => self.partition_label(groups),
             Fault::SlowLink { from, to, by, .. } => {
@@ -44,6 +43,20 @@ impl Source<'_> {
             Fault::Intervention { key: PREEMPT, .. } => Text::new("Race inside a statement", "语句内部的竞争"),
             Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
             _ => words.step(fault),
+        }
+    }
+
+    /// What a one-way partition does.
+    pub fn one_way(self, sides: &[Vec<NodeId>]) -> Text {
+        let (first, others) = sides.split_at(sides.len().min(1));
+        let [senders, receivers] = [first, others].map(<[_]>::concat);
+        let [from, to] = [&senders, &receivers].map(|nodes| self.names(nodes));
+
+        let is_total = senders.len() + receivers.len() == self.run.topology.nodes.len();
+        match (senders.len(), receivers.len()) {
+            (1, 2..) if is_total => say!("nothing from {from} gets through", "{from:#}的消息发不出去"),
+            (2.., 1) if is_total => say!("nothing reaches {to}", "{to:#}收不到任何消息"),
+            _ => say!("{from} cannot reach {to}", "{from:#}发不到{to:#}"),
         }
     }
 

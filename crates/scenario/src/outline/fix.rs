@@ -4,6 +4,7 @@ use super::order::{Item, Part, numbered};
 use super::{Source, branches, causes, code};
 use crate::run::{Run, Scene};
 use crate::variants;
+use faultline_check::Verdict;
 use faultline_protocol::{Parameter, Value};
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex};
@@ -32,7 +33,16 @@ impl Fix {
 
     /// The part that shows its mistake. A handler that only makes the next call is shown by that.
     pub fn position(&self, source: Source, parts: &[Part]) -> Option<usize> {
-        let event = self.mistake?;
+        // If a later call of the same method does the harm, the fix has only prepared for that.
+        let call_at = |event| {
+            let name = source.message(source.handled(event)?).name;
+            Some((name.to, name.kind))
+        };
+        let first = self.mistake?;
+        let repeat =
+            source.invariant_violation().filter(|it| call_at(first).is_some() && call_at(*it) == call_at(first));
+        let event = source.trigger_at_node(repeat.unwrap_or(first));
+
         let is_call = |it: &MessageIndex| source.message(*it).payload.tone() == Tone::Request;
         let call = source.sent_in(event..event + 1).find(is_call).filter(|_| !source.assigns(event));
         let of_call = call.and_then(|call| parts.iter().position(|part| part.items.contains(&Item::Send(call))));
@@ -57,7 +67,8 @@ pub(super) fn confirmed(run: &Run) -> Option<Fix> {
 
         let is_valid = scenario.protocol.conflict(&values).is_none();
         let fixed = is_valid.then(|| causes::bounded(variants::with_values(run, values)))?;
-        let prevents = fixed.failed().is_none() && causes::holds_in(run, &fixed);
+        let prevents = !fixed.verdicts.iter().any(|it| matches!(it.verdict, Verdict::Violated { .. }))
+            && causes::holds_in(run, &fixed);
         prevents.then(|| Fix { description: description.to_owned(), mistake: mistake(run, &fixed, switch) })
     })
 }

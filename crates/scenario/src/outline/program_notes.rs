@@ -181,7 +181,8 @@ fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
     let node = source.node_of(event)?;
     let pause = (0..event).rfind(|it| source.kind(*it) == StepKind::Strike(fault))?;
     let is_peer = |peer: NodeId| {
-        source.sent_in(0..pause).map(|it| source.message(it).name).any(|it| (it.from, it.to) == (node, peer))
+        let mut sent = source.sent_in(0..pause).map(|it| source.message(it));
+        sent.any(|it| (it.name.from, it.name.to, it.payload.tone()) == (node, peer, Tone::Request))
     };
 
     let mut meanwhile = earlier.iter().filter(|(row, part)| part.start().event > pause && !row.effects.is_empty());

@@ -124,7 +124,9 @@ impl Source<'_> {
                 && self.ends(it).any(|end| end < self.last)
         };
         let is_applied = self.ends(request).any(|end| self.applies(request, end));
-        is_applied && !is_late(self, request) && self.sent_in(self.sent(request)..self.last).any(arrives)
+        is_applied
+            && (!is_late(self, request) || self.awaits_resume(request))
+            && self.sent_in(self.sent(request)..self.last).any(arrives)
     }
 
     /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.
