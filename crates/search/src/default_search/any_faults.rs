@@ -48,6 +48,13 @@ impl AnyFaults {
         self.is_pending() && self.suspect.is_none() && self.work < self.work_max / BEGINNING_SHARE
     }
 
+    /// Whether it is past its beginning, with neither a proof nor a suspect.
+    pub fn is_long(&self) -> bool {
+        !self.is_beginning()
+            && self.suspect.is_none()
+            && self.prover.as_ref().is_some_and(|prover| prover.proof().is_none())
+    }
+
     /// The states so far, while it runs.
     pub fn states(&self) -> Option<u64> {
         self.prover.as_ref().map(Prover::states)

@@ -20,6 +20,8 @@ pub(super) struct Spent {
     pub samples: u64,
     pub walks: u64,
     pub races: u64,
+    /// In transitions, once the model checker has had its early turn.
+    pub early_check: Option<u64>,
 }
 
 #[derive(Clone, Copy)]
@@ -28,6 +30,7 @@ pub(super) enum Work {
     Sample,
     Walk,
     Prove,
+    CheckEarly,
     Check,
     Race,
 }
@@ -74,7 +77,9 @@ impl Search {
             return Some(Work::Sample);
         }
         if self.any_faults.is_pending() {
-            return Some(Work::Prove);
+            // A long proof must not hold up a violation that the model checker finds at once.
+            let is_due = self.any_faults.is_long() && self.spent.early_check.is_none();
+            return Some(if is_due { Work::CheckEarly } else { Work::Prove });
         }
         if self.wants_check() && !((has_singles || has_pairs) && self.checker_yields()) {
             return Some(Work::Check);
@@ -165,7 +170,10 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.spent.walks + self.spent.races) * STEP_COST + self.any_faults.work + self.checker_work()
+        (self.steps() + self.spent.walks + self.spent.races) * STEP_COST
+            + self.any_faults.work
+            + self.checker_work()
+            + self.spent.early_check.unwrap_or(0)
     }
 
     /// How much of the budget is used, in percent. A search may end before it has used all of it.

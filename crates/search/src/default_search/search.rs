@@ -36,6 +36,8 @@ const RUN_OVERHEAD_STEPS: u64 = 40;
 const WALK_STEP_COST: u64 = 5;
 /// The model checker does this much work at a time.
 const CHECKER_SLICE: u64 = 200;
+/// Its early turn takes one part in this many of its budget.
+const EARLY_CHECK_SHARE: u64 = 128;
 /// A run with faults may have this many times the events of the scenario's own run, and some more.
 const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
@@ -251,6 +253,7 @@ impl Search {
                 Some(Work::Prove) => {
                     self.any_faults.advance(&self.setup, self.planner.scope, &mut self.findings, self.options.checker)
                 }
+                Some(Work::CheckEarly) => self.check_early(),
                 Some(Work::Check) => self.check(),
                 Some(Work::Race) => self.race(),
                 None => self.stop(),
@@ -464,6 +467,15 @@ impl Search {
             {
                 self.findings.accept(&self.setup, self.planner.scope, index, found.clone());
             }
+        }
+    }
+
+    /// The checker starts again after the proof for any number of faults, with only the properties that are left.
+    fn check_early(&mut self) {
+        self.check();
+        let work_max = self.options.checker.work_max / EARLY_CHECK_SHARE;
+        if let Some(checker) = self.checker.take_if(|checker| checker.is_done() || checker.work() >= work_max) {
+            self.spent.early_check = Some(checker.work());
         }
     }
 
