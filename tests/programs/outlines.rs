@@ -85,7 +85,7 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
         "refund(key=1) → paid = 10 [Shop: paid = 10; seen = {1}]",
         "only in memory: seen = {1}",
         "paid = 20",
-        "Shop applies both. Shop found that key (1) was not in seen (empty).",
+        "Shop applies both. Shop found that key (1) was not in seen (empty until then).",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, CRASH, &phrases);

@@ -27,8 +27,9 @@ pub(super) fn waiting_point(grid: &Grid, arrow: &Arrow, to: usize) -> f64 {
         [from] if arrow.to.len() == 1 => (from + to + usize::from(from < to)) / 2,
         _ => to,
     };
-    // A partition's wall is at the column's edge.
-    grid.x(column) - direction * (grid.width(column) / 2.0 - 2.0 * DOT_PX)
+    // A partition's wall is at the column's edge, between the two lanes.
+    let offset = if arrow.lane == 0 { -2.0 * DOT_PX } else { 2.0 * DOT_PX };
+    grid.x(column) - direction * (grid.width(column) / 2.0 + offset)
 }
 
 /// The left and right ends of what is drawn.

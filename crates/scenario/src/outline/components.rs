@@ -61,9 +61,13 @@ impl Source<'_> {
 
     /// Whether a message only rearranges Redis servers and their clients after a failover.
     pub fn is_handshake(self, message: MessageIndex) -> bool {
-        let is_request = |it| ["replicaof", "psync", "switch-master"].contains(&self.message(it).name.kind);
-        self.icon(self.message(message).name.from) == Icon::Cache
-            && (is_request(message) || self.parent(message).is_some_and(is_request))
+        let name = self.message(message).name;
+        let promotes =
+            |fault: &Fault| matches!(fault, Fault::Intervention { node, key: "failover", .. } if *node == name.from);
+        let is_resync = self.icon(name.to) == Icon::Cache && self.run.scenario.faults.iter().any(promotes);
+        self.is_own_program()
+            && self.icon(name.from) == Icon::Cache
+            && (is_resync || ["psync", "switch-master"].contains(&name.kind))
     }
 
     /// Whether a queue tries a consumer that is down. It will try again.

@@ -129,7 +129,7 @@ impl<'a> Source<'a> {
 
     /// Whether a protocol declares a message routine. For a user's program that is only a guess.
     pub fn is_background(self, message: MessageIndex) -> bool {
-        self.label(message).is_routine && !self.is_own_program()
+        if self.is_own_program() { self.is_handshake(message) } else { self.label(message).is_routine }
     }
 
     /// Whether an event, or its fsync, changes a field of its node.

@@ -99,6 +99,12 @@ impl Source<'_> {
         })
     }
 
+    /// The call with which a program's node begins after the crash that lost a field.
+    pub fn recovery_call(self, loss: &fields::Loss) -> Option<MessageIndex> {
+        let first = self.sent_in(loss.crash..self.last).find(|it| self.message(*it).name.from == loss.node);
+        first.filter(|it| self.parent(*it).is_none())
+    }
+
     /// What a program's node has lost, if this event restarts it.
     pub fn loss_note(self, event: EventIndex) -> Option<Text> {
         let node = self.node_of(event)?;

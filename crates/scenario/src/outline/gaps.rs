@@ -56,7 +56,8 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
         let lasts = lasts.filter(|lasts| *lasts >= long && is_timed && !is_first);
 
         let begins_wave = |it: &&MessageIndex| traffic.wave(**it).exchanges[0].request == **it;
-        let waves = hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended);
+        let waves =
+            hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended && !source.is_handshake(**it));
         let halves: usize = waves.map(|it| if source.is_background(*it) { 1 } else { 2 }).sum();
         let is_full = halves / 2
             >= if is_first {

@@ -144,6 +144,24 @@ pub(super) fn hide_crossed_walls(rows: &mut [Row]) {
     }
 }
 
+/// See [`Arrow::lane`].
+pub(super) fn assign_lanes(rows: &mut [Row]) {
+    let mut flights: Vec<Arrow> = Vec::new();
+    for row in rows {
+        let RowKind::Messages(arrow) = &mut row.kind else { continue };
+        if arrow.leg == Leg::Departure {
+            let is_taken = |lane| flights.iter().any(|other| other.to == arrow.to && other.lane == lane);
+            arrow.lane = u8::from(is_taken(0) && !is_taken(1));
+            flights.push(arrow.clone());
+        } else if let Some(flight) = flights.iter_mut().find(|it| it.messages.contains(&arrow.messages[0])) {
+            arrow.lane = flight.lane;
+            row.itemised.iter_mut().for_each(|(_, part)| part.lane = flight.lane);
+            flight.messages.retain(|message| !arrow.messages.contains(message));
+            flights.retain(|flight| !flight.messages.is_empty());
+        }
+    }
+}
+
 impl Moment {
     /// Whether something has happened by then that the replay noticed at this event, and that happened at this time.
     fn has_seen(self, source: Source, event: EventIndex, at: Instant) -> bool {

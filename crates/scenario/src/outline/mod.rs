@@ -162,6 +162,8 @@ pub struct Arrow {
     /// The columns among `to` that get nothing, because their message is lost.
     pub lost: Vec<usize>,
     pub leg: Leg,
+    /// Tells apart the messages that are in flight between the same columns at the same time.
+    pub lane: u8,
     pub tone: Tone,
     pub messages: Vec<MessageIndex>,
     /// The column of each message's receiver.

@@ -30,6 +30,9 @@ impl Operands<'_> {
         if values == Text::NONE {
             return literal(operand);
         }
+
+        // The row's tag may show it filled.
+        let values = if values.en == "empty" { Text::new("empty until then", "当时为空") } else { values };
         say!("{operand} ({values})", "{operand}（{}）", values.zh)
     }
 

@@ -43,15 +43,17 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
                 .filter(|_| !is_destructive)
                 .or_else(|| overtaking.map(|it| it.sentence(source)))
                 .or_else(|| abandoned(source, message, end, earlier))
+                .or_else(|| superseded(source, message, end, earlier))
+                .or_else(|| source.replication_note(message))
         }
         (RowKind::Messages(arrow), Item::Send(message)) => preempted(source, message)
             .or_else(|| held_back(source, message))
             .or_else(|| redelivered(source, message))
             .or_else(|| hasty(source, &arrow.messages))
             .or_else(|| {
-                part.messages()
-                    .into_iter()
-                    .find_map(|it| source.rollback_note(it).or_else(|| source.replication_note(it)))
+                part.messages().into_iter().find_map(|it| {
+                    source.rollback_note(it).or_else(|| source.replication_note(it).filter(|_| part.is_whole(it)))
+                })
             })
             .or_else(|| {
                 is_key.then(|| reapplied(source, message, earlier).or_else(|| retried(source, message, earlier)))?
@@ -64,12 +66,13 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let condition = deadline.map(|(_, words)| words.clone()).or_else(|| branch.map(|it| it.sentence(source)));
     let task =
         part.moments.iter().filter(|(_, it)| is_first(it.event)).find_map(|(_, it)| tasks::started(source, it.event));
+    let race = branch.and_then(|branch| recovering(source, branch.event, earlier));
     let pending = handler.and_then(|_| in_flight(source, rows).or_else(|| unfinished(source, part)));
     let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
 
     let is_new =
         |sentence: &Text| !earlier.iter().flat_map(|(row, _)| &row.note).any(|note| note.en.contains(&*sentence.en));
-    let sentences = [of_event, task, intent, condition, pending].into_iter().flatten().filter(is_new);
+    let sentences = [race.or(of_event), task, intent, condition, pending].into_iter().flatten().filter(is_new);
     sentences.reduce(|all, next| say!("{all} {next}", "{}{}", all.zh, next.zh))
 }
 
@@ -175,14 +178,14 @@ fn retried(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text
     ))
 }
 
-/// The end of a pause during which a node has changed that the paused one had called.
+/// The end of a pause during which a node has changed that had responded to the paused one.
 fn resumed(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
     let StepKind::Heal(fault) = source.kind(event) else { return None };
     let node = source.node_of(event)?;
     let pause = (0..event).rfind(|it| source.kind(*it) == StepKind::Strike(fault))?;
     let is_peer = |peer: NodeId| {
         let mut sent = source.sent_in(0..pause).map(|it| source.message(it));
-        sent.any(|it| (it.name.from, it.name.to, it.payload.tone()) == (node, peer, Tone::Request))
+        sent.any(|it| (it.name.from, it.name.to, it.payload.tone()) == (peer, node, Tone::Reply))
     };
 
     let mut meanwhile = earlier.iter().filter(|(row, part)| part.start().event > pause && !row.effects.is_empty());
@@ -229,6 +232,41 @@ fn abandoned(source: Source, index: MessageIndex, end: EventIndex, earlier: &Row
             "{to:#}已在第 {step} 步放弃等待，会忽略这个响应。"
         )),
     }
+}
+
+/// A response that takes effect after a newer one to the same question.
+fn superseded(source: Source, response: MessageIndex, end: EventIndex, earlier: &Rows) -> Option<Text> {
+    let call = |index| {
+        let message = source.message(index);
+        (message.payload.tone() == Tone::Reply).then_some((message.name.from, message.name.kind, message.name.to))
+    };
+    let own = call(response).filter(|_| source.assigns(end))?;
+    let mut later = source.sent_in(source.sent(response) + 1..end).filter(|it| call(*it) == Some(own));
+    let newer = later.rfind(|it| source.ends(*it).any(|arrival| arrival < end && source.assigns(arrival)))?;
+
+    let step = step_of(earlier, newer)?;
+    let name = source.name(own.2);
+    Some(say!(
+        "This response is older than that of step {step}, but {name} applies it.",
+        "这个响应比第 {step} 步的更旧，{name:#}却采用了它。"
+    ))
+}
+
+/// A request that a restarted node handles while it waits for its first call.
+fn recovering(source: Source, event: EventIndex, earlier: &Rows) -> Option<Text> {
+    let node = source.node_of(event)?;
+    source.handled(event).filter(|it| source.message(*it).payload.tone() == Tone::Request)?;
+    let loss = source.diagnosis.losses.iter().rfind(|loss| loss.node == node && loss.crash < event)?;
+    let call = source.recovery_call(loss).filter(|call| source.sent(*call) < event)?;
+
+    let response = source.sent_in(source.sent(call) + 1..source.run.len()).find(|it| source.is_of_call(*it, call))?;
+    let step = step_of(earlier, call).filter(|_| source.ends(response).all(|end| end > event))?;
+    let name = source.name(node);
+    let call = source.call_noun(call);
+    Some(say!(
+        "{name} handles this before its {call} of step {step} has returned.",
+        "第 {step} 步的 {call} 还没返回，{name:#}就处理了这个请求。"
+    ))
 }
 
 fn preempted(source: Source, request: MessageIndex) -> Option<Text> {

@@ -63,6 +63,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     writer.close();
     lifelines::hide_unnamed_bands(&mut writer.rows);
     lifelines::hide_crossed_walls(&mut writer.rows);
+    lifelines::assign_lanes(&mut writer.rows);
 
     let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
     numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
@@ -224,6 +225,7 @@ impl Writer<'_> {
             lost: self.columns_of(&lost.map(|it| source.message(*it).name.to).collect::<Vec<_>>()),
             receivers: receivers.iter().flat_map(|node| self.columns_of(&[*node])).collect(),
             leg,
+            lane: 0,
             tone: self.tone(messages[0]),
             messages,
             responses,

@@ -214,7 +214,7 @@ impl Planner<'_> {
         // Who acknowledges a broadcast decides its quorum.
         let is_plain = !self.is_broadcast(request) && !source.is_lost(response) && !is_late(source, response);
         let is_idle = is_plain && !source.ends(response).any(|end| source.assigns(end));
-        let is_empty = source.label(response).long.en == "OK" && (sent >= source.last || is_idle);
+        let is_empty = ["OK", "1 row"].contains(&&*source.full_label(response).en) && (sent >= source.last || is_idle);
 
         let is_ignored =
             is_late(source, request) && (source.sent(request)..sent).any(|it| source.timed_out(it) == Some(request));

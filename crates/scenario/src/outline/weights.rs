@@ -178,12 +178,8 @@ impl<'a> Weights<'a> {
             }
         }
 
-        // The first call of a restarted program is its recovery.
-        for loss in &source.diagnosis.losses {
-            let first = source.sent_in(loss.crash..source.last).find(|it| source.message(*it).name.from == loss.node);
-            if let Some(call) = first.filter(|it| source.parent(*it).is_none()) {
-                self.messages[call as usize] += CAUSE;
-            }
+        for call in source.diagnosis.losses.iter().filter_map(|loss| source.recovery_call(loss)) {
+            self.messages[call as usize] += CAUSE;
         }
 
         // A slow link means nothing without a message on it.
