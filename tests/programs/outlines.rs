@@ -158,6 +158,17 @@ fn a_fix_is_named_only_if_its_author_offers_it_and_it_prevents_the_failure() {
 }
 
 #[test]
+fn a_switch_that_only_avoids_the_fault_is_no_fix() {
+    let source = REFUNDS
+        .replace("shop.open()", "FIX or shop.open()")
+        .replace("@always", "@eventually")
+        .replace("<= 10", "== 10");
+    let run = run_of(&format!("FIX = param(False)  # Skip a call{source}"), "drop=client:open:shop");
+    assert!(run.failed().is_some());
+    assert!(run.outline().rows.iter().all(|row| row.fix.is_none()));
+}
+
+#[test]
 fn what_a_program_prints_is_the_note_of_its_step() {
     let source = REFUNDS.replace("return self.paid", "print(f\"Paid {self.paid} so far\")\n        return self.paid");
     assert_tells(&source, CRASH, &["refund(key=1)", "Paid 10 so far", "Crashed", "refund(key=1)", "Paid 20 so far"]);

@@ -1,12 +1,14 @@
 //! Calls of the built-in `Redis` as the commands and replies that they stand for.
 
 /// The methods that have a command's name and its order of arguments.
-const COMMANDS: &str = "get set incr pttl hset hget hgetall hdel lpush rpush lpop rpop llen zrem zscore zcard";
+const COMMANDS: &str = "get set incr hset hget hgetall hdel lpush rpush lpop rpop llen zrem zscore zcard";
 
 /// "SET lock a NX, TTL 10s". `None` if no single command does the same.
 pub fn command(method: &str, arguments: &[(&str, String)]) -> Option<String> {
+    let has = |parameter| arguments.iter().any(|(name, _)| *name == parameter);
     let mut command = match method {
-        "incr" if arguments.iter().any(|(name, _)| *name == "by") => "INCRBY".to_owned(),
+        "incr" if has("px") => return None,
+        "incr" if has("by") => "INCRBY".to_owned(),
         _ => name(method)?,
     };
     for (name, value) in arguments {
@@ -25,8 +27,8 @@ pub fn reply(method: &str, result: &str) -> Option<&'static str> {
     match (method, result) {
         ("set", "True") => Some("OK"),
         ("set", "False") | ("get" | "hget" | "lpop" | "rpop" | "zscore", "None") => Some("nil"),
-        ("delete" | "hdel" | "zrem", "True") => Some("1"),
-        ("delete" | "hdel" | "zrem", "False") => Some("0"),
+        ("delete" | "hset" | "hdel" | "zrem", "True") => Some("1"),
+        ("delete" | "hset" | "hdel" | "zrem", "False") => Some("0"),
         _ => None,
     }
 }

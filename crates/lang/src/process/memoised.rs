@@ -4,6 +4,7 @@ use super::database::Server;
 use super::{Body, Event, Identity, Message, Process, Report};
 use crate::limits;
 use crate::memo::{Key, Memo};
+use crate::runtime::pack::Packed;
 use crate::system::System;
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -20,7 +21,7 @@ struct KnownTurn {
     report: Arc<Report>,
     steps: u32,
     /// The key has its address, which must not be reused.
-    _server_before: Option<Arc<Server>>,
+    server_before: Option<Arc<Server>>,
 }
 
 impl Process {
@@ -62,7 +63,7 @@ impl Process {
         let server = self.server.clone();
         let steps_before = self.steps_left;
         let report = Arc::new(self.handle(system, event, now));
-        KnownTurn { after: self.clone(), report, steps: steps_before - self.steps_left, _server_before: server }
+        KnownTurn { after: self.clone(), report, steps: steps_before - self.steps_left, server_before: server }
     }
 
     fn repeat(&mut self, known: &KnownTurn) -> Arc<Report> {
@@ -103,10 +104,24 @@ impl Event<'_> {
 }
 
 impl KnownTurn {
-    /// Whatever a handler packs or sends costs it steps, so they stand in for the size of its report.
+    /// An estimate. What the turn shares with others counts in full.
     fn heap_bytes(&self) -> usize {
-        let memory = self.after.memory.as_ref().map_or(0, |memory| memory.packed.bytes.len());
-        let server = self.after.server.as_ref().map_or(0, |server| server.encoding.bytes.len() * SERVER_BYTES_FACTOR);
-        size_of::<Report>() + size_of_val(&self.after.tasks[..]) + 2 * memory + server + self.steps as usize
+        let KnownTurn { after, report, server_before, .. } = self;
+        let memory = after.memory.iter().map(|memory| &memory.packed);
+        let sent = report.sends.iter().filter_map(|(_, message)| contents(message));
+        let packed = memory.chain(&report.disk).chain(sent).map(|it| it.bytes.len() + size_of_val(&it.times[..]));
+        let servers = after.server.iter().chain(server_before).map(|it| it.encoding.bytes.len() * SERVER_BYTES_FACTOR);
+
+        let lists = size_of_val(&after.tasks[..]) + size_of_val(&report.sends[..]);
+        size_of::<Report>() + lists + packed.chain(servers).sum::<usize>()
+    }
+}
+
+fn contents(message: &Message) -> Option<&Packed> {
+    match &message.body {
+        Body::Request { arguments: packed, .. }
+        | Body::Response { value: packed, .. }
+        | Body::Failure { message: packed, .. } => Some(packed),
+        Body::Misuse { .. } | Body::SwitchMaster { .. } => None,
     }
 }

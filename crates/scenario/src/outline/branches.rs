@@ -161,6 +161,10 @@ pub(super) fn fallback(run: &Run, event: EventIndex) -> Option<&str> {
 
     let mut clause = ran.iter().skip_while(|line| !begins_clause(line)).filter_map(|line| code::line(&lines, *line));
     let result = clause.find(|code| code::condition(code).is_none())?.strip_prefix("return ")?;
+    if lines.iter().any(|code| code.starts_with("finally")) {
+        return None;
+    }
+
     // A number, such as an index, means nothing by itself.
     (!result.contains([' ', '(', '.']) && result.parse::<i64>().is_err()).then_some(result)
 }

@@ -2,6 +2,7 @@
 
 use super::{Row, code};
 use faultline_protocol::card::literal;
+use faultline_sim::sorted::SortedSet;
 use faultline_sim::time::Span;
 use faultline_text::Text;
 
@@ -67,8 +68,8 @@ pub(super) fn differing(line: &Text, lines: &[Text]) -> Option<Text> {
     (!kept.is_empty() && !shared.is_empty()).then(|| literal(format!("{path} = {{{}, …}}", kept.join(", "))))
 }
 
-/// Writes "90000.001s" as "25 h", unless two times would then look alike.
-pub(super) fn round_times(rows: &mut [Row]) {
+/// Writes "90000.001s" as "25 h", unless two times would then look alike, or it is one of the program's strings.
+pub(super) fn round_times(rows: &mut [Row], program: &str) {
     let mut texts: Vec<&mut Text> = Vec::new();
     for row in rows {
         texts.push(&mut row.label);
@@ -80,12 +81,17 @@ pub(super) fn round_times(rows: &mut [Row]) {
     }
 
     let is_boundary = |char: char| !char.is_ascii_alphanumeric() && !".-_".contains(char);
-    let times: Vec<Span> = texts.iter().flat_map(|text| text.en.split(is_boundary)).filter_map(code::time).collect();
-    let is_distinct = |time: &Span| times.iter().all(|other| other == time || other.short() != time.short());
+    let words = texts.iter().flat_map(|text| text.en.split(is_boundary));
+    let times: SortedSet<Span> = words.filter_map(code::time).collect();
+    let mut forms = SortedSet::new();
+    let shared: Vec<String> =
+        times.iter().map(|time| time.short()).filter(|form| !forms.insert(form.clone())).collect();
 
     let rounded = |piece: &str| {
         let word = piece.trim_end_matches(is_boundary).trim_end_matches('.');
-        code::time(word).filter(is_distinct).map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))
+        code::time(word)
+            .filter(|time| !shared.contains(&time.short()) && !program.contains(word))
+            .map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))
     };
     for words in texts.into_iter().flat_map(|text| [&mut text.en, &mut text.zh]) {
         *words = words.split_inclusive(is_boundary).map(rounded).collect::<String>().into();

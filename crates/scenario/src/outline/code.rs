@@ -14,6 +14,21 @@ pub(super) fn line<'a>(lines: &[&'a str], number: u16) -> Option<&'a str> {
     lines.get(usize::from(number).checked_sub(1)?).copied()
 }
 
+/// A line with its indentation, unless it continues another or is continued.
+pub(super) fn statement(program: &str, number: u16) -> Option<&str> {
+    let mut depth = 0;
+    let mut is_continued = false;
+    for (line, own) in program.lines().zip(1..=number) {
+        let continues = is_continued;
+        depth += line.matches(['(', '[', '{']).count() as isize - line.matches([')', ']', '}']).count() as isize;
+        is_continued = depth != 0 || line.ends_with('\\');
+        if own == number && !continues && !is_continued {
+            return Some(line);
+        }
+    }
+    None
+}
+
 /// Splits at a separator outside of brackets and strings.
 pub(super) fn split<'a>(code: &'a str, separator: &str) -> Vec<&'a str> {
     let mut pieces = Vec::new();

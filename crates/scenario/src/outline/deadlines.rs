@@ -8,6 +8,7 @@ use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::Fault;
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
+use faultline_sim::sorted::SortedSet;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{EventIndex, Step, StepKind};
 use faultline_text::{Text, say};
@@ -39,17 +40,16 @@ impl Recorder for Checks {
 pub(super) fn deciding(source: Source, calm: &Run) -> Option<(EventIndex, Text)> {
     let program = source.run.scenario.own_source().filter(|program| program.text().contains("now()"))?;
     let violation = source.violation()?;
-    let usual = checks(calm, calm.len());
+    let outcome = |check: &TimeCheck| (check.at.line, check.at.column, check.is_true);
+    let usual: SortedSet<_> = checks(calm, calm.len()).iter().map(|(_, check)| outcome(check)).collect();
     let own = checks(source.run, violation + 1);
 
-    let is_among = |others: &[(EventIndex, TimeCheck)], check: &TimeCheck| {
-        others.iter().any(|(_, other)| (other.at, other.is_true) == (check.at, check.is_true))
-    };
-    let unusual = own.iter().find(|(_, check)| !is_among(&usual, check));
-    let turn = || own.get((0..own.len()).rfind(|index| !is_among(&own[..*index], &own[*index].1))?);
+    let mut seen = SortedSet::new();
+    let turns: Vec<_> = own.iter().filter(|(_, check)| seen.insert(outcome(check))).collect();
+    let unusual = turns.iter().copied().find(|(_, check)| !usual.contains(&outcome(check)) && !calm.ending.is_limit());
     let is_skewed =
         source.run.scenario.faults.iter().any(|it| matches!(it, Fault::ClockJump { .. } | Fault::ClockRate { .. }));
-    let (event, check) = unusual.or(own.last().filter(|_| is_skewed)).or_else(turn)?;
+    let (event, check) = unusual.or(own.last().filter(|_| is_skewed)).or(turns.last().copied())?;
 
     let node = source.name(source.node_of(*event)?);
     let finding = code::without_self(&finding(program.text(), check)?, &node);
@@ -73,7 +73,7 @@ fn checks(run: &Run, events_max: EventIndex) -> Vec<(EventIndex, TimeCheck)> {
 /// "now() - heard (46 s) exceeded TIMEOUT (30 s)".
 fn finding(program: &str, TimeCheck { at, operands, .. }: &TimeCheck) -> Option<Text> {
     let Location { line, column, length } = *at;
-    let line = program.lines().nth(usize::from(line).checked_sub(1)?)?;
+    let line = code::statement(program, line)?;
     let (operator, _) = line.char_indices().nth(usize::from(column).checked_sub(1)?)?;
     let sides = code::operands(&line[..operator], line.get(operator + usize::from(length)..)?)?;
     if sides.iter().any(|side| side.chars().count() > OPERAND_CHARS_MAX) {

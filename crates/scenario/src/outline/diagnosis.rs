@@ -2,16 +2,17 @@
 
 use super::branches::{self, Branch};
 use super::causes::{self, Cause};
+use super::exchanges::route;
 use super::fields::{self, Loss};
 use super::fix::{self, Fix};
-use super::{Source, aftermath, deadlines};
+use super::{Source, aftermath, deadlines, tasks};
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
 use faultline_protocol::card::literal;
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::SortedSet;
-use faultline_sim::trace::{EventIndex, Message, NodeId};
+use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
 
 /// Two longer values are hard to compare by eye.
@@ -26,6 +27,8 @@ pub(super) struct Diagnosis {
     pub losses: Vec<Loss>,
     pub branches: Vec<Branch>,
     pub deadline: Option<(EventIndex, Text)>,
+    /// What to say where a crash ends a background task, and where that has started.
+    pub tasks: Vec<(EventIndex, Text)>,
     pub causes: Vec<Cause>,
     pub aftermath: Vec<EventIndex>,
     /// What the program prints, whether it fails or not: its author's notes.
@@ -61,6 +64,7 @@ impl Diagnosis {
             losses,
             branches,
             deadline: deadlines::deciding(source, &calm),
+            tasks: tasks::notes(source),
             causes: Vec::new(),
             aftermath: aftermath::of(source),
             fix: fix::confirmed(run),
@@ -117,15 +121,14 @@ fn is_comparable(run: &Run, calm: &Run) -> bool {
 
 /// The first call that a node makes only without the faults.
 fn omission(source: Source, calm: &Run) -> Option<Text> {
-    let call = |message: &Message| (message.name.from, message.name.kind, message.name.to);
-    let made: SortedSet<_> = source.run.trace.messages.iter().map(call).collect();
+    let made: SortedSet<_> = source.run.trace.messages.iter().map(route).collect();
     let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
-    let (from, kind, to) = requests.map(call).find(|call| !made.contains(call))?;
+    let (from, kind, to) = requests.map(route).find(|call| !made.contains(call))?;
 
     let from = source.name(from);
-    let callee = source.run.topology.name(to);
+    let callee = source.name(to);
     let method = kind.trim_end_matches("-request");
-    Some(say!("{from} never calls {callee}.{method}()", "{from:#}始终没有调用 {callee}.{method}()"))
+    Some(say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()"))
 }
 
 fn stuck(run: &Run, calm: &Run) -> Vec<(String, Text)> {

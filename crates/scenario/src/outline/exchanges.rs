@@ -174,6 +174,11 @@ impl<'a> Source<'a> {
         self.handled(self.sent(index))
     }
 
+    /// The request that a program's message responds to.
+    pub fn request_of(self, response: MessageIndex) -> Option<MessageIndex> {
+        (0..response).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(response, *it))
+    }
+
     /// Whether a message is this request, or its response.
     pub fn is_of_call(self, message: MessageIndex, request: MessageIndex) -> bool {
         let [own, other] = [message, request].map(|index| self.message(index));
@@ -186,6 +191,11 @@ impl<'a> Source<'a> {
     pub fn role(self, node: NodeId) -> u32 {
         category(0, &self.run.topology.nodes[node.index()].title.en)
     }
+}
+
+/// A message's sender, kind and receiver.
+pub(super) fn route(message: &Message) -> (NodeId, &'static str, NodeId) {
+    (message.name.from, message.name.kind, message.name.to)
 }
 
 impl Traffic {

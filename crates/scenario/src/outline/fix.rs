@@ -3,6 +3,7 @@
 use super::order::{Item, Part, numbered};
 use super::{Source, branches, causes, code};
 use crate::run::{Run, Scene};
+use crate::untriggered::untriggered;
 use crate::variants;
 use faultline_check::Verdict;
 use faultline_protocol::{Parameter, Value};
@@ -67,8 +68,9 @@ pub(super) fn confirmed(run: &Run) -> Option<Fix> {
 
         let is_valid = scenario.protocol.conflict(&values).is_none();
         let fixed = is_valid.then(|| causes::bounded(variants::with_values(run, values)))?;
-        let prevents = !fixed.verdicts.iter().any(|it| matches!(it.verdict, Verdict::Violated { .. }))
-            && causes::holds_in(run, &fixed);
+        let has_violation = fixed.verdicts.iter().any(|it| matches!(it.verdict, Verdict::Violated { .. }));
+        let has_faults = fixed.scenario.faults.len() == scenario.faults.len() && untriggered(&fixed).next().is_none();
+        let prevents = has_faults && !has_violation && causes::holds_in(run, &fixed);
         prevents.then(|| Fix { description: description.to_owned(), mistake: mistake(run, &fixed, switch) })
     })
 }

@@ -8,7 +8,6 @@ use super::{Arrow, Leg, Source, branches, brevity};
 use crate::story::{category, hash, term};
 use faultline_protocol::card::{Icon, literal};
 use faultline_sim::fault::Fault;
-use faultline_sim::payload::Tone;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind, StretchKind};
@@ -208,9 +207,7 @@ impl Source<'_> {
 
     /// The method or the SQL command of a program's message, as its row has it.
     pub fn call_name(self, message: MessageIndex) -> String {
-        let request =
-            (0..message).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(message, *it));
-        let label = self.full_label(request.unwrap_or(message));
+        let label = self.full_label(self.request_of(message).unwrap_or(message));
 
         let is_command = |word: &&str| *word == brevity::UPSERT || word.chars().all(|char| char.is_ascii_uppercase());
         let command = label.en.split([' ', '(']).next().filter(is_command);

@@ -336,8 +336,8 @@ impl Outline {
         let columns = columns::of(source, &plan.parts);
         let mut rows = rows::write(source, &traffic, &plan, &columns);
         notes::write(source, &plan.parts, &mut rows);
-        if source.is_own_program() {
-            brevity::round_times(&mut rows);
+        if let Some(program) = run.scenario.own_source() {
+            brevity::round_times(&mut rows, program.text());
         }
 
         let mut steps: Vec<EventIndex> =

@@ -24,7 +24,13 @@ impl Source<'_> {
     /// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
     pub fn name(self, node: NodeId) -> Text {
         let name = self.run.topology.display_name(node);
-        if self.is_own_program() && name.en == name.zh { literal(proper(&name.en)) } else { name }
+        if !self.is_own_program() || name.en != name.zh {
+            return name;
+        }
+
+        let own = proper(&name.en);
+        let namesakes = self.run.topology.nodes.iter().filter(|other| proper(other.name) == own);
+        if namesakes.count() > 1 { name } else { literal(own) }
     }
 
     fn name_of_alike(self, nodes: &[NodeId]) -> Text {

@@ -1,9 +1,10 @@
 //! The notes of a user's program: what it prints, or else what a fault does, what a timeout leaves open, and which condition
 //! lets the violation happen.
 
+use super::exchanges::route;
 use super::order::{Item, LATE_LATENCIES, Part, is_late};
 use super::overtaking::{Damage, Overtaking};
-use super::{Leg, Row, RowKind, Source, branches, fields, tasks};
+use super::{Leg, Row, RowKind, Source, branches, fields};
 use crate::words::instant;
 use faultline_protocol::card::Icon;
 use faultline_sim::payload::Tone;
@@ -28,7 +29,6 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
         (RowKind::Fault(_), Item::Local(event)) => source
             .loss_note(event)
             .or_else(|| source.failover_note(event))
-            .or_else(|| tasks::ended(source, event))
             .or_else(|| survived(source, event))
             .or_else(|| started_over(source, event))
             .or_else(|| resumed(source, event, earlier)),
@@ -64,8 +64,7 @@ pub(super) fn of(source: Source, rows: &Rows) -> Option<Text> {
     let is_first = |event| part.shows(source, event) && !earlier.iter().any(|(_, other)| other.shows(source, event));
     let deadline = source.diagnosis.deadline.as_ref().filter(|(event, _)| is_first(*event));
     let condition = deadline.map(|(_, words)| words.clone()).or_else(|| branch.map(|it| it.sentence(source)));
-    let task =
-        part.moments.iter().filter(|(_, it)| is_first(it.event)).find_map(|(_, it)| tasks::started(source, it.event));
+    let task = source.diagnosis.tasks.iter().find(|(event, _)| is_first(*event)).map(|(_, words)| words.clone());
     let race = branch.and_then(|branch| recovering(source, branch.event, earlier));
     let pending = handler.and_then(|_| in_flight(source, rows).or_else(|| unfinished(source, part)));
     let intent = handler.and_then(|event| branches::intent(source.run, source.trigger_at_node(event)));
@@ -161,16 +160,15 @@ fn reapplied(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Te
 fn retried(source: Source, message: MessageIndex, earlier: &Rows) -> Option<Text> {
     let arrival = source.ends(message).next()?.min(source.last);
     let applied = |index: MessageIndex| {
-        let name = source.message(index).name;
         let is_applied = source.ends(index).any(|end| end <= arrival && source.applies(index, end));
-        is_applied.then_some((name.from, name.to, name.kind))
+        is_applied.then_some(route(source.message(index)))
     };
     let own = applied(message)?;
     let mut messages = earlier.iter().flat_map(|(_, part)| part.messages());
     let first = messages.find(|it| applied(*it) == Some(own) && gave_up(source, *it, earlier).is_some())?;
 
     let step = step_of(earlier, first)?;
-    let name = source.name(own.1);
+    let name = source.name(source.message(message).name.to);
     let call = source.call_noun(message);
     Some(say!(
         "{name} applies both this {call} and that of step {step}.",
@@ -234,18 +232,21 @@ fn abandoned(source: Source, index: MessageIndex, end: EventIndex, earlier: &Row
     }
 }
 
-/// A response that takes effect after a newer one to the same question.
+/// A response that takes effect after a newer one to an equal request.
 fn superseded(source: Source, response: MessageIndex, end: EventIndex, earlier: &Rows) -> Option<Text> {
-    let call = |index| {
-        let message = source.message(index);
-        (message.payload.tone() == Tone::Reply).then_some((message.name.from, message.name.kind, message.name.to))
+    let request = |index| {
+        let request = source.request_of(index)?;
+        Some((route(source.message(request)), source.full_label(request)))
     };
-    let own = call(response).filter(|_| source.assigns(end))?;
-    let mut later = source.sent_in(source.sent(response) + 1..end).filter(|it| call(*it) == Some(own));
+    let own = request(response).filter(|(_, label)| source.assigns(end) && !label.en.contains('…'))?;
+    let mut later = earlier
+        .iter()
+        .flat_map(|(_, part)| part.messages())
+        .filter(|it| *it > response && request(*it).as_ref() == Some(&own));
     let newer = later.rfind(|it| source.ends(*it).any(|arrival| arrival < end && source.assigns(arrival)))?;
 
     let step = step_of(earlier, newer)?;
-    let name = source.name(own.2);
+    let name = source.name(source.message(response).name.to);
     Some(say!(
         "This response is older than that of step {step}, but {name} applies it.",
         "这个响应比第 {step} 步的更旧，{name:#}却采用了它。"

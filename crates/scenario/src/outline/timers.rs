@@ -45,16 +45,17 @@ impl Source<'_> {
     fn computation(self, event: EventIndex) -> Option<Text> {
         let lines = branches::lines(self.run);
         let scene = self.run.scene(event);
-        let computes = |code: &&str| {
+        let is_about_field = |code: &&str| {
             let field = code::names(code).next().and_then(|name| name.strip_prefix("self."));
-            let is_constant = code.split_once(" = ").is_some_and(|(_, value)| !value.contains(['(', '[', '.']));
-            let is_whole = !code.ends_with(['(', '[', '{', ',']) && code.chars().count() <= STATEMENT_CHARS_MAX;
-            is_whole && !is_constant && field.is_some_and(|field| fields::is_read(self, field))
+            field.is_some_and(|field| fields::is_read(self, field))
         };
+        let mut ran = branches::marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line));
+        let statement = ran.rfind(is_about_field)?;
 
-        let statement =
-            branches::marks(&scene)?.ran.iter().filter_map(|line| code::line(&lines, *line)).rfind(computes)?;
-        Some(code::without_self(&literal(statement), &self.name(self.node_of(event)?)))
+        let is_constant = statement.split_once(" = ").is_some_and(|(_, value)| !value.contains(['(', '[', '.']));
+        let is_whole = code::statement(statement, 1).is_some() && statement.chars().count() <= STATEMENT_CHARS_MAX;
+        let node = self.name(self.node_of(event)?);
+        (is_whole && !is_constant).then(|| code::without_self(&literal(statement), &node))
     }
 
     /// "The wait for done times out".

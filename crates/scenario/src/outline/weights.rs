@@ -4,7 +4,7 @@
 //! sentences, the chain of messages that ends in the decisive event, and whatever gave the nodes the state that
 //! the headline property then reads.
 
-use super::exchanges::{Traffic, Wave};
+use super::exchanges::{Traffic, Wave, route};
 use super::novelty::Novelty;
 use super::order::{Item, is_late};
 use super::{Ending, Source, fields};
@@ -295,10 +295,7 @@ impl<'a> Weights<'a> {
     /// Whether a failing program calls the same method of the same node again before an event.
     fn recurs(&self, request: MessageIndex, end: EventIndex) -> bool {
         let source = self.source;
-        let call = |index| {
-            let name = source.message(index).name;
-            (name.from, name.kind, name.to)
-        };
+        let call = |index| route(source.message(index));
         let mut later = source.sent_in(source.sent(request) + 1..end);
         source.is_own_program() && source.violation().is_some() && later.any(|it| call(it) == call(request))
     }
