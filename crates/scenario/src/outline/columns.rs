@@ -1,7 +1,7 @@
 //! The columns: only nodes that have a row, with those that behave alike together and the sides of a partition adjacent.
 
 use super::order::{Item, Part};
-use super::{Column, Source};
+use super::{Column, Source, fields};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 

@@ -206,7 +206,11 @@ pub(super) fn surviving(source: Source, crash: EventIndex) -> Option<Text> {
     let node = source.node_of(crash).filter(|_| source.is_crash(crash))?;
     let [before, after] = [crash.checked_sub(1)?, crash].map(|event| card_at(source, node, event).fields);
     let is_new = |field: &&Field| before.iter().any(|old| old.label == field.label && value(old) != value(field));
-    listed(after.iter().filter(is_new).filter(|field| is_durable(source, node, field)).filter_map(assignment))
+
+    let mut written: Vec<&Field> =
+        after.iter().filter(is_new).filter(|field| is_durable(source, node, field)).collect();
+    sort_by_key(&mut written, |field| !is_quoted(source, field));
+    listed(written.into_iter().filter_map(assignment))
 }
 
 /// "promised: 1.1 → none" for the fields that differ between a node's crash and its `start`.
@@ -265,7 +269,7 @@ fn assignment(field: &Field) -> Option<Text> {
     };
     match excerpt {
         Some(excerpt) => Some(subscripted(&label.en, &excerpt.en).unwrap_or_else(|| titled(label, excerpt))),
-        None if field.value == FieldValue::Absent => Some(say!("{label}: empty", "{}：空", label.zh)),
+        None if field.value == FieldValue::Absent => Some(say!("{label} is now empty", "{} 已清空", label.zh)),
         None => equation(field),
     }
 }

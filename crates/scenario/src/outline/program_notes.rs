@@ -86,7 +86,7 @@ fn overtaking(source: Source, message: MessageIndex, end: EventIndex, earlier: &
 
 fn survived(source: Source, crash: EventIndex) -> Option<Text> {
     let written = fields::surviving(source, crash)?;
-    Some(say!("Its last write survives the crash: {written}", "宕机前的最后一次写入已生效：{}", written.zh))
+    Some(say!("Just before the crash, it wrote to disk: {written}.", "宕机前，它刚刚写入了磁盘：{}。", written.zh))
 }
 
 /// A restart after which a node at once repeats a request that has taken effect before.

@@ -162,7 +162,7 @@ fn a_durable_write_survives_a_crash() {
          &restart=east@2s\
          &do=east@3s:drain",
     );
-    assert!(steps.contains("survives the crash: serving = True"), "{steps}");
+    assert!(steps.contains("it wrote to disk: serving = True"), "{steps}");
     assert!(steps.contains("after it applies install(), but before it responds"), "{steps}");
     assert!(!steps.contains("only in memory"), "{steps}");
 }
@@ -222,6 +222,12 @@ fn each_restart_names_its_node_and_its_loss() {
     );
     assert!(steps.contains("A: Restarted\nA has lost what was only in memory"), "{steps}");
     assert!(steps.contains("B: Restarted\nB has lost"), "{steps}");
+}
+
+#[test]
+fn a_slow_clock_prolongs_a_wait() {
+    let steps = told("cache-takedown-wait", "rate=edge@0ms-500000&rate=origin@0ms+500000");
+    assert!(steps.contains("Edge is still waiting: 12 s on its clock takes 24 s"), "{steps}");
 }
 
 #[test]

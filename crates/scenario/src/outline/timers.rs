@@ -130,6 +130,31 @@ impl Source<'_> {
             && self.sent_in(self.sent(request)..self.last).any(arrives)
     }
 
+    /// A sentence for the next timer of each of a program's nodes whose clock runs slow, if it is pending at this event.
+    pub fn slow_timers(self, event: EventIndex) -> Vec<Text> {
+        let run = self.run;
+        let slowed = |(fault, steps): (&Fault, &Vec<StepIndex>)| {
+            let Fault::ClockRate { node, error_ppm: error @ ..0, .. } = *fault else { return None };
+            let fires = (event + 1..run.len())
+                .find(|it| self.node_of(*it) == Some(node) && matches!(self.kind(*it), StepKind::Fire(_)))?;
+            let begins = run.trace.event_of(*steps.first()?);
+            let set = self.timer_set(fires).filter(|set| (begins..event).contains(set))?;
+
+            let real = self.at(fires).since(self.at(set));
+            let intended = Span::micros((real.as_micros() as f64 * (1.0 + f64::from(error) / 1e6)).round() as u64);
+            let is_alone = run.scenario.faults.iter().filter(|other| other.node() == Some(node)).count() == 1;
+            let name = self.name(node);
+            (is_alone && self.is_own_program()).then(|| {
+                let [intended, real] = [intended, real].map(Span::short);
+                say!(
+                    "{name} is still waiting: {intended} on its clock takes {real}",
+                    "{name:#}仍在等待：它时钟上的 {intended} 实际是 {real}"
+                )
+            })
+        };
+        run.scenario.faults.iter().zip(&run.trace.struck).filter_map(slowed).collect()
+    }
+
     /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.
     pub fn overdue_timers(self, event: EventIndex) -> Vec<Text> {
         if !self.run.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })) {

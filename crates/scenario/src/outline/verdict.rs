@@ -22,6 +22,7 @@ impl Summary {
         let label = source.verdict_label();
         let mut reason = source.annotations.reason.map_or_else(|| source.reason(), |written| vec![written.clone()]);
         reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
+        reason.extend(source.invariant_violation().into_iter().flat_map(|event| source.slow_timers(event)));
 
         let Some(ids) = source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.

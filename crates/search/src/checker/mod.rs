@@ -324,15 +324,14 @@ impl Checker {
         }
 
         let mut targets = SmallVec::<[Edge; 16]>::new();
-        for (number, transition) in (0..).zip(&transitions) {
-            is_stale |= self.examine(transition, (id, number));
+        for (number, transition) in (0..).zip(transitions.drain(..)) {
+            is_stale |= self.examine(&transition, (id, number));
             let is_ordinary = transition.is_ordinary();
             let takes_time = transition.takes_time(self.model.seen.has_zero_wait);
-            let target = self.visit(&transition.state, (id, number), depth + 1);
+            let target = self.visit(transition.state, (id, number), depth + 1);
             targets.extend(is_ordinary.then_some(Edge { target, takes_time, changed: transition.outcome.changed }));
         }
 
-        transitions.clear();
         self.transitions = transitions;
         self.level.graph.set_targets(id, &targets);
         if is_stale { self.begin(self.level.faults) } else { self.enforce_limits() }
@@ -375,7 +374,7 @@ impl Checker {
         is_stale
     }
 
-    fn visit(&mut self, state: &State, parent: (StateId, u32), depth: u32) -> StateId {
+    fn visit(&mut self, state: State, parent: (StateId, u32), depth: u32) -> StateId {
         let pending = state.pending(&self.model.space);
         let zone = self.model.zones.get(state.timing.zone);
 
@@ -395,7 +394,7 @@ impl Checker {
         let (id, is_new) = self.level.graph.visit(visit, parent, &self.model.zones);
         if is_new {
             self.level.queue_bytes += state.bytes() as u64;
-            self.level.queue.push_back((state.clone(), depth));
+            self.level.queue.push_back((state, depth));
             self.level.longest_queue = self.level.longest_queue.max(self.level.queue.len());
         }
         id
@@ -445,7 +444,7 @@ impl Checker {
         let horizon = Instant::START + space.scenario.until + seen.durations.outlasting().times(u64::from(faults) + 1);
         self.level = Level { faults, horizon, earlier_transitions: self.statistics.transitions, ..Level::default() };
         let initial = self.model.initial(&self.properties, faults);
-        self.visit(&initial, (0, 0), 1);
+        self.visit(initial, (0, 0), 1);
     }
 
     fn finish_level(&mut self) {
