@@ -40,16 +40,24 @@ pub(super) fn is_picture(width: u32, height: u32, pixels: &[u8]) -> bool {
 
 /// Reads the link embedded in a file: a PNG text chunk, a GIF comment, or plain text. The file's head and tail are
 /// enough. The file is untrusted, so the link is parsed and its embed options are removed, except `loop` and `only`.
-pub fn read(file: &[u8], catalogue: Catalogue) -> Result<String, Text> {
+pub fn read(file: &[u8], catalogue: Catalogue) -> Result<Link, Text> {
+    first_link(&addresses(file), catalogue)
+}
+
+/// The same as text, which may also be a link to the SQL page.
+pub fn read_any(file: &[u8], catalogue: Catalogue) -> Result<String, Text> {
+    let addresses = addresses(file);
+    match addresses.first().and_then(|address| sql_link(address)) {
+        Some(link) => Ok(link),
+        None => first_link(&addresses, catalogue).map(|link| link.to_string()),
+    }
+}
+
+fn first_link(addresses: &[String], catalogue: Catalogue) -> Result<Link, Text> {
     let mut wrong = None;
-    for address in &addresses(file) {
-        if let Some(link) = sql_link(address) {
-            return Ok(link);
-        }
+    for address in addresses {
         match Link::read(address, catalogue) {
-            Ok(link) => {
-                return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }.to_string());
-            }
+            Ok(link) => return Ok(Link { repeats: link.repeats, only: link.only, note: None, ..link.unframed() }),
             Err(bad) => wrong = wrong.or_else(|| Some(bad.sentence())),
         }
     }
@@ -130,7 +138,7 @@ mod tests {
     }
 
     fn read(file: &[u8]) -> Result<String, Text> {
-        super::read(file, Catalogue(CATALOGUE))
+        read_any(file, Catalogue(CATALOGUE))
     }
 
     #[test]

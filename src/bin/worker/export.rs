@@ -53,7 +53,7 @@ impl Exporter {
                     Err(error) => Err(error),
                 }
             }
-            Work::Read => match carrier::read(&attachment.to_vec(), Catalogue(CATALOGUE)) {
+            Work::Read => match carrier::read_any(&attachment.to_vec(), Catalogue(CATALOGUE)) {
                 Ok(link) => return report(number, ExportStatus::Carried(link), &[]),
                 Err(_) if history::is_likely(&attachment.to_vec()) => {
                     return report(number, ExportStatus::History, &[]);

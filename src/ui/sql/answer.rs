@@ -99,12 +99,18 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
         let other = finding.other_levels.iter().find(|other| other.isolation == level).map(|other| other.verdict);
         let verdict = if is_shown { Some(finding.verdict) } else { other };
         let onclick = view.change(move |options, _| options.isolation = Some(level));
-        chip(view, &level_title(level), verdict.filter(|_| has_verdict), is_shown, onclick)
+        chip(
+            view,
+            &level_title(level),
+            verdict.filter(|_| has_verdict).map(|it| qualified(it, finding)),
+            is_shown,
+            onclick,
+        )
     };
     let property = |other: &Finding| {
         let name = other.property.clone();
         let onclick = view.scope.callback(move |_| Message::ShowProperty(name.clone()));
-        chip(view, &other.title, Some(other.verdict), other.property == finding.property, onclick)
+        chip(view, &other.title, Some(qualified(other.verdict, other)), other.property == finding.property, onclick)
     };
     html! {
         <dl class="sql-verdicts">
@@ -116,6 +122,11 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
             }
         </dl>
     }
+}
+
+/// A warning says that a violation may be hidden, so a pass gets no check mark.
+fn qualified(verdict: Verdict, finding: &Finding) -> Verdict {
+    if finding.has_warning && verdict == Verdict::Verified { Verdict::NoViolationFound } else { verdict }
 }
 
 fn chip(view: &View, name: &Text, verdict: Option<Verdict>, is_shown: bool, onclick: Callback<MouseEvent>) -> Html {

@@ -125,7 +125,7 @@ fn a_gif_can_loop_and_rejects_a_sprite_sheet_of_the_wrong_size() {
     // Both embed the link.
     for file in [cut(short(), true), cut(short(), false)] {
         let link = carrier::read(&file, Catalogue(CATALOGUE)).unwrap();
-        assert_eq!(link, "1/2pc-all-yes");
+        assert_eq!(link.to_string(), "1/2pc-all-yes");
     }
     assert!(!repeats(&cut(short(), false)));
     let (width, height) = (short().width, short().height);

@@ -1,4 +1,4 @@
-//! The columns: only nodes that have a row, with those that behave alike together and the sides of a partition adjacent.
+//! The columns: the nodes that have a row or are named, with those that behave alike together and the sides of a partition adjacent.
 
 use super::order::{Item, Part};
 use super::{Column, Source, fields};
@@ -11,9 +11,9 @@ const UNMERGED_MAX: usize = 4;
 pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
     let mut nodes: Vec<NodeId> = (0..source.run.topology.nodes.len() as u8).map(NodeId).collect();
     let history = |node: NodeId| parts.iter().map(|part| involvement(source, part, node)).collect::<Vec<_>>();
-    nodes.retain(|node| {
-        source.annotations.idle.contains(node) || history(*node).iter().any(|involvement| *involvement != 0)
-    });
+    let is_small = source.is_own_program() && nodes.len() <= UNMERGED_MAX + 1;
+    let is_named = |node| source.annotations.idle.contains(&node) || (is_small && fields::is_named(source, node));
+    nodes.retain(|node| is_named(*node) || history(*node).iter().any(|involvement| *involvement != 0));
     if nodes.is_empty() {
         nodes.push(source.run.trace.event(source.decisive).node);
     }
