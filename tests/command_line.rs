@@ -38,7 +38,6 @@ fn png_and_gif_exports_embed_their_link() {
         );
         assert!(file.starts_with(signature) && file.len() > 5_000, "{format}: {} bytes", file.len());
         let link = faultline::export::carrier::read(&file, catalogue()).expect("the file carries its link");
-        let link = Link::read(&link, catalogue()).expect("a valid link");
         assert_eq!(link.entry.map(|entry| entry.id), Some("2pc-all-yes"));
     }
 }
