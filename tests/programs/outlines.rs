@@ -164,7 +164,7 @@ fn a_switch_that_only_avoids_the_fault_is_no_fix() {
         .replace("@always", "@eventually")
         .replace("<= 10", "== 10");
     let run = run_of(&format!("FIX = param(False)  # Skip a call{source}"), "drop=client:open:shop");
-    assert!(run.failed().is_some());
+    assert!(run.outline().rows.iter().any(|row| row.label.en.starts_with("Violates")));
     assert!(run.outline().rows.iter().all(|row| row.fix.is_none()));
 }
 
@@ -231,7 +231,7 @@ fn a_crash_names_the_background_task_that_it_ends() {
 
 #[test]
 fn a_single_cause_is_followed_to_what_it_interrupts() {
-    let source = REFUNDS.replace("(5))\n        shop.refund(1)", "(5))\n        shop.refund(2)");
-    let source = source.replace("@always", "@eventually").replace("<= 10", "== 20");
+    let retry = "try:\n            shop.refund(1)\n        except Timeout:\n            shop.refund(2)";
+    let source = REFUNDS.replacen("shop.refund(1)", retry, 1);
     assert_tells(&source, "drop=shop:refund-reply:client", &["although Shop applies the request"]);
 }

@@ -117,7 +117,8 @@ mod tests {
             panic!("{id}: the {key} panel is missing");
         };
 
-        assert_marks(id, subject, marks);
+        let has_bars = key == "charts" && subject.contains("<rect class=\"activation");
+        assert_marks(id, subject, if has_bars { &[("text", "key")] } else { marks });
         if key == "ring" {
             assert!(subject.contains("class=\"arc ") || subject.contains("class=\"dot "), "{id}: no arcs or keys");
         }

@@ -48,11 +48,11 @@ impl AnyFaults {
         self.is_pending() && self.suspect.is_none() && self.work < self.work_max / BEGINNING_SHARE
     }
 
-    /// Whether it is past its beginning, with neither a proof nor a suspect.
+    /// Whether it is past its beginning, with no suspect and at most a narrow proof.
     pub fn is_long(&self) -> bool {
         !self.is_beginning()
             && self.suspect.is_none()
-            && self.prover.as_ref().is_some_and(|prover| prover.proof().is_none())
+            && self.prover.as_ref().is_some_and(|prover| prover.proof().is_none_or(|proof| proof.is_narrow))
     }
 
     /// The states so far, while it runs.
