@@ -37,7 +37,7 @@ const WALK_STEP_COST: u64 = 5;
 /// The model checker does this much work at a time.
 const CHECKER_SLICE: u64 = 200;
 /// Its early turn takes one part in this many of its budget.
-const EARLY_CHECK_SHARE: u64 = 128;
+const EARLY_CHECK_SHARE: u64 = 64;
 /// A run with faults may have this many times the events of the scenario's own run, and some more.
 const EVENTS_FACTOR: u32 = 4;
 const EVENTS_EXTRA: u32 = 1_500;
