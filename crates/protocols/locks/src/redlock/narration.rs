@@ -11,8 +11,6 @@ use faultline_components::redis::script::Script;
 use faultline_components::redis::server::Server;
 use faultline_components::redis::{Command, Reply};
 use faultline_protocol::prelude::*;
-use faultline_sim::node::Node;
-use std::sync::Arc;
 
 type Event<'a> = narration::Event<'a, Majority>;
 
@@ -35,11 +33,12 @@ pub(super) fn narrate(context: &EventContext) -> Option<Text> {
     }
 }
 
-/// The number of instances that store this hold's owner ID, and the total.
-fn count_grants(nodes: &[Arc<dyn Node>], hold: Hold) -> (usize, usize) {
+/// The number of instances on which this hold has an unexpired key after the event, and the total.
+fn count_grants(event: &Event, hold: Hold) -> (usize, usize) {
+    let nodes = event.moment.after;
     let all = (0..nodes.len() as u8).map(NodeId);
     let masters = all.clone().filter(|node| look::<Server<Message>>(&*nodes[node.index()]).is_some()).count();
-    (all.filter(|node| Event::holder(nodes, *node) == Some(hold)).count(), masters)
+    (all.filter(|node| event.unexpired_holder(nodes, *node) == Some(hold)).count(), masters)
 }
 
 // -- At an instance --------------------------------------------------------------------------------------------------
@@ -53,13 +52,17 @@ fn on_command(event: &Event, from: NodeId, command: &Command) -> Option<Text> {
             "{node:#}处于延迟重启期间，不处理请求"
         ));
     }
-    let was = Event::holder(event.moment.before, event.node);
+    let was = match command {
+        // A grant names the expired lock that it replaces.
+        Command::Set { .. } => Event::holder(event.moment.before, event.node),
+        _ => event.unexpired_holder(event.moment.before, event.node),
+    };
     let is = Event::holder(event.moment.after, event.node);
     let other = was.filter(|hold| hold.client != from).map(|hold| event.client_name(hold));
     Some(match command {
         Command::Set { .. } => match (is.filter(|hold| hold.client == from && is != was), other) {
             (Some(hold), other) => {
-                let (count, masters) = count_grants(event.moment.after, hold);
+                let (count, masters) = count_grants(event, hold);
                 let majority = count > masters / 2;
                 match other {
                     Some(other) => say!(
@@ -215,7 +218,7 @@ fn on_fault(event: &Event) -> Option<Text> {
             "{node:#}持锁时宕机，只能等各节点上的锁过期"
         ));
     }
-    let holder = event.client_name(Event::holder(event.moment.before, event.node)?);
+    let holder = event.client_name(event.unexpired_holder(event.moment.before, event.node)?);
     let (server, disk) = look::<Server<Message>>(&**event.moment.after.get(event.node.index())?)?;
     match (server, disk.keys().kept(LOCK)) {
         (Some(_), _) => None,

@@ -31,8 +31,8 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
         measure("polls-per-grant", "Polls per acquisition", "每次加锁的轮询次数", Unit::Tenths, per_grant(polls)),
         measure(
             "hand-over",
-            "Longest lock handoff time",
-            "锁交接的最长耗时",
+            "Longest handoff of a free lock",
+            "锁空闲后的最长交接耗时",
             Unit::Micros,
             longest_handover(trace, &ends),
         ),
@@ -105,7 +105,8 @@ fn sum(durations: impl Iterator<Item = (Span, bool)>) -> Total {
 }
 
 /// The longest time from a release, or a later waiter's arrival, until the next holder learns of its grant. Some
-/// services grant the lock long before they notify the client.
+/// services grant the lock long before they notify the client. Time spent waiting for an orphaned lock to expire is
+/// not a handoff.
 fn longest_handover(trace: &Trace, leases: &Ends) -> Total {
     let holds: Vec<&Stretch> = stretches_of(trace, ConditionKind::Holds).collect();
     let waits: Vec<&Stretch> = stretches_of(trace, ConditionKind::WaitsForLock).collect();

@@ -90,6 +90,11 @@ where
         owner(Self::server(nodes, node)?.keys().kept(LOCK)?)
     }
 
+    /// The owner stored at a server, unless the key has expired by that server's clock at this event.
+    pub(crate) fn unexpired_holder(&self, nodes: &[Arc<dyn Node>], node: NodeId) -> Option<Hold> {
+        Some(held(Self::server(nodes, node)?, &self.moment.view(), node)?.hold)
+    }
+
     /// The server's immediate reply in this event, if any.
     pub fn reply(&self) -> Option<&'a Reply> {
         self.says().find_map(|message| match message {

@@ -20,7 +20,7 @@ impl Event<'_> {
         }
         let client = self.moment.display_name(from);
         let node = self.name();
-        let was = LockEvent::holder(self.moment.before, self.node);
+        let was = self.holder_seen_by(from);
         Some(match command {
             Command::Set { .. } | Command::Eval(Script::SetWithFence { .. } | Script::Enter { .. }) => {
                 self.acquire(from, command)
@@ -56,6 +56,12 @@ impl Event<'_> {
             }
             _ => return None,
         })
+    }
+
+    /// The lock's owner before a client's command. An expired key counts only if it was that client's own.
+    fn holder_seen_by(&self, client: NodeId) -> Option<Hold> {
+        let own = LockEvent::holder(self.moment.before, self.node).filter(|hold| hold.client == client);
+        own.or_else(|| self.unexpired_holder(self.moment.before, self.node))
     }
 
     fn acquire(&self, from: NodeId, command: &Command) -> Text {
@@ -109,7 +115,7 @@ impl Event<'_> {
     /// A release by a script that checks the owner.
     fn release(&self, from: NodeId) -> Text {
         let client = self.moment.display_name(from);
-        let was = LockEvent::holder(self.moment.before, self.node);
+        let was = self.holder_seen_by(from);
         let is = LockEvent::holder(self.moment.after, self.node);
         let done = self.reply().is_none_or(|reply| *reply == Reply::Integer(1));
         match was.map(|hold| (hold.client == from, self.client_name(hold))) {
@@ -143,7 +149,7 @@ impl Event<'_> {
 
     fn renew(&self, from: NodeId) -> Text {
         let client = self.moment.display_name(from);
-        let was = LockEvent::holder(self.moment.before, self.node);
+        let was = self.holder_seen_by(from);
         let is = LockEvent::holder(self.moment.after, self.node);
         match (was.filter(|hold| hold.client != from).map(|hold| self.client_name(hold)), was, is) {
             (Some(other), ..) => say!("The renewal fails: {other} now holds the lock", "续期失败：锁已归{other:#}"),
@@ -187,7 +193,7 @@ impl Event<'_> {
         let before = LockEvent::server(self.moment.before, self.node)?;
         let (after, disk) = look::<Server<Message>>(&*self.moment.after[self.node.index()])?;
         let Some(after) = after else {
-            let holder = self.client_name(LockEvent::holder(self.moment.before, self.node)?);
+            let holder = self.client_name(self.unexpired_holder(self.moment.before, self.node)?);
             return Some(match disk.keys().kept(LOCK) {
                 Some(_) => say!(
                     "{node} crashes, but {holder}'s lock is in its AOF",
