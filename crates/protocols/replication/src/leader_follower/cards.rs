@@ -76,7 +76,7 @@ impl Cluster<'_> {
             Some(LogCell { text, term: write.term, is_committed: server.is_some_and(|it| index <= it.applied) })
         };
         let card = Card::new(Icon::Database)
-            .log(Text::same("binlog"), log.end(), &cell)
+            .log(Text::same(self.settings.way.log_name()), log.end(), &cell)
             .with(KEY, server.map_or(FieldValue::Absent, |server| self.value(server)))
             .field(TERM, literal(server.map_or(durable_term(disk), |server| server.term)));
         let Some(server) = server else { return card };
@@ -156,7 +156,8 @@ impl Cluster<'_> {
     }
 }
 
-pub(super) fn label(message: &Message) -> MessageLabel {
+pub(super) fn label(message: &Message, mode: SyncMode) -> MessageLabel {
+    let log = mode.log_name();
     let position = |index: u32| say!("position {index}", "位点 {index}");
     let term = |term: &u32| say!("(term {term})", "任期 {term}");
     match message {
@@ -168,16 +169,20 @@ pub(super) fn label(message: &Message) -> MessageLabel {
         }
         Message::Subscribe { term_ends, .. } => {
             let next = term_ends.last().map_or(0, |end| end.index) + 1;
-            named(Text::new("binlog dump", "请求 binlog"), &position(next))
+            let request = match mode {
+                SyncMode::Applied => Text::new("request WAL", "请求 WAL"),
+                _ => Text::new("binlog dump", "请求 binlog"),
+            };
+            named(request, &position(next))
         }
         Message::Log { writes, .. } => match &writes[..] {
-            [] => MessageLabel::new(Text::new("no new binlog", "无新 binlog"), Text::new("up to date", "已是最新")),
+            [] => MessageLabel::new(say!("no new {log}", "无新 {log}"), Text::new("up to date", "已是最新")),
             [write] if write.is_large => {
                 let value = write.value;
-                named(Text::same("binlog"), &say!("x = {value} (large)", "x = {value}（大事务）"))
+                named(Text::same(log), &say!("x = {value} (large)", "x = {value}（大事务）"))
             }
-            [write] => named(Text::same("binlog"), &assignment(&[write.value])),
-            [.., last] => named(Text::same("binlog"), &literal(format_args!("… x = {}", last.value))),
+            [write] => named(Text::same(log), &assignment(&[write.value])),
+            [.., last] => named(Text::same(log), &literal(format_args!("… x = {}", last.value))),
         },
         Message::Received { index, .. } => named(Text::same("ACK"), &position(*index)),
         Message::Applied { index, .. } => named(Text::new("applied", "已回放"), &position(*index)),

@@ -150,8 +150,8 @@ impl Definition for LeaderFollower {
         cards::cards(context, world, settings)
     }
 
-    fn label(message: &trace::Message, _context: &EventContext, _settings: &Settings) -> Option<MessageLabel> {
-        Some(cards::label(message.payload.get()?))
+    fn label(message: &trace::Message, _context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
+        Some(cards::label(message.payload.get()?, settings.way))
     }
 
     fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {

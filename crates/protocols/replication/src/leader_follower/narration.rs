@@ -163,9 +163,10 @@ impl AtServer<'_> {
             }
             Message::Follow { .. } => say!("{me} starts replicating from {from}", "{me:#}开始从{from:#}复制"),
             Message::Subscribe { .. } if self.context.sends("log") => {
+                let log = self.after.settings.way.log_name();
                 say!(
-                    "{me} sends its binlog to {from}, starting at their last common position",
-                    "{me:#}从双方日志一致的位点开始，向{from:#}发送 binlog"
+                    "{me} sends its {log} to {from}, starting at their last common position",
+                    "{me:#}从双方日志一致的位点开始，向{from:#}发送 {log}"
                 )
             }
             Message::Log { end, .. } => self.log(end, from)?,
@@ -204,7 +205,8 @@ impl AtServer<'_> {
         Some(match (verb, self.responses().next(), forwarded) {
             (_, Some(ClientMessage::Refused { .. }), _) => self.rejection(),
             (Verb::Write(value), ..) if after.log.end() > before.log.end() => {
-                say!("{me} appends x = {value} to its binlog", "{me:#}把 x = {value} 写入 binlog")
+                let log = self.after.settings.way.log_name();
+                say!("{me} appends x = {value} to its {log}", "{me:#}把 x = {value} 写入 {log}")
             }
             (Verb::Read, Some(_), _) => self.read(),
             (Verb::Read, _, Some(server)) if after.settings.reads == Reads::Sticky => {
@@ -288,7 +290,8 @@ impl AtServer<'_> {
         {
             say!("{me} acknowledges x = {last} before its fsync", "x = {last} 还没刷盘，{me:#}就返回了 ACK")
         } else if context.writes("entry") {
-            say!("{me} receives the binlog up to x = {last}", "{me:#}收到 binlog，最新一条是 x = {last}")
+            let log = self.after.settings.way.log_name();
+            say!("{me} receives the {log} up to x = {last}", "{me:#}收到 {log}，最新一条是 x = {last}")
         } else if matches!(after.state, ServerState::Follows(ReplicaState { is_streaming: true, .. })) {
             say!("{me} is up to date with {from}", "{me:#}已与{from:#}同步")
         } else if context.sends("subscribe") {
@@ -327,7 +330,8 @@ impl AtServer<'_> {
                 "{me:#}通知其他实例切换复制源，改从本实例复制"
             ));
         } else if self.context.sends("subscribe") {
-            return Some(say!("{me} reports its position and requests the binlog", "{me:#}上报位点，请求 binlog"));
+            let log = self.after.settings.way.log_name();
+            return Some(say!("{me} reports its position and requests the {log}", "{me:#}上报位点，请求 {log}"));
         }
         let Record::Entry { write: Write { value, .. }, .. } = *record else { return None };
         Some(if self.acknowledges() {

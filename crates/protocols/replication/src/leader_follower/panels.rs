@@ -3,7 +3,7 @@
 use super::log::FIRST_TERM;
 use super::properties::log_of;
 use super::server::{Server, ServerState};
-use super::settings::{Failover, Settings};
+use super::settings::{Failover, Settings, SyncMode};
 use faultline_protocol::prelude::*;
 
 pub(super) fn logs(context: &EventContext, world: &World, settings: &Settings) -> Logs {
@@ -14,7 +14,10 @@ pub(super) fn logs(context: &EventContext, world: &World, settings: &Settings) -
         .filter(|server| server.leads())
         .max_by_key(|primary| primary.term);
     Logs {
-        title: Text::new("Binlogs", "各库的 binlog"),
+        title: match settings.way {
+            SyncMode::Applied => Text::new("WALs", "各库的 WAL"),
+            _ => Text::new("Binlogs", "各库的 binlog"),
+        },
         epochs: Text::new("term", "任期"),
         servers: settings.servers().filter_map(|node| server_log(node, primary, context, world)).collect(),
         quorums: Vec::new(),

@@ -109,6 +109,13 @@ pub enum SyncMode {
     Applied,
 }
 
+impl SyncMode {
+    /// The product's name for the replicated log. Only PostgreSQL has `remote_apply`.
+    pub(super) fn log_name(self) -> &'static str {
+        if self == SyncMode::Applied { "WAL" } else { "binlog" }
+    }
+}
+
 /// The read routing policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choices)]
 pub enum Reads {
