@@ -124,7 +124,7 @@ pub mod property {
         "非平凡性：没有反对票、超时或故障就不会回滚",
     )
     .so_far("No unjustified abort so far", "目前没有无故回滚")
-    .broken("An order was aborted without cause", "订单被无故回滚")
+    .broken("A node decided to abort without cause", "有节点无故决定回滚")
     .held("No unjustified abort", "没有无故回滚")
     .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const IRREVOCABLE: PropertySpec =

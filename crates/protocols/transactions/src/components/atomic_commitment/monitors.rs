@@ -162,8 +162,8 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                     if !may_refuse && !self.reasons.contains(transaction) {
                         let here = title(*node);
                         return MonitorOutput::Broken(say!(
-                            "{here} aborted order {transaction:#} without a no vote, a vote timeout or a fault",
-                            "在没有反对票、投票超时或故障的情况下，{here:#}回滚了订单 {transaction:#}"
+                            "{here} decided to abort order {transaction:#} without a no vote, a vote timeout or a fault",
+                            "在没有反对票、投票超时或故障的情况下，{here:#}决定回滚订单 {transaction:#}"
                         ));
                     }
                 }
