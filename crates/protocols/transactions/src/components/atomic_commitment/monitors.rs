@@ -162,7 +162,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                     if !may_refuse && !self.reasons.contains(transaction) {
                         let here = title(*node);
                         return MonitorOutput::Broken(say!(
-                            "{here} decided to abort order {transaction:#} without a no vote, a vote timeout or a fault",
+                            "{here} chose to abort order {transaction:#} without a no vote, a vote timeout or a fault",
                             "在没有反对票、投票超时或故障的情况下，{here:#}决定回滚订单 {transaction:#}"
                         ));
                     }
