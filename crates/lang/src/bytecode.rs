@@ -4,6 +4,7 @@ use crate::error::{Error, Location, Result};
 use crate::library::Component;
 use crate::runtime::exception::ExceptionKind;
 use crate::runtime::value::{Kind, Store, Value};
+use crate::tracing::Tracer;
 use faultline_text::{Text, say};
 
 /// What every node has, unless a field of the same name hides it.
@@ -94,6 +95,8 @@ pub type Site = u16;
 pub enum Op {
     /// Records that a statement on this line starts.
     Line(u16),
+    /// In a [traced](crate::tracing) module: records the expression of this depth, or with 0 a statement.
+    Trace(u8),
     Constant(u16),
     Load(u8),
     Store(u8),
@@ -353,6 +356,7 @@ pub struct Module {
     pub(crate) comparisons: Vec<Location>,
     /// The lines that start a statement of a method, a helper or a property. A line may occur more than once.
     pub(crate) statement_lines: Vec<u16>,
+    pub(crate) tracer: Option<Tracer>,
 }
 
 impl Module {

@@ -24,6 +24,7 @@ mod syntax;
 mod system;
 #[cfg(test)]
 mod tests;
+pub mod tracing;
 mod view;
 
 pub use bytecode::{Module, Property, PropertyKind, Symbol};
@@ -40,7 +41,7 @@ pub use process::{
 };
 pub use property::Failure;
 pub use runtime::format::excerpt;
-pub use runtime::heap::{TimeCheck, UsedTime};
+pub use runtime::heap::UsedTime;
 pub use runtime::pack::Packed;
 pub use safeguard::{Weakening, weakenings};
 pub use syntax::lexer::normalize;

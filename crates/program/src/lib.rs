@@ -23,7 +23,7 @@ mod views;
 mod warnings;
 
 pub use compiled::TITLE;
-pub use faultline_lang::{Error, Location, TimeCheck};
+pub use faultline_lang::{Error, Location, System};
 pub use node::{Instance, ProgramNode};
 pub use payload::Item;
 pub use program::{ID, Program, compile, errors};

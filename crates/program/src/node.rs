@@ -41,6 +41,19 @@ pub struct Instance {
 }
 
 impl Instance {
+    /// The same for another compilation of its program.
+    #[must_use]
+    pub fn with_system(&self, system: System) -> Instance {
+        Instance {
+            kinds: Kinds::of(&system.module),
+            system,
+            observed: self.observed.clone(),
+            actions: self.actions.clone(),
+            presentation: OnceLock::new(),
+            first_limit: OnceLock::new(),
+        }
+    }
+
     /// The presentation of a catalogue program. A borrowed one only draws cards and labels arrows.
     pub fn own_presentation(&self) -> Option<&Presentation> {
         self.presentation.get()?.as_ref().filter(|presentation| !presentation.is_borrowed)

@@ -51,7 +51,9 @@ impl Compiler<'_> {
     /// An expression whose elements are all consumed at once. A generator or an iterator becomes a list.
     pub(super) fn consumed(&mut self, source: &Expression) -> Result<()> {
         match &source.form {
-            Form::Comprehension(None, item, clauses) => self.comprehension(Kind::List, item, clauses),
+            Form::Comprehension(None, item, clauses) => {
+                self.comprehension(Kind::List, item, clauses).map(|()| self.trace(source.at, source.depth))
+            }
             _ if self.iterator(source).is_some() => {
                 self.emit(&[Op::New(Kind::List)]);
                 self.iterable(source).map(|()| self.emit(&[Op::Spread]))

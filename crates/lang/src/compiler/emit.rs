@@ -64,6 +64,13 @@ impl Compiler<'_> {
         self.emit(ops);
     }
 
+    /// It changes neither the location of the next instruction nor the program's size.
+    pub(super) fn trace(&mut self, at: Location, depth: usize) {
+        if self.module.tracer.is_some() && self.body.is_function && !self.is_library {
+            self.body.code.push(Instruction { op: Op::Trace(depth as u8), at, handler: self.body.handler });
+        }
+    }
+
     pub(super) fn check_size(&self, at: Location) -> Result<()> {
         if self.instructions.max(self.body.labels.len()) > limits::INSTRUCTIONS {
             fail!(

@@ -103,6 +103,8 @@ impl Compiler<'_> {
                 "lambda 只能用于 wait_until(…) 和 key=。请直接写出表达式，或调用函数。"
             ),
         }
+
+        self.trace(at, expression.depth);
         Ok(())
     }
 

@@ -23,6 +23,7 @@ use crate::syntax::lexer::{Kind, Lexer, Token, normalize};
 use crate::syntax::parser::{Program, parse};
 use crate::syntax::pasted::{Cleaned, cleaned};
 use crate::system::System;
+use crate::tracing::Tracer;
 pub(crate) use declaration::{defines, simple_assignment};
 use emit::Body;
 use scope::Definition;
@@ -61,16 +62,25 @@ pub(crate) struct Compilation {
 }
 
 impl Compilation {
-    /// The source as it is, or else without what pasting has added.
     pub fn of(source: &str) -> Compilation {
-        let compilation = Compilation::of_text(source, &Cleaned { text: source.to_owned(), margins: Vec::new() });
+        Compilation::new(source, false)
+    }
+
+    pub fn traced(source: &str) -> Compilation {
+        Compilation::new(source, true)
+    }
+
+    /// The source as it is, or else without what pasting has added.
+    fn new(source: &str, is_traced: bool) -> Compilation {
+        let compilation =
+            Compilation::of_text(source, &Cleaned { text: source.to_owned(), margins: Vec::new() }, is_traced);
         match (!compilation.errors.is_empty()).then(|| cleaned(source)).flatten() {
-            Some(cleaned) => Compilation::of_text(source, &cleaned),
+            Some(cleaned) => Compilation::of_text(source, &cleaned, is_traced),
             None => compilation,
         }
     }
 
-    fn of_text(source: &str, Cleaned { text, margins }: &Cleaned) -> Compilation {
+    fn of_text(source: &str, Cleaned { text, margins }: &Cleaned, is_traced: bool) -> Compilation {
         let Parsed { tokens, comments, program } = Parsed::of(text, margins);
         let Program { block, mut errors, doubtful, imported } = program;
 
@@ -81,7 +91,8 @@ impl Compilation {
         };
         let library: Vec<_> = Component::ALL.into_iter().filter(is_used).map(|it| (it, parse_component(it))).collect();
 
-        let module = Module { source: source.to_owned(), docstring: docstring(&block), ..Module::default() };
+        let tracer = is_traced.then(Tracer::default);
+        let module = Module { source: source.to_owned(), docstring: docstring(&block), tracer, ..Module::default() };
         let is_runnable = errors.is_empty();
         let mut compiler =
             Compiler { module, comments: &comments, imported: &imported, is_runnable, ..Compiler::default() };

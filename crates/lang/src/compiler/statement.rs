@@ -19,6 +19,7 @@ impl<'a> Compiler<'a> {
             let locals = self.body.locals.len();
             self.check_size(statement.at)?;
             self.line(statement.at);
+            self.trace(statement.at, 0);
             self.attempt(&mut |this| this.statement(statement));
             self.body.locals.truncate(locals);
         }

@@ -29,7 +29,7 @@ impl Process {
     pub fn handle_memoised(&mut self, system: &System, event: Event, now: i64) -> Arc<Report> {
         // An identity has neither the step budget nor the text of an error.
         let is_misuse = matches!(event, Event::Message { message: Message { body: Body::Misuse { .. }, .. }, .. });
-        if is_misuse || self.error.is_some() || self.steps_left < limits::STEPS {
+        if is_misuse || self.error.is_some() || self.steps_left < limits::STEPS || system.module.tracer.is_some() {
             return Arc::new(self.handle(system, event, now));
         }
 

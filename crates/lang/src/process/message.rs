@@ -145,7 +145,7 @@ impl System {
         passed.map(|((name, _), value)| (self.module.name(*name), heap.shown(value))).collect()
     }
 
-    fn parameters_of(&self, request: &Message, to: u8) -> impl Iterator<Item = &(Symbol, Option<u16>)> {
+    pub(crate) fn parameters_of(&self, request: &Message, to: u8) -> impl Iterator<Item = &(Symbol, Option<u16>)> {
         let function = self.class(to).method(request.method);
         function.into_iter().flat_map(|function| &self.module.functions[usize::from(function)].parameters[1..])
     }

@@ -17,7 +17,7 @@ use crate::bytecode::Symbol;
 use crate::database::preemption::Preemption;
 use crate::error::Error;
 use crate::limits;
-use crate::runtime::heap::{TimeCheck, UsedTime};
+use crate::runtime::heap::UsedTime;
 use crate::runtime::pack::Packed;
 use crate::system::System;
 use database::Server;
@@ -144,7 +144,6 @@ pub struct Report {
     pub is_ignored: bool,
     pub reads_clock: bool,
     pub used_time: Option<UsedTime>,
-    pub time_checks: Vec<TimeCheck>,
     /// Whether it has discarded a message because of [`Process::retries_max`].
     pub has_folded_retry: bool,
     /// The durations that it computed, in microseconds.

@@ -83,8 +83,8 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         process.is_at_limit = machine.heap.has_reached_limit();
     }
 
-    let Heap { used_time, durations, time_checks, .. } = machine.heap;
-    Report { used_time: used_time.get(), durations, time_checks, ..report }
+    let Heap { used_time, durations, .. } = machine.heap;
+    Report { used_time: used_time.get(), durations, ..report }
 }
 
 impl Turn<'_> {
@@ -244,6 +244,9 @@ impl Turn<'_> {
         self.condition = is_parked.then_some(Condition { timeout: None });
 
         let (mut thread, arguments) = std::mem::take(&mut self.threads[index]);
+        if let Some(tracer) = &machine.module.tracer {
+            tracer.resume(task.slot, arguments.is_some());
+        }
         if let Some((arguments, function)) = arguments.zip(self.system.class(me).method(method)) {
             input = machine.enter(&mut thread, function, Some(me), &arguments).err().map(Err);
         } else if !is_parked {

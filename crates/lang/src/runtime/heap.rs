@@ -2,7 +2,6 @@
 
 use super::exception::{Exception, Outcome};
 use super::value::{Kind, Object, Slice, Store, Value};
-use crate::error::Location;
 use crate::limits;
 use faultline_text::{Text, say};
 use std::cell::Cell;
@@ -30,7 +29,6 @@ pub struct Heap<'a> {
     /// The line of the latest statement.
     pub line: u16,
     pub used_time: Cell<Option<UsedTime>>,
-    pub time_checks: Vec<TimeCheck>,
 }
 
 /// The latest clock reading that was compared, subtracted or formatted. Code without one behaves the same at any time.
@@ -39,17 +37,6 @@ pub struct Heap<'a> {
 pub struct UsedTime {
     pub micros: i64,
     pub line: u16,
-}
-
-/// A comparison of two times or durations, which a picture may quote.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct TimeCheck {
-    /// Of its operator.
-    pub at: Location,
-    /// In microseconds.
-    pub operands: [i64; 2],
-    pub is_true: bool,
 }
 
 impl<'a> Heap<'a> {
@@ -68,7 +55,6 @@ impl<'a> Heap<'a> {
             has_used_epoch: Cell::new(false),
             line: 0,
             used_time: Cell::new(None),
-            time_checks: Vec::new(),
         }
     }
 
@@ -81,16 +67,6 @@ impl<'a> Heap<'a> {
             _ => return,
         };
         self.used_time.set(self.used_time.get().max(Some(UsedTime { micros, line: self.line })));
-    }
-
-    /// Keeps the first comparison of times at each place with each outcome.
-    pub fn note_comparison(&mut self, at: Location, operands: [Value; 2], is_true: bool) {
-        if let [Value::Time(left) | Value::Duration(left), Value::Time(right) | Value::Duration(right)] = operands
-            && self.runs_own_task
-            && self.time_checks.iter().all(|known| (known.at, known.is_true) != (at, is_true))
-        {
-            self.time_checks.push(TimeCheck { at, operands: [left, right], is_true });
-        }
     }
 
     /// The error for a limit of the interpreter, as opposed to a mistake in the program.
@@ -123,6 +99,10 @@ impl<'a> Heap<'a> {
         let left = u32::try_from(steps).ok().and_then(|steps| self.steps_left.get().checked_sub(steps));
         self.steps_left.set(left.unwrap_or(0));
         left.map(drop).ok_or_else(|| self.exhausted())
+    }
+
+    pub fn refund_step(&self) {
+        self.steps_left.update(|left| left + 1);
     }
 
     pub fn spend_on_text(&self, bytes: usize) -> Outcome<()> {

@@ -9,6 +9,7 @@ use super::value::{Kind, Value};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
 use crate::probe::ComparisonProbe;
+use crate::tracing::Site;
 use std::borrow::Cow;
 
 /// What the interpreter asks of its host.
@@ -169,9 +170,7 @@ impl Machine<'_> {
                         if let Some(probe) = self.probes.get(usize::from(probe)) {
                             probe.observe(heap, comparison, left, right);
                         }
-                        let is_true = heap.compare(comparison, left, right)?;
-                        heap.note_comparison(instruction.at, [left, right], is_true);
-                        Value::Bool(is_true)
+                        Value::Bool(heap.compare(comparison, left, right)?)
                     }
                     Op::Format(is_repr) => {
                         heap.formatted(right, is_repr).and_then(|text| heap.joined("", &[left, text]))?
@@ -206,6 +205,13 @@ impl<'a> Machine<'a> {
             Op::Line(line) => {
                 self.heap.line = line;
                 host.line(line);
+            }
+            Op::Trace(depth) => {
+                heap.refund_step();
+                if let Some(tracer) = &module.tracer {
+                    let site = Site::new(thread.location(module), depth);
+                    tracer.record(heap, site, thread.frames.len(), thread.stack.last_mut());
+                }
             }
             Op::Pop => drop(thread.pop()),
             Op::Store(local) => thread.stack[base + usize::from(local)] = thread.pop(),

@@ -1,7 +1,7 @@
 //! The columns: the nodes that have a row or are named, with those that behave alike together and the sides of a partition adjacent.
 
 use super::order::{Item, Part};
-use super::{Column, Source, fields};
+use super::{Column, Source};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
@@ -12,7 +12,7 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
     let mut nodes: Vec<NodeId> = (0..source.run.topology.nodes.len() as u8).map(NodeId).collect();
     let history = |node: NodeId| parts.iter().map(|part| involvement(source, part, node)).collect::<Vec<_>>();
     let is_small = source.is_own_program() && nodes.len() <= UNMERGED_MAX + 1;
-    let is_named = |node| source.annotations.idle.contains(&node) || (is_small && fields::is_named(source, node));
+    let is_named = |node| source.annotations.idle.contains(&node) || (is_small && source.diagnosis.names(node));
     nodes.retain(|node| is_named(*node) || history(*node).iter().any(|involvement| *involvement != 0));
     if nodes.is_empty() {
         nodes.push(source.run.trace.event(source.decisive).node);

@@ -2,7 +2,6 @@
 
 use super::Source;
 use super::order::{Item, Part, is_late, numbered};
-use super::overtaking::Overtaking;
 use faultline_check::PropertyKind;
 use faultline_sim::trace::EventIndex;
 
@@ -14,8 +13,8 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
 
     let failed = source.run.failed()?;
     let event = source.violation()?;
-    let mistake = source.diagnosis.fix.as_ref().and_then(|fix| fix.position(source, parts));
-    if let Some(position) = mistake.or_else(|| stale_request(source, parts, event)) {
+    let mistake = source.diagnosis.mistake().and_then(|event| mistaken(source, parts, event));
+    if let Some(position) = stale_request(source, parts, event).or(mistake) {
         return Some(position);
     }
 
@@ -27,6 +26,13 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
     let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
     let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
     Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))
+}
+
+/// The part that shows the event which a program's fix changes. A handler that only makes the next call is shown by that.
+fn mistaken(source: Source, parts: &[Part], event: EventIndex) -> Option<usize> {
+    let call = source.sent_in(event..event + 1).rfind(|it| source.is_request(*it)).filter(|_| !source.assigns(event));
+    let of_call = call.and_then(|call| parts.iter().position(|part| part.items.contains(&Item::Send(call))));
+    of_call.or_else(|| parts.iter().position(|part| part.shows(source, event)))
 }
 
 /// The `last` change before a program settles in a wrong state is to blame only if a late or repeated message makes it.
@@ -49,7 +55,7 @@ fn setback(source: Source, parts: &[Part], last: EventIndex) -> Option<usize> {
 /// The arrival of a request that takes effect twice or out of order, if no cause of a program's failure comes later.
 /// The steps after it only bring the harm to light, unless they pass the request on.
 fn stale_request(source: Source, parts: &[Part], violation: EventIndex) -> Option<usize> {
-    let is_cause = |item: Item| source.diagnosis.causes.iter().any(|cause| cause.item == item);
+    let is_cause = |item: Item| source.is_cause(item);
     let shows_cause = |item: &&Item| is_cause(**item) || matches!(item, Item::End(it, _) if is_cause(Item::Send(*it)));
     let item = parts.iter().rev().find_map(|part| part.items.iter().find(shows_cause))?;
     let Item::End(message, end) = *item else { return None };
@@ -57,9 +63,9 @@ fn stale_request(source: Source, parts: &[Part], violation: EventIndex) -> Optio
     // If another request to the same node completes the violation, the late one may be harmless by itself.
     let is_completed = source.node_of(violation) == source.node_of(end)
         && source.handled(violation).is_some_and(|it| it != message && source.applies(it, violation));
-    let overtaking = Overtaking::of(source, &numbered(parts), message, end);
+    let overtaking = source.overtaking(&numbered(parts), message, end);
     let is_stale = is_cause(*item)
-        || overtaking.is_some_and(|it| it.damage.is_some() || !is_completed || source.invariant_violation().is_none());
+        || overtaking.is_some_and(|it| it.undoes || !is_completed || source.invariant_violation().is_none());
 
     let is_passed_on = source.handled(violation).is_some_and(|it| source.trigger_at_node(source.sent(it)) == end);
     let does_harm = is_stale && !is_passed_on && end <= source.last && source.applies(message, end);

@@ -2,7 +2,7 @@
 
 use super::gaps::Gap;
 use super::order::{Item, LATE_LATENCIES, Moment, Part, Phase};
-use super::{Column, Effect, Source, fields, titled};
+use super::{Column, Effect, Source, restarts, titled};
 use crate::story::{BandSpan, category};
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::sorted::{SortedMap, sort_by_key};
@@ -81,14 +81,18 @@ impl<'a> Effects<'a> {
                 // A fault can block other nodes.
                 BandKind::Waiting if matches!(part.items[0], Item::Local(_)) => begins_at(source, span, part, &own),
                 // A client's result repeats the response.
-                BandKind::Value if source.icon(span.node) == Icon::Client && !part.messages().is_empty() => false,
+                BandKind::Value
+                    if source.icons.get(span.node.index()) == Some(&Icon::Client) && !part.messages().is_empty() =>
+                {
+                    false
+                }
                 _ => takes_part && begins_at(source, span, part, &own),
             }
         };
 
         self.gather(&mut |effects, node| {
             let start = own.iter().filter(|(own, _)| *own == node).find_map(|(_, event)| source.restarted(*event));
-            let Some(reset) = start.and_then(|start| fields::reset(source, node, start)) else {
+            let Some(reset) = start.and_then(|start| restarts::reset(source, node, start)) else {
                 return effects.state(node, &|event| own.contains(&(node, event)), &is_wanted);
             };
             // A program's row has a note instead.
@@ -141,13 +145,13 @@ impl<'a> Effects<'a> {
         is_wanted: &dyn Fn(&BandSpan) -> bool,
     ) -> Option<State> {
         let source = self.source;
-        if source.is_own_program() {
+        if source.has_own_labels() {
             // What a crash loses is named at the restart, and an expired key by its row's label.
             let is_said = |event| source.is_crash(event) || source.is_expiry(source.trigger_at_node(event));
             let named = self.assigned.get(&node).copied();
             let is_assigning =
                 |event| events(event) && !is_said(event) && named < Some(event) && !self.is_too_late(node, event);
-            let (last, label) = fields::assigned(source, node, &is_assigning)?;
+            let (last, label) = source.assigned(node, &is_assigning)?;
             self.assigned.insert(node, last);
             return Some((BandKind::Value, label));
         }
@@ -162,7 +166,7 @@ impl<'a> Effects<'a> {
     fn is_too_late(&self, node: NodeId, event: EventIndex) -> bool {
         let source = self.source;
         let is_later = self.is_above_verdict && source.invariant_violation().is_some_and(|violation| event > violation);
-        is_later && (fields::is_named(source, node) || fields::is_callers(source, event))
+        is_later && (source.diagnosis.names(node) || !source.handled(event).is_some_and(|it| source.is_request(it)))
     }
 
     /// One effect for all nodes that have the same state.

@@ -129,7 +129,7 @@ impl<'a> Source<'a> {
 
     /// Whether a protocol declares a message routine. For a user's program that is only a guess.
     pub fn is_background(self, message: MessageIndex) -> bool {
-        if self.is_own_program() { self.is_handshake(message) } else { self.label(message).is_routine }
+        if self.is_own_program() { self.is_implied(message) } else { self.label(message).is_routine }
     }
 
     /// Whether an event, or its fsync, changes a field of its node.
@@ -177,6 +177,11 @@ impl<'a> Source<'a> {
     /// The request that a program's message responds to.
     pub fn request_of(self, response: MessageIndex) -> Option<MessageIndex> {
         (0..response).rfind(|it| self.message(*it).payload.tone() == Tone::Request && self.is_of_call(response, *it))
+    }
+
+    /// The first response to a program's request.
+    pub fn response_to(self, request: MessageIndex) -> Option<MessageIndex> {
+        self.sent_in(self.sent(request) + 1..self.run.len()).find(|it| self.is_of_call(*it, request))
     }
 
     /// Whether a message is this request, or its response.

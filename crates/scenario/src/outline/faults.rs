@@ -1,7 +1,8 @@
 //! The words for a fault: its label, and a note on what it does.
 
+use super::Source;
 use super::labels::joined;
-use super::{Source, fields};
+use super::names::proper;
 use crate::program::PREEMPT;
 use crate::words::{Words, clock_jump, span};
 use faultline_sim::disk::STALL;
@@ -41,13 +42,16 @@ impl Source<'_> {
                 say!("Clock runs {percent}% {drift}", "时钟偏{drift:#} {percent}%")
             }
             Fault::Intervention { key: PREEMPT, .. } => Text::new("Race inside a statement", "语句内部的竞争"),
+            Fault::Intervention { key, arguments, .. } if self.is_own_program() => {
+                as_words(words.custom_fault(key, arguments))
+            }
             Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
             _ => words.step(fault),
         }
     }
 
     /// What a one-way partition does.
-    pub fn one_way(self, sides: &[Vec<NodeId>]) -> Text {
+    fn one_way(self, sides: &[Vec<NodeId>]) -> Text {
         let (first, others) = sides.split_at(sides.len().min(1));
         let [senders, receivers] = [first, others].map(<[_]>::concat);
         let [from, to] = [&senders, &receivers].map(|nodes| self.names(nodes));
@@ -98,18 +102,9 @@ impl Source<'_> {
             (!is_answered && later.iter().take_while(|step| step.at == end).any(resumes)).then_some(end)
         })
     }
+}
 
-    /// The call with which a program's node begins after the crash that lost a field.
-    pub fn recovery_call(self, loss: &fields::Loss) -> Option<MessageIndex> {
-        let first = self.sent_in(loss.crash..self.last).find(|it| self.message(*it).name.from == loss.node);
-        first.filter(|it| self.parent(*it).is_none())
-    }
-
-    /// What a program's node has lost, if this event restarts it.
-    pub fn loss_note(self, event: EventIndex) -> Option<Text> {
-        let node = self.node_of(event)?;
-        let lost = fields::lost(self, node, self.restarted(event)?)?;
-        let name = self.name(node);
-        Some(say!("{name} has lost what was only in memory: {lost}.", "{name:#}丢失了只在内存中的状态：{}。", lost.zh))
-    }
+/// "Roll back" for a program's action `roll_back` that has no docstring.
+fn as_words(title: Text) -> Text {
+    if title.en.contains(' ') { title } else { Text { en: proper(&title.en).into(), ..title } }
 }

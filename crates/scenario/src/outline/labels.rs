@@ -1,12 +1,12 @@
 //! The words on a row.
 
-use super::code::{self, Method};
 use super::exchanges::Traffic;
 use super::gaps::Gap;
 use super::order::{Item, is_late, lateness};
-use super::{Arrow, Leg, Source, branches, brevity};
+use super::{Arrow, Leg, Source};
 use crate::story::{category, hash, term};
-use faultline_protocol::card::{Icon, literal};
+use faultline_explanation::Component;
+use faultline_protocol::card::literal;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Span;
@@ -106,9 +106,9 @@ impl Source<'_> {
         let request = traffic.requests[messages[0] as usize].filter(|_| self.is_own_program());
         let call = request.map(|it| self.call_label(it)).filter(|call| !call.en.contains(' '));
         let label = self.summary(messages);
-        let label = match (call, self.icon(self.message(messages[0]).name.to)) {
-            (_, Icon::Database) if self.is_own_program() && arrow.leg == Leg::Arrival => brevity::recalled(label),
-            (None, _) | (_, Icon::Queue) => label,
+        let label = match (call, self.component(self.message(messages[0]).name.to)) {
+            (_, Some(Component::Database)) if arrow.leg == Leg::Arrival => self.recalled(label),
+            (None, _) | (_, Some(Component::Queue)) => label,
             (Some(call), _) => result(&call, &label),
         };
         let label = if self.has_one_sender(messages) { label } else { times(messages.len(), &label) };
@@ -153,30 +153,16 @@ impl Source<'_> {
 
     fn summary(self, messages: &[MessageIndex]) -> Text {
         let label = self.common_label(messages);
-        let field = messages.first().filter(|_| self.is_own_program()).and_then(|it| self.returned_field(*it));
-        let label = field.map_or(label.clone(), |field| say!("{field} = {label}", "{field} = {}", label.zh));
         match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {
             Some(detail) => say!("{label}, {detail}", "{}，{}", label.zh, detail.zh),
             None => label,
         }
     }
 
-    /// The field that a response has, if that is a number, which means nothing by itself.
-    fn returned_field(self, response: MessageIndex) -> Option<String> {
-        self.label(response).long.en.parse::<i64>().ok()?;
-        let sent = self.sent(response);
-        let scene = self.run.scene(self.trigger_at_node(sent));
-        let line = *branches::marks(&scene)?.ran.last().filter(|_| self.sent_in(sent..sent + 1).len() == 1)?;
-
-        let field = code::line(&branches::lines(self.run), line)?.strip_prefix("return self.")?;
-        let is_handler = Method::around(&branches::lines(self.run), line)?.name == self.call_name(response);
-        (is_handler && field.chars().all(|char| char.is_alphanumeric() || char == '_')).then(|| field.to_owned())
-    }
-
     /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
     fn common_label(self, messages: &[MessageIndex]) -> Text {
         let mut labels: Vec<Text> = Vec::new();
-        for label in messages.iter().map(|message| self.full_label(*message)) {
+        for label in messages.iter().map(|it| self.named_result(*it).unwrap_or_else(|| self.full_label(*it))) {
             if !labels.contains(&label) {
                 labels.push(label);
             }
@@ -202,37 +188,7 @@ impl Source<'_> {
         let source = self.run.scenario.protocol.source();
         let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
         let full = full.unwrap_or_else(|| usual.clone());
-        if self.is_own_program() { brevity::message(full) } else { full }
-    }
-
-    /// The method or the SQL command of a program's message, as its row has it.
-    pub fn call_name(self, message: MessageIndex) -> String {
-        let label = self.full_label(self.request_of(message).unwrap_or(message));
-
-        let is_command = |word: &&str| *word == brevity::UPSERT || word.chars().all(|char| char.is_ascii_uppercase());
-        let command = label.en.split([' ', '(']).next().filter(is_command);
-        command.unwrap_or(self.message(message).name.kind.trim_end_matches("-reply")).replace('-', "_")
-    }
-
-    /// The same for a label. A copy of a catalogue program keeps its author's words.
-    pub fn call_label(self, request: MessageIndex) -> Text {
-        let short = &self.label(request).short;
-        if short.en == short.zh { literal(self.call_name(request)) } else { short.clone() }
-    }
-
-    /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.
-    pub fn call_noun(self, message: MessageIndex) -> String {
-        let name = self.call_name(message);
-        if name.contains(char::is_lowercase) { name + "()" } else { name }
-    }
-
-    /// "the charge response".
-    pub fn message_name(self, message: MessageIndex) -> Text {
-        let call = self.call_name(message);
-        match self.message(message).name.kind.ends_with("-reply") {
-            true => say!("the {call} response", "{call} 响应"),
-            false => say!("the {call} request", "{call} 请求"),
-        }
+        if self.has_own_labels() { self.brief_label(message, full) } else { full }
     }
 
     fn loss(self, message: MessageIndex) -> Option<Text> {
@@ -311,13 +267,15 @@ impl Source<'_> {
         let common = |label: &dyn Fn(MessageIndex) -> Option<Text>| {
             label(requests[0]).filter(|first| requests.iter().all(|it| label(*it).as_ref() == Some(first)))
         };
-        let short = |message| self.label(message).short.clone();
+        let short = |it| if self.has_own_labels() { self.call_label(it) } else { self.label(it).short.clone() };
         let label =
             common(&|it| Some(short(it))).unwrap_or_else(|| term(self.run, self.message(requests[0]).name.kind));
         let label = if requests.len() > 1 { times(requests.len(), &label) } else { label };
 
-        let response = common(&|it| response(it).map(|it| self.label(it).long.clone()))
-            .filter(|_| !self.label(requests[0]).is_routine);
+        let response = common(&|it| {
+            response(it).map(|it| if self.has_own_labels() { self.full_label(it) } else { self.label(it).long.clone() })
+        })
+        .filter(|_| !self.label(requests[0]).is_routine);
         match response {
             Some(response) => say!("{label} → {response}", "{} → {}", label.zh, response.zh),
             None if requests.iter().all(|it| self.is_lost(*it)) => say!("{label} (lost)", "{}（丢失）", label.zh),

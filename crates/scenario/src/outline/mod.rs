@@ -8,43 +8,27 @@
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them.
 //!
-//! `docs/page.md` has the rules as a reader sees them.
+//! A user's [`program`] has further rules in each stage. `docs/page.md` has the rules as a reader sees them.
 
-mod aftermath;
 mod annotations;
 mod arrangement;
-mod branches;
-mod brevity;
-mod causes;
-mod code;
 mod columns;
-mod components;
-mod consequences;
 mod culprit;
-mod deadlines;
-mod diagnosis;
 mod effects;
 mod exchanges;
 mod faults;
-mod fields;
-mod fix;
 mod gaps;
 mod labels;
 mod lifelines;
 mod names;
 mod notes;
 mod novelty;
-mod operands;
 mod order;
-mod overtaking;
-mod program_notes;
+mod program;
 mod relevance;
+mod restarts;
 mod rows;
 mod selection;
-mod tasks;
-#[cfg(test)]
-mod tests;
-mod timers;
 mod verdict;
 mod weights;
 
@@ -53,7 +37,6 @@ pub use labels::titled;
 
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
-use diagnosis::Diagnosis;
 use faultline_protocol::annotation::{Annotation, Show};
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::driver::Limits;
@@ -62,6 +45,7 @@ use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
 use faultline_text::{Text, say};
+use program::Diagnosis;
 use relevance::Relevance;
 use std::ops::Range;
 use std::sync::Arc;
@@ -336,8 +320,8 @@ impl Outline {
         let columns = columns::of(source, &plan.parts);
         let mut rows = rows::write(source, &traffic, &plan, &columns);
         notes::write(source, &plan.parts, &mut rows);
-        if let Some(program) = run.scenario.own_source() {
-            brevity::round_times(&mut rows, program.text());
+        if let Some(own) = run.scenario.own_source() {
+            program::round_times(&mut rows, own.text());
         }
 
         let mut steps: Vec<EventIndex> =

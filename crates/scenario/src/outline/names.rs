@@ -2,6 +2,7 @@
 
 use super::Source;
 use super::labels::joined;
+use faultline_explanation::components::engine;
 use faultline_protocol::card::literal;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
@@ -26,6 +27,12 @@ impl Source<'_> {
         let name = self.run.topology.display_name(node);
         if !self.is_own_program() || name.en != name.zh {
             return name;
+        }
+
+        if name.en == "db"
+            && let Some(engine) = self.system().and_then(|system| engine(system, node.0))
+        {
+            return Text::same(engine);
         }
 
         let own = proper(&name.en);
@@ -59,12 +66,13 @@ fn plural(stem: &str) -> String {
     match stem.strip_suffix(' ').filter(is_plain) {
         Some(noun) if noun.ends_with("ry") => format!("{}ies ", &noun[..noun.len() - 1]),
         Some(noun) if !noun.ends_with(['s', 'x', 'h']) && !noun.ends_with("xy") => format!("{noun}s "),
+        Some(noun) if noun.ends_with("ch") => format!("{noun}es "),
         _ => stem.to_owned(),
     }
 }
 
 /// `order_api2` is "Order API 2".
-fn proper(variable: &str) -> String {
+pub(super) fn proper(variable: &str) -> String {
     let stem = variable.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let (stem, number) = if stem.len() > 1 { variable.split_at(stem.len()) } else { (variable, "") };
     let words = stem.split(['_', ' ']).chain([number]).filter(|word| !word.is_empty());

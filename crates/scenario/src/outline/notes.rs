@@ -2,7 +2,7 @@
 
 use super::order::{Moment, Part, Phase};
 use super::relevance::{Sentence, stems};
-use super::{Row, Source, program_notes};
+use super::{Row, Source};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
 
@@ -22,12 +22,13 @@ pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
 
     let numbered = rows.iter_mut().filter(|row| row.number.is_some());
     let mut rows: Vec<(&mut Row, &Part)> = numbered.zip(parts.iter().filter(|part| !part.is_verdict())).collect();
-    for index in 0..rows.len() {
-        rows[index].0.note = match source.is_own_program() {
-            true => program_notes::of(source, &rows[..=index]),
-            false => source.annotations.notes.of(rows[index].1).cloned(),
-        };
-    }
+    let (shown, parts): (Vec<&Row>, Vec<&Part>) = rows.iter().map(|(row, part)| (&**row, *part)).unzip();
+    let notes = match source.is_own_program() {
+        true => source.program_notes(&shown, &parts),
+        false => parts.iter().map(|part| source.annotations.notes.of(part).cloned()).collect(),
+    };
+
+    rows.iter_mut().zip(notes).for_each(|((row, _), note)| row.note = note);
     add_narration(source, &mut rows);
 }
 

@@ -8,7 +8,7 @@ use super::labels::{joined, result, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
-use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, causes, culprit, fields};
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, culprit};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -17,21 +17,18 @@ use faultline_text::{Text, say};
 struct Writer<'a> {
     source: Source<'a>,
     traffic: &'a Traffic,
+    parts: &'a [Part],
     columns: &'a [Column],
     lifelines: Lifelines<'a>,
     effects: Effects<'a>,
     /// The position of the part that causes the violation.
     culprit: Option<usize>,
-    /// The note of a program's verdict.
-    cause: Option<Text>,
-    fix: Option<Text>,
     rows: Vec<Row>,
 }
 
 pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Plan, columns: &[Column]) -> Vec<Row> {
     let lifelines = Lifelines::new(source, parts, columns);
     let effects = Effects::new(source, parts, columns);
-    let cause = causes::sentence(source, parts).filter(|_| source.diagnosis.mistake().is_none());
     let mut writer = Writer {
         source,
         traffic,
@@ -39,12 +36,11 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
         lifelines,
         effects,
         culprit: culprit::of(source, parts),
-        cause,
-        fix: source.diagnosis.fix.as_ref().map(|fix| fix.sentence(source, parts)),
+        parts,
         rows: Vec::new(),
     };
 
-    if let Some(label) = source.is_own_program().then(|| fields::initial(source)).flatten() {
+    if let Some(label) = source.has_own_labels().then(|| source.initial_state()).flatten() {
         let state = (vec![Lifeline::IDLE; columns.len()], Vec::new());
         writer.rows.push(writer.row(RowKind::Fold, 0, label, Text::NONE, state));
     }
@@ -176,7 +172,7 @@ impl Writer<'_> {
 
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
         let Some(Summary { ending, label, mut details }) = Summary::of(self.source) else { return };
-        let fix = self.fix.take();
+        let fix = self.source.diagnosis.fix();
 
         // A value that the row above has just shown needs no line of its own.
         let mut tags = self.rows.last().into_iter().flat_map(|row| &row.effects);
@@ -189,7 +185,7 @@ impl Writer<'_> {
         let sentence = details.iter().chain(&fix).fold(ending.signed(&label), append);
 
         let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));
-        self.rows.push(Row { details, sentence, note: self.cause.take(), fix, ..row });
+        self.rows.push(Row { details, sentence, note: self.source.causes_note(self.parts), fix, ..row });
     }
 
     /// With its label, and the names of its senders and receivers.
@@ -211,8 +207,15 @@ impl Writer<'_> {
 
         let [from, to] = self.ends(&messages).map(|nodes| source.names(&nodes));
         let arrow = self.arrow_of(messages, responses, leg);
-        let label = source.arrow_label(self.traffic, &arrow);
+        let label = joined(self.begin(&arrow).into_iter().chain([source.arrow_label(self.traffic, &arrow)]), "; ");
         (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
+    }
+
+    /// The `BEGIN` that is sent with a program's statement, unless it has a row of its own.
+    fn begin(&self, arrow: &Arrow) -> Option<Text> {
+        let begin = arrow.messages[0].checked_sub(1).filter(|_| matches!(arrow.leg, Leg::Whole | Leg::Departure))?;
+        self.source.first_statement(begin)?;
+        self.parts.iter().all(|part| !part.items.contains(&Item::Send(begin))).then(|| self.source.full_label(begin))
     }
 
     fn arrow_of(&self, messages: Vec<MessageIndex>, responses: Vec<MessageIndex>, leg: Leg) -> Arrow {

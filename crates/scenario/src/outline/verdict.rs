@@ -1,12 +1,12 @@
 //! The closing row: what became of the headline property, and the measures that answer the question.
 
-use super::labels::{joined, titled};
-use super::{Ending, Source, brevity, components};
+use super::{Ending, Source};
 use crate::figures::{LOAD_EVENTS_MIN, answering, named};
 use crate::run::PropertyVerdict;
 use crate::untriggered::untriggered;
 use faultline_check::{PropertyKind, Verdict};
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::{EventIndex, StepKind};
 use faultline_text::{Text, say};
 
 pub(super) struct Summary {
@@ -22,11 +22,11 @@ impl Summary {
         let label = source.verdict_label();
         let mut reason = source.annotations.reason.map_or_else(|| source.reason(), |written| vec![written.clone()]);
         reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
-        reason.extend(source.invariant_violation().into_iter().flat_map(|event| source.slow_timers(event)));
 
         let Some(ids) = source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.
-            let measures = if reason.is_empty() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
+            let measures =
+                if run.story().note.is_none() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
             return Some(Summary { ending, label, details: reason.into_iter().chain(measures).collect() });
         };
 
@@ -88,68 +88,40 @@ impl Source<'_> {
         ids.iter().filter_map(result).collect()
     }
 
-    /// Why the headline property fails. A picture has no source beside it, so a program's reason keeps only its values.
+    /// Why the headline property fails.
     fn reason(self) -> Vec<Text> {
         let Some(note) = &self.run.story().note else { return Vec::new() };
+        if self.is_own_program()
+            && let Some(sentences) = self.program_reason()
+        {
+            return sentences;
+        }
+
+        // A picture has no source beside it, so a program's reason keeps only its values.
         let is_of_program = note.text.en.starts_with("Line ") && note.text.en.contains(" is false");
-        if !is_of_program {
-            return vec![note.text.clone()];
-        }
-
-        let values = |reason: &str, colon| reason.split_once(colon).map_or(Vec::new(), |(_, all)| self.by_field(all));
-        let lines = values(&note.text.en, ": ").into_iter().zip(values(&note.text.zh, "："));
-        let lines: Vec<Text> = lines.map(|(en, zh)| Text { en: en.into(), zh: zh.into() }).collect();
-
-        if !self.is_own_program() {
-            return lines;
-        }
-
-        let brief =
-            |line: &Text| brevity::differing(line, &lines).unwrap_or_else(|| self.diagnosis.contrasted(line.clone()));
-        let lines = self.by_node(lines.iter().map(brief));
-        lines.into_iter().chain(self.diagnosis.omission.clone()).collect()
+        let values = note.text.en.split_once(": ").zip(note.text.zh.split_once('：'));
+        let values = values.map(|((_, en), (_, zh))| say!("{en}", "{zh}"));
+        if is_of_program { values.into_iter().collect() } else { vec![note.text.clone()] }
     }
 
-    /// "Store: x = 1; y = 2" for the lines "store.x = 1" and "store.y = 2". Nodes with the same values share a line.
-    fn by_node(self, lines: impl Iterator<Item = Text>) -> Vec<Text> {
-        let mut states: Vec<(Option<NodeId>, Text)> = Vec::new();
-        for line in lines {
-            let (node, state) = self.owned(&line).map_or((None, line), |(node, state)| (Some(node), state));
-            match states.iter_mut().find(|(own, _)| *own == node) {
-                Some((_, known)) => *known = joined([known.clone(), state].into_iter(), "; "),
-                None => states.push((node, state)),
-            }
+    /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.
+    pub fn overdue_timers(self, event: EventIndex) -> Vec<Text> {
+        if !self.run.scenario.faults.iter().any(|fault| matches!(fault, Fault::First { .. })) {
+            return Vec::new();
         }
 
-        let line = |alike: &[(Option<NodeId>, Text)]| {
-            let nodes: Vec<NodeId> = alike.iter().filter_map(|(node, _)| *node).collect();
-            titled(&self.names(&nodes), &alike[0].1)
+        let trace = &self.run.trace;
+        let overdue = |later: EventIndex| {
+            let StepKind::Fire(timer) = self.kind(later) else { return None };
+            let due = Some(trace.local(timer).due).filter(|due| *due < self.at(event))?;
+            let node = self.name(trace.event(later).node);
+            let late = self.at(event).since(due).short();
+            Some(say!(
+                "A timer of {node} is delayed: it was due {late} ago",
+                "{node:#}的定时器被推迟，本应在 {late} 前触发"
+            ))
         };
-        states.chunk_by(|one, other| one.1 == other.1).map(line).collect()
-    }
-
-    /// The node whose field a line begins with, and the line without it.
-    fn owned(self, line: &Text) -> Option<(NodeId, Text)> {
-        let (name, en) = line.en.split_once('.')?;
-        let (_, zh) = line.zh.split_once('.')?;
-        let node = self.run.topology.named(name)?;
-        if let Some((field, "set()" | "[]" | "{}")) = en.split_once(" = ") {
-            return Some((node, say!("{field} is empty", "{field} 为空")));
-        }
-        Some((node, components::state(self.icon(node), say!("{en}", "{zh}"))))
-    }
-
-    /// Splits "a.x = [1, 2], b.y = 3" before each node's name.
-    fn by_field(self, values: &str) -> Vec<String> {
-        let mut fields: Vec<String> = Vec::new();
-        for piece in values.split(", ") {
-            let begins_field = piece.split_once('.').is_some_and(|(node, _)| self.run.topology.named(node).is_some());
-            match fields.last_mut().filter(|_| !begins_field) {
-                Some(field) => *field += &format!(", {piece}"),
-                None => fields.push(piece.to_owned()),
-            }
-        }
-        fields
+        (event + 1..self.run.len()).filter_map(overdue).collect()
     }
 
     fn verdict_label(self) -> Text {

@@ -4,10 +4,10 @@
 //! sentences, the chain of messages that ends in the decisive event, and whatever gave the nodes the state that
 //! the headline property then reads.
 
-use super::exchanges::{Traffic, Wave, route};
+use super::exchanges::{Traffic, Wave};
 use super::novelty::Novelty;
 use super::order::{Item, is_late};
-use super::{Ending, Source, fields};
+use super::{Ending, Source};
 use crate::story::category;
 use faultline_protocol::card::BandKind;
 use faultline_sim::fault::{Fault, InjectionPoint};
@@ -74,22 +74,17 @@ impl<'a> Weights<'a> {
         for sentence in source.relevance.sentences.iter().filter(|sentence| sentence.weight >= CAUSE) {
             weights.events[sentence.event as usize] += CAUSE;
         }
-        for branch in &source.diagnosis.branches {
-            weights.events[branch.event as usize] += CAUSE;
-        }
-        for (event, _) in source.diagnosis.printed.iter().chain(&source.diagnosis.deadline) {
-            weights.events[*event as usize] += CAUSE;
-        }
-        if let Some(weight) = source.diagnosis.mistake().and_then(|event| weights.events.get_mut(event as usize)) {
-            *weight += CAUSE;
+        for event in source.diagnosis.key_events().filter(|event| *event <= source.last) {
+            weights.events[event as usize] += CAUSE;
         }
         weights.add_reads();
+        weights.add_expiries();
         if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
             weights.events[event as usize] += CAUSE;
         }
-        weights.add_chain(source.decisive);
-        if let Some(note) = source.run.story().note.as_ref().filter(|note| note.event < source.decisive) {
-            weights.add_chain(note.event);
+        let noted = source.run.story().note.as_ref().map(|note| note.event).filter(|event| *event < source.decisive);
+        for end in [source.decisive].into_iter().chain(noted).filter(|event| source.is_in_slice(*event)) {
+            weights.add_chain(end);
         }
 
         weights.weigh_messages();
@@ -152,12 +147,19 @@ impl<'a> Weights<'a> {
     fn add_reads(&mut self) {
         let source = self.source;
         let changes = source.story.changes_between(None, source.last).iter().rev();
-        let writes = changes.filter(|it| source.diagnosis.is_quoted(it.node, it.fields)).take(WRITES_MAX);
+        let writes = changes.filter(|it| source.run.failed().is_some() && source.changes_quoted(it)).take(WRITES_MAX);
         for message in writes.filter_map(|write| source.handled(write.event)) {
             if source.parent(message).is_some_and(|it| self.traffic.is_response(it)) {
                 self.events[source.sent(message) as usize] += CAUSE;
             }
         }
+    }
+
+    /// Of a program's Redis.
+    fn add_expiries(&mut self) {
+        let source = self.source;
+        let expiries = (0..=source.last).rev().filter(|event| source.is_expiry(*event) && source.is_in_slice(*event));
+        expiries.take(EXPIRY_CAUSES as usize).for_each(|event| self.events[event as usize] += CAUSE);
     }
 
     fn add_chain(&mut self, end: EventIndex) {
@@ -178,7 +180,7 @@ impl<'a> Weights<'a> {
             }
         }
 
-        for call in source.diagnosis.losses.iter().filter_map(|loss| source.recovery_call(loss)) {
+        for call in source.recovery_calls() {
             self.messages[call as usize] += CAUSE;
         }
 
@@ -206,6 +208,12 @@ impl<'a> Weights<'a> {
                 }
             }
         }
+
+        for begin in source.sent_in(0..source.last + 1) {
+            if let Some(statement) = source.first_statement(begin) {
+                self.messages[statement as usize] += std::mem::take(&mut self.messages[begin as usize]);
+            }
+        }
     }
 
     fn waves(&self) -> Vec<(u32, Candidate)> {
@@ -228,11 +236,7 @@ impl<'a> Weights<'a> {
             return heaviest;
         }
 
-        if heaviest < ESSENTIAL && self.is_idle(wave) {
-            return 0;
-        }
-
-        if heaviest < CAUSE && (self.is_poll(wave) || self.is_warm_up(wave)) {
+        if source.is_own_program() && self.is_noise(wave, heaviest) {
             return 0;
         }
 
@@ -255,49 +259,19 @@ impl<'a> Weights<'a> {
         }
     }
 
-    /// Whether a program's wave comes too late to matter, is a component's routine, or is the second response to a duplicated request.
-    fn is_idle(&self, wave: &Wave) -> bool {
+    /// Whether a program's wave, whose heaviest message has this weight, tells nothing.
+    fn is_noise(&self, wave: &Wave, heaviest: u32) -> bool {
         let source = self.source;
-        let is_idle = |message: MessageIndex| {
-            let mut events = source.ends(message).chain([source.sent(message)]);
-            let is_second = source.parent(message).is_some_and(|it| {
-                source.is_of_call(message, it)
-                    && self.traffic.response(it).is_some_and(|first| !source.is_lost(first) && !is_late(source, first))
-            }) && !source.ends(message).any(|end| source.assigns(end));
-            is_second
-                || source.is_handshake(message)
-                || source.is_vain_redelivery(message)
-                || events.all(|event| source.diagnosis.aftermath.contains(&event))
-        };
-        source.is_own_program() && wave.exchanges.iter().all(|it| is_idle(it.request))
-    }
-
-    /// Whether a program's wave changes nothing and leads to nothing, and its sender tries again before the failure.
-    fn is_poll(&self, wave: &Wave) -> bool {
-        let source = self.source;
-        let is_inert = |message: MessageIndex| {
-            let leads_on = |end| source.sent_in(end..end + 1).any(|it| self.traffic.response(message) != Some(it));
-            !source.is_lost(message)
-                && !is_late(source, message)
-                && !source.ends(message).any(|end| source.assigns(end) || leads_on(end))
-        };
-        self.recurs(wave.exchanges[0].request, source.last + 1) && wave.messages().all(is_inert)
+        (heaviest < ESSENTIAL && (source.is_idle(self.traffic, wave) || source.is_unrelated(wave)))
+            || (heaviest < CAUSE && (source.is_poll(self.traffic, wave) || self.is_warm_up(wave)))
     }
 
     /// Whether a program makes the same call again before its first fault, and the failed property cannot tell.
     fn is_warm_up(&self, wave: &Wave) -> bool {
         let source = self.source;
         let request = wave.exchanges[0].request;
-        let is_repeated = self.faults.first().is_some_and(|fault| self.recurs(request, *fault));
+        let is_repeated = self.faults.first().is_some_and(|fault| source.recurs(request, *fault));
         is_repeated && source.parent(request).is_none() && !self.changes_state(wave)
-    }
-
-    /// Whether a failing program calls the same method of the same node again before an event.
-    fn recurs(&self, request: MessageIndex, end: EventIndex) -> bool {
-        let source = self.source;
-        let call = |index| route(source.message(index));
-        let mut later = source.sent_in(source.sent(request) + 1..end);
-        source.is_own_program() && source.violation().is_some() && later.any(|it| call(it) == call(request))
     }
 
     fn changes_state(&self, wave: &Wave) -> bool {
@@ -305,7 +279,8 @@ impl<'a> Weights<'a> {
         let ends = wave.messages().flat_map(|message| source.ends(message));
         let mut events = ends.flat_map(|end| [Some(end), source.synced(end)]).flatten();
         if source.is_own_program() {
-            return events.any(|event| fields::changes_quoted(source, event));
+            let changes = |event| source.story.changes.iter().filter(move |it| it.event == event && !it.is_routine);
+            return events.flat_map(changes).any(|change| source.changes_quoted(change));
         }
         events.any(|event| {
             source.story.bands.iter().any(|span| span.event == event && span.band.kind != BandKind::Waiting)
@@ -324,7 +299,8 @@ impl<'a> Weights<'a> {
 
         // A recovery after the violation explains nothing.
         let is_moot = |event: EventIndex| {
-            source.is_recovery(event) && source.is_aftermath(event) && source.ending() == Some(Ending::Violated)
+            let is_late = source.is_aftermath(event) || source.is_unused_healing(event);
+            source.is_recovery(event) && is_late && source.ending() == Some(Ending::Violated)
         };
         for event in self.faults.iter().filter(|event| source.is_fault(**event) && !is_moot(**event)) {
             locals.insert(*event, ESSENTIAL);
@@ -354,11 +330,7 @@ impl<'a> Weights<'a> {
 
         match source.kind(event) {
             StepKind::Fire(_) if is_expiry => false,
-            // The row of the request names what a program assigns with it.
-            StepKind::Fire(_) if source.is_own_program() => {
-                source.is_timeout(event)
-                    || (source.assigns(event) && !sends(event) && !source.synced(event).is_some_and(sends))
-            }
+            StepKind::Fire(_) if source.is_own_program() => source.is_notable_timer(event),
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
             StepKind::Disconnected(_) => true,
             _ => false,

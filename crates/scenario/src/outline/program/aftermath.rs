@@ -1,6 +1,6 @@
 //! The events just before a program violates an invariant that come too late to take part in that.
 
-use super::{Source, fields};
+use crate::outline::Source;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// An earlier event may explain the violation by what it fails to do.
@@ -8,13 +8,16 @@ const AFTERMATH_LATENCIES: u64 = 8;
 
 /// Those from which no chain of messages leads to a node that the verdict names.
 pub(super) fn of(source: Source) -> Vec<EventIndex> {
-    let Some(violation) = source.invariant_violation().filter(|_| source.run.scenario.schedule.is_none()) else {
+    let Some(violation) = source
+        .invariant_violation()
+        .filter(|_| source.run.scenario.schedule.is_none() && source.diagnosis.reason.is_some())
+    else {
         return Vec::new();
     };
 
     // Nodes, each with an event up to which it matters.
     let nodes = (0..=u8::MAX).take(source.run.topology.nodes.len()).map(NodeId);
-    let named = nodes.filter(|node| fields::is_named(source, *node)).chain(source.node_of(violation));
+    let named = nodes.filter(|node| source.diagnosis.names(*node)).chain(source.node_of(violation));
     let mut horizons: Vec<(NodeId, EventIndex)> = named.map(|node| (node, violation)).collect();
 
     let since = |event: EventIndex| source.at(violation).since(source.at(event));

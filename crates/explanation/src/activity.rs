@@ -1,0 +1,133 @@
+//! What a node's code does in one event.
+
+use crate::decision::Decision;
+use crate::deed::Deed;
+use crate::log::{Evaluation, Log};
+use crate::syntax::{constant, formula, own_field, receiver};
+use crate::term::{Place, Term, fields_in};
+use faultline_lang::Report;
+use faultline_lang::tracing::ast::{Form, StatementKind};
+use faultline_lang::tracing::{Kind, Recorded, walk};
+use faultline_sim::sorted::SortedSet;
+use std::sync::Arc;
+
+/// Empty if the event runs no code. A component has only a report.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct Activity {
+    pub report: Option<Arc<Report>>,
+    /// A number for each task that runs, other than to find that it must go on waiting.
+    pub tasks: Vec<u32>,
+    /// The fields that it reads other than to update them.
+    pub uses: SortedSet<String>,
+    /// Those of them that it tests or returns.
+    pub consults: SortedSet<String>,
+    pub constants: SortedSet<String>,
+    /// The last for each condition and result.
+    pub decisions: Vec<Decision>,
+    /// What an `except` clause does first.
+    pub recovery: Option<Deed>,
+    /// What the handler returns: one value, or the items of a tuple.
+    pub result: Vec<Term>,
+    /// The fields that the result was computed from.
+    pub result_sources: Vec<Place>,
+    /// The methods that it starts in the background.
+    pub started: Vec<String>,
+    /// What `now()` returns, in microseconds.
+    pub clock: Option<i64>,
+    pub wakeup: Option<Wakeup>,
+}
+
+/// The end of a `sleep` or of a `wait_until`.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Wakeup {
+    /// The method that it calls next, or else the one that has waited.
+    pub method: String,
+    /// The constant that it has slept for, or the field that it has waited on.
+    pub subject: Option<String>,
+}
+
+impl Activity {
+    /// The task that runs, if it is the only one.
+    pub fn task(&self) -> Option<u32> {
+        if let [task] = self.tasks[..] { Some(task) } else { None }
+    }
+
+    /// Adds the log of the task that the event is for.
+    pub(crate) fn begin(&mut self, log: &Log, node: u8) {
+        self.wakeup = log.evaluations().next().and_then(wakeup);
+
+        let mut clause = log.entries.iter().enumerate().filter(|(_, it)| it.is_statement() && it.code.is_recovery);
+        self.recovery = Deed::fallback(log).or_else(|| clause.find_map(|(index, _)| Deed::at(log, index, node)));
+
+        if let Some(result) = log.evaluations().next_back().filter(|last| is_result(*last)) {
+            let items = result.expression.form.children().into_iter().map(|item| result.operand(item).map(Term::of));
+            self.result = match result.expression.form {
+                Form::Collection(Kind::Tuple, _) => items.collect::<Option<_>>().unwrap_or_default(),
+                _ => vec![Term::of(result)],
+            };
+            self.result_sources = fields_in(result).iter().filter_map(Term::place).cloned().collect();
+        }
+    }
+
+    /// Adds the log of any task.
+    pub(crate) fn add(&mut self, log: &Log, node: u8) {
+        for evaluation in log.evaluations() {
+            self.note(evaluation);
+            if let Some(decision) = Decision::of(evaluation, node) {
+                self.decisions.retain(|earlier| !earlier.repeats(&decision));
+                self.decisions.push(decision);
+            }
+        }
+    }
+
+    fn note(&mut self, evaluation: Evaluation) {
+        let expression = evaluation.expression;
+        if let Some(name) = constant(expression) {
+            self.constants.insert(name.to_owned());
+        }
+
+        let field = own_field(expression).filter(|_| matches!(expression.form, Form::Attribute(..)));
+        self.uses.extend(field.filter(|_| field != updated_field(evaluation)).map(str::to_owned));
+        if evaluation.entry().code.role.is_some() || is_result(evaluation) {
+            self.consults.extend(fields_in(evaluation).iter().filter_map(Term::place).map(|place| place.field.clone()));
+        }
+
+        let is_own = receiver(expression).is_some_and(|receiver| receiver.name() == Some("self"));
+        match (expression.call(), evaluation.value()) {
+            (Some(("now", [])), Recorded::Time(micros)) => self.clock = Some(*micros),
+            (Some((method, arguments)), _) if is_own && walk::keyword(arguments, "wait").is_some() => {
+                self.started.push(method.to_owned());
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The field that an expression's statement changes.
+fn updated_field(evaluation: Evaluation<'_>) -> Option<&str> {
+    match &evaluation.entry().code.statement.kind {
+        StatementKind::Assign { targets, .. } => own_field(targets.first()?),
+        StatementKind::Augmented { target, .. } | StatementKind::Expression(target) | StatementKind::Delete(target) => {
+            own_field(target)
+        }
+        _ => None,
+    }
+}
+
+fn is_result(evaluation: Evaluation) -> bool {
+    let entry = evaluation.entry();
+    entry.frame == 1 && matches!(&entry.code.statement.kind, StatementKind::Return(Some(value)) if entry.is_of(value))
+}
+
+fn wakeup(call: Evaluation) -> Option<Wakeup> {
+    let subject = match call.expression.call()? {
+        ("sleep", [duration]) => formula(&duration.value).filter(|name| !name.contains(char::is_lowercase)),
+        ("wait_until", [condition, ..]) => condition.value.all().into_iter().find_map(own_field).map(str::to_owned),
+        _ => return None,
+    };
+
+    let called = call.log.onward(call.index).map(|(_, entry)| entry).find(|entry| entry.frame > call.entry().frame);
+    Some(Wakeup { method: called.unwrap_or(call.entry()).code.function.to_owned(), subject })
+}

@@ -1,0 +1,86 @@
+//! What a request does at a built-in component, whose code is not traced.
+
+use crate::activity::Activity;
+use crate::term::Place;
+use faultline_database::{Engine, Event, Isolation};
+use faultline_lang::tracing::Recorded;
+use faultline_lang::{Component, System, client};
+use faultline_program::Item;
+use faultline_sim::trace::Message;
+
+/// The field that holds a Redis's keys.
+pub const KEYS: &str = "data";
+const READS: [&str; 8] = ["get", "hget", "hgetall", "scan", "count", "sum", "min", "max"];
+
+/// The key, row or table that a request is about.
+#[non_exhaustive]
+pub struct Access {
+    pub place: Place,
+    pub is_read: bool,
+}
+
+/// Of a request, by name.
+pub fn arguments<'a>(system: &'a System, request: &Message) -> Vec<(&'a str, Recorded)> {
+    Item::message(&*request.payload).map_or(Vec::new(), |it| Recorded::arguments(system, it, request.name.to.0))
+}
+
+pub fn argument(system: &System, request: &Message, name: &str) -> Option<Recorded> {
+    arguments(system, request).into_iter().find_map(|(own, value)| (own == name).then_some(value))
+}
+
+/// The method that a message calls or responds for.
+pub fn method<'a>(system: &'a System, message: &Message) -> &'a str {
+    Item::message(&*message.payload).map_or("", |message| system.module.name(message.method))
+}
+
+pub fn access(system: &System, request: &Message) -> Option<Access> {
+    let node = request.name.to.0;
+    let mut place = match (system.component(node)?, argument(system, request, "table")) {
+        (Component::Database, Some(Recorded::Text(table))) => Place::new(node, &table),
+        (Component::Redis, _) => Place::new(node, KEYS),
+        _ => return None,
+    };
+
+    place.keys.extend(argument(system, request, "key"));
+    Some(Access { place, is_read: READS.contains(&method(system, request)) })
+}
+
+/// "PostgreSQL" or "MySQL".
+pub fn engine(system: &System, node: u8) -> Option<&'static str> {
+    Some(system.nodes.get(usize::from(node))?.schema.as_ref()?.engine.name())
+}
+
+/// MySQL rolls a deadlock's victim back at once. PostgreSQL keeps its transaction open, and fails its statements.
+pub fn ends_victims(system: &System, node: u8) -> bool {
+    engine(system, node) == Some(Engine::InnoDb.name())
+}
+
+/// Whether any transaction among these messages may read uncommitted rows of a database.
+pub fn has_dirty_reads(system: &System, node: u8, messages: &[Message]) -> bool {
+    let chosen = |message: &Message| match argument(system, message, "isolation")? {
+        Recorded::Text(name) => Isolation::named(&name),
+        _ => None,
+    };
+    let default = system.nodes[usize::from(node)].schema.as_ref().map(|schema| schema.isolation);
+    let begins = messages.iter().filter(|message| method(system, message) == "begin");
+    begins.filter_map(chosen).chain(default).any(|level| level == Isolation::ReadUncommitted)
+}
+
+impl Activity {
+    /// The nodes whose locks a node's statement waits for after this event of a database.
+    pub fn blockers(&self, node: u8) -> Vec<u8> {
+        let mut events = self.report.iter().flat_map(|report| &report.statements.events);
+        let latest =
+            events.rfind(|it| matches!(it, Event::Waits(own, _) | Event::Finished(own, ..) if client(*own) == node));
+        if let Some(Event::Waits(_, blockers)) = latest {
+            blockers.iter().copied().map(client).collect()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Of the deadlock that this event of a database resolves.
+    pub fn victim(&self) -> Option<u8> {
+        self.report.as_ref()?.statements.deadlock.as_ref()?.cycle.first().copied().map(client)
+    }
+}

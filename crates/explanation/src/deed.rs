@@ -1,0 +1,117 @@
+//! What a statement does, if a reader of the picture would notice it.
+
+use crate::log::Log;
+use crate::syntax::{constant, own_field, receiver};
+use crate::term::Place;
+use faultline_lang::tracing::Recorded;
+use faultline_lang::tracing::ast::{Expression, Form, StatementKind};
+
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum Deed {
+    Raises,
+    Returns(Recorded),
+    /// A bare `return`, a `break` or a `continue`.
+    Stops,
+    Sets(Place, Recorded),
+    Adds(Place, Recorded),
+    Removes(Place, Recorded),
+    /// A method of another node.
+    Calls(String),
+    /// An `except` clause makes up a value from this constant.
+    FallsBack(String),
+}
+
+impl Deed {
+    /// Of the statement that a node runs at this entry.
+    pub(crate) fn at(log: &Log, index: usize, node: u8) -> Option<Deed> {
+        let entry = &log.entries[index];
+        let statement = Running { log, index, node };
+
+        match &entry.code.statement.kind {
+            StatementKind::Raise(_) => Some(Deed::Raises),
+            StatementKind::Return(None) | StatementKind::Break | StatementKind::Continue => Some(Deed::Stops),
+            StatementKind::Return(Some(value)) => {
+                statement.call(value).or_else(|| statement.value(value).map(Deed::Returns))
+            }
+            StatementKind::Assign { targets, value } => {
+                statement.call(value).or_else(|| statement.assignment(targets.first()?, value))
+            }
+            StatementKind::Delete(Expression { form: Form::Index(parts), .. }) => {
+                Some(Deed::Removes(statement.place(&parts[0])?, statement.value(&parts[1])?))
+            }
+            StatementKind::Expression(call) => statement.call(call).or_else(|| statement.mutation(call)),
+            _ => None,
+        }
+    }
+
+    /// The first constant in a value that an `except` clause returns or assigns, other than a switch or a duration.
+    pub(crate) fn fallback(log: &Log) -> Option<Deed> {
+        log.evaluations().find_map(|evaluation| {
+            let code = evaluation.entry().code;
+            let (StatementKind::Return(Some(value)) | StatementKind::Assign { value, .. }) = &code.statement.kind
+            else {
+                return None;
+            };
+            let is_data = !matches!(evaluation.value(), Recorded::Bool(_) | Recorded::Duration(_));
+            let is_operand = matches!(value.form, Form::Call(..) | Form::Compare(..));
+            let name = constant(evaluation.expression).filter(|_| code.is_recovery && is_data && !is_operand)?;
+            Some(Deed::FallsBack(name.to_owned()))
+        })
+    }
+
+    pub fn place(&self) -> Option<&Place> {
+        if let Deed::Sets(place, _) | Deed::Adds(place, _) | Deed::Removes(place, _) = self {
+            Some(place)
+        } else {
+            None
+        }
+    }
+}
+
+struct Running<'a> {
+    log: &'a Log<'a>,
+    index: usize,
+    node: u8,
+}
+
+impl Running<'_> {
+    fn value(&self, expression: &Expression) -> Option<Recorded> {
+        Some(self.log.result(self.index, expression)?.value().clone()).filter(|value| *value != Recorded::Unknown)
+    }
+
+    fn place(&self, target: &Expression) -> Option<Place> {
+        match &target.form {
+            Form::Index(parts) => Some(self.place(&parts[0])?.entry(&self.value(&parts[1])?)),
+            Form::Attribute(..) => Some(Place::new(self.node, own_field(target)?)),
+            _ => None,
+        }
+    }
+
+    /// Of several targets, the first.
+    fn assignment(&self, target: &Expression, value: &Expression) -> Option<Deed> {
+        match (&target.form, &value.form) {
+            (Form::Collection(..), Form::Collection(..)) => {
+                self.assignment(target.form.children().first()?, value.form.children().first()?)
+            }
+            _ => Some(Deed::Sets(self.place(target)?, self.value(value)?)),
+        }
+    }
+
+    fn call(&self, call: &Expression) -> Option<Deed> {
+        let (method, _) = call.call()?;
+        let is_remote = matches!(self.value(receiver(call)?)?, Recorded::Node(node) if node != self.node);
+        is_remote.then(|| Deed::Calls(method.to_owned()))
+    }
+
+    fn mutation(&self, call: &Expression) -> Option<Deed> {
+        let (method, [argument, ..]) = call.call()? else { return None };
+        let collection = receiver(call)?;
+        let deed = match (method, self.value(collection)?) {
+            ("add" | "append", _) => Deed::Adds,
+            ("remove" | "discard", _) | ("pop", Recorded::Dict(_)) => Deed::Removes,
+            _ => return None,
+        };
+        Some(deed(self.place(collection)?, self.value(&argument.value)?))
+    }
+}

@@ -1,0 +1,89 @@
+//! The tag for a change, and the note for what a crash loses.
+
+use super::english::{Predicate, container};
+use super::{Words, same};
+use crate::change::Change;
+use crate::term::is_empty;
+use faultline_lang::tracing::Recorded;
+use faultline_text::{Text, say};
+
+/// A longer collection is shown by the elements that change.
+const COLLECTION_CHARS_MAX: usize = 28;
+
+impl Words<'_> {
+    /// "balance = 70", "seen: a, b", "no longer leader".
+    pub fn change(&self, change: &Change) -> Text {
+        let Change { place, before, after } = change;
+        let path = self.path(place);
+        let Some(after) = after else { return say!("{path} removed", "{path} 已删除") };
+        let value = self.value(after);
+
+        match (after, &place.keys[..]) {
+            (Recorded::Bool(is_true), []) if let Some(predicate) = Predicate::of(&path) => {
+                let words = predicate.brief();
+                let negation = if *is_true {
+                    ""
+                } else if *before == Some(Recorded::Bool(true)) {
+                    "no longer "
+                } else {
+                    "not "
+                };
+                say!("{negation}{words}", "{path} = {value}")
+            }
+            (Recorded::Dict(_), [key]) if before.is_none() && self.is_table(place) => {
+                let table = &place.field;
+                let key = self.value(key);
+                say!("row {key} in {table}", "{table} 表有记录 {key}")
+            }
+            _ if is_empty(after) => say!("{path}: empty", "{path} 为空"),
+            (Recorded::List(items) | Recorded::Set(items), _) => self.collection(change, &path, items),
+            _ => same(&format!("{path} = {value}")),
+        }
+    }
+
+    fn collection(&self, change: &Change, path: &str, items: &[Recorded]) -> Text {
+        let all = self.value(&Recorded::List(items.to_vec()));
+        let all = all.strip_suffix(']').map_or(&all[1..], |all| &all[1..]);
+        let is_long = all.chars().count() > COLLECTION_CHARS_MAX && items.len() > 1;
+
+        match (&change.added()[..], &change.removed()[..]) {
+            (added @ [_, ..], []) if is_long && added.len() < items.len() => {
+                let added = self.list(added);
+                say!("{path} gains {added}", "{path} 新增{added:#}")
+            }
+            _ => say!("{path}: {all}", "{path}：{all}"),
+        }
+    }
+
+    /// Of the changes that a crash makes to one field.
+    pub fn loss(&self, changes: &[Change]) -> Option<Text> {
+        let Change { place, before, after } = changes.first()?;
+        let node = self.node(place.node);
+        let field = &place.field;
+
+        let keys = changes.iter().filter(|it| it.after.is_none()).filter_map(|it| it.place.keys.last());
+        let lost: Vec<&Recorded> = keys.chain(changes.iter().flat_map(Change::removed)).collect();
+        let items = self.list(&lost);
+        let noun = if lost.is_empty() { format!("“{field}”") } else { container(field) };
+        let path = self.path(place);
+        let [old, new] = [before, after].map(|value| self.value(value.as_ref().unwrap_or(&Recorded::None)));
+
+        let result = match after {
+            _ if self.is_redis_data(place) && !lost.is_empty() => {
+                say!("the restart loses “{items}”", "{items:#}已丢失")
+            }
+            None if lost.len() == 1 => say!("it has forgotten the entry for {items}", "{items:#}这一项已丢失"),
+            _ if !lost.is_empty() => say!("it has forgotten {items}", "{items:#}已丢失"),
+            _ if !place.keys.is_empty() => say!("{path} is back to {new}", "{path} 变回 {new}"),
+            Some(Recorded::None) => say!("the restart loses its value ({old})", "原来的值 {old} 已丢失"),
+            _ => say!("the restart resets it from {old} to {new}", "它从 {old} 变回 {new}"),
+        };
+        Some(match self.is_redis_data(place) {
+            true => say!("{node} has no persistence, so {result}.", "{node:#}没有开启持久化，{result:#}。"),
+            false => say!(
+                "{node} kept {noun} only in memory, so {result}.",
+                "{node:#}的 {field} 只保存在内存中，重启后{result:#}。"
+            ),
+        })
+    }
+}

@@ -1,0 +1,109 @@
+//! Sentences about a program. They quote its names, unless those read as English by themselves.
+
+mod changes;
+mod decisions;
+mod english;
+mod reasons;
+
+use crate::components::KEYS;
+use crate::term::{Name, Place, Term};
+use faultline_lang::tracing::Recorded;
+use faultline_lang::{Component, System, excerpt};
+use faultline_sim::time::Span;
+use faultline_text::{Text, say};
+
+const VALUE_CHARS_MAX: usize = 60;
+const LISTED_MAX: usize = 4;
+
+pub struct Words<'a> {
+    system: &'a System,
+    /// Of each node.
+    names: Vec<Text>,
+}
+
+fn same(text: &str) -> Text {
+    say!("{text}", "{text}")
+}
+
+impl<'a> Words<'a> {
+    pub fn new(system: &'a System, names: Vec<Text>) -> Words<'a> {
+        Words { system, names }
+    }
+
+    /// As in Python, but without quotation marks and with rounded times.
+    pub fn value(&self, value: &Recorded) -> String {
+        let all = |items: &[Recorded]| items.iter().map(|item| self.value(item)).collect::<Vec<_>>().join(", ");
+        let text = match value {
+            Recorded::None => "None".to_owned(),
+            Recorded::Bool(flag) => if *flag { "True" } else { "False" }.to_owned(),
+            Recorded::Int(number) => number.to_string(),
+            Recorded::Duration(micros) | Recorded::Time(micros) => {
+                format!("{}{}", if *micros < 0 { "-" } else { "" }, Span::micros(micros.unsigned_abs()).short())
+            }
+            Recorded::Node(node) => self.system.names[usize::from(*node)].clone(),
+            Recorded::Text(text) if ["", "None", "True", "False"].contains(&&**text) => format!("'{text}'"),
+            Recorded::Text(text) => text.clone(),
+            Recorded::List(items) => format!("[{}]", all(items)),
+            Recorded::Tuple(items) => format!("({})", all(items)),
+            Recorded::Set(items) => format!("{{{}}}", all(items)),
+            Recorded::Dict(entries) => {
+                let entries = entries.iter().map(|(key, value)| format!("{}: {}", self.value(key), self.value(value)));
+                format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
+            }
+            Recorded::Unknown => "…".to_owned(),
+        };
+        excerpt(&text, VALUE_CHARS_MAX)
+    }
+
+    /// "a, b and c".
+    pub fn list(&self, values: &[&Recorded]) -> Text {
+        let more = values.len().saturating_sub(LISTED_MAX);
+        let listed = values.iter().take(LISTED_MAX).map(|value| same(&self.value(value)));
+        Text::list(listed.chain((more > 0).then(|| say!("{more} more", "另外 {more} 项"))))
+    }
+
+    /// `rows[ann][email]`, or a Redis's key.
+    pub fn path(&self, place: &Place) -> String {
+        let mut keys = place.keys.iter().map(|key| self.value(key));
+        let first = if self.is_redis_data(place) { keys.next() } else { None };
+        keys.fold(first.unwrap_or_else(|| place.field.clone()), |path, key| format!("{path}[{key}]"))
+    }
+
+    /// A handler's result, with names for the values that mean nothing by themselves. `None` if it has none.
+    pub fn result(&self, items: &[Term]) -> Option<Text> {
+        let name = |item: &Term| match (&item.name, &item.value) {
+            (_, Recorded::None | Recorded::Text(_) | Recorded::Dict(_) | Recorded::Unknown) => None,
+            (Name::Field(place), _) if place.keys.is_empty() => Some(place.field.clone()),
+            (Name::Variable(name), Recorded::Int(_) | Recorded::Time(_)) if english::is_noun(name) => {
+                Some(name.clone())
+            }
+            _ => None,
+        };
+        let named = |item: &Term| name(item).map_or(String::new(), |name| name + " = ") + &self.value(&item.value);
+        items
+            .iter()
+            .any(|item| name(item).is_some())
+            .then(|| same(&items.iter().map(named).collect::<Vec<_>>().join(", ")))
+    }
+
+    fn node(&self, node: u8) -> &Text {
+        &self.names[usize::from(node)]
+    }
+
+    fn is_redis_data(&self, place: &Place) -> bool {
+        self.system.component(place.node) == Some(Component::Redis) && place.field == KEYS
+    }
+
+    fn is_table(&self, place: &Place) -> bool {
+        self.system.component(place.node) == Some(Component::Database)
+    }
+
+    /// An element. A number has its variable's name: "row 3".
+    fn item(&self, item: &Term) -> String {
+        let value = self.value(&item.value);
+        match (&item.name, &item.value) {
+            (Name::Variable(name), Recorded::Int(_)) if english::is_noun(name) => format!("{name} {value}"),
+            _ => value,
+        }
+    }
+}

@@ -1,0 +1,265 @@
+//! Why a property is false, in one sentence.
+
+use super::english::{Predicate, container, is_noun, is_participle, is_plural};
+use super::{Words, same};
+use crate::fact::{Fact, Relation};
+use crate::property::Reason;
+use crate::term::{Name, Place, Term, elements, is_empty};
+use faultline_lang::excerpt;
+use faultline_lang::tracing::Recorded;
+use faultline_text::{Text, counted, say};
+
+const CLAUSES_MAX: usize = 4;
+const MESSAGE_CHARS_MAX: usize = 200;
+
+/// Nodes of which the same is said share a clause.
+enum Clause {
+    About { nodes: Vec<u8>, predicate: Predicate, is_true: bool, zh: String },
+    Other(Text),
+}
+
+impl Words<'_> {
+    /// Without a full stop. `None` if it would only say that a flag records the failure.
+    pub fn reason(&self, reason: &Reason) -> Option<Text> {
+        if let Some(message) = &reason.message {
+            return Some(same(&excerpt(message, MESSAGE_CHARS_MAX)));
+        }
+        if reason.is_flag() {
+            return None;
+        }
+
+        let mut clauses: Vec<Clause> = Vec::new();
+        for clause in reason.facts.iter().flat_map(|fact| self.clauses(fact)) {
+            if !clauses.iter_mut().any(|known| known.absorbs(&clause)) {
+                clauses.push(clause);
+            }
+        }
+
+        let clauses = &clauses[clauses.len().saturating_sub(CLAUSES_MAX)..];
+        let previous = [None].into_iter().chain(clauses.iter().map(Some));
+        let texts: Vec<Text> =
+            clauses.iter().zip(previous).map(|(clause, previous)| self.clause(clause, previous)).collect();
+        let (last, earlier) = texts.split_last()?;
+        let zh: Vec<&str> = earlier.iter().map(|text| &*text.zh).collect();
+        let first = Text::list(earlier.iter().cloned());
+        Some(if earlier.is_empty() {
+            last.clone()
+        } else {
+            say!("{first}, but {last}", "{}，但{last:#}", zh.join("，"))
+        })
+    }
+
+    /// It does not repeat the subject of the `previous` one.
+    fn clause(&self, clause: &Clause, previous: Option<&Clause>) -> Text {
+        match clause {
+            Clause::Other(text) => text.clone(),
+            Clause::About { nodes, predicate, is_true, zh } => {
+                let names = Text::list(nodes.iter().map(|node| self.node(*node).clone()));
+                let en = predicate.said_of(nodes.len(), *is_true);
+                match previous {
+                    Some(Clause::About { nodes: same, .. }) if same == nodes => say!("{en}", "{zh}"),
+                    _ => say!("{names} {en}", "{names:#}的 {zh}"),
+                }
+            }
+        }
+    }
+
+    fn clauses(&self, fact: &Fact) -> Vec<Clause> {
+        vec![match fact {
+            Fact::Is(term) | Fact::Involves(term) => self.state(term),
+            Fact::Member { item, collection, is_in } => self.membership(&self.item(item), collection, *is_in),
+            Fact::Compared { left, relation, right } if right.is_fixed() => self.against(left, *relation, right),
+            Fact::Compared { left, relation: Relation::Below, right } => {
+                return vec![self.state(right), self.state(left)];
+            }
+            Fact::Compared { left, right, .. } => return vec![self.state(left), self.state(right)],
+            Fact::Repeated { item, times, fields } => match &fields[..] {
+                [field] => self.repetition(&self.item(item), *times, field),
+                _ => return fields.iter().map(|field| self.membership(&self.item(item), field, true)).collect(),
+            },
+            Fact::Unsorted { items, field } => {
+                let [earlier, later] = items.each_ref().map(|item| self.item(item));
+                let noun = self.noun(field);
+                self.done(field, &format!("{later} after {earlier}"), true, format!("中 {later} 排在 {earlier} 之后"))
+                    .unwrap_or(Clause::Other(say!(
+                        "in {noun}, {later} comes after {earlier}",
+                        "{noun:#}中 {later} 排在 {earlier} 之后"
+                    )))
+            }
+        }]
+    }
+
+    /// "Bank's charges", "the orders table".
+    fn noun(&self, term: &Term) -> Text {
+        let place = match &term.name {
+            Name::Field(place) => place,
+            Name::Variable(name) | Name::Constant(name) => return say!("“{name}”", "{name}"),
+            _ => return Text::new("the value", "该值"),
+        };
+
+        let node = self.node(place.node);
+        let path = self.path(place);
+        match place.keys[..] {
+            [] if self.is_redis_data(place) => node.clone(),
+            [] if self.is_table(place) => say!("{node}'s {path} table", "{node:#}的 {path} 表"),
+            _ if is_plural(&path) => say!("{node}'s {path}", "{node:#}的 {path}"),
+            _ => say!("{node}'s “{path}”", "{node:#}的 {path}"),
+        }
+    }
+
+    fn about(&self, place: &Place, predicate: Predicate, is_true: bool, zh: String) -> Clause {
+        Clause::About { nodes: vec![place.node], predicate, is_true, zh: format!("{} {zh}", self.path(place)) }
+    }
+
+    /// "Client has acknowledged s2", if the field's name allows it.
+    fn done(&self, term: &Term, object: &str, is_true: bool, zh: String) -> Option<Clause> {
+        let place = term.place().filter(|it| it.keys.is_empty() && is_participle(&it.field) && !self.is_table(it))?;
+        Some(self.about(place, Predicate::Has(format!("{} {object}", place.field)), is_true, zh))
+    }
+
+    fn state(&self, term: &Term) -> Clause {
+        let value = self.value(&term.value);
+        match &term.name {
+            Name::Field(place) => self.field(term, place),
+            Name::Count(collection) => self.count(collection),
+            Name::Total(collection) => {
+                let noun = self.noun(collection);
+                Clause::Other(say!("the total of {noun} is {value}", "{noun:#}合计为 {value}"))
+            }
+            _ => {
+                let noun = self.noun(term);
+                Clause::Other(say!("{noun} is {value}", "{noun:#}为 {value}"))
+            }
+        }
+    }
+
+    fn field(&self, term: &Term, place: &Place) -> Clause {
+        let path = self.path(place);
+        let value = self.value(&term.value);
+        let zh = if is_empty(&term.value) { "为空".to_owned() } else { format!("为 {value}") };
+
+        let object = match &term.value {
+            Recorded::Bool(is_true) if let Some(predicate) = Predicate::of(&path) => {
+                return self.about(place, predicate, *is_true, zh);
+            }
+            empty if is_empty(empty) => Some("nothing".to_owned()),
+            Recorded::List(items) | Recorded::Set(items) => {
+                Some(self.list(&items.iter().collect::<Vec<_>>()).to_string())
+            }
+            Recorded::Int(_) | Recorded::Text(_) | Recorded::Node(_) => Some(value.clone()),
+            _ => None,
+        };
+        let has = match (&term.value, &object) {
+            (empty, _) if is_empty(empty) && (is_plural(&path) || *empty == Recorded::None) => format!("has no {path}"),
+            (Recorded::List(_) | Recorded::Set(_), Some(items)) => format!("has {items} in {}", container(&path)),
+            (Recorded::Int(2..), _) if is_plural(&path) => format!("has {value} {path}"),
+            (Recorded::Int(_), _) if is_noun(&path) => format!("has {path} {value}"),
+            (Recorded::Text(_), _) if is_noun(&path) => format!("has {path} “{value}”"),
+            (Recorded::Dict(entries), _) if (1..=3).contains(&entries.len()) => {
+                let entry =
+                    |(key, value): &(Recorded, Recorded)| same(&format!("{} = {}", self.value(key), self.value(value)));
+                format!("has {} in {}", Text::list(entries.iter().map(entry)), container(&path))
+            }
+            _ => format!("has {path} = {value}"),
+        };
+        object
+            .and_then(|object| self.done(term, &object, true, zh.clone()))
+            .unwrap_or_else(|| self.about(place, Predicate::Does(has), true, zh))
+    }
+
+    fn count(&self, collection: &Term) -> Clause {
+        let items = elements(&collection.value).unwrap_or_default();
+        let count = items.len();
+        let noun = self.noun(collection);
+
+        match (collection.place(), &items[..]) {
+            (Some(place), _) if self.is_table(place) && place.keys.is_empty() => {
+                let rows = counted(count as u64, "row");
+                Clause::Other(say!("{noun} has {rows}", "{noun:#}有 {count} 行"))
+            }
+            (Some(place), [_, _, ..]) if is_plural(&self.path(place)) => self.about(
+                place,
+                Predicate::Does(format!("has {count} {}", self.path(place))),
+                true,
+                format!("有 {count} 项"),
+            ),
+            (_, [one, other]) if one == other => self.repetition(&self.value(one), count, collection),
+            _ => self.state(collection),
+        }
+    }
+
+    fn membership(&self, item: &str, collection: &Term, is_in: bool) -> Clause {
+        if elements(&collection.value).is_none() {
+            return self.state(collection);
+        }
+
+        let noun = self.noun(collection);
+        let zh = format!("中{}有 {item}", if is_in { "" } else { "没" });
+        let done = self.done(collection, item, is_in, zh.clone());
+        done.unwrap_or_else(|| {
+            match collection.place().filter(|place| !self.is_table(place) && !self.is_redis_data(place)) {
+                Some(place) => self.about(
+                    place,
+                    Predicate::Does(format!("has {item} in {}", container(&self.path(place)))),
+                    is_in,
+                    zh,
+                ),
+                None if is_in => Clause::Other(say!("{noun} has {item}", "{noun:#}{zh}")),
+                None => Clause::Other(say!("{noun} does not have {item}", "{noun:#}{zh}")),
+            }
+        })
+    }
+
+    fn repetition(&self, item: &str, times: usize, field: &Term) -> Clause {
+        let noun = self.noun(field);
+        let object = if times == 2 { format!("{item} twice") } else { format!("{item} {times} times") };
+        let verb = if noun.en.ends_with('s') { "include" } else { "has" };
+        let zh = format!("中 {item} 出现了 {times} 次");
+        self.done(field, &object, true, zh.clone())
+            .unwrap_or(Clause::Other(say!("{noun} {verb} {object}", "{noun:#}{zh}")))
+    }
+
+    /// A value beside the bound that it misses. A property's title usually has a count's bound.
+    fn against(&self, term: &Term, relation: Relation, bound: &Term) -> Clause {
+        let state = self.state(term);
+        let words = self.clause(&state, None);
+        let limit = self.value(&bound.value);
+
+        Clause::Other(match relation {
+            _ if matches!((&term.name, &bound.name), (Name::Count(_), Name::None)) || is_empty(&term.value) => {
+                return state;
+            }
+            Relation::Equal => return state,
+            Relation::Different => say!("{words}, not {limit}", "{words:#}，而不是 {limit}"),
+            Relation::Above => say!("{words}, more than {limit}", "{words:#}，大于 {limit}"),
+            Relation::Below => say!("{words}, less than {limit}", "{words:#}，小于 {limit}"),
+        })
+    }
+}
+
+impl Clause {
+    /// Takes on the nodes of another that says the same.
+    fn absorbs(&mut self, other: &Clause) -> bool {
+        match (self, other) {
+            (Clause::About { nodes, zh, .. }, Clause::About { nodes: more, zh: other, .. }) if zh == other => {
+                nodes.retain(|node| !more.contains(node));
+                nodes.extend(more);
+                true
+            }
+            (Clause::Other(own), Clause::Other(other)) => own == other,
+            _ => false,
+        }
+    }
+}
+
+impl Reason {
+    /// Whether it is only a flag, or a list of them, in which the program records its own failure.
+    pub fn is_flag(&self) -> bool {
+        let [Fact::Is(term) | Fact::Involves(term)] = &self.facts[..] else { return false };
+        match &term.value {
+            Recorded::Bool(is_set) => *is_set,
+            Recorded::List(items) => matches!(items[..], [Recorded::Bool(_), ..]),
+            _ => false,
+        }
+    }
+}

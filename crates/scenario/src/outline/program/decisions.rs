@@ -1,0 +1,142 @@
+//! The conditions that decide a counterexample. A comparison sends nothing and changes no field, so only a note can show it.
+
+use super::diagnosis::{driver, failed_property};
+use crate::outline::Source;
+use faultline_explanation::{Activity, Decision, Deed, Fact, Outcome, TracedProgram};
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::EventIndex;
+use faultline_text::{Text, say};
+
+const DECISIONS_MAX: usize = 2;
+/// Each takes a run.
+const CANDIDATES_MAX: usize = 8;
+
+/// Why a decision may matter, the best reason first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Interest {
+    /// It is the first to read a field that a crash has reset.
+    Misled,
+    /// Without the faults, it always goes the other way.
+    Reversed,
+    Timed,
+    /// It turns a request down, and is never made without the faults.
+    New,
+    /// It lets the harm happen.
+    Final,
+}
+
+/// The most telling decisions of which a further run confirms that the property holds if they go the other way. `calm` is
+/// the run without faults.
+pub(super) fn deciding(source: Source, program: &TracedProgram, calm: &[Activity]) -> Vec<(EventIndex, Decision)> {
+    let Some(property) = failed_property(source.run) else { return Vec::new() };
+    let until = source.at(source.last);
+
+    let mut chosen: Vec<(EventIndex, Decision)> = Vec::new();
+    for (interest, event, decision) in candidates(source, calm) {
+        let room = if interest == Interest::Final { 1 } else { DECISIONS_MAX };
+        let is_new = chosen.iter().all(|(own, other)| *own != event && !other.has_same_condition(decision));
+        if chosen.len() < room
+            && is_new
+            && program.is_critical(driver(program, source.run), (event, decision), property, until)
+        {
+            chosen.push((event, decision.clone()));
+        }
+    }
+    chosen
+}
+
+/// Of a decision that recurs, only the latest two count.
+fn candidates<'a>(source: Source<'a>, calm: &[Activity]) -> Vec<(Interest, EventIndex, &'a Decision)> {
+    let mut usual: Vec<&Decision> = Vec::new();
+    for decision in calm.iter().flat_map(|activity| &activity.decisions) {
+        if !usual.iter().any(|known| known.repeats(decision)) {
+            usual.push(decision);
+        }
+    }
+
+    let mut all: Vec<(Interest, EventIndex, &Decision)> = Vec::new();
+    for (event, activity) in (0..source.last + 1).zip(&source.diagnosis.activities).rev() {
+        for decision in activity.decisions.iter().rev().filter(|it| is_telling(source, event, it)) {
+            let Some(interest) = interest(source, event, decision, &usual) else { continue };
+            if all.iter().filter(|(own, _, later)| *own == interest && later.repeats(decision)).count() < 2 {
+                all.push((interest, event, decision));
+            }
+        }
+    }
+
+    sort_by_key(&mut all, |(interest, ..)| *interest);
+    all.truncate(CANDIDATES_MAX);
+    all
+}
+
+/// A test of a response repeats its arrow, and skipping a block says nothing if the handler does something else.
+fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
+    let is_idle = || !source.assigns(event) && source.handled(event).is_some() && !source.calls(event);
+    let sets_verdict = |deed: &Deed| deed.place().is_some_and(|place| source.diagnosis.quotes(&place.field));
+    let is_own_check = matches!(&decision.outcome, Outcome::Does(deed) if sets_verdict(deed))
+        && source.diagnosis.reason.as_ref().is_some_and(|reason| reason.is_flag());
+
+    !is_own_check
+        && decision.facts.iter().any(Fact::is_informative)
+        && (decision.outcome != Outcome::Skips || is_idle())
+}
+
+fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&Decision]) -> Option<Interest> {
+    let places = || decision.facts.iter().flat_map(Fact::places);
+    let is_misled =
+        source.diagnosis.losses.iter().any(|loss| loss.first_use == Some(event) && places().any(|it| loss.has(it)));
+    let is_unusual = !usual.iter().any(|other| other.repeats(decision));
+
+    let is_refusal =
+        matches!(decision.outcome, Outcome::Skips | Outcome::Does(Deed::Raises | Deed::Stops | Deed::Returns(_)));
+
+    if is_misled {
+        Some(Interest::Misled)
+    } else if decision.facts.iter().all(Fact::is_state) && !is_refusal {
+        None
+    } else if is_unusual && usual.iter().any(|other| other.has_same_condition(decision)) {
+        Some(Interest::Reversed)
+    } else if decision.facts.iter().any(Fact::is_about_time) {
+        Some(Interest::Timed)
+    } else if is_unusual && is_refusal {
+        Some(Interest::New)
+    } else {
+        let mut harmful = source.violation().into_iter().chain(source.diagnosis.mistake());
+        harmful.any(|own| source.trigger_at_node(own) == event).then_some(Interest::Final)
+    }
+}
+
+impl Source<'_> {
+    /// "Shop accepts the request, because 1 was not in its “seen”."
+    pub(super) fn decision_note(self, event: EventIndex, decision: &Decision) -> Option<Text> {
+        let words = self.words()?;
+        let is_handler = self.handled(event).is_some_and(|message| self.is_request(message));
+        let is_idle = is_handler && !self.assigns(event) && !self.calls(event);
+
+        let outcome = match &decision.outcome {
+            Outcome::Does(Deed::Raises) if is_idle => Text::new("rejects the request", "拒绝了请求"),
+            Outcome::Does(Deed::Stops) if is_idle => Text::new("ignores it", "忽略了它"),
+            Outcome::Does(Deed::Adds(_, added)) if matches!(&decision.facts[..], [Fact::Member { item, .. }] if item.value == *added) => {
+                Text::new("treats it as new", "把它当作新的来处理")
+            }
+            Outcome::Does(deed) => words.deed(deed),
+            Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),
+            Outcome::Skips => Text::new("changes nothing", "没有做任何修改"),
+            Outcome::FiltersOut(item) => {
+                let item = words.value(item);
+                say!("filters out entry {item}", "过滤掉了 {item}")
+            }
+            _ => Text::new("goes ahead", "继续执行"),
+        };
+
+        let name = self.name(self.node_of(event)?);
+        let grounds = words.grounds(&decision.facts);
+        Some(say!("{name} {outcome}, because {grounds}.", "{name:#}{outcome:#}，因为当时{grounds:#}。"))
+    }
+
+    /// Whether an event sends a request, at once or after its fsync.
+    pub(super) fn calls(self, event: EventIndex) -> bool {
+        let sending = self.synced(event).unwrap_or(event);
+        self.sent_in(sending..sending + 1).any(|message| self.is_request(message))
+    }
+}

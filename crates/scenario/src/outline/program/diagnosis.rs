@@ -1,0 +1,184 @@
+//! What is known about a run of a user's program. It takes replays and further runs, so it is computed once.
+
+use super::fix::{self, Fix};
+use super::losses::{self, Loss};
+use super::{aftermath, causes, decisions, slice};
+use crate::outline::Source;
+use crate::outline::exchanges::route;
+use crate::outline::order::Item;
+use crate::run::Run;
+use crate::untriggered::untriggered;
+use faultline_check::PropertyKind;
+use faultline_explanation::{Activity, Decision, Fact, Place, Reason, TracedProgram};
+use faultline_protocol::card::literal;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::payload::Tone;
+use faultline_sim::sorted::SortedSet;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::{Text, say};
+
+/// Of a replay, and of each further run.
+pub(super) const EVENTS_MAX: EventIndex = 3000;
+const PRINTED_MAX: usize = 5;
+
+/// Empty for any other run.
+#[derive(Debug, Default)]
+pub struct Diagnosis {
+    /// For each of the first events.
+    pub(super) activities: Vec<Activity>,
+    /// What the program prints, whether it fails or not: its author's notes.
+    pub(super) printed: Vec<(EventIndex, Text)>,
+    pub(super) losses: Vec<Loss>,
+    pub(super) reason: Option<Reason>,
+    pub(super) decisions: Vec<(EventIndex, Decision)>,
+    pub(super) slice: Vec<bool>,
+    pub(super) causes: Vec<Item>,
+    pub(super) aftermath: Vec<EventIndex>,
+    pub(super) fix: Option<Fix>,
+    /// The request that a liveness failure waits for in vain.
+    omission: Option<Text>,
+}
+
+impl Diagnosis {
+    pub(in crate::outline) fn of(source: Source) -> Diagnosis {
+        let run = source.run;
+        let Some(program) = (!run.is_remote()).then(|| TracedProgram::of(&run.topology)).flatten() else {
+            return Diagnosis::default();
+        };
+
+        let activities = replay(&program, run);
+        let printed = printed(&activities, source.last);
+        let mut known = Diagnosis { activities, printed, reason: reason(source, &program), ..Diagnosis::default() };
+        known.losses = losses::of(Source { diagnosis: &known, ..source });
+        if run.failed().is_none() {
+            return known;
+        }
+
+        let actions = run.scenario.faults.iter().filter(|fault| causes::is_action(run, fault));
+        let calm = causes::rerun(run, actions.cloned().collect());
+        known.fix = fix::confirmed(Source { diagnosis: &known, ..source });
+        known.aftermath = aftermath::of(Source { diagnosis: &known, ..source });
+        known.decisions =
+            decisions::deciding(Source { diagnosis: &known, ..source }, &program, &replay(&program, &calm));
+
+        let source = Source { diagnosis: &known, ..source };
+        Diagnosis {
+            slice: slice::of(source),
+            causes: causes::of(source),
+            omission: is_comparable(run, &calm).then(|| omission(source, &calm)).flatten(),
+            ..known
+        }
+    }
+
+    /// The events that its notes are about.
+    pub fn key_events(&self) -> impl Iterator<Item = EventIndex> {
+        let printed = self.printed.iter().map(|(event, _)| *event);
+        printed.chain(self.decisions.iter().map(|(event, _)| *event)).chain(self.mistake())
+    }
+
+    /// See [`Fix::mistake`].
+    pub fn mistake(&self) -> Option<EventIndex> {
+        self.fix.as_ref()?.mistake
+    }
+
+    pub fn fix(&self) -> Option<Text> {
+        self.fix.as_ref().map(Fix::sentence)
+    }
+
+    /// Whether one of a node's fields makes the property false.
+    pub fn names(&self, node: NodeId) -> bool {
+        self.verdict_places().any(|place| place.node == node.0)
+    }
+
+    /// Whether a field of this name does.
+    pub(super) fn quotes(&self, field: &str) -> bool {
+        self.verdict_places().any(|place| place.field == field)
+    }
+
+    pub(super) fn verdict_places(&self) -> impl Iterator<Item = &Place> {
+        self.reason.iter().flat_map(|reason| &reason.places)
+    }
+
+    pub(super) fn deciding_places(&self) -> impl Iterator<Item = &Place> {
+        self.decisions.iter().flat_map(|(_, decision)| &decision.facts).flat_map(Fact::places)
+    }
+}
+
+impl Source<'_> {
+    /// The sentences under a program's failure. `None` if nothing is known beyond what its monitor reports.
+    pub fn program_reason(self) -> Option<Vec<Text>> {
+        let reason = self.diagnosis.reason.as_ref()?;
+        let sentence = self.words()?.reason(reason).map(|words| match self.invariant_violation() {
+            _ if reason.message.is_some() => words,
+            None if self.violation().is_some() => say!("In the end, {words}", "最终{words:#}"),
+            _ => capitalised(words),
+        });
+        let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));
+        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).chain(timers).collect())
+    }
+}
+
+fn capitalised(mut text: Text) -> Text {
+    if let Some(initial) = text.en.to_mut().get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
+    text
+}
+
+/// At the start of the same run in the traced program.
+pub(super) fn driver(program: &TracedProgram, run: &Run) -> Driver {
+    let scenario = &run.scenario;
+    let limits = Limits { events_max: EVENTS_MAX, ..Limits::default() };
+    let driver =
+        Driver::new(&program.topology, scenario.seed, &scenario.faults, Instant::START + scenario.until, limits);
+    driver.without_digest().following(scenario.schedule.clone(), &program.topology)
+}
+
+fn replay(program: &TracedProgram, run: &Run) -> Vec<Activity> {
+    program.activities(driver(program, run), &run.trace, EVENTS_MAX)
+}
+
+/// The index of the failed property.
+pub(super) fn failed_property(run: &Run) -> Option<usize> {
+    let id = run.failed()?.property.id;
+    run.scenario.protocol.properties().iter().position(|property| property.id == id)
+}
+
+fn reason(source: Source, program: &TracedProgram) -> Option<Reason> {
+    let run = source.run;
+    let property = failed_property(run)?;
+    let state = run.driver_after(source.invariant_violation().unwrap_or(run.len() - 1))?;
+    program.reason(property, state.nodes())
+}
+
+/// The latest few, each with its first event.
+fn printed(activities: &[Activity], last: EventIndex) -> Vec<(EventIndex, Text)> {
+    let mut all: Vec<(EventIndex, Text)> = Vec::new();
+    for (event, activity) in (0..=last).zip(activities) {
+        let words = activity.report.as_ref().and_then(|report| report.printed.last()).map_or(Text::NONE, literal);
+        if words != Text::NONE && all.iter().all(|(_, known)| *known != words) {
+            all.push((event, words));
+        }
+    }
+    all.split_off(all.len().saturating_sub(PRINTED_MAX))
+}
+
+/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
+fn is_comparable(run: &Run, calm: &Run) -> bool {
+    let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
+    is_liveness && causes::holds_in(run, calm) && untriggered(calm).next().is_none()
+}
+
+/// The first call that one of the program's own nodes makes only without the faults.
+fn omission(source: Source, calm: &Run) -> Option<Text> {
+    let made: SortedSet<_> = source.run.trace.messages.iter().map(route).collect();
+    let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
+    let (from, kind, to) =
+        requests.map(route).find(|call| !made.contains(call) && source.component(call.0).is_none())?;
+
+    let from = source.name(from);
+    let callee = source.name(to);
+    let method = kind.trim_end_matches("-request");
+    Some(say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()"))
+}

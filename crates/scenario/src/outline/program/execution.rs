@@ -1,0 +1,110 @@
+//! What a program's nodes run and change in each event.
+
+use crate::outline::Source;
+use crate::run::Run;
+use crate::story;
+use faultline_explanation::{Activity, Change, Component, Place, Words, components};
+use faultline_program::{ProgramNode, System};
+use faultline_sim::payload::Tone;
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+
+fn first_node(run: &Run) -> Option<&ProgramNode> {
+    run.scenario.own_source()?;
+    ProgramNode::of(&*run.topology.nodes.first()?.node)
+}
+
+impl<'a> Source<'a> {
+    /// `None` unless the run is of a user's program.
+    pub fn system(self) -> Option<&'a System> {
+        first_node(self.run).map(ProgramNode::system)
+    }
+
+    /// Whether it is a user's program, other than a copy that keeps the labels of a catalogue program.
+    pub fn has_own_labels(self) -> bool {
+        first_node(self.run).is_some_and(|node| node.instance.presentation.get().is_none_or(Option::is_none))
+    }
+
+    pub fn words(self) -> Option<Words<'a>> {
+        let system = self.system()?;
+        Some(Words::new(system, (0..system.nodes.len() as u8).map(|node| self.name(NodeId(node))).collect()))
+    }
+
+    pub fn is(self, node: NodeId, component: Component) -> bool {
+        self.component(node) == Some(component)
+    }
+
+    pub fn component(self, node: NodeId) -> Option<Component> {
+        self.system()?.nodes.get(node.index())?.component
+    }
+
+    /// For an fsync, that of its handler.
+    pub fn activity(self, event: EventIndex) -> Option<&'a Activity> {
+        self.diagnosis.activities.get(self.trigger_at_node(event) as usize)
+    }
+
+    /// Those of a node after an event, up to the last row.
+    pub fn later_activities(self, node: NodeId, event: EventIndex) -> impl Iterator<Item = (EventIndex, &'a Activity)> {
+        let all = (0..=self.last).zip(&self.diagnosis.activities).skip(event as usize + 1);
+        all.filter(move |(event, _)| self.run.trace.event(*event).node == node)
+    }
+
+    /// The task that sends a message.
+    pub fn task_of(self, message: MessageIndex) -> Option<u32> {
+        self.activity(self.sent(message))?.task()
+    }
+
+    /// The method that a message calls or responds for.
+    pub fn method(self, message: MessageIndex) -> &'a str {
+        self.system().map_or("", |system| components::method(system, self.message(message)))
+    }
+
+    pub fn is_request(self, message: MessageIndex) -> bool {
+        self.message(message).payload.tone() == Tone::Request
+    }
+
+    /// Whether a request changes its receiver's state when it is delivered at `end`.
+    pub fn applies(self, message: MessageIndex, end: EventIndex) -> bool {
+        self.is_request(message) && !self.is_lost(message) && self.assigns(end)
+    }
+
+    /// The names of the fields that the story has seen change.
+    pub fn changed_fields(self, change: &story::Change) -> impl Iterator<Item = &'a str> {
+        self.system().into_iter().flat_map(|system| {
+            let shown = system.nodes[change.node.index()].fields.iter().filter(|field| field.is_shown);
+            let changed = shown.zip(0..u32::BITS).filter(|(_, bit)| change.fields >> bit & 1 == 1);
+            changed.map(|(field, _)| system.module.name(field.name))
+        })
+    }
+
+    /// Whether one of them makes the property false. Without a failure, any field counts.
+    pub fn changes_quoted(self, change: &story::Change) -> bool {
+        self.changed_fields(change).any(|field| self.diagnosis.reason.is_none() || self.diagnosis.quotes(field))
+    }
+
+    /// The events that change a field, in order.
+    pub fn writes_to(self, place: &Place) -> impl Iterator<Item = EventIndex> {
+        let own = self.story.changes.iter().filter(|change| change.node.0 == place.node);
+        own.filter(move |change| self.changed_fields(change).any(|field| field == place.field))
+            .map(|change| change.event)
+    }
+
+    /// What an event changes in its node's memory, whether that is on disk yet or not.
+    pub fn changes(self, event: EventIndex) -> Vec<Change> {
+        self.compare(self.run.trace.event(event).node, (event, event), Change::latest)
+    }
+
+    /// Compares a node before the first of two events with the same after the second.
+    pub fn compare(
+        self,
+        node: NodeId,
+        (first, last): (EventIndex, EventIndex),
+        changes: fn(&ProgramNode, &ProgramNode) -> Vec<Change>,
+    ) -> Vec<Change> {
+        let after = |event| Some(self.run.driver_after(event)?.nodes().get(node.index())?.clone());
+        let initial = || Some(self.run.topology.nodes.get(node.index())?.node.clone());
+        let states = first.checked_sub(1).map_or_else(initial, after).zip(after(last));
+
+        let changes = states.and_then(|(old, new)| Some(changes(ProgramNode::of(&*old)?, ProgramNode::of(&*new)?)));
+        changes.unwrap_or_default()
+    }
+}

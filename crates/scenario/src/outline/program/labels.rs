@@ -1,0 +1,85 @@
+//! The labels of a program's messages, where they differ from the timeline's.
+
+use crate::outline::Source;
+use faultline_explanation::components::{argument, arguments};
+use faultline_explanation::{Component, Recorded};
+use faultline_protocol::card::literal;
+use faultline_sim::trace::MessageIndex;
+use faultline_text::Text;
+
+const UPSERT: &str = "upsert";
+/// A shorter statement fits one line on a phone.
+const STATEMENT_BYTES_MIN: usize = 40;
+
+impl Source<'_> {
+    /// A message without what goes without saying.
+    pub fn brief_label(self, message: MessageIndex, label: Text) -> Text {
+        match label.en.starts_with("Failed: Timeout: ") {
+            true => literal("Failed: timeout"),
+            false => self.upsert(message).or_else(|| self.queued(message)).map_or(label, literal),
+        }
+    }
+
+    /// A database's `put`, whose SQL has every value twice. It must not look like SQL that a server accepts.
+    fn upsert(self, request: MessageIndex) -> Option<String> {
+        let place = (self.method(request) == "put").then(|| self.access(request))??.place;
+        let row = argument(self.system()?, self.message(request), "row")?;
+        let words = self.words()?;
+        Some(format!("{UPSERT} {} = {}", words.path(&place), words.value(&row)))
+    }
+
+    /// A queue's tuple or dict, without a second pair of brackets and without the key that only orders it.
+    fn queued(self, request: MessageIndex) -> Option<String> {
+        let name = self.message(request).name;
+        let is_queued = [name.from, name.to].iter().any(|node| self.is(*node, Component::Queue));
+        let all = arguments(self.system().filter(|_| is_queued)?, self.message(request));
+        let ([(_, content)] | [(_, content), ("key", _)]) = &all[..] else { return None };
+
+        let words = self.words()?;
+        let parts: Vec<String> = match content {
+            Recorded::Tuple(items) => items.iter().map(|item| words.value(item)).collect(),
+            Recorded::Dict(entries) => {
+                entries.iter().map(|(key, it)| format!("{}={}", words.value(key), words.value(it))).collect()
+            }
+            _ => return None,
+        };
+        (parts.len() <= 4).then(|| format!("{}({})", self.method(request), parts.join(", ")))
+    }
+
+    /// A response with the names that its handler has for its values.
+    pub fn named_result(self, response: MessageIndex) -> Option<Text> {
+        let sent = self.sent(response);
+        let activity = self.activity(sent).filter(|it| it.task().is_some() && self.has_own_labels())?;
+        let is_only = self.sent_in(sent..sent + 1).filter(|it| !self.is_request(*it)).eq([response]);
+        let is_ack = self.component(self.message(response).name.to).is_some();
+        (is_only && !is_ack).then(|| self.words()?.result(&activity.result))?
+    }
+
+    /// The beginning of a long statement that an earlier row has in full.
+    pub fn recalled(self, label: Text) -> Text {
+        let end = [" (", " SET ", " WHERE "].iter().filter_map(|clause| label.en.find(clause)).min();
+        let start = end.filter(|_| label.en.len() >= STATEMENT_BYTES_MIN).map(|end| format!("{} …", &label.en[..end]));
+        start.map_or(label, literal)
+    }
+
+    /// The method or the SQL command of a program's message, as its row has it.
+    pub fn call_name(self, message: MessageIndex) -> String {
+        let label = self.full_label(self.request_of(message).unwrap_or(message));
+
+        let is_command = |word: &&str| *word == UPSERT || word.chars().all(|char| char.is_ascii_uppercase());
+        let command = label.en.split([' ', '(']).next().filter(is_command);
+        command.unwrap_or(self.method(message)).to_owned()
+    }
+
+    /// "charge()" or "COMMIT", which no sentence can mistake for one of its own words.
+    pub fn call_noun(self, message: MessageIndex) -> String {
+        let name = self.call_name(message);
+        if name.contains(char::is_lowercase) && name != UPSERT { name + "()" } else { name }
+    }
+
+    /// The same for a label. A copy of a catalogue program keeps its author's words.
+    pub fn call_label(self, request: MessageIndex) -> Text {
+        let short = &self.label(request).short;
+        if short.en == short.zh { literal(self.call_noun(request)) } else { short.clone() }
+    }
+}

@@ -1,0 +1,101 @@
+//! The fields that a crash resets.
+
+use crate::outline::Source;
+use faultline_explanation::components::KEYS;
+use faultline_explanation::{Change, Component, Place, Recorded};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StretchKind};
+use faultline_text::Text;
+
+/// Of one field.
+#[derive(Debug)]
+pub(super) struct Loss {
+    node: NodeId,
+    crash: EventIndex,
+    /// The restart, or the crash if none comes before the last row.
+    noticed: EventIndex,
+    changes: Vec<Change>,
+    /// Where the node first depends on the field again.
+    pub first_use: Option<EventIndex>,
+}
+
+impl Loss {
+    /// The event that gave the field the value that is lost.
+    pub fn last_write(&self, source: Source) -> Option<EventIndex> {
+        source.writes_to(&self.changes[0].place).take_while(|event| *event < self.crash).last()
+    }
+
+    pub fn has(&self, place: &Place) -> bool {
+        self.changes.iter().any(|change| change.place.overlaps(place))
+    }
+}
+
+/// Those that the node goes on to use, or that the verdict names.
+pub(super) fn of(source: Source) -> Vec<Loss> {
+    let mut all = Vec::new();
+    for outage in source.run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down && it.from <= source.last)
+    {
+        let node = outage.node;
+        let crash = outage.from;
+        let restart =
+            (crash..=source.last).find(|it| source.node_of(*it) == Some(node) && source.restarted(*it).is_some());
+
+        let mut changes = source.changes(crash);
+        changes.retain(|change| !source.is_durable(&change.place));
+        for changes in changes.chunk_by(|one, other| one.place.field == other.place.field) {
+            let field = &changes[0].place.field;
+            let first_use =
+                source.later_activities(node, crash).find(|(_, it)| it.uses.contains(field)).map(|(event, _)| event);
+
+            // A flag that the node sets again before it looks has lost nothing.
+            let restored = source.writes_to(&changes[0].place).find(|event| *event > crash);
+            let is_flag = matches!(changes[0].before, Some(Recorded::Bool(_)));
+            let first_use = first_use.filter(|used| !is_flag || restored.is_none_or(|restored| *used < restored));
+            let loss = Loss { node, crash, noticed: restart.unwrap_or(crash), changes: changes.to_vec(), first_use };
+
+            let is_data = source.is(node, Component::Redis) && field == KEYS && restart.is_some();
+            if first_use.is_some() || is_data || source.diagnosis.verdict_places().any(|place| loss.has(place)) {
+                all.push(loss);
+            }
+        }
+    }
+    all
+}
+
+impl<'a> Source<'a> {
+    pub(super) fn is_durable(self, place: &Place) -> bool {
+        let Some(system) = self.system() else { return false };
+        let mut fields = system.nodes[usize::from(place.node)].fields.iter();
+        fields.any(|field| field.is_durable && system.module.name(field.name) == place.field)
+    }
+
+    /// The most important field that a node has lost, if this event restarts it.
+    pub fn loss_note(self, event: EventIndex) -> Option<Text> {
+        self.words()?.loss(&self.main_loss(event)?.changes)
+    }
+
+    /// Whether a note says that it is lost.
+    pub(super) fn is_said_lost(self, place: &Place) -> bool {
+        self.diagnosis.losses.iter().filter_map(|loss| self.main_loss(loss.noticed)).any(|loss| loss.has(place))
+    }
+
+    fn main_loss(self, event: EventIndex) -> Option<&'a Loss> {
+        let diagnosis = self.diagnosis;
+        let rank = |loss: &&Loss| {
+            let is_flag = matches!(loss.changes[0].before, Some(Recorded::Bool(_)));
+            (
+                !diagnosis.verdict_places().any(|it| loss.has(it)),
+                !diagnosis.deciding_places().any(|it| loss.has(it)),
+                is_flag,
+            )
+        };
+        diagnosis.losses.iter().filter(|loss| loss.noticed == event).min_by_key(rank)
+    }
+
+    /// The calls with which nodes begin after a crash that has lost a field.
+    pub fn recovery_calls(self) -> impl Iterator<Item = MessageIndex> {
+        self.diagnosis.losses.iter().filter_map(move |loss| {
+            let first = self.sent_in(loss.crash..self.last).find(|it| self.message(*it).name.from == loss.node);
+            first.filter(|it| self.parent(*it).is_none())
+        })
+    }
+}

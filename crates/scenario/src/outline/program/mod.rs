@@ -1,0 +1,23 @@
+//! The rules for a user's program, which has no annotations and no narration. They rest on a traced replay of its run.
+
+mod aftermath;
+mod causes;
+mod components;
+mod decisions;
+mod diagnosis;
+mod execution;
+mod fix;
+mod labels;
+mod losses;
+mod noise;
+mod notes;
+mod overtaking;
+mod rounding;
+mod slice;
+mod tags;
+#[cfg(test)]
+mod tests;
+mod timers;
+
+pub(super) use diagnosis::Diagnosis;
+pub(super) use rounding::round_times;

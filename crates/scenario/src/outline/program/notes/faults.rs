@@ -1,0 +1,108 @@
+//! What a crash, a restart or a wrong clock does to a node.
+
+use super::{Note, Rank, Step};
+use crate::outline::order::Item;
+use faultline_explanation::Change;
+use faultline_program::ProgramNode;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_text::{Text, say};
+
+impl Step<'_> {
+    pub(super) fn of_fault(self) -> Option<Note> {
+        self.part.items.iter().find_map(|item| {
+            let Item::Local(event) = *item else { return None };
+            let cause = self.source.loss_note(event).or_else(|| self.of_crash(event));
+            cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.started_over(event)?)))
+        })
+    }
+
+    fn of_crash(self, crash: EventIndex) -> Option<Text> {
+        let is_own = self.source.is_crash(crash) && self.source.component(self.source.node_of(crash)?).is_none();
+        is_own.then(|| self.survived(crash).or_else(|| self.interrupted(crash)))?
+    }
+
+    /// A write that survives a crash before its fsync. No tag has it, because a card waits for the fsync.
+    fn survived(self, crash: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let node = source.node_of(crash)?;
+        let mut written = source.compare(node, (crash, crash), Change::visible);
+        written.retain(|change| source.is_durable(&change.place));
+        let written = source.tag(written, crash)?;
+
+        let handler = (0..crash).rfind(|event| source.node_of(*event) == Some(node) && source.writes(*event))?;
+        let unsent = source.activity(handler)?.report.as_ref()?.sends.first();
+        let before = match unsent {
+            Some((_, message)) if message.responds_to().is_some() => {
+                Text::new(", but before it responds", "，但还没有响应")
+            }
+            Some((_, message)) => {
+                let method = source.system()?.module.name(message.method);
+                say!(", but before it sends {method}()", "，但还没有发出 {method}()")
+            }
+            None => Text::NONE,
+        };
+
+        let name = source.name(node);
+        Some(say!(
+            "{name} goes down after it writes to disk ({written}){before}.",
+            "{name:#}宕机时已写入磁盘（{written:#}）{before:#}。"
+        ))
+    }
+
+    /// A background task that the crash ends, and that the node does not start again. No arrow shows one that only waits.
+    fn interrupted(self, crash: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let node = source.node_of(crash)?;
+        let state = source.run.driver_after(crash.checked_sub(1)?)?;
+        let before = ProgramNode::of(&*state.nodes()[node.index()])?;
+
+        let last_start = |method: &str| {
+            let own = (0..).zip(&source.diagnosis.activities).filter(|(event, _)| source.node_of(*event) == Some(node));
+            own.filter(|(_, activity)| activity.started.iter().any(|it| it == method)).map(|(event, _)| event).last()
+        };
+        let mut methods = before.process.tasks().iter().map(|task| before.system().module.name(task.method));
+        let method = methods.find(|method| last_start(method).is_some_and(|start| start < crash))?;
+        Some(say!(
+            "The crash ends the background task {method}(), and nothing starts it again.",
+            "宕机使后台任务 {method}() 中断，此后它没有再启动。"
+        ))
+    }
+
+    /// A restart after which a node at once repeats a request that it has made before.
+    fn started_over(self, restart: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let start = source.restarted(restart)?;
+        let sending = source.synced(start).unwrap_or(start);
+        let again = source.sent_in(sending..sending + 1).next()?;
+
+        let request = |index: MessageIndex| (source.message(index).name.from, source.full_label(index));
+        let step = self.step_of(self.earlier_messages().find(|it| request(*it) == request(again))?)?;
+        let name = source.name(source.node_of(restart)?);
+        Some(say!("{name} starts over from step {step}.", "{name:#}从第 {step} 步重新开始。"))
+    }
+
+    /// The first row in which a node reads a clock that has jumped.
+    pub(super) fn skewed(self) -> Option<Note> {
+        let source = self.source;
+        let reading = |event: EventIndex| {
+            let node = source.node_of(event)?;
+            let jumps = |fault: &Fault| matches!(fault, Fault::ClockJump { .. }) && fault.node() == Some(node);
+            let error = source.activity(event)?.clock? - source.at(source.trigger_at_node(event)).as_micros() as i64;
+            (error != 0 && source.run.scenario.faults.iter().any(jumps)).then_some((node, error))
+        };
+        let (node, error) = self.part.moments.iter().find_map(|(_, moment)| reading(moment.event))?;
+
+        let name = source.name(node);
+        let by = Span::micros(error.unsigned_abs()).short();
+        let way = if error < 0 { Text::new("behind", "慢") } else { Text::new("ahead", "快") };
+        Some((
+            Rank::Context,
+            say!(
+                "{name} uses its own clock here, which is {by} {way}.",
+                "{name:#}在这里用的是自己的时钟，它{way:#}了 {by}。"
+            ),
+        ))
+    }
+}

@@ -1,0 +1,222 @@
+//! Messages that are late, repeated or not waited for.
+
+use super::{Note, Rank, Step};
+use crate::outline::exchanges::route;
+use crate::outline::order::{LATE_LATENCIES, is_late};
+use crate::outline::program::overtaking::Overtaking;
+use crate::words::instant;
+use faultline_explanation::Recorded;
+use faultline_explanation::components::arguments;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::{EventIndex, MessageIndex, StretchKind};
+use faultline_text::{Text, say};
+
+impl Step<'_> {
+    /// Of a message that an earlier row has sent.
+    pub(super) fn of_arrival(self, message: MessageIndex, end: EventIndex) -> Option<Note> {
+        if self.source.is_lost(message) {
+            return None;
+        }
+
+        let overtaking = self.source.overtaking(self.earlier, message, end);
+        let undoes = overtaking.as_ref().is_some_and(|it| it.undoes);
+        let words = (!undoes)
+            .then(|| self.reapplied(message).or_else(|| self.outdated(message)))
+            .flatten()
+            .or_else(|| overtaking.map(|it| self.overtaken(message, &it)))
+            .or_else(|| self.superseded(message, end));
+
+        let rank = if self.is_key() { Rank::Cause } else { Rank::Context };
+        words.map(|words| (rank, words)).or_else(|| self.abandoned(message, end))
+    }
+
+    /// `all` has the rest of its broadcast too.
+    pub(super) fn of_sending(self, message: MessageIndex, all: &[MessageIndex]) -> Option<Note> {
+        let is_harmful = self.row.is_culprit && self.part.is_whole(message);
+        let harm = is_harmful
+            .then(|| self.reapplied(message).or_else(|| self.retried(message)).or_else(|| self.outdated(message)));
+        let cause = self.hasty(all).or_else(|| self.recovering(message)).or(harm.flatten());
+        cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.held_back(message)?)))
+    }
+
+    fn overtaken(self, message: MessageIndex, &Overtaking { newer, step, undoes }: &Overtaking) -> Text {
+        let [own, other] = [message, newer].map(|it| self.source.call_noun(it));
+        let newer = if own == other { "newer one" } else { &other };
+        let harm =
+            if undoes { Text::new(" and overwrites its result", "，覆盖了它的结果") } else { Text::NONE };
+        say!(
+            "The delayed {own} takes effect after the {newer} of step {step}{harm}.",
+            "延迟的 {own} 在第 {step} 步的 {other} 之后才生效{harm:#}。"
+        )
+    }
+
+    pub(super) fn duplicated(self, message: MessageIndex, end: EventIndex) -> Option<Note> {
+        let source = self.source;
+        let first = self.step_of(message)?;
+        let [_, receiver] = self.ends(message);
+        let is_applied = source.ends(message).filter(|own| *own <= end).all(|own| source.assigns(own));
+
+        let harm = match source.overtaking(self.earlier, message, end) {
+            Some(Overtaking { step, undoes: true, .. }) => {
+                say!(", which overwrites the result of step {step}", "，覆盖了第 {step} 步的结果")
+            }
+            _ if is_applied => say!(", and {receiver} applies it a second time", "，{receiver:#}又执行了一次"),
+            _ => Text::NONE,
+        };
+        Some((
+            Rank::Cause,
+            say!(
+                "The network delivers the message of step {first} again{harm}.",
+                "网络重复投递了第 {first} 步的消息{harm:#}。"
+            ),
+        ))
+    }
+
+    fn is_applied(self, request: MessageIndex) -> bool {
+        self.source.ends(request).any(|end| end <= self.part.end() && self.source.applies(request, end))
+    }
+
+    /// A request that changes its receiver's state, as an equal one has before.
+    fn reapplied(self, message: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let system = source.system()?;
+        let request = |index: MessageIndex| {
+            let own = source.message(index);
+            self.is_applied(index).then(|| (route(own), arguments(system, own)))
+        };
+        let is_data = |(name, value): &(&str, Recorded)| !name.starts_with('_') && *value != Recorded::Unknown;
+        let own = request(message).filter(|(_, arguments)| !arguments.is_empty() && arguments.iter().all(is_data))?;
+
+        // An equal request before a late one says nothing about the delay, but a retry does.
+        let is_rival = |other: MessageIndex| other > message || (other < message && !is_late(source, message));
+        let step =
+            self.step_of(self.earlier_messages().find(|it| is_rival(*it) && request(*it).as_ref() == Some(&own))?)?;
+        let [_, receiver] = self.ends(message);
+        Some(say!(
+            "This is the same request as in step {step}, and {receiver} applies it a second time.",
+            "这与第 {step} 步是同样的请求，{receiver:#}又执行了一次。"
+        ))
+    }
+
+    /// A call of the same method as one that got no response, if both take effect.
+    fn retried(self, message: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let applied = |index| self.is_applied(index).then(|| (source.message(index).name.from, source.method(index)));
+        let method = applied(message)?;
+        let is_unanswered =
+            |it| self.gave_up(it).is_some() || source.response_to(it).is_none_or(|it| source.is_lost(it));
+        let first = self.earlier_messages().find(|it| applied(*it) == Some(method) && is_unanswered(*it))?;
+
+        let step = self.step_of(first)?;
+        let [[_, before], [_, receiver]] = [first, message].map(|it| self.ends(it));
+        let [old, new] = [first, message]
+            .map(|it| source.system().map_or(Vec::new(), |system| arguments(system, source.message(it))));
+        let changed: Vec<_> = old.iter().zip(&new).filter(|(old, new)| old != new).collect();
+
+        match changed[..] {
+            [] if before != receiver => Some(say!(
+                "{receiver} applies the same request that {before} has applied in step {step}.",
+                "{before:#}已在第 {step} 步执行过同样的请求，{receiver:#}又执行了一次。"
+            )),
+            [(_, (name, _))] if before == receiver && !name.starts_with('_') => Some(say!(
+                "This request has a different “{name}” than in step {step}, and {receiver} applies both.",
+                "这次请求的 {name} 与第 {step} 步的不同，{receiver:#}两次都执行了。"
+            )),
+            _ => None,
+        }
+    }
+
+    /// A response that takes effect after a newer one to an equal request.
+    fn superseded(self, response: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let request = |index| {
+            let request = source.message(source.request_of(index)?);
+            Some((route(request), arguments(source.system()?, request)))
+        };
+        let own = request(response).filter(|_| source.assigns(end))?;
+        let mut later = self.earlier_messages().filter(|it| *it > response && request(*it).as_ref() == Some(&own));
+        let step =
+            self.step_of(later.rfind(|it| source.ends(*it).any(|arrival| arrival < end && source.assigns(arrival)))?)?;
+
+        let [_, receiver] = self.ends(response);
+        Some(say!(
+            "This response is older than that of step {step}, but {receiver} applies it.",
+            "这个响应比第 {step} 步的更旧，{receiver:#}却采用了它。"
+        ))
+    }
+
+    /// A request that has waited for a stalled disk, or for the end of a pause.
+    fn held_back(self, message: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let sent = source.sent(message);
+        let handler = source.trigger_at_node(sent);
+        if source.at(sent).since(source.at(handler)) <= source.latencies(LATE_LATENCIES)
+            || source.run.scenario.schedule.is_some()
+        {
+            return None;
+        }
+
+        let sender = source.message(message).name.from;
+        let mut pauses =
+            source.run.trace.stretches.iter().filter(|it| it.node == sender && it.what == StretchKind::Paused);
+        let reason = match pauses.any(|it| (handler..sent).contains(&it.from)) {
+            true => Text::new("before its pause", "但随即停顿"),
+            false => Text::new("but had to wait for its disk", "但一直在等刷盘"),
+        };
+
+        let name = source.name(sender);
+        let ready = instant(source.at(handler));
+        Some(say!(
+            "{name} prepared this message at {ready}, {reason}.",
+            "{name:#}在 {ready} 时就要发出它，{reason:#}。"
+        ))
+    }
+
+    /// A caller that goes on with a quorum, although the other responses would tell it something else.
+    fn hasty(self, requests: &[MessageIndex]) -> Option<Text> {
+        let source = self.source;
+        let [first, _, ..] = *requests else { return None };
+        let sent = Some(source.sent(first)).filter(|sent| requests.iter().all(|it| source.sent(*it) == *sent))?;
+
+        let is_response =
+            |it: &MessageIndex| !source.is_lost(*it) && requests.iter().any(|own| source.is_of_call(*it, *own));
+        let responses = source.sent_in(sent + 1..source.run.len()).filter(is_response);
+        let mut responses: Vec<_> = responses.filter_map(|it| Some((source.ends(it).next()?, it))).collect();
+        sort_by_key(&mut responses, |(end, _)| *end);
+
+        let count =
+            responses.iter().position(|(end, _)| source.activity(*end).is_some_and(|it| it.task().is_some()))? + 1;
+        let (read, unread) = responses.split_at(count);
+        let is_news = |other| read.iter().all(|(_, own)| source.label(*own).long != source.label(other).long);
+        let &(_, missed) = unread.iter().find(|(_, other)| is_news(*other))?;
+
+        let [other, caller] = self.ends(missed);
+        let all = requests.len();
+        let value = source.named_result(missed).unwrap_or_else(|| source.full_label(missed));
+        Some(say!(
+            "{caller} waits for only {count} of {all} responses, so it misses {value} from {other}.",
+            "{caller:#}只等 {all} 个响应中的 {count} 个，因此漏掉了{other:#}返回的{value:#}。"
+        ))
+    }
+
+    /// At the violation: the first delayed message that is still on its way to a node that the verdict names.
+    pub(super) fn in_flight(self) -> Option<Note> {
+        let source = self.source;
+        let violation = source.violation().filter(|event| self.part.is_at(source, *event))?;
+        let is_pending = |message: &MessageIndex| {
+            is_late(source, *message)
+                && source.diagnosis.names(source.message(*message).name.to)
+                && !source.awaits_resume(*message)
+                && source.ends(*message).all(|end| end > violation)
+        };
+        let message = self.earlier_messages().find(is_pending)?;
+
+        let step = self.step_of(message)?;
+        let [_, receiver] = self.ends(message);
+        let words = say!(
+            "The message of step {step} has not reached {receiver} yet.",
+            "第 {step} 步的消息此时还没到达{receiver:#}。"
+        );
+        Some((Rank::Context, words))
+    }
+}

@@ -1,0 +1,119 @@
+//! The notes of a user's program: what it prints, and the few sentences that tell most about its faults and decisions.
+
+mod components;
+mod faults;
+mod messages;
+mod races;
+mod timeouts;
+
+use crate::outline::order::{Item, Part};
+use crate::outline::{Leg, Row, RowKind, Source};
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_text::{Text, say};
+
+/// How many sentences a picture has besides what the program prints, and how many before it takes no minor ones.
+const SENTENCES_MAX: usize = 4;
+const SENTENCES_FEW: usize = 3;
+
+/// The numbered row that a note may be about.
+#[derive(Clone, Copy)]
+struct Step<'a> {
+    source: Source<'a>,
+    row: &'a Row,
+    part: &'a Part,
+    /// The rows above it.
+    earlier: &'a [&'a Part],
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// Without it, the failure cannot be understood.
+    Cause,
+    Context,
+    /// The rows show it to a careful reader.
+    Minor,
+}
+
+type Note = (Rank, Text);
+
+impl Source<'_> {
+    /// One for each numbered row.
+    pub fn program_notes(self, rows: &[&Row], parts: &[&Part]) -> Vec<Option<Text>> {
+        let mut notes = Vec::new();
+        let mut sentences: Vec<(Rank, usize, Text)> = Vec::new();
+        for (index, (row, part)) in rows.iter().zip(parts).enumerate() {
+            let step = Step { source: self, row, part, earlier: &parts[..index] };
+            let printed = step.printed();
+            for (rank, sentence) in step.sentences().into_iter().filter(|_| printed.is_none()) {
+                if sentences.iter().all(|(.., known)| *known != sentence) {
+                    sentences.push((rank, index, sentence));
+                }
+            }
+            notes.push(printed);
+        }
+
+        sort_by_key(&mut sentences, |(rank, index, _)| (*rank, usize::MAX - index));
+        for (count, (rank, index, sentence)) in sentences.into_iter().enumerate().take(SENTENCES_MAX) {
+            match &mut notes[index] {
+                Some(note) if rank == Rank::Cause => *note = say!("{note} {sentence}", "{}{}", note.zh, sentence.zh),
+                note @ None if rank != Rank::Minor || count < SENTENCES_FEW => *note = Some(sentence),
+                _ => {}
+            }
+        }
+        notes
+    }
+}
+
+impl Step<'_> {
+    fn printed(self) -> Option<Text> {
+        let (_, words) = self.source.diagnosis.printed.iter().rfind(|(event, _)| self.introduces(*event))?;
+        Some(words.clone())
+    }
+
+    fn sentences(self) -> Vec<Note> {
+        let source = self.source;
+        let of_row = match (&self.row.kind, self.part.items[0]) {
+            (RowKind::Fault(_), _) => self.of_fault(),
+            (RowKind::Local(_), Item::Local(event)) => self.of_timer(event),
+            (RowKind::Messages(arrow), Item::End(message, end)) if arrow.leg == Leg::Duplicate => {
+                self.duplicated(message, end)
+            }
+            (RowKind::Messages(_), Item::End(message, end)) => self.of_arrival(message, end),
+            (RowKind::Messages(arrow), Item::Send(message)) => self.of_sending(message, &arrow.messages),
+            _ => None,
+        };
+
+        let decision = source.diagnosis.decisions.iter().find(|(event, _)| self.introduces(*event));
+        let decision =
+            decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
+        let of_row = self.of_component().into_iter().chain(of_row).min_by_key(|(rank, _)| *rank);
+        [of_row, decision, self.skewed(), self.in_flight()].into_iter().flatten().collect()
+    }
+
+    /// Whether it is the first row that shows an event.
+    fn introduces(self, event: EventIndex) -> bool {
+        self.part.shows(self.source, event) && !self.earlier.iter().any(|part| part.shows(self.source, event))
+    }
+
+    /// Whether it is red, or has the violation.
+    fn is_key(self) -> bool {
+        self.row.is_culprit || self.source.violation().is_some_and(|event| self.part.is_at(self.source, event))
+    }
+
+    /// The messages of the rows above.
+    fn earlier_messages(self) -> impl DoubleEndedIterator<Item = MessageIndex> {
+        self.earlier.iter().flat_map(|part| part.messages())
+    }
+
+    /// The number of the earlier row that sends a message.
+    fn step_of(self, message: MessageIndex) -> Option<usize> {
+        Some(self.earlier.iter().position(|part| part.items.contains(&Item::Send(message)))? + 1)
+    }
+
+    /// The names of a message's sender and receiver.
+    fn ends(self, message: MessageIndex) -> [Text; 2] {
+        let name = self.source.message(message).name;
+        [name.from, name.to].map(|node| self.source.name(node))
+    }
+}

@@ -1,0 +1,126 @@
+//! What a timeout leaves open, and what the caller makes of it.
+
+use super::{Note, Rank, Step};
+use crate::outline::order::Item;
+use faultline_explanation::{Component, Deed, Recorded};
+use faultline_sim::trace::{EventIndex, MessageIndex};
+use faultline_text::{Text, say};
+
+impl Step<'_> {
+    pub(super) fn of_timer(self, event: EventIndex) -> Option<Note> {
+        let source = self.source;
+        if let Some(words) = source.drift(event) {
+            return Some((Rank::Cause, say!("{words}.", "{words:#}。")));
+        }
+
+        let request = source.timed_out(event)?;
+        let [caller, callee] = self.ends(request);
+        if source.is(source.message(request).name.from, Component::Queue) {
+            return None;
+        }
+
+        let rank = if self.is_key() { Rank::Cause } else { Rank::Context };
+        let call = source.call_noun(request);
+        match (self.has_taken_effect(request, event), self.reaction(event, request)) {
+            (true, reaction) => {
+                let then = reaction.map_or(Text::NONE, |it| say!(", and {it}", "，于是{it:#}"));
+                let words = say!(
+                    "{callee} has already executed {call}, but {caller} sees only a timeout{then}.",
+                    "{callee:#}已经执行了 {call}，但{caller:#}只看到超时{then:#}。"
+                );
+                Some((rank, words))
+            }
+            (false, reaction) => {
+                let reaction = reaction.filter(|_| !self.retries(event, request))?;
+                Some((
+                    rank,
+                    say!(
+                        "With no response from {callee}, {caller} {reaction}.",
+                        "{caller:#}没有收到{callee:#}的响应，于是{reaction:#}。"
+                    ),
+                ))
+            }
+        }
+    }
+
+    fn has_taken_effect(self, request: MessageIndex, timeout: EventIndex) -> bool {
+        let source = self.source;
+        let Some(arrival) = source.ends(request).find(|end| *end < timeout && !source.is_lost(request)) else {
+            return false;
+        };
+        let is_passed_on = source.sent_in(arrival..arrival + 1).any(|it| !source.is_of_call(it, request));
+        let is_answered = source.sent_in(arrival..timeout).any(|it| source.is_of_call(it, request));
+        source.assigns(arrival) || (is_passed_on && is_answered)
+    }
+
+    /// Whether the task's next request is the same again.
+    fn retries(self, timeout: EventIndex, request: MessageIndex) -> bool {
+        let source = self.source;
+        let task = source.task_of(request);
+        let next = source.sent_in(timeout..source.last + 1).find(|it| task.is_some() && source.task_of(*it) == task);
+        next.is_some_and(|next| source.full_label(next) == source.full_label(request))
+    }
+
+    /// It follows the caller's name.
+    fn reaction(self, timeout: EventIndex, request: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let activity = source.activity(timeout)?;
+        let is_uncaught = activity.report.as_ref()?.uncaught.is_some();
+
+        match (&activity.recovery, activity.started.first()) {
+            (_, Some(method)) => Some(say!("starts {method}() in the background", "在后台启动 {method}()")),
+            (Some(deed @ Deed::FallsBack(_)), _) => Some(source.words()?.deed(deed)),
+            _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
+            (Some(Deed::Stops | Deed::Raises), _) => Some(Text::new("gives up", "放弃")),
+            (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
+            (Some(Deed::Returns(value)), _) => {
+                let value = source.words()?.value(value);
+                Some(say!("treats the timeout as a result of {value}", "把 {value} 当作结果"))
+            }
+            (Some(deed), _) if deed.place().is_none_or(|place| source.diagnosis.quotes(&place.field)) => {
+                Some(source.words()?.deed(deed))
+            }
+            _ if is_uncaught => (source.invariant_violation().is_none()).then_some(Text::new("gives up", "放弃")),
+            _ if source.diagnosis.decisions.iter().any(|(event, _)| *event == timeout) => None,
+            _ => self.is_key().then_some(Text::new("carries on anyway", "照常继续")),
+        }
+    }
+
+    /// The step at which a message's call times out.
+    pub(super) fn gave_up(self, message: MessageIndex) -> Option<usize> {
+        let source = self.source;
+        let own = source.message(message);
+        let caller = if source.is_request(message) { own.name.from } else { own.name.to };
+
+        // The requests of a broadcast are one call.
+        let is_its_timeout = |event| {
+            let request = source.timed_out(event).map(|request| source.message(request));
+            request.is_some_and(|call| own.payload.call() == call.payload.call() && caller == call.name.from)
+        };
+        Some(
+            self.earlier
+                .iter()
+                .position(|part| matches!(part.items[0], Item::Local(event) if is_its_timeout(event)))?
+                + 1,
+        )
+    }
+
+    /// The arrival of a message whose call has timed out.
+    pub(super) fn abandoned(self, message: MessageIndex, end: EventIndex) -> Option<Note> {
+        let step = self.gave_up(message)?;
+        let [from, to] = self.ends(message);
+        if !self.source.is_request(message) {
+            let words = say!(
+                "{to} gave up in step {step}, and ignores this response.",
+                "{to:#}已在第 {step} 步放弃等待，会忽略这个响应。"
+            );
+            return Some((Rank::Minor, words));
+        }
+
+        let words = say!(
+            "A timeout does not cancel the request: {to} executes it, and {from} never learns of that.",
+            "超时不会取消请求：{to:#}照样执行，而{from:#}收不到这次的结果。"
+        );
+        self.source.assigns(end).then_some((Rank::Context, words))
+    }
+}

@@ -1,0 +1,113 @@
+//! The events that a failure depends on: a dynamic slice, by whole events.
+//!
+//! An event depends on the earlier ones of its task, on the one that sent its message, and on those that changed a field
+//! which it tests or returns. An event of a component depends on all earlier changes there.
+
+use crate::outline::Source;
+use crate::outline::order::is_late;
+use faultline_explanation::Reason;
+use faultline_sim::sorted::SortedSet;
+use faultline_sim::trace::{EventIndex, NodeId};
+
+/// Comparing values takes a replay, so earlier changes of the verdict's fields all count.
+const COMPARED_MAX: usize = 32;
+
+/// What the later events of the slice depend on.
+#[derive(Default)]
+struct Needs<'a> {
+    tasks: SortedSet<u32>,
+    fields: SortedSet<(NodeId, &'a str)>,
+    components: SortedSet<NodeId>,
+}
+
+/// For each event up to the last row, whether it is in the slice. Empty if that is not known.
+pub(super) fn of(source: Source) -> Vec<bool> {
+    let diagnosis = source.diagnosis;
+    let Some(reason) = diagnosis.reason.as_ref().filter(|_| diagnosis.activities.len() > source.last as usize) else {
+        return Vec::new();
+    };
+
+    let mut slice = vec![false; source.last as usize + 1];
+    for event in seeds(source, reason).into_iter().filter(|event| *event <= source.last) {
+        slice[event as usize] = true;
+    }
+
+    let mut needs = Needs::default();
+    for event in (0..=source.last).rev() {
+        if slice[event as usize] || needs.include(source, event) {
+            needs.add(source, event);
+            let sender = source.handled(event).map(|message| source.sent(message));
+            [event, source.trigger_at_node(event)].into_iter().chain(sender).for_each(|it| slice[it as usize] = true);
+        }
+    }
+    slice
+}
+
+/// The changes that the verdict is about, the decisions, and what the faults hit or let overtake.
+fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
+    let mut seeds: Vec<EventIndex> = source.diagnosis.key_events().chain(source.invariant_violation()).collect();
+
+    let quoted = source.story.changes_between(None, source.last).iter().rev().filter(|it| source.changes_quoted(it));
+    for (age, event) in quoted.map(|change| source.trigger_at_node(change.event)).enumerate() {
+        seeds.extend(
+            (age >= COMPARED_MAX || source.changes(event).iter().any(|it| reason.concerns(it))).then_some(event),
+        );
+    }
+
+    for message in source.sent_in(0..source.last + 1) {
+        let sent = source.sent(message);
+        let is_stale = is_late(source, message) || source.ends(message).count() > 1;
+        seeds.extend((is_stale || source.is_lost(message)).then_some(sent));
+
+        let Some(end) = source.ends(message).last().filter(|end| is_stale && source.applies(message, *end)) else {
+            continue;
+        };
+        seeds.extend(
+            (sent..=end).filter(|it| source.node_of(*it) == source.node_of(end) && source.handled(*it).is_some()),
+        );
+    }
+
+    // What a crash loses or interrupts has no later event that would depend on it.
+    for loss in &source.diagnosis.losses {
+        seeds.extend(loss.last_write(source));
+    }
+    for crash in (0..=source.last).filter(|event| source.is_crash(*event)) {
+        seeds.extend(
+            (0..crash).rfind(|it| {
+                source.node_of(*it) == source.node_of(crash) && (source.writes(*it) || source.assigns(*it))
+            }),
+        );
+    }
+    seeds
+}
+
+impl<'a> Needs<'a> {
+    fn include(&self, source: Source<'a>, event: EventIndex) -> bool {
+        let node = source.run.trace.event(event).node;
+        let mut tasks = source.activity(event).into_iter().flat_map(|activity| &activity.tasks);
+        let mut changes = source.story.changes_between(event.checked_sub(1), event).iter().filter(|it| it.fields != 0);
+
+        tasks.any(|task| self.tasks.contains(task))
+            || changes.any(|change| {
+                self.components.contains(&node)
+                    || source.changed_fields(change).any(|field| self.fields.contains(&(node, field)))
+            })
+    }
+
+    fn add(&mut self, source: Source<'a>, event: EventIndex) {
+        let node = source.run.trace.event(event).node;
+        let Some(activity) = source.activity(event).filter(|activity| activity.report.is_some()) else { return };
+
+        self.components.extend(source.component(node).map(|_| node));
+        self.tasks.extend(activity.tasks.iter().copied());
+        self.fields.extend(activity.consults.iter().map(|field| (node, &**field)));
+    }
+}
+
+impl Source<'_> {
+    /// Whether a failure may depend on an event.
+    pub fn is_in_slice(self, event: EventIndex) -> bool {
+        let slice = &self.diagnosis.slice;
+        slice.is_empty() || slice.get(self.trigger_at_node(event) as usize) == Some(&true)
+    }
+}

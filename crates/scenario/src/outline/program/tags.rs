@@ -1,0 +1,120 @@
+//! Which of a program's assignments a row shows: in a failure, only those that something later depends on.
+
+use crate::outline::Source;
+use crate::outline::labels::joined;
+use faultline_explanation::components::KEYS;
+use faultline_explanation::{Change, Component, Place, Recorded};
+use faultline_program::ProgramNode;
+use faultline_sim::sorted::sort_by_key;
+use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::{Text, say};
+
+/// How many changes of one node a row names.
+const CHANGES_MAX: usize = 2;
+/// More initial values would be a table.
+const INITIAL_MAX: usize = 3;
+
+impl Source<'_> {
+    /// "balance = 70" for what these events change, with the last of them.
+    pub fn assigned(self, node: NodeId, events: &dyn Fn(EventIndex) -> bool) -> Option<(EventIndex, Text)> {
+        let mut own = self.story.changes.iter().filter(|it| it.node == node && it.fields != 0 && events(it.event));
+        let first = own.next()?.event;
+        let last = own.next_back().map_or(first, |change| change.event);
+        Some((last, self.tag(self.compare(node, (first, last), Change::visible), last)?))
+    }
+
+    pub(super) fn tag(self, mut changes: Vec<Change>, event: EventIndex) -> Option<Text> {
+        changes.retain(|change| self.is_shown(change, event));
+        sort_by_key(&mut changes, |change| {
+            (!self.diagnosis.quotes(&change.place.field), !self.is_noted(&change.place))
+        });
+
+        let words = self.words()?;
+        let tags = changes.iter().take(CHANGES_MAX).map(|change| words.change(change));
+        (!changes.is_empty()).then(|| joined(tags, "; "))
+    }
+
+    fn is_shown(self, change: &Change, event: EventIndex) -> bool {
+        let place = &change.place;
+        let node = NodeId(place.node);
+        let is_quoted = self.diagnosis.quotes(&place.field);
+
+        match (self.component(node), &self.diagnosis.reason) {
+            (Some(Component::Queue), _) => is_quoted,
+            (Some(Component::Redis), _) => place.field == KEYS && (is_quoted || !self.is_plain_command(event)),
+            (Some(_), _) | (None, None) => true,
+            (None, Some(reason)) if is_quoted => !reason.is_flag() && !self.is_history(change, event),
+            (None, Some(_)) if self.is_noted(place) => true,
+            (None, Some(reason)) => {
+                self.is_shared(place, event)
+                    || [change.added(), change.removed()].concat().iter().any(|it| reason.names(it))
+            }
+        }
+    }
+
+    /// Whether a note is about it.
+    fn is_noted(self, place: &Place) -> bool {
+        self.diagnosis.deciding_places().any(|own| own.overlaps(place)) || self.is_said_lost(place)
+    }
+
+    /// Whether another task consults a field later. What a task keeps for itself shows in its own messages.
+    fn is_shared(self, place: &Place, event: EventIndex) -> bool {
+        let task = self.activity(event).and_then(|activity| activity.task());
+        let mut later = self.later_activities(NodeId(place.node), self.trigger_at_node(event));
+        later.any(|(event, it)| it.task() != task && it.consults.contains(&place.field) && self.is_in_slice(event))
+    }
+
+    /// Whether a caller only appends the result that its arrow shows.
+    fn is_history(self, change: &Change, event: EventIndex) -> bool {
+        let response = self.handled(event).filter(|message| !self.is_request(*message));
+        let result =
+            response.and_then(|response| self.activity(self.sent(response))).map(|activity| &activity.result[..]);
+        matches!((&change.after, result), (Some(Recorded::List(_)), Some([result])) if change.added() == [&result.value])
+    }
+
+    /// Whether a Redis's arrow already says what it stores.
+    fn is_plain_command(self, event: EventIndex) -> bool {
+        self.handled(event)
+            .is_some_and(|message| ["set", "incr", "delete", "delete_if"].contains(&self.method(message)))
+    }
+
+    /// "Initially, stock[pen] = 5", for the tables that the run touches and the fields that its verdict names.
+    pub fn initial_state(self) -> Option<Text> {
+        let words = self.words()?;
+        let mut states: Vec<(Vec<NodeId>, Text)> = Vec::new();
+        for node in self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)) {
+            let mut values = Change::initial(node);
+            values.retain(|value| self.is_worth_stating(value));
+            if !(1..=INITIAL_MAX).contains(&values.len()) {
+                continue;
+            }
+
+            let state = joined(values.iter().map(|value| words.change(value)), ", ");
+            match states.iter_mut().find(|(_, own)| *own == state) {
+                Some((nodes, _)) => nodes.push(NodeId(node.me)),
+                None => states.push((vec![NodeId(node.me)], state)),
+            }
+        }
+
+        let line = |(nodes, state): &(Vec<NodeId>, Text)| {
+            let names = self.names(nodes);
+            let verb = if nodes.len() == 1 { "has" } else { "have" };
+            say!("{names} {verb} {state}", "{names:#}上{state:#}")
+        };
+        let all = joined(states.iter().take(CHANGES_MAX).map(line), "; ");
+        (!states.is_empty()).then(|| say!("Initially, {all}", "初始状态：{all:#}"))
+    }
+
+    /// Zero, an empty collection or a word such as "idle" is where everything starts.
+    fn is_worth_stating(self, Change { place, after, .. }: &Change) -> bool {
+        let is_set = match after {
+            Some(Recorded::Int(number)) => *number != 0,
+            Some(Recorded::Text(text)) => !place.keys.is_empty() || !text.chars().all(char::is_alphabetic),
+            Some(Recorded::List(items) | Recorded::Set(items)) => !items.is_empty(),
+            value => matches!(value, Some(Recorded::Dict(_))),
+        };
+        let is_touched =
+            || self.sent_in(0..self.last).filter_map(|it| self.access(it)).any(|it| it.place.overlaps(place));
+        is_set && (self.diagnosis.quotes(&place.field) || is_touched())
+    }
+}

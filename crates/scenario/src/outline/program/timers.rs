@@ -1,0 +1,122 @@
+//! The timers of a user's program, which have no names of their own.
+
+use crate::outline::Source;
+use crate::outline::order::is_late;
+use faultline_explanation::Component;
+use faultline_sim::fault::Fault;
+use faultline_sim::payload::Tone;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, MessageIndex, StepIndex, StepKind};
+use faultline_text::{Text, say};
+
+impl Source<'_> {
+    /// "charge() times out after 1 s".
+    pub fn timer_label(self, event: EventIndex) -> Option<Text> {
+        let wait = self.at(event).since(self.at(self.timer_set(event)?));
+        let node = self.node_of(event)?;
+        let wakeup = self.activity(event).and_then(|activity| activity.wakeup.as_ref());
+
+        let label = match (self.timed_out(event), wakeup.map(|it| (&*it.method, it.subject.as_ref()))) {
+            (Some(_), _) if self.is(node, Component::Queue) => Text::new("No ack", "未收到 ack"),
+            (Some(request), _) => {
+                let call = self.call_label(request);
+                say!("{call} times out", "{call:#}超时")
+            }
+            _ if self.is_expiry(event) => return self.expiry(event),
+            _ if self.is(node, Component::Database) && self.is_timeout(event) => {
+                Text::new("Deadlock check", "死锁检测")
+            }
+            (_, Some((_, Some(field)))) if self.is_timeout(event) => {
+                say!("Stops waiting on “{field}”", "等待 {field} 超时")
+            }
+            _ if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
+            (_, Some((_, Some(constant)))) => say!("{constant} timer fires", "{constant} 定时器触发"),
+            (_, Some((method, None))) if method != "main" => return Some(say!("Runs {method}()", "执行 {method}()")),
+            _ => say!("Timer fires", "定时器触发"),
+        };
+
+        let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;
+        let wait = wait.short();
+        Some(if is_timed { say!("{label} after {wait}", "{}（{wait}）", label.zh) } else { label })
+    }
+
+    /// The call that times out at this event: the unanswered request of the handler that set the timer.
+    pub fn timed_out(self, event: EventIndex) -> Option<MessageIndex> {
+        let set = self.timer_set(event).filter(|_| self.is_own_program() && self.is_timeout(event))?;
+        let sent = [Some(set), self.synced(set)].into_iter().flatten().flat_map(|it| self.sent_in(it..it + 1));
+        let is_unanswered = |index: &MessageIndex| {
+            let payload = &self.message(*index).payload;
+            let answers = |other: MessageIndex| {
+                let other_message = self.message(other);
+                other_message.payload.call() == payload.call()
+                    && other_message.name.from == self.message(*index).name.to
+                    && !self.is_lost(other)
+                    && self.ends(other).any(|end| end < event)
+            };
+            payload.tone() == Tone::Request && payload.call().is_some() && !self.sent_in(set..event).any(answers)
+        };
+
+        // Several tasks may call in one event, and the trace does not say which of them a timer belongs to.
+        let calls: Vec<MessageIndex> = sent.filter(is_unanswered).collect();
+        let call = |index: &MessageIndex| self.message(*index).payload.call();
+        calls.last().copied().filter(|last| calls.iter().all(|other| call(other) == call(last)))
+    }
+
+    /// Whether this is the timeout of a write whose response then arrives. Without its row, the call would seem to succeed.
+    pub fn discards_response(self, event: EventIndex) -> bool {
+        let Some(request) = self.is_own_program().then(|| self.timed_out(event)).flatten() else { return false };
+        let arrives = |it: MessageIndex| {
+            it != request
+                && self.is_of_call(it, request)
+                && !self.is_lost(it)
+                && self.ends(it).any(|end| end < self.last)
+        };
+        let is_applied = self.ends(request).any(|end| self.applies(request, end));
+        is_applied
+            && (!is_late(self, request) || self.awaits_resume(request))
+            && self.sent_in(self.sent(request)..self.last).any(arrives)
+    }
+
+    /// How long a timer that fires at this event has really taken, if its node's clock drifts.
+    pub(super) fn drift(self, fires: EventIndex) -> Option<Text> {
+        let run = self.run;
+        let node = self.node_of(fires)?;
+        let mut own = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| fault.node() == Some(node));
+        let ((Fault::ClockRate { error_ppm, .. }, steps), None) = (own.next()?, own.next()) else { return None };
+
+        let set = self.at(self.timer_set(fires)?);
+        let begins = self.at(run.trace.event_of(*steps.first()?)).max(set);
+        let drifting = self.at(fires).max(begins).since(begins).as_micros() as f64;
+        let real = self.at(fires).since(set);
+        let intended = Span::micros((real.as_micros() as f64 + drifting * f64::from(*error_ppm) / 1e6).round() as u64);
+
+        let name = self.name(node);
+        let [intended, real] = [intended, real].map(Span::short);
+        (intended != real).then(|| {
+            say!(
+                "A wait of {intended} on {name}'s clock really takes {real}",
+                "{name:#}按自己的时钟等待 {intended}，实际是 {real}"
+            )
+        })
+    }
+
+    /// The same for the next timer of each node whose clock runs slow, if it is pending at this event.
+    pub fn slow_timers(self, event: EventIndex) -> Vec<Text> {
+        let slowed = |fault: &Fault| {
+            let Fault::ClockRate { node, error_ppm: ..0, .. } = *fault else { return None };
+            let fires = (event + 1..self.run.len())
+                .find(|it| self.node_of(*it) == Some(node) && matches!(self.kind(*it), StepKind::Fire(_)))?;
+            let words = self.drift(fires).filter(|_| self.timer_set(fires) < Some(event))?;
+            Some(say!("{words}, and is not over yet", "{words:#}，此时还没结束"))
+        };
+        self.run.scenario.faults.iter().filter_map(slowed).collect()
+    }
+
+    /// The event that set the timer which fires at this one.
+    fn timer_set(self, event: EventIndex) -> Option<EventIndex> {
+        let StepKind::Fire(timer) = self.kind(event) else { return None };
+        let trace = &self.run.trace;
+        let earlier = &trace.steps[..trace.events[event as usize] as usize];
+        Some(trace.event_of(earlier.iter().rposition(|step| step.kind == StepKind::Set(timer))? as StepIndex))
+    }
+}
