@@ -3,11 +3,11 @@
 use crate::decision::Decision;
 use crate::deed::Deed;
 use crate::log::{Evaluation, Log};
-use crate::syntax::{constant, formula, own_field, receiver};
+use crate::syntax::{constant, formula, own_field, receiver, updated_field};
 use crate::term::{Place, Term, fields_in};
 use faultline_lang::Report;
 use faultline_lang::tracing::ast::{Form, StatementKind};
-use faultline_lang::tracing::{Kind, Recorded, walk};
+use faultline_lang::tracing::{Kind, Recorded, Site, walk};
 use faultline_sim::sorted::SortedSet;
 use std::sync::Arc;
 
@@ -20,9 +20,10 @@ pub struct Activity {
     pub tasks: Vec<u32>,
     /// The fields that it reads other than to update them.
     pub uses: SortedSet<String>,
-    /// Those of them that it tests or returns.
+    /// Those of them that it tests, loops over or returns.
     pub consults: SortedSet<String>,
     pub constants: SortedSet<String>,
+    conditions: SortedSet<(Site, bool)>,
     /// The last for each condition and result.
     pub decisions: Vec<Decision>,
     /// What an `except` clause does first.
@@ -42,8 +43,8 @@ pub struct Activity {
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Wakeup {
-    /// The method that it calls next, or else the one that has waited.
-    pub method: String,
+    /// The method that it calls next.
+    pub method: Option<String>,
     /// The constant that it has slept for, or the field that it has waited on.
     pub subject: Option<String>,
 }
@@ -52,6 +53,11 @@ impl Activity {
     /// The task that runs, if it is the only one.
     pub fn task(&self) -> Option<u32> {
         if let [task] = self.tasks[..] { Some(task) } else { None }
+    }
+
+    /// Whether the condition of another run's decision comes out the same here.
+    pub fn has_decided(&self, decision: &Decision) -> bool {
+        self.conditions.contains(&(decision.site, decision.is_true))
     }
 
     /// Adds the log of the task that the event is for.
@@ -89,8 +95,11 @@ impl Activity {
         }
 
         let field = own_field(expression).filter(|_| matches!(expression.form, Form::Attribute(..)));
-        self.uses.extend(field.filter(|_| field != updated_field(evaluation)).map(str::to_owned));
-        if evaluation.entry().code.role.is_some() || is_result(evaluation) {
+        self.uses
+            .extend(field.filter(|_| field != updated_field(evaluation.entry().code.statement)).map(str::to_owned));
+        let code = evaluation.entry().code;
+        self.conditions.extend(code.role.map(|_| (Site::of(expression), evaluation.is_true())));
+        if code.role.is_some() || matches!(code.statement.kind, StatementKind::For { .. }) || is_result(evaluation) {
             self.consults.extend(fields_in(evaluation).iter().filter_map(Term::place).map(|place| place.field.clone()));
         }
 
@@ -102,17 +111,6 @@ impl Activity {
             }
             _ => {}
         }
-    }
-}
-
-/// The field that an expression's statement changes.
-fn updated_field(evaluation: Evaluation<'_>) -> Option<&str> {
-    match &evaluation.entry().code.statement.kind {
-        StatementKind::Assign { targets, .. } => own_field(targets.first()?),
-        StatementKind::Augmented { target, .. } | StatementKind::Expression(target) | StatementKind::Delete(target) => {
-            own_field(target)
-        }
-        _ => None,
     }
 }
 
@@ -129,5 +127,5 @@ fn wakeup(call: Evaluation) -> Option<Wakeup> {
     };
 
     let called = call.log.onward(call.index).map(|(_, entry)| entry).find(|entry| entry.frame > call.entry().frame);
-    Some(Wakeup { method: called.unwrap_or(call.entry()).code.function.to_owned(), subject })
+    Some(Wakeup { method: called.map(|entry| entry.code.function.to_owned()), subject })
 }

@@ -1,6 +1,6 @@
 //! The difference between two states of a node.
 
-use crate::term::Place;
+use crate::term::{Name, Place, Term};
 use faultline_lang::Snapshot;
 use faultline_lang::tracing::Recorded;
 use faultline_program::ProgramNode;
@@ -60,6 +60,10 @@ impl Change {
             after: None,
         }));
         changes
+    }
+
+    pub fn old_value(&self) -> Term {
+        Term { name: Name::Field(self.place.clone()), value: self.before.clone().unwrap_or(Recorded::None) }
     }
 
     /// The elements that a list or a set gains.

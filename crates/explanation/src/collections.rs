@@ -35,11 +35,18 @@ pub fn missing(part: Evaluation, whole: Evaluation) -> Option<Vec<Fact>> {
     let present = elements(whole.value())?;
     let item = elements(part.value())?.into_iter().find(|item| !present.iter().any(|it| are_equal(it, item)))?;
 
+    // An element of `rows` is a row.
+    let noun = Term::of_collection(whole).place().and_then(|place| place.field.strip_suffix('s').map(str::to_owned));
+    let item = Term {
+        name: noun.filter(|it| !it.ends_with(['e', 's', 'u'])).map_or(Name::None, Name::Variable),
+        value: item.clone(),
+    };
+
     let mut facts = Vec::new();
     for (side, is_in) in [(part, true), (whole, false)] {
         let collection = Term::of_collection(side);
         if collection.place().is_some() {
-            facts.push(Fact::Member { item: Term::unnamed(item), collection, is_in });
+            facts.push(Fact::Member { item: item.clone(), collection, is_in });
         } else if !fields_in(side).is_empty() {
             return None;
         }

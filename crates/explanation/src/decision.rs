@@ -3,8 +3,8 @@
 use crate::deed::Deed;
 use crate::fact::{Fact, behind};
 use crate::log::Evaluation;
-use crate::syntax::{Role, is_inside};
-use crate::term::{Term, elements};
+use crate::syntax::{Role, is_inside, updated_field};
+use crate::term::{Place, Term, elements};
 use faultline_lang::tracing::ast::{Expression, Form, Statement, StatementKind};
 use faultline_lang::tracing::{Recorded, Site};
 
@@ -22,8 +22,8 @@ pub enum Outcome {
     Does(Deed),
     /// It passes a check that could have stopped it.
     GoesAhead,
-    /// It skips a block that has no alternative.
-    Skips,
+    /// It skips a block that has no alternative, and that would have changed this field.
+    Skips(Option<String>),
     FiltersOut(Recorded),
 }
 
@@ -34,7 +34,7 @@ impl Decision {
             Role::Branch(body) => of_branch(condition, body, node),
             Role::Value => of_value(condition, node)?,
             Role::Loop if !condition.is_true() => Outcome::GoesAhead,
-            Role::Filter(source) if !condition.is_true() => Outcome::FiltersOut(current(condition, source)?),
+            Role::Filter(source) if !condition.is_true() => of_filter(condition, source)?,
             Role::Loop | Role::Filter(_) => return None,
         };
 
@@ -47,6 +47,12 @@ impl Decision {
             facts,
             outcome,
         })
+    }
+
+    /// The fields that it reads or changes.
+    pub fn places(&self) -> impl Iterator<Item = &Place> {
+        let changed = if let Outcome::Does(deed) = &self.outcome { deed.place() } else { None };
+        self.facts.iter().flat_map(Fact::places).chain(changed)
     }
 
     pub fn has_same_condition(&self, other: &Decision) -> bool {
@@ -70,7 +76,7 @@ fn of_branch(condition: Evaluation, body: &[Statement], node: u8) -> Outcome {
     match inside.iter().find_map(|index| Deed::at(condition.log, *index, node)) {
         Some(deed) => Outcome::Does(deed),
         None if is_guard || !inside.is_empty() => Outcome::GoesAhead,
-        None => Outcome::Skips,
+        None => Outcome::Skips(body.first().and_then(updated_field).map(str::to_owned)),
     }
 }
 
@@ -83,8 +89,8 @@ fn of_value(condition: Evaluation, node: u8) -> Option<Outcome> {
     (!is_of_helper && !is_choice).then_some(Outcome::Does(deed))
 }
 
-/// The element of a field that a comprehension is testing, or its key.
-fn current(test: Evaluation, source: &Expression) -> Option<Recorded> {
+/// Names the element of a field that a comprehension leaves out, or its key.
+fn of_filter(test: Evaluation, source: &Expression) -> Option<Outcome> {
     let log = test.log;
     let (start, _) = log.before(test.index).find(|(_, entry)| entry.is_of(source))?;
     let earlier = log.before(test.index).take_while(|(index, _)| *index > start);
@@ -92,6 +98,9 @@ fn current(test: Evaluation, source: &Expression) -> Option<Recorded> {
 
     let source = log.evaluation(start)?;
     let field = Term::of(source.receiver_of(&["items"]).unwrap_or(source));
-    field.place()?;
-    elements(&field.value)?.get(position).copied().cloned()
+    let place = field.place()?.clone();
+    let item = elements(&field.value)?.into_iter().nth(position)?.clone();
+
+    let is_rebuilt = updated_field(test.entry().code.statement) == Some(&place.field);
+    Some(if is_rebuilt { Outcome::Does(Deed::Removes(place, item)) } else { Outcome::FiltersOut(item) })
 }

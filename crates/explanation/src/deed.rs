@@ -1,5 +1,6 @@
 //! What a statement does, if a reader of the picture would notice it.
 
+use crate::change::Change;
 use crate::log::Log;
 use crate::syntax::{constant, own_field, receiver};
 use crate::term::Place;
@@ -23,6 +24,20 @@ pub enum Deed {
 }
 
 impl Deed {
+    /// The one that makes this change.
+    pub fn of(change: &Change) -> Deed {
+        let mut place = change.place.clone();
+        match (&change.after, &change.added()[..], &change.removed()[..]) {
+            (None, ..) => {
+                let key = place.keys.pop().unwrap_or(Recorded::None);
+                Deed::Removes(place, key)
+            }
+            (_, [item], []) => Deed::Adds(place, (*item).clone()),
+            (_, [], [item]) => Deed::Removes(place, (*item).clone()),
+            (Some(value), ..) => Deed::Sets(place, value.clone()),
+        }
+    }
+
     /// Of the statement that a node runs at this entry.
     pub(crate) fn at(log: &Log, index: usize, node: u8) -> Option<Deed> {
         let entry = &log.entries[index];

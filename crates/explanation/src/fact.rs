@@ -45,7 +45,7 @@ pub enum Relation {
 }
 
 impl Fact {
-    pub(crate) fn terms(&self) -> Vec<&Term> {
+    pub fn terms(&self) -> Vec<&Term> {
         match self {
             Fact::Is(term) | Fact::Involves(term) | Fact::Unsorted { field: term, .. } => vec![term],
             Fact::Member { item: one, collection: other, .. } | Fact::Compared { left: one, right: other, .. } => {
@@ -69,6 +69,17 @@ impl Fact {
     pub fn is_informative(&self) -> bool {
         let is_ordered = matches!(self, Fact::Compared { relation: Relation::Below | Relation::Above, right, .. } if right.name != Name::None);
         is_ordered || self.is_about_time() || self.places().next().is_some()
+    }
+
+    /// Whether it finds that something is new: a check for duplicates, or one against a count.
+    pub fn is_lookup(&self) -> bool {
+        match self {
+            Fact::Compared { left, relation: Relation::Equal, right } => {
+                matches!((&left.name, &right.name), (Name::Field(_) | Name::Count(_), Name::Constant(_)))
+            }
+            Fact::Compared { relation, .. } => *relation == Relation::Different,
+            fact => matches!(fact, Fact::Member { .. }),
+        }
     }
 
     /// Whether it only names the state that a node is in, by a flag or a word.

@@ -29,4 +29,4 @@ pub use faultline_lang::tracing::Recorded;
 pub use property::Reason;
 pub use replay::TracedProgram;
 pub use term::{Place, Term};
-pub use words::Words;
+pub use words::{Words, negation};

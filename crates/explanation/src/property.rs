@@ -62,7 +62,7 @@ impl Reason {
         }
 
         // A local variable means nothing to a reader of the picture, but its fields do.
-        if facts.is_empty() || facts.iter().any(|fact| is_local(fact) && matches!(fact, Fact::Member { .. })) {
+        if facts.is_empty() || !facts.iter_mut().all(|fact| !is_local(fact) || locate(fact, &sources)) {
             facts = sources.iter().cloned().map(Fact::Involves).collect();
         }
 
@@ -73,6 +73,23 @@ impl Reason {
             facts.iter().flat_map(Fact::places).chain(sources.iter().filter_map(Term::place)).cloned().collect();
         (facts.iter().all(Fact::is_known) && !log.is_exhausted()).then_some(Reason { facts, message, places })
     }
+}
+
+/// Restates a fact about a column of a loop's row by the row of a field that has that value. Returns whether one does.
+fn locate(fact: &mut Fact, fields: &[Term]) -> bool {
+    let (Fact::Is(term) | Fact::Compared { left: term, .. }) = fact else { return false };
+    let Name::Variable(name) = &term.name else { return false };
+    let cell = (Recorded::Text(name.clone()), term.value.clone());
+
+    let mut places = Vec::new();
+    for field in fields {
+        let (Some(table), Recorded::Dict(rows)) = (field.place(), &field.value) else { continue };
+        let matching = rows.iter().filter(|(_, row)| matches!(row, Recorded::Dict(cells) if cells.contains(&cell)));
+        places.extend(matching.map(|(key, _)| table.entry(key).entry(&cell.0)));
+    }
+    let [place] = &places[..] else { return false };
+    term.name = Name::Field(place.clone());
+    true
 }
 
 /// Whether a fact is about a whole dict of which another names an entry.

@@ -59,8 +59,9 @@ impl TracedProgram {
 
             let node = ProgramNode::of(&*driver.nodes()[index])?;
             let records = tracing::take_records(self.system())?;
-            let report = node.report.clone().filter(|_| node.reports != reports);
-            Some(Activity { report, ..tasks.read(&syntax, &records, node.me) })
+            let mut activity = tasks.read(&syntax, &records, node.me);
+            activity.report = node.report.clone().filter(|_| node.reports != reports);
+            Some(activity)
         };
         (0..events.min(trace.events.len() as EventIndex)).map_while(activity).collect()
     }
@@ -100,7 +101,11 @@ impl TracedProgram {
                 holds = self.holds(property, driver.nodes()) == Some(true);
             }
         }
-        if is_invariant { holds } else { self.holds(property, driver.nodes()) == Some(true) }
+
+        // The other branch may not be able to run, such as one that removes an item which is not there.
+        let has_error =
+            driver.nodes().iter().filter_map(|node| ProgramNode::of(&**node)).any(|it| it.process.error().is_some());
+        if is_invariant { holds } else { has_error || self.holds(property, driver.nodes()) == Some(true) }
     }
 
     fn system(&self) -> &System {

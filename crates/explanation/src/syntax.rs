@@ -99,6 +99,16 @@ pub fn own_field(expression: &Expression) -> Option<&str> {
     }
 }
 
+/// The field that a statement changes.
+pub fn updated_field(statement: &Statement) -> Option<&str> {
+    use StatementKind as Kind;
+    match &statement.kind {
+        Kind::Assign { targets, .. } => own_field(targets.first()?),
+        Kind::Augmented { target, .. } | Kind::Expression(target) | Kind::Delete(target) => own_field(target),
+        _ => None,
+    }
+}
+
 /// Of a method call.
 pub fn receiver(call: &Expression) -> Option<&Expression> {
     let Form::Call(callee, _) = &call.form else { return None };

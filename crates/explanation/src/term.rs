@@ -4,6 +4,7 @@ use crate::log::Evaluation;
 use crate::syntax::{constant, formula};
 use faultline_lang::tracing::ast::{Expression, Form};
 use faultline_lang::tracing::{Binary, NODE_ATTRIBUTES, Recorded};
+use faultline_program::ProgramNode;
 
 /// A node's field, or an entry inside it.
 #[derive(Clone, Debug, PartialEq)]
@@ -81,6 +82,19 @@ impl Term {
         }
     }
 
+    /// False if it is about a field, and this node has another value there.
+    pub fn holds_of(&self, node: &ProgramNode) -> bool {
+        let place = match &self.name {
+            Name::Field(place) => place,
+            Name::Age(inner) | Name::Count(inner) | Name::Total(inner) => return inner.holds_of(node),
+            _ => return true,
+        };
+
+        let fields = Recorded::fields(node.system(), node.me, node.latest());
+        let field = fields.iter().find(|(name, _)| *name == place.field).map(|(_, value)| value);
+        field.and_then(|field| place.keys.iter().try_fold(field, entry)).unwrap_or(&Recorded::None) == &self.value
+    }
+
     pub(crate) fn is_fixed(&self) -> bool {
         matches!(self.name, Name::Constant(_) | Name::None)
     }
@@ -104,8 +118,17 @@ fn computed(evaluation: Evaluation) -> Option<Name> {
         _ => place(evaluation)
             .map(Name::Field)
             .or_else(|| measured("len").map(Name::Count))
-            .or_else(|| measured("sum").map(Name::Total)),
+            .or_else(|| measured("sum").or_else(|| summed_field(evaluation)).map(Name::Total)),
     }
+}
+
+/// `sum(amount for key, amount in log)`.
+fn summed_field(sum: Evaluation) -> Option<Box<Term>> {
+    let amounts = sum.argument_of(&["sum"])?;
+    let Form::Comprehension(_, item, clauses) = &amounts.expression.form else { return None };
+    let is_plain = clauses.len() == 1 && matches!(item.expressions().first()?.form, Form::Name(_) | Form::Index(_));
+    let [field] = fields_in(amounts).try_into().ok().filter(|_| is_plain)?;
+    Some(Box::new(field))
 }
 
 fn written(expression: &Expression) -> Option<Name> {
@@ -170,6 +193,16 @@ pub(crate) fn elements(value: &Recorded) -> Option<Vec<&Recorded>> {
     match value {
         Recorded::List(items) | Recorded::Tuple(items) | Recorded::Set(items) => Some(items.iter().collect()),
         Recorded::Dict(entries) => Some(entries.iter().map(|(key, _)| key).collect()),
+        _ => None,
+    }
+}
+
+fn entry<'a>(container: &'a Recorded, key: &Recorded) -> Option<&'a Recorded> {
+    match (container, key) {
+        (Recorded::Dict(entries), _) => entries.iter().find(|(own, _)| own == key).map(|(_, value)| value),
+        (Recorded::List(items) | Recorded::Tuple(items), Recorded::Int(index)) => {
+            items.get(index.checked_rem_euclid(items.len() as i64)? as usize)
+        }
         _ => None,
     }
 }

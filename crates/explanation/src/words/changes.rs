@@ -3,6 +3,7 @@
 use super::english::{Predicate, container};
 use super::{Words, same};
 use crate::change::Change;
+use crate::deed::Deed;
 use crate::term::is_empty;
 use faultline_lang::tracing::Recorded;
 use faultline_text::{Text, say};
@@ -52,6 +53,30 @@ impl Words<'_> {
                 say!("{path} gains {added}", "{path} 新增{added:#}")
             }
             _ => say!("{path}: {all}", "{path}：{all}"),
+        }
+    }
+
+    /// That a node does not make a change. It follows the node's name.
+    pub fn omission(&self, change: &Change) -> Text {
+        let path = self.path(&change.place);
+        let whole = container(&change.place.field);
+        let field = &change.place.field;
+        let [old, new] =
+            [&change.before, &change.after].map(|value| self.value(value.as_ref().unwrap_or(&Recorded::None)));
+
+        match (&Deed::of(change), &change.before, change.place.keys.last()) {
+            (Deed::Adds(_, item), ..) | (_, None, Some(item)) => {
+                let item = self.value(item);
+                say!("does not record {item} in {whole}", "没有把 {item} 记入 {field}")
+            }
+            (Deed::Removes(_, item), ..) => {
+                let item = self.value(item);
+                say!("leaves {item} in {whole}", "没有从 {field} 中删除 {item}")
+            }
+            (_, Some(Recorded::None), _) => say!("does not record {new} in “{path}”", "没有把 {new} 记入 {path}"),
+            _ => {
+                say!("leaves “{path}” at {old} instead of updating it to {new}", "没有把 {path} 从 {old} 更新为 {new}")
+            }
         }
     }
 

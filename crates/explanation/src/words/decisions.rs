@@ -1,10 +1,10 @@
 //! What a node does and why. The reasons are in the past tense, because the row's tags show the state afterwards.
 
-use super::english::{Predicate, container, is_noun, is_participle};
+use super::english::{Predicate, container, is_among, is_noun, is_numbered, is_participle};
 use super::{Words, same};
 use crate::deed::Deed;
 use crate::fact::{Fact, Relation};
-use crate::term::{Name, Term, is_empty};
+use crate::term::{Name, Place, Term, elements, is_empty};
 use faultline_lang::tracing::Recorded;
 use faultline_text::{Text, say};
 
@@ -21,18 +21,23 @@ impl Words<'_> {
             _ => String::new(),
         };
 
+        let noun = if is_numbered(&path) || is_among("state status", &path) {
+            format!("its {path}")
+        } else {
+            container(&path)
+        };
         match deed {
             Deed::Raises => Text::new("raises an error", "抛出异常"),
             Deed::Stops => Text::new("goes no further", "不再继续"),
             Deed::Returns(_) => say!("returns {value}", "返回 {value}"),
-            Deed::Sets(_, empty) if is_empty(empty) => say!("clears “{path}”", "清空 {path}"),
+            Deed::Sets(_, empty) if is_empty(empty) => say!("clears {noun}", "清空 {path}"),
             Deed::Sets(_, Recorded::Bool(true)) if let Some(Predicate::Is(state)) = Predicate::of(&path) => {
                 say!("marks itself as {state}", "把 {path} 设为 True")
             }
-            Deed::Sets(..) => say!("sets {path} = {value}", "把 {path} 设为 {value}"),
+            Deed::Sets(..) => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
             Deed::Adds(..) if is_participle(&path) => say!("marks {value} as {path}", "把 {value} 加入 {path}"),
-            Deed::Adds(..) => say!("adds {value} to “{path}”", "把 {value} 加入 {path}"),
-            Deed::Removes(..) => say!("removes {value} from “{path}”", "从 {path} 中删除 {value}"),
+            Deed::Adds(..) => say!("adds {value} to {noun}", "把 {value} 加入 {path}"),
+            Deed::Removes(..) => say!("removes {value} from {noun}", "从 {path} 中删除 {value}"),
             Deed::Calls(method) => say!("calls {method}()", "调用 {method}()"),
             Deed::FallsBack(constant) => say!("falls back to {constant}", "降级使用 {constant}"),
         }
@@ -90,7 +95,7 @@ impl Words<'_> {
             (Recorded::Bool(false), Some(Predicate::Is(state))) => say!("it was not {state}", "{name:#}为 {value}"),
             (empty, _)
                 if is_empty(empty)
-                    && let Some(plural) = name.en.strip_prefix("its ") =>
+                    && let Some(plural) = name.en.strip_prefix("its ").filter(|noun| !noun.starts_with('“')) =>
             {
                 say!("it had no {plural}", "{name:#}为空")
             }
@@ -101,12 +106,13 @@ impl Words<'_> {
 
     fn comparison(&self, left: &Term, relation: Relation, right: &Term) -> Text {
         let value = self.value(&left.value);
-        let other = self.valued(right);
-        let just = if value == self.value(&right.value) { Text::new("just ", "略") } else { Text::NONE };
+        let looks_equal = value == self.value(&right.value);
+        let other = if looks_equal && right.name != Name::None { self.own(right) } else { self.valued(right) };
+        let just = if looks_equal { Text::new("just ", "略") } else { Text::NONE };
 
         let relation = match (relation, &left.value) {
             (Relation::Equal, _) => Text::new("equal to", "等于"),
-            (Relation::Different, _) => Text::new("not", "不等于"),
+            (Relation::Different, _) => Text::new("different from", "不等于"),
             (Relation::Below, Recorded::Time(_)) => say!("{just}before", "{just:#}早于"),
             (Relation::Above, Recorded::Time(_)) => say!("{just}after", "{just:#}晚于"),
             (Relation::Below, Recorded::Duration(_)) => say!("{just}under", "{just:#}短于"),
@@ -115,6 +121,11 @@ impl Words<'_> {
             (Relation::Above, _) => say!("{just}above", "{just:#}大于"),
         };
         match &left.name {
+            Name::Count(inner) => {
+                let name = self.own(inner);
+                let entries = if value == "1" { "entry" } else { "entries" };
+                say!("{name} had {value} {entries}, {relation} {other}", "{name:#}有 {value} 项，{relation:#}{other:#}")
+            }
             Name::Clock => {
                 say!("its clock read {value}, {relation} {other}", "它的时钟为 {value}，{relation:#}{other:#}")
             }
@@ -146,9 +157,12 @@ impl Words<'_> {
     /// From the point of view of the node that has evaluated it.
     fn own(&self, term: &Term) -> Text {
         match &term.name {
+            Name::Field(Place { field, keys, .. }) if keys[..] == [Recorded::Int(-1)] => {
+                say!("the last in “{field}”", "{field} 的最后一项")
+            }
             Name::Field(place) => {
                 let path = self.path(place);
-                let noun = container(&path);
+                let noun = if elements(&term.value).is_some() { container(&path) } else { format!("its “{path}”") };
                 say!("{noun}", "{path}")
             }
             Name::Variable(name) => say!("“{name}”", "{name}"),

@@ -10,10 +10,12 @@ const ADJECTIVES: &str = "active alive available busy closed dead dirty done ena
 /// "owns volume".
 const VERBS: &str = "has holds leads needs owns wants";
 const CONTAINERS: &str = "buffer cache data history inbox index journal ledger log manifest outbox queue spool";
+/// "has version 2".
+const NUMBERED: &str = "balance ballot epoch generation index position revision session term token value version";
 /// They say nothing about a value.
 const PLACEHOLDERS: &str = "each item other result";
 
-fn is_among(words: &str, word: &str) -> bool {
+pub fn is_among(words: &str, word: &str) -> bool {
     words.split(' ').any(|own| own == word)
 }
 
@@ -24,6 +26,10 @@ pub fn is_participle(name: &str) -> bool {
 pub fn is_noun(name: &str) -> bool {
     let is_word = name.len() > 1 && name.chars().all(|letter| letter.is_ascii_lowercase());
     is_word && !is_among(PLACEHOLDERS, name) && !is_participle(name)
+}
+
+pub fn is_numbered(name: &str) -> bool {
+    is_among(NUMBERED, name)
 }
 
 pub fn is_plural(name: &str) -> bool {

@@ -3,7 +3,10 @@
 mod changes;
 mod decisions;
 mod english;
+mod negation;
 mod reasons;
+
+pub use negation::negation;
 
 use crate::components::KEYS;
 use crate::term::{Name, Place, Term};
@@ -58,7 +61,7 @@ impl<'a> Words<'a> {
     /// "a, b and c".
     pub fn list(&self, values: &[&Recorded]) -> Text {
         let more = values.len().saturating_sub(LISTED_MAX);
-        let listed = values.iter().take(LISTED_MAX).map(|value| same(&self.value(value)));
+        let listed = values.iter().take(LISTED_MAX).map(|value| same(&self.item(&Term::unnamed(value))));
         Text::list(listed.chain((more > 0).then(|| say!("{more} more", "另外 {more} 项"))))
     }
 
@@ -103,6 +106,10 @@ impl<'a> Words<'a> {
         let value = self.value(&item.value);
         match (&item.name, &item.value) {
             (Name::Variable(name), Recorded::Int(_)) if english::is_noun(name) => format!("{name} {value}"),
+            (Name::Field(place), Recorded::Int(_)) if english::is_numbered(&self.path(place)) => {
+                format!("{} {value}", place.field)
+            }
+            (_, Recorded::Text(text)) if text.len() == 1 => format!("“{value}”"),
             _ => value,
         }
     }

@@ -1,6 +1,6 @@
 //! Why a property is false, in one sentence.
 
-use super::english::{Predicate, container, is_noun, is_participle, is_plural};
+use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural};
 use super::{Words, same};
 use crate::fact::{Fact, Relation};
 use crate::property::Reason;
@@ -28,6 +28,12 @@ impl Words<'_> {
             return None;
         }
 
+        if let [Fact::Compared { left, relation, right }] = &reason.facts[..]
+            && right.is_fixed()
+        {
+            return Some(self.against(left, *relation, right));
+        }
+
         let mut clauses: Vec<Clause> = Vec::new();
         for clause in reason.facts.iter().flat_map(|fact| self.clauses(fact)) {
             if !clauses.iter_mut().any(|known| known.absorbs(&clause)) {
@@ -35,18 +41,25 @@ impl Words<'_> {
             }
         }
 
-        let clauses = &clauses[clauses.len().saturating_sub(CLAUSES_MAX)..];
-        let previous = [None].into_iter().chain(clauses.iter().map(Some));
-        let texts: Vec<Text> =
-            clauses.iter().zip(previous).map(|(clause, previous)| self.clause(clause, previous)).collect();
-        let (last, earlier) = texts.split_last()?;
-        let zh: Vec<&str> = earlier.iter().map(|text| &*text.zh).collect();
-        let first = Text::list(earlier.iter().cloned());
-        Some(if earlier.is_empty() {
-            last.clone()
-        } else {
-            say!("{first}, but {last}", "{}，但{last:#}", zh.join("，"))
-        })
+        // The last clause is the one that fails. What else is said of its nodes goes with it.
+        let (last, earlier) = clauses[clauses.len().saturating_sub(CLAUSES_MAX)..].split_last()?;
+        let (mut failing, premises): (Vec<&Clause>, Vec<&Clause>) =
+            earlier.iter().partition(|it| it.shares_subject(last));
+        let (premises, failing) = match (&premises[..], failing.last()) {
+            ([], None) => return Some(self.clause(last, None)),
+            ([], previous) => (self.conjunction(&failing), self.clause(last, previous.copied())),
+            _ => {
+                failing.push(last);
+                (self.conjunction(&premises), self.conjunction(&failing))
+            }
+        };
+        Some(say!("{premises}, but {failing}", "{premises:#}，但{failing:#}"))
+    }
+
+    fn conjunction(&self, clauses: &[&Clause]) -> Text {
+        let previous = [None].into_iter().chain(clauses.iter().copied().map(Some));
+        let texts = clauses.iter().zip(previous).map(|(clause, previous)| self.clause(clause, previous));
+        texts.reduce(|all, next| say!("{all} and {next}", "{all:#}，{next:#}")).unwrap_or(Text::NONE)
     }
 
     /// It does not repeat the subject of the `previous` one.
@@ -56,9 +69,9 @@ impl Words<'_> {
             Clause::About { nodes, predicate, is_true, zh } => {
                 let names = Text::list(nodes.iter().map(|node| self.node(*node).clone()));
                 let en = predicate.said_of(nodes.len(), *is_true);
-                match previous {
-                    Some(Clause::About { nodes: same, .. }) if same == nodes => say!("{en}", "{zh}"),
-                    _ => say!("{names} {en}", "{names:#}的 {zh}"),
+                match previous.is_some_and(|previous| previous.shares_subject(clause)) {
+                    true => say!("{en}", "{zh}"),
+                    false => say!("{names} {en}", "{names:#}的 {zh}"),
                 }
             }
         }
@@ -68,7 +81,8 @@ impl Words<'_> {
         vec![match fact {
             Fact::Is(term) | Fact::Involves(term) => self.state(term),
             Fact::Member { item, collection, is_in } => self.membership(&self.item(item), collection, *is_in),
-            Fact::Compared { left, relation, right } if right.is_fixed() => self.against(left, *relation, right),
+            Fact::Compared { left, right, .. } if right.place().is_none() => self.state(left),
+            Fact::Compared { left, right, .. } if left.place().is_none() => self.state(right),
             Fact::Compared { left, relation: Relation::Below, right } => {
                 return vec![self.state(right), self.state(left)];
             }
@@ -114,7 +128,14 @@ impl Words<'_> {
     /// "Client has acknowledged s2", if the field's name allows it.
     fn done(&self, term: &Term, object: &str, is_true: bool, zh: String) -> Option<Clause> {
         let place = term.place().filter(|it| it.keys.is_empty() && is_participle(&it.field) && !self.is_table(it))?;
-        Some(self.about(place, Predicate::Has(format!("{} {object}", place.field)), is_true, zh))
+        let clause = self.about(place, Predicate::Has(format!("{} {object}", place.field)), is_true, zh);
+
+        // The name does not say whether its node has sent the acknowledgement or received it.
+        if ["acked", "acknowledged"].contains(&&*place.field) {
+            let state = if is_true { "acknowledged" } else { "not acknowledged" };
+            return Some(Clause::Other(say!("{object} was {state}", "{}", self.clause(&clause, None).zh)));
+        }
+        Some(clause)
     }
 
     fn state(&self, term: &Term) -> Clause {
@@ -124,7 +145,7 @@ impl Words<'_> {
             Name::Count(collection) => self.count(collection),
             Name::Total(collection) => {
                 let noun = self.noun(collection);
-                Clause::Other(say!("the total of {noun} is {value}", "{noun:#}合计为 {value}"))
+                Clause::Other(say!("the total in {noun} is {value}", "{noun:#}合计为 {value}"))
             }
             _ => {
                 let noun = self.noun(term);
@@ -153,7 +174,7 @@ impl Words<'_> {
             (empty, _) if is_empty(empty) && (is_plural(&path) || *empty == Recorded::None) => format!("has no {path}"),
             (Recorded::List(_) | Recorded::Set(_), Some(items)) => format!("has {items} in {}", container(&path)),
             (Recorded::Int(2..), _) if is_plural(&path) => format!("has {value} {path}"),
-            (Recorded::Int(_), _) if is_noun(&path) => format!("has {path} {value}"),
+            (Recorded::Int(_), _) if is_numbered(&path) => format!("has {path} {value}"),
             (Recorded::Text(_), _) if is_noun(&path) => format!("has {path} “{value}”"),
             (Recorded::Dict(entries), _) if (1..=3).contains(&entries.len()) => {
                 let entry =
@@ -219,25 +240,26 @@ impl Words<'_> {
             .unwrap_or(Clause::Other(say!("{noun} {verb} {object}", "{noun:#}{zh}")))
     }
 
-    /// A value beside the bound that it misses. A property's title usually has a count's bound.
-    fn against(&self, term: &Term, relation: Relation, bound: &Term) -> Clause {
-        let state = self.state(term);
-        let words = self.clause(&state, None);
+    /// A value beside the bound that it misses. A property's title says so if that is zero or one.
+    fn against(&self, term: &Term, relation: Relation, bound: &Term) -> Text {
+        let words = self.clause(&self.state(term), None);
         let limit = self.value(&bound.value);
-
-        Clause::Other(match relation {
-            _ if matches!((&term.name, &bound.name), (Name::Count(_), Name::None)) || is_empty(&term.value) => {
-                return state;
-            }
-            Relation::Equal => return state,
-            Relation::Different => say!("{words}, not {limit}", "{words:#}，而不是 {limit}"),
-            Relation::Above => say!("{words}, more than {limit}", "{words:#}，大于 {limit}"),
-            Relation::Below => say!("{words}, less than {limit}", "{words:#}，小于 {limit}"),
-        })
+        match relation {
+            _ if is_empty(&term.value) => words,
+            Relation::Different => say!("{words} instead of {limit}", "{words:#}，而不是 {limit}"),
+            _ if matches!((&bound.name, &bound.value), (Name::None, Recorded::Int(0 | 1))) => words,
+            Relation::Equal => words,
+            Relation::Above => say!("{words}, above the limit of {limit}", "{words:#}，超过上限 {limit}"),
+            Relation::Below => say!("{words}, below the limit of {limit}", "{words:#}，低于下限 {limit}"),
+        }
     }
 }
 
 impl Clause {
+    fn shares_subject(&self, other: &Clause) -> bool {
+        matches!((self, other), (Clause::About { nodes, .. }, Clause::About { nodes: same, .. }) if nodes == same)
+    }
+
     /// Takes on the nodes of another that says the same.
     fn absorbs(&mut self, other: &Clause) -> bool {
         match (self, other) {
@@ -253,6 +275,21 @@ impl Clause {
 }
 
 impl Reason {
+    /// Whether it is only the value or the size of one field, which the last tag of that field shows too.
+    pub fn is_evident(&self) -> bool {
+        let is_evident = match &self.facts[..] {
+            [Fact::Compared { left, right, .. }] => {
+                right.is_fixed()
+                    && (matches!(left.name, Name::Count(_))
+                        || matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_))
+                            && !matches!(left.name, Name::Total(_)))
+            }
+            [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
+            _ => false,
+        };
+        is_evident && self.message.is_none()
+    }
+
     /// Whether it is only a flag, or a list of them, in which the program records its own failure.
     pub fn is_flag(&self) -> bool {
         let [Fact::Is(term) | Fact::Involves(term)] = &self.facts[..] else { return false };

@@ -13,7 +13,7 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
 
     let failed = source.run.failed()?;
     let event = source.violation()?;
-    let mistake = source.diagnosis.mistake().and_then(|event| mistaken(source, parts, event));
+    let mistake = source.diagnosis.mistaken_event().and_then(|event| mistaken(source, parts, event));
     if let Some(position) = stale_request(source, parts, event).or(mistake) {
         return Some(position);
     }

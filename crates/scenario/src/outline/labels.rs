@@ -234,12 +234,20 @@ impl Source<'_> {
             return Text::new("arrives", "到达");
         }
         let late = lateness(self, message).short();
-        say!("arrives {late} late", "迟到 {late}")
+        let report = self.ends(message).next().and_then(|end| self.activity(end)?.report.as_ref());
+        match report.is_some_and(|report| report.is_ignored) {
+            true => say!("arrives {late} late: ignored", "迟到 {late}，被忽略"),
+            false => say!("arrives {late} late", "迟到 {late}"),
+        }
     }
 
     /// "Over 30 s: 12 × SET NX → nil", "30 s later".
     pub fn fold_label(self, traffic: &Traffic, gap: &Gap) -> Text {
         let requests: Vec<MessageIndex> = gap.hidden.iter().copied().filter(|it| !traffic.is_response(*it)).collect();
+        if let Some(label) = self.has_own_labels().then(|| self.repeated_call(&requests, gap.lasts)).flatten() {
+            return label;
+        }
+
         let mut kinds = by_kind(&requests, &|message| category(0, &self.label(message).short.en));
         sort_by_key(&mut kinds, |kind| (self.label(kind[0]).is_routine, usize::MAX - kind.len()));
 

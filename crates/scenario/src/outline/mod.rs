@@ -274,7 +274,10 @@ impl Basis {
         let source = basis.source(run, &[]);
         match basis.annotations.last(source) {
             Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
-            None if source.is_own_program() => basis.diagnosis = Diagnosis::of(source),
+            None if source.is_own_program() => {
+                basis.last = source.end_of_last_exchange();
+                basis.diagnosis = Diagnosis::of(basis.source(run, &[]));
+            }
             None => basis.relevance = Relevance::of(run, last),
         }
         basis

@@ -126,10 +126,8 @@ impl Source<'_> {
 
     fn verdict_label(self) -> Text {
         match (&self.run.story().note, self.run.asked()) {
-            // A user's property has no wording for its failure, and must not read as if it were true.
             (Some(note), Some(asked)) if note.is_violation && self.is_own_program() => {
-                let title = &asked.property.title;
-                say!("Violates “{title}”", "违反性质“{}”", title.zh)
+                self.failure(&asked.property.title)
             }
             (Some(note), _) => note.heading.clone(),
             (None, Some(asked)) => self.run.verdict_text(asked, self.run.len() - 1).clone(),

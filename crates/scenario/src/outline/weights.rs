@@ -77,7 +77,7 @@ impl<'a> Weights<'a> {
         for event in source.diagnosis.key_events().filter(|event| *event <= source.last) {
             weights.events[event as usize] += CAUSE;
         }
-        weights.add_reads();
+        weights.add_writes();
         weights.add_expiries();
         if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
             weights.events[event as usize] += CAUSE;
@@ -143,12 +143,17 @@ impl<'a> Weights<'a> {
         }
     }
 
-    /// A program's write makes no sense without the response that it rests on.
-    fn add_reads(&mut self) {
+    /// The writes that a program's verdict is about, and the responses that they rest on.
+    fn add_writes(&mut self) {
         let source = self.source;
         let changes = source.story.changes_between(None, source.last).iter().rev();
-        let writes = changes.filter(|it| source.run.failed().is_some() && source.changes_quoted(it)).take(WRITES_MAX);
-        for message in writes.filter_map(|write| source.handled(write.event)) {
+        let writes = changes
+            .filter(|it| source.run.failed().is_some() && source.changes_quoted(it) && source.is_in_slice(it.event));
+        for write in writes.clone().take(2 * WRITES_MAX) {
+            self.events[write.event as usize] += if source.is_fault(write.event) { 0 } else { CAUSE };
+        }
+
+        for message in writes.take(WRITES_MAX).filter_map(|write| source.handled(write.event)) {
             if source.parent(message).is_some_and(|it| self.traffic.is_response(it)) {
                 self.events[source.sent(message) as usize] += CAUSE;
             }

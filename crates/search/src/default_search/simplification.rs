@@ -7,15 +7,15 @@ use faultline_check::PropertyKind;
 use faultline_scenario::run::Run;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{Message, NodeId, StepKind, Trace};
+use faultline_sim::trace::{Message, StepIndex, StepKind};
 
 /// Each attempt takes a run, so a longer counterexample stays as it is.
 const EVENTS_MAX: u32 = 2000;
-const ROUNDS_MAX: usize = 6;
-/// How many of the messages that the faults hit are tried, and how many quiet moments on either side of a crash.
+const ROUNDS_MAX: usize = 8;
+/// How many of the messages that the faults hit are tried, and how many quiet moments on either side of a fault.
 const MESSAGES_MAX: usize = 6;
 const MOMENTS_MAX: usize = 3;
-/// A quiet moment is this long after an event, and at least twice as long before the next.
+/// A quiet moment is at least this far from any event.
 const QUIET: Span = Span::millis(100);
 
 /// The result is in the space, and has no more faults.
@@ -27,7 +27,8 @@ pub(super) fn simplified(trial: &Trial, space: &FaultSpace, mut found: Found) ->
             break;
         }
 
-        let variants = (0..found.added.len()).flat_map(|index| variants(&found.added, index, &run));
+        let faults = Faults { added: &found.added, run: &run };
+        let variants = (0..found.added.len()).flat_map(|index| faults.variants(index));
         let valid = variants.filter(|faults| space.contains(faults) && trial.violates(faults, property));
         let rated = valid.filter_map(|faults| trial.shown(faults, property)).map(|other| (complexity(&other), other));
         match rated.min_by_key(|(complexity, _)| *complexity) {
@@ -40,81 +41,126 @@ pub(super) fn simplified(trial: &Trial, space: &FaultSpace, mut found: Found) ->
 
 /// About twice the number of rows that it takes to show.
 fn complexity(found: &Found) -> usize {
-    let of_fault = |fault: &Fault| match fault {
-        Fault::Drop { .. } => 0,
-        Fault::Crash { place: InjectionPoint::At(_), .. } | Fault::Restart { .. } => 2,
-        Fault::Crash { .. } | Fault::Delay { .. } | Fault::Duplicate { .. } => 4,
+    let run = Run::of(found.scenario.clone());
+    let trace = &run.trace;
+    let of_kind = |fault: &Fault| match fault {
+        Fault::Drop { .. } => 1,
+        Fault::Crash { .. } | Fault::Restart { .. } => 2,
         Fault::Partition { one_way: true, .. } | Fault::SlowLink { .. } | Fault::PowerLoss { .. } => 8,
-        _ => 5,
+        _ => 4,
     };
 
+    // A fault in the middle of an exchange splits its row.
+    let interrupts = |(fault, struck): &(&Fault, &Vec<StepIndex>)| {
+        let is_spanning = |message: &Message| {
+            let is_near =
+                |step: &StepIndex| trace.steps[*step as usize].at.since(trace.steps[message.sent as usize].at) < QUIET;
+            struck.first().is_some_and(|step| message.sent < *step && is_near(step))
+        };
+        fault
+            .injection_point()
+            .is_some_and(|point| !matches!(point, InjectionPoint::At(_)) || trace.messages.iter().any(is_spanning))
+    };
+    let interruptions = run.scenario.faults.iter().zip(&trace.struck).filter(interrupts).count();
+
     // A liveness failure has no last event, so all of its losses count, but no deliveries.
-    let trace = Run::of(found.scenario.clone()).trace;
     let of_event = |event| match trace.event(event).kind {
-        StepKind::Lose(..) => 3,
+        StepKind::Lose(..) => 2,
         StepKind::Deliver(_) => usize::from(found.property.kind == PropertyKind::Always),
         _ => 0,
     };
-    found.added.iter().map(of_fault).chain((0..found.at).map(of_event)).sum()
+    3 * interruptions + found.added.iter().map(of_kind).chain((0..found.at).map(of_event)).sum::<usize>()
 }
 
-/// The faults with one of them removed or replaced.
-fn variants(faults: &[Fault], index: usize, run: &Run) -> Vec<Vec<Fault>> {
-    let trace = &run.trace;
-    let with = |replacement: &[Fault]| [&faults[..index], replacement, &faults[index + 1..]].concat();
-    let mut all = vec![with(&[])];
+/// The added faults of a run.
+struct Faults<'a> {
+    added: &'a [Fault],
+    run: &'a Run,
+}
 
-    match faults[index] {
-        Fault::PowerLoss { node, place, .. } => all.push(with(&[Fault::Crash { node, place }])),
-        Fault::Crash { node, .. } => all.extend(quiet_crashes(faults, index, node, run)),
-        Fault::Delay { .. } | Fault::SlowLink { .. } | Fault::Pause { .. } | Fault::Partition { one_way: true, .. } => {
-            let is_hit =
-                |message: &&Message| !message.connected && !is_prompt(trace, message, run.topology.base_latency);
-            let hit = trace.messages.iter().filter(is_hit);
-            let drops = hit.map(|message| Fault::Drop { message: message.name }).filter(|drop| !faults.contains(drop));
-            all.extend(drops.take(MESSAGES_MAX).map(|drop| with(&[drop])));
-        }
-        _ => {}
+impl Faults<'_> {
+    /// With one of them removed, replaced or moved.
+    fn variants(&self, index: usize) -> Vec<Vec<Fault>> {
+        let fault = &self.added[index];
+        let moments = self.quiet_moments(index);
+        let moved = moments.iter().filter_map(|at| fault.at_point(InjectionPoint::At(*at)));
+
+        let with = |replacement: &[Fault]| [&self.added[..index], replacement, &self.added[index + 1..]].concat();
+        let mut all: Vec<_> = self.plainer(index).into_iter().chain(moved).map(|other| with(&[other])).collect();
+        all.push(with(&[]));
+        all.extend(moments.iter().filter_map(|at| self.with_short_crash(index, *at)));
+        all
     }
 
-    if let Fault::Partition { ref groups, one_way: true, at, lasting } = faults[index] {
-        all.push(with(&[Fault::Partition { groups: groups.clone(), one_way: false, at, lasting }]));
-    }
-    all
-}
-
-fn is_prompt(trace: &Trace, message: &Message, latency: Span) -> bool {
-    let sent = trace.steps[message.sent as usize].at;
-    let end = message.ends.first().map(|end| trace.steps[*end as usize]);
-    end.is_some_and(|end| matches!(end.kind, StepKind::Deliver(_)) && end.at <= sent + latency)
-}
-
-/// The faults with a crash, its restart or both at a quiet moment nearby.
-fn quiet_crashes(faults: &[Fault], index: usize, node: NodeId, run: &Run) -> Vec<Vec<Fault>> {
-    let steps = &run.trace.steps;
-    let struck = &run.trace.struck[run.scenario.faults.len() - faults.len()..];
-    let Some(crashed) = struck[index].first().map(|step| steps[*step as usize].at) else { return Vec::new() };
-    let restarts =
-        (0..faults.len()).filter(|it| matches!(faults[*it], Fault::Restart { node: own, .. } if own == node));
-    let restart =
-        restarts.filter(|it| struck[*it].first() > struck[index].first()).min_by_key(|it| struck[*it].first());
-
-    let gaps = steps.windows(2).filter(|pair| pair[1].at.since(pair[0].at) >= QUIET.times(3));
-    let rounded = |at: Instant| Instant::from_micros((at + QUIET).as_micros() / QUIET.as_micros() * QUIET.as_micros());
-    let moments: Vec<Instant> = gaps.map(|pair| rounded(pair[0].at)).collect();
-    let first = moments.partition_point(|at| *at < crashed).saturating_sub(MOMENTS_MAX);
-
-    let mut all = Vec::new();
-    for at in moments.into_iter().skip(first).take(2 * MOMENTS_MAX) {
-        let mut moved = faults.to_vec();
-        moved[index] = Fault::Crash { node, place: InjectionPoint::At(at) };
-        all.push(moved.clone());
-
-        let Some(restart) = restart else { continue };
-        for mut variant in [Some(moved), (at > crashed).then(|| faults.to_vec())].into_iter().flatten() {
-            variant[restart] = Fault::Restart { node, place: InjectionPoint::At(at + QUIET) };
-            all.push(variant);
+    fn plainer(&self, index: usize) -> Vec<Fault> {
+        match self.added[index] {
+            Fault::PowerLoss { node, place, .. } => vec![Fault::Crash { node, place }],
+            Fault::Partition { ref groups, one_way: true, at, lasting } => {
+                [self.drops(), vec![Fault::Partition { groups: groups.clone(), one_way: false, at, lasting }]].concat()
+            }
+            Fault::Partition { lasting: Some(_), .. }
+            | Fault::Delay { .. }
+            | Fault::SlowLink { .. }
+            | Fault::Pause { .. } => self.drops(),
+            _ => Vec::new(),
         }
     }
-    all
+
+    /// Of the first messages that are late or lost, and of their responses. A connection drops nothing.
+    fn drops(&self) -> Vec<Fault> {
+        let trace = &self.run.trace;
+        let is_prompt = |message: &Message| {
+            let due = trace.steps[message.sent as usize].at + self.run.topology.base_latency;
+            let end = message.ends.first().map(|end| trace.steps[*end as usize]);
+            end.is_some_and(|end| matches!(end.kind, StepKind::Deliver(_)) && end.at <= due)
+        };
+        let calls: Vec<_> =
+            trace.messages.iter().filter(|it| !is_prompt(it)).filter_map(|it| it.payload.call()).collect();
+        let is_hit =
+            |message: &&Message| !is_prompt(message) || message.payload.call().is_some_and(|it| calls.contains(&it));
+
+        let hit = trace.messages.iter().filter(|message| !message.connected).filter(is_hit);
+        let drops = hit.map(|message| Fault::Drop { message: message.name });
+        drops.filter(|drop| !self.added.contains(drop)).take(MESSAGES_MAX).collect()
+    }
+
+    fn injected_at(&self, index: usize) -> Option<Instant> {
+        let trace = &self.run.trace;
+        let step = trace.struck[self.run.scenario.faults.len() - self.added.len() + index].first()?;
+        Some(trace.steps[*step as usize].at)
+    }
+
+    /// Those near a fault of a node that keep its order with the node's other crashes and restarts.
+    fn quiet_moments(&self, index: usize) -> Vec<Instant> {
+        let Some((node, own)) = self.added[index].node().zip(self.injected_at(index)) else { return Vec::new() };
+        let is_outage = |other: &usize| {
+            *other != index
+                && matches!(self.added[*other], Fault::Crash { node: it, .. } | Fault::Restart { node: it, .. } if it == node)
+        };
+        let others: Vec<Instant> =
+            (0..self.added.len()).filter(is_outage).filter_map(|it| self.injected_at(it)).collect();
+
+        let gaps = self.run.trace.steps.windows(2).filter(|pair| pair[1].at.since(pair[0].at) > QUIET.times(3));
+        let rounded = |at: Instant| Instant::from_micros((at + QUIET).as_micros().next_multiple_of(QUIET.as_micros()));
+        let mut moments: Vec<Instant> = gaps.map(|pair| rounded(pair[0].at)).collect();
+        moments.retain(|at| others.iter().all(|other| (*other < own) == (other < at)));
+
+        let first = moments.partition_point(|at| *at < own).saturating_sub(MOMENTS_MAX);
+        moments.into_iter().skip(first).take(2 * MOMENTS_MAX).collect()
+    }
+
+    /// With a crash at this moment, and its restart just after it.
+    fn with_short_crash(&self, index: usize, at: Instant) -> Option<Vec<Fault>> {
+        let Fault::Crash { node, .. } = self.added[index] else { return None };
+        let is_later_restart = |other: &usize| {
+            matches!(self.added[*other], Fault::Restart { node: own, .. } if own == node)
+                && self.injected_at(*other) >= self.injected_at(index)
+        };
+        let restart = (0..self.added.len()).filter(is_later_restart).min_by_key(|it| self.injected_at(*it))?;
+
+        let mut faults = self.added.to_vec();
+        faults[index] = Fault::Crash { node, place: InjectionPoint::At(at) };
+        faults[restart] = Fault::Restart { node, place: InjectionPoint::At(at + QUIET) };
+        Some(faults)
+    }
 }

@@ -1,6 +1,7 @@
 //! The events just before a program violates an invariant that come too late to take part in that.
 
 use crate::outline::Source;
+use crate::outline::order::is_late;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// An earlier event may explain the violation by what it fails to do.
@@ -34,6 +35,13 @@ pub(super) fn of(source: Source) -> Vec<EventIndex> {
 }
 
 impl Source<'_> {
+    /// A liveness failure settles with a last change, but what the caller makes of the response may be its cause.
+    pub fn end_of_last_exchange(self) -> EventIndex {
+        let request = self.handled(self.last).filter(|_| self.violation() != self.invariant_violation());
+        let response = request.and_then(|request| self.response_to(request)).filter(|it| !is_late(self, *it));
+        response.and_then(|response| self.ends(response).next()).unwrap_or(0).max(self.last)
+    }
+
     /// Whether an event comes too late to explain anything.
     pub fn is_aftermath(self, event: EventIndex) -> bool {
         event > self.last || self.diagnosis.aftermath.contains(&event)

@@ -2,7 +2,7 @@
 
 use super::diagnosis::{driver, failed_property};
 use crate::outline::Source;
-use faultline_explanation::{Activity, Decision, Deed, Fact, Outcome, TracedProgram};
+use faultline_explanation::{Activity, Decision, Deed, Fact, Outcome, Reason, Recorded, TracedProgram};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
@@ -31,9 +31,10 @@ pub(super) fn deciding(source: Source, program: &TracedProgram, calm: &[Activity
     let Some(property) = failed_property(source.run) else { return Vec::new() };
     let until = source.at(source.last);
 
+    let has_mistake = source.diagnosis.mistake().is_some_and(|mistake| mistake.sentence.is_some());
     let mut chosen: Vec<(EventIndex, Decision)> = Vec::new();
     for (interest, event, decision) in candidates(source, calm) {
-        let room = if interest == Interest::Final { 1 } else { DECISIONS_MAX };
+        let room = if interest == Interest::Final { 1 } else { DECISIONS_MAX } - usize::from(has_mistake);
         let is_new = chosen.iter().all(|(own, other)| *own != event && !other.has_same_condition(decision));
         if chosen.len() < room
             && is_new
@@ -69,40 +70,55 @@ fn candidates<'a>(source: Source<'a>, calm: &[Activity]) -> Vec<(Interest, Event
     all
 }
 
-/// A test of a response repeats its arrow, and skipping a block says nothing if the handler does something else.
+/// Whether it says something that its row and the other notes do not.
 fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
-    let is_idle = || !source.assigns(event) && source.handled(event).is_some() && !source.calls(event);
-    let sets_verdict = |deed: &Deed| deed.place().is_some_and(|place| source.diagnosis.quotes(&place.field));
-    let is_own_check = matches!(&decision.outcome, Outcome::Does(deed) if sets_verdict(deed))
-        && source.diagnosis.reason.as_ref().is_some_and(|reason| reason.is_flag());
+    let diagnosis = source.diagnosis;
+    let falls_back = source.activity(event).is_some_and(|it| matches!(it.recovery, Some(Deed::FallsBack(_))));
+    let is_news = match &decision.outcome {
+        Outcome::Skips(field) => {
+            let is_idle = !source.assigns(event) && source.handled(event).is_some() && !source.calls(event);
+            let is_flag = matches!(&decision.facts[..], [Fact::Is(term)] if matches!(term.value, Recorded::Bool(_)));
+            !is_flag && (is_idle || field.as_ref().is_some_and(|it| diagnosis.quotes(it) && leaves(source, event, it)))
+        }
+        // A program that checks its own property only repeats the verdict.
+        Outcome::Does(deed) if deed.place().is_some_and(|place| diagnosis.quotes(&place.field)) => {
+            !diagnosis.reason.as_ref().is_some_and(Reason::is_flag)
+        }
+        _ => true,
+    };
+    is_news && !falls_back && decision.facts.iter().any(Fact::is_informative)
+}
 
-    !is_own_check
-        && decision.facts.iter().any(Fact::is_informative)
-        && (decision.outcome != Outcome::Skips || is_idle())
+fn leaves(source: Source, event: EventIndex, field: &str) -> bool {
+    let settled = source.synced(event).unwrap_or(event);
+    let mut changes = source.story.changes_between(settled.checked_sub(1), settled).iter();
+    changes.all(|change| source.changed_fields(change).all(|own| own != field))
 }
 
 fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&Decision]) -> Option<Interest> {
-    let places = || decision.facts.iter().flat_map(Fact::places);
-    let is_misled =
-        source.diagnosis.losses.iter().any(|loss| loss.first_use == Some(event) && places().any(|it| loss.has(it)));
+    let facts = &decision.facts;
     let is_unusual = !usual.iter().any(|other| other.repeats(decision));
-
     let is_refusal =
-        matches!(decision.outcome, Outcome::Skips | Outcome::Does(Deed::Raises | Deed::Stops | Deed::Returns(_)));
+        matches!(decision.outcome, Outcome::Skips(_) | Outcome::Does(Deed::Raises | Deed::Stops | Deed::Returns(_)));
+    let is_harmful = source
+        .violation()
+        .into_iter()
+        .chain(source.diagnosis.mistaken_event())
+        .any(|it| source.trigger_at_node(it) == event);
+    let is_handler = source.handled(event).is_some_and(|message| source.is_request(message));
 
-    if is_misled {
+    if facts.iter().any(|fact| source.is_misled(event, fact)) {
         Some(Interest::Misled)
-    } else if decision.facts.iter().all(Fact::is_state) && !is_refusal {
+    } else if facts.iter().all(Fact::is_state) && !is_refusal {
         None
     } else if is_unusual && usual.iter().any(|other| other.has_same_condition(decision)) {
         Some(Interest::Reversed)
-    } else if decision.facts.iter().any(Fact::is_about_time) {
+    } else if facts.iter().any(Fact::is_about_time) {
         Some(Interest::Timed)
     } else if is_unusual && is_refusal {
         Some(Interest::New)
     } else {
-        let mut harmful = source.violation().into_iter().chain(source.diagnosis.mistake());
-        harmful.any(|own| source.trigger_at_node(own) == event).then_some(Interest::Final)
+        (is_harmful && is_handler && facts.iter().any(Fact::is_lookup)).then_some(Interest::Final)
     }
 }
 
@@ -119,9 +135,13 @@ impl Source<'_> {
             Outcome::Does(Deed::Adds(_, added)) if matches!(&decision.facts[..], [Fact::Member { item, .. }] if item.value == *added) => {
                 Text::new("treats it as new", "把它当作新的来处理")
             }
-            Outcome::Does(deed) => words.deed(deed),
+            Outcome::Does(deed) => self.action(event, deed)?,
             Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),
-            Outcome::Skips => Text::new("changes nothing", "没有做任何修改"),
+            Outcome::Skips(Some(field)) if self.assigns(event) => {
+                say!("leaves “{field}” unchanged", "没有修改 {field}")
+            }
+            Outcome::Skips(_) if is_handler => Text::new("ignores it", "忽略了它"),
+            Outcome::Skips(_) => Text::new("changes nothing", "没有做任何修改"),
             Outcome::FiltersOut(item) => {
                 let item = words.value(item);
                 say!("filters out entry {item}", "过滤掉了 {item}")
@@ -130,8 +150,24 @@ impl Source<'_> {
         };
 
         let name = self.name(self.node_of(event)?);
-        let grounds = words.grounds(&decision.facts);
+        let misled: Vec<Fact> = decision.facts.iter().filter(|fact| self.is_misled(event, fact)).cloned().collect();
+        let grounds = words.grounds(if misled.is_empty() { &decision.facts } else { &misled });
         Some(say!("{name} {outcome}, because {grounds}.", "{name:#}{outcome:#}，因为当时{grounds:#}。"))
+    }
+
+    /// A handler that stores an argument accepts its request.
+    pub(super) fn action(self, event: EventIndex, deed: &Deed) -> Option<Text> {
+        match deed {
+            Deed::Sets(_, value) | Deed::Adds(_, value) if self.carries(event, value) => {
+                Some(Text::new("accepts it", "接受了请求"))
+            }
+            _ => Some(self.words()?.deed(deed)),
+        }
+    }
+
+    /// Whether a fact is about a field that a crash has reset, and this event is the first to use that.
+    fn is_misled(self, event: EventIndex, fact: &Fact) -> bool {
+        self.diagnosis.losses.iter().any(|loss| loss.first_use == Some(event) && fact.places().any(|it| loss.has(it)))
     }
 
     /// Whether an event sends a request, at once or after its fsync.

@@ -2,6 +2,7 @@
 
 use super::fix::{self, Fix};
 use super::losses::{self, Loss};
+use super::mistake::Mistake;
 use super::{aftermath, causes, decisions, slice};
 use crate::outline::Source;
 use crate::outline::exchanges::route;
@@ -9,7 +10,7 @@ use crate::outline::order::Item;
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use faultline_check::PropertyKind;
-use faultline_explanation::{Activity, Decision, Fact, Place, Reason, TracedProgram};
+use faultline_explanation::{Activity, Decision, Place, Reason, TracedProgram, negation};
 use faultline_protocol::card::literal;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::payload::Tone;
@@ -71,15 +72,24 @@ impl Diagnosis {
         }
     }
 
+    /// Of a run that is only compared with another.
+    pub(super) fn of_activities(run: &Run) -> Option<Diagnosis> {
+        Some(Diagnosis { activities: replay(&TracedProgram::of(&run.topology)?, run), ..Diagnosis::default() })
+    }
+
     /// The events that its notes are about.
     pub fn key_events(&self) -> impl Iterator<Item = EventIndex> {
         let printed = self.printed.iter().map(|(event, _)| *event);
-        printed.chain(self.decisions.iter().map(|(event, _)| *event)).chain(self.mistake())
+        printed.chain(self.decisions.iter().map(|(event, _)| *event)).chain(self.mistaken_event())
     }
 
-    /// See [`Fix::mistake`].
-    pub fn mistake(&self) -> Option<EventIndex> {
-        self.fix.as_ref()?.mistake
+    /// The event that its author's fix changes.
+    pub fn mistaken_event(&self) -> Option<EventIndex> {
+        self.mistake().map(|mistake| mistake.event)
+    }
+
+    pub(super) fn mistake(&self) -> Option<&Mistake> {
+        self.fix.as_ref()?.mistake.as_ref()
     }
 
     pub fn fix(&self) -> Option<Text> {
@@ -101,26 +111,43 @@ impl Diagnosis {
     }
 
     pub(super) fn deciding_places(&self) -> impl Iterator<Item = &Place> {
-        self.decisions.iter().flat_map(|(_, decision)| &decision.facts).flat_map(Fact::places)
+        let of_decisions = self.decisions.iter().flat_map(|(_, decision)| decision.places());
+        of_decisions.chain(self.mistake().into_iter().flat_map(|mistake| &mistake.places))
     }
 }
 
 impl Source<'_> {
+    /// A user's property has no wording for its failure, and must not read as if it were true.
+    pub fn failure(self, title: &Text) -> Text {
+        let quoted = say!("Violates “{title}”", "违反性质“{}”", title.zh);
+        match negation(&title.en).filter(|_| self.diagnosis.reason.is_some()) {
+            Some(statement) => Text { en: statement.into(), ..quoted },
+            None => quoted,
+        }
+    }
+
     /// The sentences under a program's failure. `None` if nothing is known beyond what its monitor reports.
     pub fn program_reason(self) -> Option<Vec<Text>> {
         let reason = self.diagnosis.reason.as_ref()?;
-        let sentence = self.words()?.reason(reason).map(|words| match self.invariant_violation() {
-            _ if reason.message.is_some() => words,
-            None if self.violation().is_some() => say!("In the end, {words}", "最终{words:#}"),
-            _ => capitalised(words),
-        });
+        let is_said = reason.is_evident()
+            && self.invariant_violation().is_some()
+            && negation(&self.run.failed()?.property.title.en).is_some();
+        let sentence =
+            self.words()?.reason(reason).filter(|_| !is_said).map(|words| match self.invariant_violation() {
+                _ if reason.message.is_some() => words,
+                None if self.violation().is_some() => say!("In the end, {words}", "最终{words:#}"),
+                _ => capitalised(words),
+            });
         let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));
         Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).chain(timers).collect())
     }
 }
 
+/// A value of the program keeps its case.
 fn capitalised(mut text: Text) -> Text {
-    if let Some(initial) = text.en.to_mut().get_mut(..1) {
+    if ["the ", "in ", "row "].iter().any(|word| text.en.starts_with(word))
+        && let Some(initial) = text.en.to_mut().get_mut(..1)
+    {
         initial.make_ascii_uppercase();
     }
     text

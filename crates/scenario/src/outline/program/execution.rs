@@ -3,7 +3,7 @@
 use crate::outline::Source;
 use crate::run::Run;
 use crate::story;
-use faultline_explanation::{Activity, Change, Component, Place, Words, components};
+use faultline_explanation::{Activity, Change, Component, Place, Recorded, Words, components};
 use faultline_program::{ProgramNode, System};
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -65,6 +65,14 @@ impl<'a> Source<'a> {
     /// Whether a request changes its receiver's state when it is delivered at `end`.
     pub fn applies(self, message: MessageIndex, end: EventIndex) -> bool {
         self.is_request(message) && !self.is_lost(message) && self.assigns(end)
+    }
+
+    /// Whether the request that an event handles has this argument.
+    pub fn carries(self, event: EventIndex, value: &Recorded) -> bool {
+        let request = self.system().zip(self.handled(event));
+        request.is_some_and(|(system, it)| {
+            components::arguments(system, self.message(it)).iter().any(|(_, own)| own == value)
+        })
     }
 
     /// The names of the fields that the story has seen change.

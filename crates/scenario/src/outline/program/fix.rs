@@ -1,26 +1,23 @@
 //! The switch that a program's author offers as its fix, if a further run confirms that it prevents the failure.
 
-use super::causes;
+use super::mistake::{self, Mistake};
+use super::{Diagnosis, causes};
 use crate::outline::Source;
-use crate::run::{Run, Scene};
+use crate::run::Run;
 use crate::untriggered::untriggered;
 use crate::variants;
 use faultline_check::Verdict;
 use faultline_protocol::{Parameter, Value};
-use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
 
 /// Each takes a run.
 const SWITCHES_MAX: usize = 3;
-/// How many events of the two runs are compared. A scene evaluates every property.
-const COMPARED_EVENTS_MAX: usize = 200;
 const PREFIXES: [&str; 3] = ["Fix:", "修复：", "修复:"];
 
 #[derive(Debug)]
 pub(super) struct Fix {
     description: String,
-    /// The first event that goes differently with it, if that reads its switch and follows all faults.
-    pub mistake: Option<EventIndex>,
+    pub mistake: Option<Mistake>,
 }
 
 impl Fix {
@@ -55,26 +52,9 @@ pub(super) fn confirmed(source: Source) -> Option<Fix> {
     })
 }
 
-/// Before a fault, a fix only prepares for it, and the first step that it changes need not be one that matters.
-fn mistake(source: Source, fixed: &Run, switch: &Parameter) -> Option<EventIndex> {
-    let run = source.run;
-    let steps = |run: &Run, scene: &Scene| run.trace.steps_of(scene.event).len();
-    let mut pairs = run.scenes().zip(fixed.scenes()).take(COMPARED_EVENTS_MAX);
-    let (scene, _) = pairs.find(|(own, other)| {
-        own.narration != other.narration || own.cards != other.cards || steps(run, own) != steps(fixed, other)
-    })?;
-
-    let event = source.trigger_at_node(scene.event);
-    let reads_switch =
-        |event| source.activity(event).is_some_and(|it| it.constants.iter().any(|name| *name == switch.name.en));
-    let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| causes::is_harmful(run, fault));
-    let last_fault = faults.filter_map(|(_, steps)| steps.first()).map(|step| run.trace.event_of(*step)).max()?;
-
-    // If the same lines run again later, the first time has only prepared for that.
-    let lines = |event| Some(&source.activity(event)?.report.as_ref()?.lines);
-    let recurs =
-        (event + 1..=source.last).any(|later| source.trigger_at_node(later) == later && lines(later) == lines(event));
-    (reads_switch(event) && last_fault <= event && !recurs).then_some(event)
+fn mistake(source: Source, fixed: &Run, switch: &Parameter) -> Option<Mistake> {
+    let diagnosis = &Diagnosis::of_activities(fixed)?;
+    mistake::of(source, Source { run: fixed, diagnosis, ..source }, &switch.name.en)
 }
 
 /// Any other switch may only turn the workload off.

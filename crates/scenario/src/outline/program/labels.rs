@@ -4,8 +4,9 @@ use crate::outline::Source;
 use faultline_explanation::components::{argument, arguments};
 use faultline_explanation::{Component, Recorded};
 use faultline_protocol::card::literal;
-use faultline_sim::trace::MessageIndex;
-use faultline_text::Text;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{MessageIndex, NodeId};
+use faultline_text::{Text, say};
 
 const UPSERT: &str = "upsert";
 /// A shorter statement fits one line on a phone.
@@ -53,6 +54,32 @@ impl Source<'_> {
         let is_only = self.sent_in(sent..sent + 1).filter(|it| !self.is_request(*it)).eq([response]);
         let is_ack = self.component(self.message(response).name.to).is_some();
         (is_only && !is_ack).then(|| self.words()?.result(&activity.result))?
+    }
+
+    /// "Job 2 keeps calling acquire() for 8 s", if that is all that a fold has.
+    pub fn repeated_call(self, requests: &[MessageIndex], lasts: Option<Span>) -> Option<Text> {
+        let [first, _, ..] = *requests else { return None };
+        if requests.iter().any(|it| !self.is_request(*it) || self.method(*it) != self.method(first)) {
+            return None;
+        }
+
+        let senders: Vec<NodeId> = requests.iter().map(|it| self.message(*it).name.from).collect();
+        let verb = if senders.iter().all(|it| *it == senders[0]) { "keeps" } else { "keep" };
+        let names = self.names(&senders);
+        let call = self.call_noun(first);
+
+        let rounded = |span: Span| {
+            if span > Span::seconds(5) { Span::seconds((span.as_micros() + 500_000) / 1_000_000) } else { span }
+        };
+        let time =
+            lasts.map(|span| rounded(span).short()).map_or(Text::NONE, |span| say!(" for {span}", "在 {span} 内"));
+        let is_refused = |it: &MessageIndex| self.response_to(*it).is_some_and(|it| self.label(it).long.en == "False");
+        let fate = match requests.iter().all(|it| self.is_lost(*it)) {
+            true => Text::new("; all are lost", "，全部丢失"),
+            false if requests.iter().all(is_refused) => Text::new(", without success", "，均未成功"),
+            false => Text::NONE,
+        };
+        Some(say!("{names} {verb} sending {call}{time}{fate}", "{names:#}{time:#}反复发送 {call}{fate:#}"))
     }
 
     /// The beginning of a long statement that an earlier row has in full.

@@ -29,7 +29,7 @@ impl Loss {
     }
 }
 
-/// Those that the node goes on to use, or that the verdict names.
+/// Those that the node goes on to use, that the verdict names, or that may be the work which a liveness failure waits for.
 pub(super) fn of(source: Source) -> Vec<Loss> {
     let mut all = Vec::new();
     for outage in source.run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down && it.from <= source.last)
@@ -52,8 +52,13 @@ pub(super) fn of(source: Source) -> Vec<Loss> {
             let first_use = first_use.filter(|used| !is_flag || restored.is_none_or(|restored| *used < restored));
             let loss = Loss { node, crash, noticed: restart.unwrap_or(crash), changes: changes.to_vec(), first_use };
 
+            let is_pending = source.violation() != source.invariant_violation() && !changes[0].removed().is_empty();
             let is_data = source.is(node, Component::Redis) && field == KEYS && restart.is_some();
-            if first_use.is_some() || is_data || source.diagnosis.verdict_places().any(|place| loss.has(place)) {
+            if first_use.is_some()
+                || is_data
+                || is_pending
+                || source.diagnosis.verdict_places().any(|place| loss.has(place))
+            {
                 all.push(loss);
             }
         }

@@ -9,6 +9,7 @@ mod execution;
 mod fix;
 mod labels;
 mod losses;
+mod mistake;
 mod noise;
 mod notes;
 mod overtaking;

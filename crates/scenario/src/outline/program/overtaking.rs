@@ -2,7 +2,6 @@
 
 use crate::outline::Source;
 use crate::outline::order::{Item, Part, is_late};
-use faultline_explanation::components::arguments;
 use faultline_explanation::{Change, Recorded};
 use faultline_sim::trace::{EventIndex, MessageIndex};
 
@@ -25,7 +24,7 @@ impl Source<'_> {
         let receiver = self.message(message).name.to;
         let departure = steps.iter().position(|part| part.items.contains(&Item::Send(message)))?;
         let mut replaced = self.changes(end);
-        replaced.retain(|change| self.replaces(message, change));
+        replaced.retain(|change| self.replaces(end, change) && self.is_shown(change, end));
         let mut found: Option<Overtaking> = None;
 
         for (part, step) in steps.iter().zip(1..).skip(departure + 1) {
@@ -40,8 +39,9 @@ impl Source<'_> {
                     continue;
                 }
 
-                let undoes =
-                    self.changes(arrival).iter().any(|own| replaced.iter().any(|it| it.place.overlaps(&own.place)));
+                let is_repeat = self.full_label(newer) == self.full_label(message);
+                let undoes = !is_repeat
+                    && self.changes(arrival).iter().any(|own| replaced.iter().any(|it| it.place.overlaps(&own.place)));
                 if undoes || found.as_ref().is_none_or(|it| !it.undoes) {
                     found = Some(Overtaking { newer, step, undoes });
                 }
@@ -51,12 +51,10 @@ impl Source<'_> {
     }
 
     /// An increment or an append builds on a value. A removal, a state or a number that the message carries replaces it.
-    fn replaces(self, message: MessageIndex, change: &Change) -> bool {
+    fn replaces(self, end: EventIndex, change: &Change) -> bool {
         match &change.after {
             Some(Recorded::List(_) | Recorded::Set(_)) => !change.removed().is_empty(),
-            Some(number @ Recorded::Int(_)) => self
-                .system()
-                .is_some_and(|system| arguments(system, self.message(message)).iter().any(|(_, it)| it == number)),
+            Some(number @ Recorded::Int(_)) => self.carries(end, number),
             _ => change.before.is_some(),
         }
     }

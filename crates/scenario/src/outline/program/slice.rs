@@ -5,9 +5,9 @@
 
 use crate::outline::Source;
 use crate::outline::order::is_late;
-use faultline_explanation::Reason;
+use faultline_explanation::{Component, Fact, Reason};
 use faultline_sim::sorted::SortedSet;
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// Comparing values takes a replay, so earlier changes of the verdict's fields all count.
 const COMPARED_MAX: usize = 32;
@@ -26,6 +26,11 @@ pub(super) fn of(source: Source) -> Vec<bool> {
     let Some(reason) = diagnosis.reason.as_ref().filter(|_| diagnosis.activities.len() > source.last as usize) else {
         return Vec::new();
     };
+
+    // What never happens depends on no event, unless it is about one item.
+    if source.invariant_violation().is_none() && !reason.facts.iter().any(|fact| matches!(fact, Fact::Member { .. })) {
+        return Vec::new();
+    }
 
     let mut slice = vec![false; source.last as usize + 1];
     for event in seeds(source, reason).into_iter().filter(|event| *event <= source.last) {
@@ -59,6 +64,10 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
         let is_stale = is_late(source, message) || source.ends(message).count() > 1;
         seeds.extend((is_stale || source.is_lost(message)).then_some(sent));
 
+        let is_replication =
+            source.is(source.message(message).name.from, Component::Redis) && source.is_request(message);
+        seeds.extend(source.ends(message).filter(|end| is_replication && !source.assigns(*end)));
+
         let Some(end) = source.ends(message).last().filter(|end| is_stale && source.applies(message, *end)) else {
             continue;
         };
@@ -66,6 +75,11 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
             (sent..=end).filter(|it| source.node_of(*it) == source.node_of(end) && source.handled(*it).is_some()),
         );
     }
+
+    // A change by a timer can matter because nobody looks again.
+    let is_timer = |event: &EventIndex| matches!(source.kind(*event), StepKind::Fire(_)) && !source.calls(*event);
+    let changes = source.story.changes_between(None, source.last).iter().filter(|change| change.fields != 0);
+    seeds.extend(changes.map(|change| source.trigger_at_node(change.event)).filter(is_timer));
 
     // What a crash loses or interrupts has no later event that would depend on it.
     for loss in &source.diagnosis.losses {

@@ -1,9 +1,9 @@
 //! Which of a program's assignments a row shows: in a failure, only those that something later depends on.
 
-use crate::outline::Source;
 use crate::outline::labels::joined;
+use crate::outline::{Column, Source};
 use faultline_explanation::components::KEYS;
-use faultline_explanation::{Change, Component, Place, Recorded};
+use faultline_explanation::{Activity, Change, Component, Place, Recorded};
 use faultline_program::ProgramNode;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
@@ -13,6 +13,8 @@ use faultline_text::{Text, say};
 const CHANGES_MAX: usize = 2;
 /// More initial values would be a table.
 const INITIAL_MAX: usize = 3;
+/// A list of more results only repeats their arrows.
+const HISTORY_MAX: usize = 3;
 
 impl Source<'_> {
     /// "balance = 70" for what these events change, with the last of them.
@@ -34,7 +36,7 @@ impl Source<'_> {
         (!changes.is_empty()).then(|| joined(tags, "; "))
     }
 
-    fn is_shown(self, change: &Change, event: EventIndex) -> bool {
+    pub(super) fn is_shown(self, change: &Change, event: EventIndex) -> bool {
         let place = &change.place;
         let node = NodeId(place.node);
         let is_quoted = self.diagnosis.quotes(&place.field);
@@ -42,7 +44,8 @@ impl Source<'_> {
         match (self.component(node), &self.diagnosis.reason) {
             (Some(Component::Queue), _) => is_quoted,
             (Some(Component::Redis), _) => place.field == KEYS && (is_quoted || !self.is_plain_command(event)),
-            (Some(_), _) | (None, None) => true,
+            (Some(_), Some(_)) => is_quoted || self.handled(event).is_some_and(|it| self.method(it) == "add"),
+            (_, None) => true,
             (None, Some(reason)) if is_quoted => !reason.is_flag() && !self.is_history(change, event),
             (None, Some(_)) if self.is_noted(place) => true,
             (None, Some(reason)) => {
@@ -57,19 +60,27 @@ impl Source<'_> {
         self.diagnosis.deciding_places().any(|own| own.overlaps(place)) || self.is_said_lost(place)
     }
 
-    /// Whether another task consults a field later. What a task keeps for itself shows in its own messages.
+    /// Whether another task consults a field of this name. What a task keeps for itself shows in its own messages.
     fn is_shared(self, place: &Place, event: EventIndex) -> bool {
-        let task = self.activity(event).and_then(|activity| activity.task());
-        let mut later = self.later_activities(NodeId(place.node), self.trigger_at_node(event));
-        later.any(|(event, it)| it.task() != task && it.consults.contains(&place.field) && self.is_in_slice(event))
+        let task = self.activity(event).and_then(Activity::task);
+        let is_alike = |other| self.node_of(other).is_some_and(|node| self.role(node) == self.role(NodeId(place.node)));
+        let is_rival = |other| {
+            self.node_of(other) == self.node_of(event) || self.handled(other).is_some_and(|it| self.is_request(it))
+        };
+
+        let mut readers =
+            (0..=self.last).zip(&self.diagnosis.activities).filter(|(_, it)| it.consults.contains(&place.field));
+        readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && self.is_in_slice(other))
     }
 
-    /// Whether a caller only appends the result that its arrow shows.
+    /// Whether a caller only appends the result that its arrow shows, with nothing or too much to compare it with.
     fn is_history(self, change: &Change, event: EventIndex) -> bool {
         let response = self.handled(event).filter(|message| !self.is_request(*message));
-        let result =
-            response.and_then(|response| self.activity(self.sent(response))).map(|activity| &activity.result[..]);
-        matches!((&change.after, result), (Some(Recorded::List(_)), Some([result])) if change.added() == [&result.value])
+        let activity = response.and_then(|response| self.activity(self.sent(response)));
+        let is_result =
+            activity.is_some_and(|it| matches!(&it.result[..], [result] if change.added() == [&result.value]));
+        let count = self.writes_to(&change.place).take_while(|event| *event <= self.last).count();
+        is_result && (count > HISTORY_MAX || (count == 1 && self.diagnosis.verdict_places().count() == 1))
     }
 
     /// Whether a Redis's arrow already says what it stores.
@@ -79,13 +90,14 @@ impl Source<'_> {
     }
 
     /// "Initially, stock[pen] = 5", for the tables that the run touches and the fields that its verdict names.
-    pub fn initial_state(self) -> Option<Text> {
+    pub fn initial_state(self, columns: &[Column]) -> Option<Text> {
         let words = self.words()?;
         let mut states: Vec<(Vec<NodeId>, Text)> = Vec::new();
         for node in self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)) {
             let mut values = Change::initial(node);
             values.retain(|value| self.is_worth_stating(value));
-            if !(1..=INITIAL_MAX).contains(&values.len()) {
+            let is_shown = columns.iter().any(|column| column.nodes.contains(&NodeId(node.me)));
+            if !is_shown || !(1..=INITIAL_MAX).contains(&values.len()) {
                 continue;
             }
 

@@ -16,7 +16,7 @@ impl Source<'_> {
         let node = self.node_of(event)?;
         let wakeup = self.activity(event).and_then(|activity| activity.wakeup.as_ref());
 
-        let label = match (self.timed_out(event), wakeup.map(|it| (&*it.method, it.subject.as_ref()))) {
+        let label = match (self.timed_out(event), wakeup.map(|it| (it.method.as_ref(), it.subject.as_ref()))) {
             (Some(_), _) if self.is(node, Component::Queue) => Text::new("No ack", "未收到 ack"),
             (Some(request), _) => {
                 let call = self.call_label(request);
@@ -31,8 +31,14 @@ impl Source<'_> {
             }
             _ if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
             (_, Some((_, Some(constant)))) => say!("{constant} timer fires", "{constant} 定时器触发"),
-            (_, Some((method, None))) if method != "main" => return Some(say!("Runs {method}()", "执行 {method}()")),
-            _ => say!("Timer fires", "定时器触发"),
+            (_, Some((Some(method), None))) => return Some(say!("Runs {method}()", "执行 {method}()")),
+            _ if let Some(attempts @ 2..) = self.failed_attempts(event) => {
+                return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
+            }
+            _ if self.activity(event).is_some_and(|it| it.consults.is_empty()) => {
+                return Some(Text::new("Local update", "本地更新"));
+            }
+            _ => return Some(Text::new("Timer fires", "定时器触发")),
         };
 
         let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;
@@ -40,10 +46,29 @@ impl Source<'_> {
         Some(if is_timed { say!("{label} after {wait}", "{}（{wait}）", label.zh) } else { label })
     }
 
+    /// How many equal calls of a task have timed out in a row before this event, if it makes no more.
+    fn failed_attempts(self, event: EventIndex) -> Option<usize> {
+        let task = self.activity(event)?.task()?;
+        let calls = self.sent_in(0..self.diagnosis.activities.len() as EventIndex).rev();
+        let mut calls = calls.filter(|it| self.is_request(*it) && self.task_of(*it) == Some(task)).peekable();
+        let last = self.full_label(*calls.peek().filter(|last| self.sent(**last) < event)?);
+
+        let is_failed = |call: &MessageIndex| (self.sent(*call)..event).any(|it| self.timed_out(it) == Some(*call));
+        Some(calls.take_while(|call| self.full_label(*call) == last && is_failed(call)).count())
+    }
+
     /// The call that times out at this event: the unanswered request of the handler that set the timer.
     pub fn timed_out(self, event: EventIndex) -> Option<MessageIndex> {
         let set = self.timer_set(event).filter(|_| self.is_own_program() && self.is_timeout(event))?;
-        let sent = [Some(set), self.synced(set)].into_iter().flatten().flat_map(|it| self.sent_in(it..it + 1));
+        let node = self.node_of(set)?;
+        let sends = &self.activity(set)?.report.as_ref()?.sends;
+        let is_own = |index: &MessageIndex| {
+            let call = self.message(*index).payload.call().filter(|call| call.caller == node);
+            let mut requests = sends.iter().filter_map(|(_, it)| it.call()).filter(|own| own.caller == node.0);
+            call.is_some_and(|call| requests.any(|own| own.number == call.number))
+        };
+
+        let sent = self.sent_in(set..event.max(self.synced(set).unwrap_or(set)) + 1).filter(is_own);
         let is_unanswered = |index: &MessageIndex| {
             let payload = &self.message(*index).payload;
             let answers = |other: MessageIndex| {

@@ -3,8 +3,8 @@
 use super::{Note, Rank, Step};
 use crate::outline::order::Item;
 use crate::words::instant;
-use faultline_explanation::Component;
 use faultline_explanation::components::{argument, ends_victims, has_dirty_reads};
+use faultline_explanation::{Change, Component, Recorded};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
@@ -25,6 +25,7 @@ impl Step<'_> {
                     .deadlock(end)
                     .or_else(|| self.uncommitted(message, end))
                     .or_else(|| self.after_deadlock(message));
+                let words = words.or_else(|| self.at_old_primary(message, end)).or_else(|| self.expired(message, end));
                 words.map(cause).or_else(|| {
                     self.blocked(message, end).or_else(|| self.ignored_replication(message, end)).map(context)
                 })
@@ -50,6 +51,38 @@ impl Step<'_> {
             "{name} becomes the primary. Replication is asynchronous, so any write that it has not received yet is lost.",
             "{name:#}成为主库。复制是异步的，它此时还没收到的写入都会丢失。"
         ))
+    }
+
+    /// A write to a Redis whose replica has been promoted.
+    fn at_old_primary(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let primary = (0..end).rev().find_map(|event| self.promoted(event))?;
+        let sending = source.synced(end).unwrap_or(end);
+        let is_replicated = source.sent_in(sending..sending + 1).any(|it| source.message(it).name.to == primary);
+        source.access(request).filter(|_| is_replicated && source.applies(request, end))?;
+
+        let [client, old] = self.ends(request);
+        Some(say!(
+            "Neither {client} nor {old} knows of the failover yet, so this write succeeds.",
+            "{client:#}和{old:#}都还不知道已经发生故障转移，所以写入成功。"
+        ))
+    }
+
+    /// A `SET NX` that finds its key expired before a timer has removed it, as after a clock jump.
+    fn expired(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        argument(source.system()?, source.message(request), "nx").filter(|flag| *flag == Recorded::Bool(true))?;
+        let place = source.access(request)?.place;
+        let is_replaced = |change: &Change| change.place.keys == place.keys && change.before.is_some();
+
+        let key = source.words()?.path(&place);
+        let [_, redis] = self.ends(request);
+        source.changes(end).iter().any(is_replaced).then(|| {
+            say!(
+                "By {redis}'s clock, “{key}” has already expired, so NX succeeds.",
+                "按{redis:#}的时钟，{key} 已经过期，所以 NX 成功。"
+            )
+        })
     }
 
     fn ignored_replication(self, message: MessageIndex, end: EventIndex) -> Option<Text> {

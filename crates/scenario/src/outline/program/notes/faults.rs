@@ -11,16 +11,17 @@ use faultline_text::{Text, say};
 
 impl Step<'_> {
     pub(super) fn of_fault(self) -> Option<Note> {
-        self.part.items.iter().find_map(|item| {
+        let notes = self.part.items.iter().filter_map(|item| {
             let Item::Local(event) = *item else { return None };
             let cause = self.source.loss_note(event).or_else(|| self.of_crash(event));
             cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.started_over(event)?)))
-        })
+        });
+        notes.take(2).reduce(|(rank, one), (_, other)| (rank, say!("{one} {other}", "{}{}", one.zh, other.zh)))
     }
 
     fn of_crash(self, crash: EventIndex) -> Option<Text> {
         let is_own = self.source.is_crash(crash) && self.source.component(self.source.node_of(crash)?).is_none();
-        is_own.then(|| self.survived(crash).or_else(|| self.interrupted(crash)))?
+        is_own.then(|| self.survived(crash).or_else(|| self.unstored(crash)).or_else(|| self.interrupted(crash)))?
     }
 
     /// A write that survives a crash before its fsync. No tag has it, because a card waits for the fsync.
@@ -41,13 +42,29 @@ impl Step<'_> {
                 let method = source.system()?.module.name(message.method);
                 say!(", but before it sends {method}()", "，但还没有发出 {method}()")
             }
-            None => Text::NONE,
+            None => return None,
         };
 
         let name = source.name(node);
         Some(say!(
             "{name} goes down after it writes to disk ({written}){before}.",
             "{name:#}宕机时已写入磁盘（{written:#}）{before:#}。"
+        ))
+    }
+
+    /// A request whose write the crash undoes.
+    fn unstored(self, crash: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let node = source.node_of(crash)?;
+        let request = source.handled((0..crash).rfind(|event| source.node_of(*event) == Some(node))?)?;
+        let is_undone =
+            source.is_request(request) && source.changes(crash).iter().any(|it| source.is_durable(&it.place));
+
+        let step = self.step_of(request).filter(|_| is_undone)?;
+        let name = source.name(node);
+        Some(say!(
+            "{name} goes down before it has stored the write of step {step}.",
+            "{name:#}宕机时，第 {step} 步的写入还没有落盘。"
         ))
     }
 

@@ -23,10 +23,10 @@ impl Step<'_> {
         let words = (!undoes)
             .then(|| self.reapplied(message).or_else(|| self.outdated(message)))
             .flatten()
-            .or_else(|| overtaking.map(|it| self.overtaken(message, &it)))
+            .or_else(|| overtaking.filter(|_| undoes || self.is_key()).map(|it| self.overtaken(message, &it)))
             .or_else(|| self.superseded(message, end));
 
-        let rank = if self.is_key() { Rank::Cause } else { Rank::Context };
+        let rank = if self.is_key() { Rank::Cause } else { Rank::Minor };
         words.map(|words| (rank, words)).or_else(|| self.abandoned(message, end))
     }
 
@@ -107,7 +107,7 @@ impl Step<'_> {
             |it| self.gave_up(it).is_some() || source.response_to(it).is_none_or(|it| source.is_lost(it));
         let first = self.earlier_messages().find(|it| applied(*it) == Some(method) && is_unanswered(*it))?;
 
-        let step = self.step_of(first)?;
+        let step = self.step_of(first).filter(|_| source.component(source.message(message).name.to).is_none())?;
         let [[_, before], [_, receiver]] = [first, message].map(|it| self.ends(it));
         let [old, new] = [first, message]
             .map(|it| source.system().map_or(Vec::new(), |system| arguments(system, source.message(it))));
@@ -118,7 +118,7 @@ impl Step<'_> {
                 "{receiver} applies the same request that {before} has applied in step {step}.",
                 "{before:#}已在第 {step} 步执行过同样的请求，{receiver:#}又执行了一次。"
             )),
-            [(_, (name, _))] if before == receiver && !name.starts_with('_') => Some(say!(
+            [(_, (name, Recorded::Text(_)))] if before == receiver && !name.starts_with('_') => Some(say!(
                 "This request has a different “{name}” than in step {step}, and {receiver} applies both.",
                 "这次请求的 {name} 与第 {step} 步的不同，{receiver:#}两次都执行了。"
             )),

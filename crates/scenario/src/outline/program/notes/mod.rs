@@ -8,6 +8,7 @@ mod timeouts;
 
 use crate::outline::order::{Item, Part};
 use crate::outline::{Leg, Row, RowKind, Source};
+use faultline_explanation::Fact;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::{Text, say};
@@ -84,11 +85,17 @@ impl Step<'_> {
             _ => None,
         };
 
+        let of_row = self.of_component().into_iter().chain(of_row).min_by_key(|(rank, _)| *rank);
+
+        let mistake = source.diagnosis.mistake().filter(|mistake| self.introduces(mistake.event));
+        let mistake = mistake.and_then(|mistake| Some((Rank::Cause, mistake.sentence.clone()?)));
         let decision = source.diagnosis.decisions.iter().find(|(event, _)| self.introduces(*event));
+        let is_timed = decision.is_some_and(|(_, decision)| decision.facts.iter().any(Fact::is_about_time));
         let decision =
             decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
-        let of_row = self.of_component().into_iter().chain(of_row).min_by_key(|(rank, _)| *rank);
-        [of_row, decision, self.skewed(), self.in_flight()].into_iter().flatten().collect()
+
+        let reason = if is_timed { decision } else { mistake.or(decision) };
+        [of_row, reason, self.skewed(), self.in_flight()].into_iter().flatten().collect()
     }
 
     /// Whether it is the first row that shows an event.

@@ -29,6 +29,10 @@ impl Step<'_> {
                 "{name} still relies on the key of step {step}, which expired in step {changed}.",
                 "{name:#}仍依赖第 {step} 步的 key，但它已在第 {changed} 步过期。"
             ),
+            false if source.sent(request) < event => say!(
+                "What {name} read in step {step} was still current when it sent this, but step {changed} has changed it since.",
+                "{name:#}发出它时，第 {step} 步读到的数据还是最新的，但已在第 {changed} 步被修改。"
+            ),
             false => say!(
                 "{name} acts on what it read in step {step}, which has been stale since step {changed}.",
                 "{name:#}依据的是第 {step} 步读到的数据，而它已在第 {changed} 步被修改。"

@@ -31,7 +31,9 @@ impl Step<'_> {
                 Some((rank, words))
             }
             (false, reaction) => {
-                let reaction = reaction.filter(|_| !self.retries(event, request))?;
+                let repeats_tag =
+                    !self.is_key() && source.activity(event)?.recovery.as_ref().and_then(Deed::place).is_some();
+                let reaction = reaction.filter(|_| !repeats_tag && !self.retries(event, request))?;
                 Some((
                     rank,
                     say!(
@@ -64,7 +66,10 @@ impl Step<'_> {
     /// It follows the caller's name.
     fn reaction(self, timeout: EventIndex, request: MessageIndex) -> Option<Text> {
         let source = self.source;
-        let activity = source.activity(timeout)?;
+        let mistake =
+            source.diagnosis.mistake().filter(|mistake| mistake.sentence.is_some()).map(|mistake| mistake.event);
+        let is_told = mistake == Some(timeout) || source.diagnosis.decisions.iter().any(|(event, _)| *event == timeout);
+        let activity = source.activity(timeout).filter(|_| !is_told)?;
         let is_uncaught = activity.report.as_ref()?.uncaught.is_some();
 
         match (&activity.recovery, activity.started.first()) {
@@ -81,8 +86,11 @@ impl Step<'_> {
                 Some(source.words()?.deed(deed))
             }
             _ if is_uncaught => (source.invariant_violation().is_none()).then_some(Text::new("gives up", "放弃")),
-            _ if source.diagnosis.decisions.iter().any(|(event, _)| *event == timeout) => None,
-            _ => self.is_key().then_some(Text::new("carries on anyway", "照常继续")),
+            _ => {
+                let changes = source.changes(timeout);
+                let change = changes.iter().find(|change| self.is_key() && source.is_shown(change, timeout))?;
+                Some(source.words()?.deed(&Deed::of(change)))
+            }
         }
     }
 
@@ -105,22 +113,14 @@ impl Step<'_> {
         )
     }
 
-    /// The arrival of a message whose call has timed out.
-    pub(super) fn abandoned(self, message: MessageIndex, end: EventIndex) -> Option<Note> {
-        let step = self.gave_up(message)?;
-        let [from, to] = self.ends(message);
-        if !self.source.is_request(message) {
-            let words = say!(
-                "{to} gave up in step {step}, and ignores this response.",
-                "{to:#}已在第 {step} 步放弃等待，会忽略这个响应。"
-            );
-            return Some((Rank::Minor, words));
-        }
-
+    /// The arrival of a request whose call has timed out.
+    pub(super) fn abandoned(self, request: MessageIndex, end: EventIndex) -> Option<Note> {
+        self.gave_up(request).filter(|_| self.source.applies(request, end))?;
+        let [from, to] = self.ends(request);
         let words = say!(
-            "A timeout does not cancel the request: {to} executes it, and {from} never learns of that.",
-            "超时不会取消请求：{to:#}照样执行，而{from:#}收不到这次的结果。"
+            "{from} has stopped waiting, but that does not cancel the request: {to} still executes it.",
+            "{from:#}已不再等待，但超时不会取消请求，{to:#}照样执行。"
         );
-        self.source.assigns(end).then_some((Rank::Context, words))
+        Some((Rank::Context, words))
     }
 }
