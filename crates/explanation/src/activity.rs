@@ -3,12 +3,12 @@
 use crate::decision::Decision;
 use crate::deed::Deed;
 use crate::log::{Evaluation, Log};
-use crate::syntax::{constant, formula, own_field, receiver, updated_field};
+use crate::syntax::{formula, own_field, receiver, updated_field};
 use crate::term::{Place, Term, fields_in};
 use faultline_lang::Report;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_lang::tracing::{Kind, Recorded, Site, walk};
-use faultline_sim::sorted::SortedSet;
+use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
 /// Empty if the event runs no code. A component has only a report.
@@ -22,7 +22,7 @@ pub struct Activity {
     pub uses: SortedSet<String>,
     /// Those of them that it tests, loops over or returns.
     pub consults: SortedSet<String>,
-    pub constants: SortedSet<String>,
+    pub constants: SortedMap<String, Recorded>,
     conditions: SortedSet<(Site, bool)>,
     /// The last for each condition and result.
     pub decisions: Vec<Decision>,
@@ -79,6 +79,7 @@ impl Activity {
 
     /// Adds the log of any task.
     pub(crate) fn add(&mut self, log: &Log, node: u8) {
+        self.constants.extend(log.constants());
         for evaluation in log.evaluations() {
             self.note(evaluation);
             if let Some(decision) = Decision::of(evaluation, node) {
@@ -90,9 +91,6 @@ impl Activity {
 
     fn note(&mut self, evaluation: Evaluation) {
         let expression = evaluation.expression;
-        if let Some(name) = constant(expression) {
-            self.constants.insert(name.to_owned());
-        }
 
         let field = own_field(expression).filter(|_| matches!(expression.form, Form::Attribute(..)));
         self.uses

@@ -4,6 +4,7 @@ use crate::change::Change;
 use crate::fact::{Fact, Relation, are_equal, behind};
 use crate::log::Evaluation;
 use crate::term::{Name, Place, Term, elements, fields_in};
+use crate::words::english::singular;
 use faultline_lang::tracing::ast::{Clause, Expression, Form, Item};
 use faultline_lang::tracing::{Kind, Recorded};
 
@@ -36,11 +37,8 @@ pub fn missing(part: Evaluation, whole: Evaluation) -> Option<Vec<Fact>> {
     let item = elements(part.value())?.into_iter().find(|item| !present.iter().any(|it| are_equal(it, item)))?;
 
     // An element of `rows` is a row.
-    let noun = Term::of_collection(whole).place().and_then(|place| place.field.strip_suffix('s').map(str::to_owned));
-    let item = Term {
-        name: noun.filter(|it| !it.ends_with(['e', 's', 'u'])).map_or(Name::None, Name::Variable),
-        value: item.clone(),
-    };
+    let noun = Term::of_collection(whole).place().and_then(|place| singular(&place.field));
+    let item = Term { name: noun.map_or(Name::None, Name::Variable), value: item.clone() };
 
     let mut facts = Vec::new();
     for (side, is_in) in [(part, true), (whole, false)] {

@@ -20,7 +20,7 @@ pub enum Deed {
     /// A method of another node.
     Calls(String),
     /// An `except` clause makes up a value from this constant.
-    FallsBack(String),
+    FallsBack(String, Recorded),
 }
 
 impl Deed {
@@ -60,18 +60,19 @@ impl Deed {
         }
     }
 
-    /// The first constant in a value that an `except` clause returns or assigns, other than a switch or a duration.
+    /// The first constant, other than a switch or a duration, that an `except` clause returns or assigns, or that is the default
+    /// of an `or` after one.
     pub(crate) fn fallback(log: &Log) -> Option<Deed> {
-        log.evaluations().find_map(|evaluation| {
+        let start = log.entries.iter().position(|entry| entry.code.is_recovery)?;
+        log.evaluations().filter(|evaluation| evaluation.index > start).find_map(|evaluation| {
+            let name = constant(evaluation.expression)?;
             let code = evaluation.entry().code;
-            let (StatementKind::Return(Some(value)) | StatementKind::Assign { value, .. }) = &code.statement.kind
-            else {
-                return None;
-            };
+            let is_stored = matches!(&code.statement.kind, StatementKind::Return(Some(value)) | StatementKind::Assign { value, .. }
+                if code.is_recovery && !matches!(value.form, Form::Call(..) | Form::Compare(..)));
+            let is_default = log.evaluation(evaluation.index + 1).is_some_and(|it| matches!(it.expression.form, Form::Logical(true, _) | Form::Conditional(_)));
+
             let is_data = !matches!(evaluation.value(), Recorded::Bool(_) | Recorded::Duration(_));
-            let is_operand = matches!(value.form, Form::Call(..) | Form::Compare(..));
-            let name = constant(evaluation.expression).filter(|_| code.is_recovery && is_data && !is_operand)?;
-            Some(Deed::FallsBack(name.to_owned()))
+            (is_data && (is_stored || is_default)).then(|| Deed::FallsBack(name.to_owned(), evaluation.value().clone()))
         })
     }
 

@@ -202,7 +202,7 @@ fn related(sides: [Evaluation; 2], relation: Relation) -> Option<Vec<Fact>> {
 }
 
 impl Relation {
-    fn reversed(self) -> Relation {
+    pub(crate) fn reversed(self) -> Relation {
         match self {
             Relation::Below => Relation::Above,
             Relation::Above => Relation::Below,

@@ -1,6 +1,6 @@
 //! What one task has run in one event, and the way from a recorded value to those that it was computed from.
 
-use crate::syntax::{Code, Role, Syntax, is_inside, receiver};
+use crate::syntax::{Code, Role, Syntax, constant, is_inside, receiver};
 use faultline_lang::tracing::ast::{Expression, Form, Statement, StatementKind};
 use faultline_lang::tracing::{Record, Recorded};
 use std::cell::Cell;
@@ -62,6 +62,10 @@ impl<'a> Log<'a> {
 
     pub fn evaluations(&self) -> impl DoubleEndedIterator<Item = Evaluation<'_>> {
         (0..self.entries.len()).filter_map(|index| self.evaluation(index))
+    }
+
+    pub fn constants(&self) -> impl Iterator<Item = (String, Recorded)> {
+        self.evaluations().filter_map(|it| Some((constant(it.expression)?.to_owned(), it.value().clone())))
     }
 
     /// The earlier entries of the same call of the same function, the latest first.

@@ -6,6 +6,7 @@ use crate::log::Log;
 use crate::term::{Name, Place, Term, fields_in};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::tracing::ast::{Form, StatementKind};
+use faultline_sim::sorted::SortedMap;
 
 #[derive(Debug)]
 #[non_exhaustive]
@@ -15,6 +16,7 @@ pub struct Reason {
     pub message: Option<String>,
     /// The fields that make it false.
     pub places: Vec<Place>,
+    pub constants: SortedMap<String, Recorded>,
 }
 
 impl Reason {
@@ -71,7 +73,12 @@ impl Reason {
 
         let places =
             facts.iter().flat_map(Fact::places).chain(sources.iter().filter_map(Term::place)).cloned().collect();
-        (facts.iter().all(Fact::is_known) && !log.is_exhausted()).then_some(Reason { facts, message, places })
+        (facts.iter().all(Fact::is_known) && !log.is_exhausted()).then_some(Reason {
+            facts,
+            message,
+            places,
+            constants: log.constants().collect(),
+        })
     }
 }
 

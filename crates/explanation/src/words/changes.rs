@@ -1,10 +1,10 @@
 //! The tag for a change, and the note for what a crash loses.
 
-use super::english::{Predicate, container};
+use super::english::{Predicate, container, is_modifier, is_plural, spelled, takes_object};
 use super::{Words, same};
 use crate::change::Change;
 use crate::deed::Deed;
-use crate::term::is_empty;
+use crate::term::{Place, is_empty};
 use faultline_lang::tracing::Recorded;
 use faultline_text::{Text, say};
 
@@ -12,12 +12,13 @@ use faultline_text::{Text, say};
 const COLLECTION_CHARS_MAX: usize = 28;
 
 impl Words<'_> {
-    /// "balance = 70", "seen: a, b", "no longer leader".
-    pub fn change(&self, change: &Change) -> Text {
+    /// "balance = 70", "seen: a, b", "no longer leader". A new row of a table is only named, unless it `has_cells`.
+    pub fn change(&self, change: &Change, has_cells: bool) -> Text {
         let Change { place, before, after } = change;
         let path = self.path(place);
         let Some(after) = after else { return say!("{path} removed", "{path} 已删除") };
         let value = self.value(after);
+        let name = if place.keys.is_empty() { spelled(&path) } else { path.clone() };
 
         match (after, &place.keys[..]) {
             (Recorded::Bool(is_true), []) if let Some(predicate) = Predicate::of(&path) => {
@@ -31,18 +32,31 @@ impl Words<'_> {
                 };
                 say!("{negation}{words}", "{path} = {value}")
             }
+            (Recorded::Dict(cells), [_])
+                if let [(column, cell)] = &cells[..]
+                    && self.is_table(place)
+                    && has_cells =>
+            {
+                same(&format!("{} = {}", self.path(&place.entry(column)), self.value(cell)))
+            }
             (Recorded::Dict(_), [key]) if before.is_none() && self.is_table(place) => {
                 let table = &place.field;
                 let key = self.value(key);
                 say!("row {key} in {table}", "{table} 表有记录 {key}")
             }
-            _ if is_empty(after) => say!("{path}: empty", "{path} 为空"),
-            (Recorded::List(items) | Recorded::Set(items), _) => self.collection(change, &path, items),
-            _ => same(&format!("{path} = {value}")),
+            _ if is_empty(after) => say!("{name}: none", "{path} 为空"),
+            (Recorded::List(items) | Recorded::Set(items), _) => {
+                self.collection(change, &say!("{name}", "{path}"), items)
+            }
+            (_, []) if takes_object(&path) => say!("{name} {value}", "{path} = {value}"),
+            (Recorded::Time(_), []) if is_modifier(path.rsplit('_').next().unwrap_or(&path)) || path == "expires" => {
+                say!("{name} at {value}", "{path} = {value}")
+            }
+            _ => say!("{name} = {value}", "{path} = {value}"),
         }
     }
 
-    fn collection(&self, change: &Change, path: &str, items: &[Recorded]) -> Text {
+    fn collection(&self, change: &Change, path: &Text, items: &[Recorded]) -> Text {
         let all = self.value(&Recorded::List(items.to_vec()));
         let all = all.strip_suffix(']').map_or(&all[1..], |all| &all[1..]);
         let is_long = all.chars().count() > COLLECTION_CHARS_MAX && items.len() > 1;
@@ -50,15 +64,16 @@ impl Words<'_> {
         match (&change.added()[..], &change.removed()[..]) {
             (added @ [_, ..], []) if is_long && added.len() < items.len() => {
                 let added = self.list(added);
-                say!("{path} gains {added}", "{path} 新增{added:#}")
+                say!("{path} gains {added}", "{path:#}新增{added:#}")
             }
-            _ => say!("{path}: {all}", "{path}：{all}"),
+            _ => say!("{path}: {all}", "{path:#}：{all}"),
         }
     }
 
     /// That a node does not make a change. It follows the node's name.
     pub fn omission(&self, change: &Change) -> Text {
         let path = self.path(&change.place);
+        let own = self.possession(&change.place, None);
         let whole = container(&change.place.field);
         let field = &change.place.field;
         let [old, new] =
@@ -73,9 +88,12 @@ impl Words<'_> {
                 let item = self.value(item);
                 say!("leaves {item} in {whole}", "没有从 {field} 中删除 {item}")
             }
-            (_, Some(Recorded::None), _) => say!("does not record {new} in “{path}”", "没有把 {new} 记入 {path}"),
+            (_, Some(Recorded::None), None) if is_modifier(field) => {
+                say!("goes ahead without having {field} “{new}”", "没有把 {new} 记入 {path}")
+            }
+            (_, Some(Recorded::None), _) => say!("does not record “{new}” in {own}", "没有把 {new} 记入 {path}"),
             _ => {
-                say!("leaves “{path}” at {old} instead of updating it to {new}", "没有把 {path} 从 {old} 更新为 {new}")
+                say!("leaves {own} at {old} instead of updating it to {new}", "没有把 {path} 从 {old} 更新为 {new}")
             }
         }
     }
@@ -89,10 +107,12 @@ impl Words<'_> {
         let keys = changes.iter().filter(|it| it.after.is_none()).filter_map(|it| it.place.keys.last());
         let lost: Vec<&Recorded> = keys.chain(changes.iter().flat_map(Change::removed)).collect();
         let items = self.list(&lost);
-        let noun = if lost.is_empty() { format!("“{field}”") } else { container(field) };
+        let noun =
+            if lost.is_empty() { self.possession(&Place::new(place.node, field), None) } else { container(field) };
         let path = self.path(place);
         let [old, new] = [before, after].map(|value| self.value(value.as_ref().unwrap_or(&Recorded::None)));
 
+        let pronoun = if is_plural(field) { "them" } else { "it" };
         let result = match after {
             _ if self.is_redis_data(place) && !lost.is_empty() => {
                 say!("the restart loses “{items}”", "{items:#}已丢失")
@@ -100,8 +120,8 @@ impl Words<'_> {
             None if lost.len() == 1 => say!("it has forgotten the entry for {items}", "{items:#}这一项已丢失"),
             _ if !lost.is_empty() => say!("it has forgotten {items}", "{items:#}已丢失"),
             _ if !place.keys.is_empty() => say!("{path} is back to {new}", "{path} 变回 {new}"),
-            Some(Recorded::None) => say!("the restart loses its value ({old})", "原来的值 {old} 已丢失"),
-            _ => say!("the restart resets it from {old} to {new}", "它从 {old} 变回 {new}"),
+            Some(Recorded::None) => say!("the restart erases {pronoun}", "原来的值 {old} 已丢失"),
+            _ => say!("the restart resets {pronoun} from {old} to {new}", "它从 {old} 变回 {new}"),
         };
         Some(match self.is_redis_data(place) {
             true => say!("{node} has no persistence, so {result}.", "{node:#}没有开启持久化，{result:#}。"),

@@ -1,6 +1,6 @@
 //! What a node does and why. The reasons are in the past tense, because the row's tags show the state afterwards.
 
-use super::english::{Predicate, container, is_among, is_noun, is_numbered, is_participle};
+use super::english::{self, Predicate, container, is_noun, is_participle};
 use super::{Words, same};
 use crate::deed::Deed;
 use crate::fact::{Fact, Relation};
@@ -20,60 +20,82 @@ impl Words<'_> {
             }
             _ => String::new(),
         };
+        let noun = deed.place().map_or(String::new(), |place| self.possession(place, None));
+        let collection = container(&path);
 
-        let noun = if is_numbered(&path) || is_among("state status", &path) {
-            format!("its {path}")
-        } else {
-            container(&path)
-        };
         match deed {
             Deed::Raises => Text::new("raises an error", "抛出异常"),
             Deed::Stops => Text::new("goes no further", "不再继续"),
             Deed::Returns(_) => say!("returns {value}", "返回 {value}"),
             Deed::Sets(_, empty) if is_empty(empty) => say!("clears {noun}", "清空 {path}"),
-            Deed::Sets(_, Recorded::Bool(true)) if let Some(Predicate::Is(state)) = Predicate::of(&path) => {
-                say!("marks itself as {state}", "把 {path} 设为 True")
+            Deed::Sets(_, Recorded::Bool(flag)) if let Some(predicate) = Predicate::of(&path) => {
+                let words = predicate.becoming(*flag);
+                say!("{words}", "把 {path} 设为 {value}")
             }
             Deed::Sets(..) => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
             Deed::Adds(..) if is_participle(&path) => say!("marks {value} as {path}", "把 {value} 加入 {path}"),
-            Deed::Adds(..) => say!("adds {value} to {noun}", "把 {value} 加入 {path}"),
-            Deed::Removes(..) => say!("removes {value} from {noun}", "从 {path} 中删除 {value}"),
+            Deed::Adds(..) => say!("adds {value} to {collection}", "把 {value} 加入 {path}"),
+            Deed::Removes(_, Recorded::Int(_)) if let Some(one) = english::singular(&path) => {
+                say!("removes {one} {value}", "从 {path} 中删除 {value}")
+            }
+            Deed::Removes(..) => say!("removes {value} from {collection}", "从 {path} 中删除 {value}"),
             Deed::Calls(method) => say!("calls {method}()", "调用 {method}()"),
-            Deed::FallsBack(constant) => say!("falls back to {constant}", "降级使用 {constant}"),
+            Deed::FallsBack(constant, default) => {
+                let default =
+                    self.valued(&Term { name: Name::Constant(constant.clone()), value: default.clone() }, None);
+                say!("falls back to {default}", "降级使用{default:#}")
+            }
         }
     }
 
     /// It follows "because". That a field has a value goes without saying if another fact compares it.
     pub fn grounds(&self, facts: &[Fact]) -> Text {
         let has_more = facts.iter().any(|fact| matches!(fact, Fact::Compared { .. }));
-        let is_news = |fact: &&Fact| !has_more || matches!(fact, Fact::Compared { .. });
-        let clauses: Vec<Text> = facts.iter().filter(is_news).map(|fact| self.ground(fact)).collect();
+        let news: Vec<&Fact> = facts.iter().filter(|fact| !has_more || matches!(fact, Fact::Compared { .. })).collect();
+        let last = &news[news.len().saturating_sub(FACTS_MAX)..];
 
-        if let [
-            ..,
-            Fact::Compared { left, relation: Relation::Different, right: one },
-            Fact::Compared { left: same, relation: Relation::Different, right: other },
-        ] = facts
-            && left == same
-        {
-            let [own, one, other] = [left, one, other].map(|term| self.valued(term));
-            return say!("{own} was neither {one} nor {other}", "{own:#}既不等于{one:#}，也不等于{other:#}");
+        let clauses = last.iter().map(|fact| self.ground(fact));
+        let all =
+            self.neither(last).or_else(|| clauses.reduce(|all, next| say!("{all} and {next}", "{all:#}，且{next:#}")));
+        all.unwrap_or(Text::NONE)
+    }
+
+    /// "its highest token", "its entry for ann". A name such as `last` borrows the `noun` of what it is compared with.
+    pub(super) fn possession(&self, place: &Place, noun: Option<&str>) -> String {
+        let field = &place.field;
+        match (&place.keys[..], noun) {
+            ([Recorded::Int(-1)], _) => format!("the last {} in {}", noun.unwrap_or("one"), container(field)),
+            ([key], _) if let Some(one) = noun.map(str::to_owned).or_else(|| english::singular(field)) => {
+                format!("the stored {one} for {}", self.value(key))
+            }
+            ([], Some(noun)) if noun == field => format!("its current {noun}"),
+            ([], Some(noun)) if english::is_modifier(field) => format!("its {field} {noun}"),
+            ([], _) if let Some(phrase) = english::phrase(field) => format!("its {phrase}"),
+            _ => format!("“{}”", self.path(place)),
         }
+    }
 
-        let last = clauses[clauses.len().saturating_sub(FACTS_MAX)..].iter().cloned();
-        last.reduce(|all, next| say!("{all} and {next}", "{all:#}，且{next:#}")).unwrap_or(Text::NONE)
+    fn neither(&self, facts: &[&Fact]) -> Option<Text> {
+        let sides = |fact: &Fact| match fact {
+            Fact::Compared { left, relation: Relation::Different, right } => {
+                Some((self.valued(left, None), self.valued(right, noun(left))))
+            }
+            _ => None,
+        };
+        let [first, second] = facts else { return None };
+        let (own, one) = sides(first)?;
+        let (_, other) = sides(second).filter(|(same, _)| *same == own)?;
+        Some(say!("{own} was neither {one} nor {other}", "{own:#}既不等于{one:#}，也不等于{other:#}"))
     }
 
     fn ground(&self, fact: &Fact) -> Text {
         match fact {
             Fact::Is(term) | Fact::Involves(term) => self.past_state(term),
-            Fact::Member { item, collection, is_in } => {
-                let item = self.item(item);
-                let name = self.own(collection);
-                match is_in {
-                    true => say!("{item} was already in {name}", "{name:#}中已有 {item}"),
-                    false => say!("{item} was not in {name}", "{name:#}中没有 {item}"),
-                }
+            Fact::Member { item, collection, is_in } => self.past_membership(&self.item(item), collection, *is_in),
+            Fact::Compared { left, relation, right }
+                if left.place().is_some() && noun(right).is_some() && !matches!(left.name, Name::Count(_)) =>
+            {
+                self.comparison(right, relation.reversed(), left)
             }
             Fact::Compared { left, relation, right } => self.comparison(left, *relation, right),
             Fact::Repeated { item, .. } => {
@@ -81,25 +103,33 @@ impl Words<'_> {
                 say!("{item} occurred more than once", "{item} 出现了不止一次")
             }
             Fact::Unsorted { field, .. } => {
-                let name = self.own(field);
+                let name = self.own(field, None);
                 say!("{name} was out of order", "{name:#}是乱序的")
             }
         }
     }
 
+    fn past_membership(&self, item: &str, collection: &Term, is_in: bool) -> Text {
+        let name = self.own(collection, None);
+        match collection.place().map(|place| self.path(place)).filter(|path| is_participle(path)) {
+            Some(done) if is_in => say!("{item} was already marked as {done}", "{name:#}中已有 {item}"),
+            Some(done) => say!("{item} was not marked as {done}", "{name:#}中没有 {item}"),
+            None if is_in => say!("{item} was already in {name}", "{name:#}中已有 {item}"),
+            None => say!("{item} was not in {name}", "{name:#}中没有 {item}"),
+        }
+    }
+
     fn past_state(&self, term: &Term) -> Text {
-        let name = self.own(term);
+        let name = self.own(term, None);
         let value = self.value(&term.value);
         match (&term.value, term.place().and_then(|place| Predicate::of(&self.path(place)))) {
             (Recorded::Bool(true), Some(Predicate::Is(state))) => say!("it was {state}", "{name:#}为 {value}"),
             (Recorded::Bool(false), Some(Predicate::Is(state))) => say!("it was not {state}", "{name:#}为 {value}"),
-            (empty, _)
-                if is_empty(empty)
-                    && let Some(plural) = name.en.strip_prefix("its ").filter(|noun| !noun.starts_with('“')) =>
-            {
-                say!("it had no {plural}", "{name:#}为空")
-            }
-            (empty, _) if is_empty(empty) => say!("{name} was empty", "{name:#}为空"),
+            (empty, _) if is_empty(empty) => match name.en.strip_prefix("its ") {
+                Some(noun) => say!("it had no {noun}", "{name:#}为空"),
+                None => say!("{name} was empty", "{name:#}为空"),
+            },
+            (Recorded::Text(_), _) => say!("{name} was “{value}”", "{name:#}为 {value}"),
             _ => say!("{name} was {value}", "{name:#}为 {value}"),
         }
     }
@@ -107,77 +137,92 @@ impl Words<'_> {
     fn comparison(&self, left: &Term, relation: Relation, right: &Term) -> Text {
         let value = self.value(&left.value);
         let looks_equal = value == self.value(&right.value);
-        let other = if looks_equal && right.name != Name::None { self.own(right) } else { self.valued(right) };
+        let other = if looks_equal && right.name != Name::None {
+            self.own(right, noun(left))
+        } else {
+            self.valued(right, noun(left))
+        };
         let just = if looks_equal { Text::new("just ", "略") } else { Text::NONE };
 
-        let relation = match (relation, &left.value) {
-            (Relation::Equal, _) => Text::new("equal to", "等于"),
-            (Relation::Different, _) => Text::new("different from", "不等于"),
+        let words = match (relation, &left.value) {
+            (Relation::Equal, _) => Text::new("the same as", "等于"),
+            (Relation::Different, _) => Text::new("not", "不等于"),
             (Relation::Below, Recorded::Time(_)) => say!("{just}before", "{just:#}早于"),
             (Relation::Above, Recorded::Time(_)) => say!("{just}after", "{just:#}晚于"),
             (Relation::Below, Recorded::Duration(_)) => say!("{just}under", "{just:#}短于"),
             (Relation::Above, Recorded::Duration(_)) => say!("{just}over", "{just:#}超过"),
-            (Relation::Below, _) => say!("{just}below", "{just:#}小于"),
-            (Relation::Above, _) => say!("{just}above", "{just:#}大于"),
+            (Relation::Below, _) => Text::new("below", "小于"),
+            (Relation::Above, _) => Text::new("above", "大于"),
         };
         match &left.name {
-            Name::Count(inner) => {
-                let name = self.own(inner);
-                let entries = if value == "1" { "entry" } else { "entries" };
-                say!("{name} had {value} {entries}, {relation} {other}", "{name:#}有 {value} 项，{relation:#}{other:#}")
+            Name::Clock => say!("its clock read {value}, {words} {other}", "它的时钟为 {value}，{words:#}{other:#}"),
+            Name::Age(_) => {
+                say!("{value} had passed on its clock, {words} {other}", "按它的时钟已过去 {value}，{words:#}{other:#}")
             }
-            Name::Clock => {
-                say!("its clock read {value}, {relation} {other}", "它的时钟为 {value}，{relation:#}{other:#}")
+            Name::Count(inner) if relation == Relation::Below => {
+                let name = self.own(inner, None);
+                let needed = self.value(&right.value);
+                say!("{name} had only {value} of {needed} entries", "{name:#}只有 {value} 项，不足 {needed} 项")
             }
-            Name::Age(_) => say!(
-                "{value} had passed on its clock, {relation} {other}",
-                "按它的时钟已过去 {value}，{relation:#}{other:#}"
-            ),
             _ => {
-                let own = self.valued(left);
-                say!("{own} was {relation} {other}", "{own:#}{relation:#}{other:#}")
+                let own = self.valued(left, None);
+                let verb =
+                    if relation == Relation::Different { "did not match".to_owned() } else { format!("was {words}") };
+                say!("{own} {verb} {other}", "{own:#}{words:#}{other:#}")
             }
         }
     }
 
-    /// "token 1", "its “fence” (2)".
-    fn valued(&self, term: &Term) -> Text {
+    /// "token 1", "its fence (2)".
+    fn valued(&self, term: &Term, compared: Option<&str>) -> Text {
         let value = self.value(&term.value);
-        let name = self.own(term);
-        match &term.name {
-            Name::None => same(&value),
-            Name::Variable(name) if is_noun(name) && matches!(term.value, Recorded::Int(_)) => {
-                same(&format!("{name} {value}"))
-            }
-            Name::Variable(name) if name.contains(' ') => say!("{name} ({value})", "{name}（{value}）"),
+        let name = self.own(term, compared);
+        match (&term.name, noun(term)) {
+            (Name::None, _) => same(&value),
+            (_, Some(noun)) if matches!(term.value, Recorded::Int(_)) => same(&format!("{noun} {value}")),
             _ => say!("{name} ({value})", "{name:#}（{value}）"),
         }
     }
 
     /// From the point of view of the node that has evaluated it.
-    fn own(&self, term: &Term) -> Text {
+    fn own(&self, term: &Term, compared: Option<&str>) -> Text {
+        let time =
+            |name: &str| english::phrase(&format!("{name}_at")).filter(|_| matches!(term.value, Recorded::Time(_)));
         match &term.name {
-            Name::Field(Place { field, keys, .. }) if keys[..] == [Recorded::Int(-1)] => {
-                say!("the last in “{field}”", "{field} 的最后一项")
+            Name::Variable(name) | Name::Field(Place { field: name, .. }) if let Some(phrase) = time(name) => {
+                say!("the {phrase}", "{name}")
             }
             Name::Field(place) => {
                 let path = self.path(place);
-                let noun = if elements(&term.value).is_some() { container(&path) } else { format!("its “{path}”") };
-                say!("{noun}", "{path}")
+                let words =
+                    if elements(&term.value).is_some() { container(&path) } else { self.possession(place, compared) };
+                say!("{words}", "它的 {path}")
             }
-            Name::Variable(name) => say!("“{name}”", "{name}"),
-            Name::Constant(name) => same(name),
+            Name::Variable(name) | Name::Constant(name) if let Some(phrase) = english::phrase(name) => {
+                say!("the {phrase}", "{name}")
+            }
+            Name::Variable(name) if !name.contains(' ') => say!("“{name}”", "{name}"),
+            Name::Variable(name) | Name::Constant(name) => same(name),
             Name::Count(inner) => {
-                let inner = self.own(inner);
+                let inner = self.own(inner, None);
                 say!("the size of {inner}", "{inner:#}的长度")
             }
             Name::Total(inner) => {
-                let inner = self.own(inner);
+                let inner = self.own(inner, None);
                 say!("the total of {inner}", "{inner:#}的总和")
             }
             Name::Clock => Text::new("its clock", "它的时钟"),
             Name::Age(_) => Text::new("the elapsed time", "经过的时间"),
             Name::None => Text::new("the value", "该值"),
         }
+    }
+}
+
+/// The name of a variable, if it says what its value is.
+fn noun(term: &Term) -> Option<&str> {
+    if let Name::Variable(name) = &term.name {
+        Some(&**name).filter(|name| is_noun(name) && !name.ends_with('s'))
+    } else {
+        None
     }
 }

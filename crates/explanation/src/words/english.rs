@@ -9,9 +9,20 @@ const ADJECTIVES: &str = "active alive available busy closed dead dirty done ena
     offline online open primary ready running valid warm writable";
 /// "owns volume".
 const VERBS: &str = "has holds leads needs owns wants";
-const CONTAINERS: &str = "buffer cache data history inbox index journal ledger log manifest outbox queue spool";
 /// "has version 2".
 const NUMBERED: &str = "balance ballot epoch generation index position revision session term token value version";
+/// "its highest token".
+const MODIFIERS: &str = "best current first highest last latest local lowest newest next oldest previous";
+const PREPOSITIONS: &str = "after at before by for from in of on since to until";
+/// Common names for times, which are not nouns.
+const TIMES: [(&str, &str); 6] = [
+    ("changed", "change time"),
+    ("created", "creation time"),
+    ("ends", "end time"),
+    ("expires", "expiry time"),
+    ("issued", "issue time"),
+    ("started", "start time"),
+];
 /// They say nothing about a value.
 const PLACEHOLDERS: &str = "each item other result";
 
@@ -25,7 +36,43 @@ pub fn is_participle(name: &str) -> bool {
 
 pub fn is_noun(name: &str) -> bool {
     let is_word = name.len() > 1 && name.chars().all(|letter| letter.is_ascii_lowercase());
-    is_word && !is_among(PLACEHOLDERS, name) && !is_participle(name)
+    is_word
+        && !is_modifier(name)
+        && !name.ends_with("ing")
+        && [PLACEHOLDERS, PREPOSITIONS, ADJECTIVES].iter().all(|words| !is_among(words, name))
+}
+
+pub fn is_modifier(name: &str) -> bool {
+    is_among(MODIFIERS, name) || is_participle(name) || name.ends_with("ed")
+}
+
+/// "highest token" for `highest_token`, if the name ends with a noun.
+pub fn phrase(name: &str) -> Option<String> {
+    let name = name.to_ascii_lowercase();
+    let time = TIMES.iter().find(|(own, _)| *own == name.trim_end_matches("_at")).map(|(_, words)| (*words).to_owned());
+    let is_phrase = name.rsplit('_').next().is_some_and(is_noun)
+        && name.split('_').all(|word| word.chars().all(char::is_alphabetic));
+    time.filter(|_| name.ends_with('s') || name.ends_with("_at")).or_else(|| is_phrase.then(|| spelled(&name)))
+}
+
+/// With spaces, and with capitals for an acronym.
+pub fn spelled(name: &str) -> String {
+    let words = name
+        .split('_')
+        .map(|word| if is_among("gc id lsn ttl wal", word) { word.to_ascii_uppercase() } else { word.to_owned() });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// Whether a value follows the name without a sign between them: "voted for server2".
+pub fn takes_object(name: &str) -> bool {
+    name.rsplit_once('_').is_some_and(|(_, last)| is_among(PREPOSITIONS, last))
+}
+
+pub fn singular(name: &str) -> Option<String> {
+    let stem = name
+        .strip_suffix('s')
+        .filter(|_| is_plural(name) && !["ses", "hes", "xes"].iter().any(|end| name.ends_with(end)))?;
+    Some(stem.strip_suffix("ie").map_or_else(|| stem.to_owned(), |stem| format!("{stem}y")))
 }
 
 pub fn is_numbered(name: &str) -> bool {
@@ -38,7 +85,7 @@ pub fn is_plural(name: &str) -> bool {
 
 /// "its rows", "its log", or else the name in quotation marks.
 pub fn container(name: &str) -> String {
-    if is_plural(name) || is_among(CONTAINERS, name) { format!("its {name}") } else { format!("“{name}”") }
+    phrase(name).map_or_else(|| format!("“{name}”"), |phrase| format!("its {phrase}"))
 }
 
 /// What a flag says about its node.
@@ -69,6 +116,18 @@ impl Predicate {
     pub fn brief(&self) -> &str {
         let (Predicate::Is(words) | Predicate::Has(words) | Predicate::Does(words)) = self;
         words
+    }
+
+    /// That it starts or stops being true, after the name of a node.
+    pub fn becoming(&self, is_true: bool) -> String {
+        match (self, is_true) {
+            (Predicate::Is(words), true) if words.ends_with("ing") => format!("starts {words}"),
+            (Predicate::Is(words), false) if words.ends_with("ing") => format!("stops {words}"),
+            (Predicate::Is(words), true) => format!("becomes {words}"),
+            (Predicate::Is(words), false) => format!("is no longer {words}"),
+            (Predicate::Has(words), _) => format!("marks it as {}{words}", if is_true { "" } else { "not " }),
+            (Predicate::Does(words), _) => format!("{} {words}", if is_true { "now" } else { "no longer" }),
+        }
     }
 
     /// After the names of this many nodes: "are both active", "does not own volume".

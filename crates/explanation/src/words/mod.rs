@@ -2,7 +2,7 @@
 
 mod changes;
 mod decisions;
-mod english;
+pub(crate) mod english;
 mod negation;
 mod reasons;
 
@@ -70,6 +70,13 @@ impl<'a> Words<'a> {
         let mut keys = place.keys.iter().map(|key| self.value(key));
         let first = if self.is_redis_data(place) { keys.next() } else { None };
         keys.fold(first.unwrap_or_else(|| place.field.clone()), |path, key| format!("{path}[{key}]"))
+    }
+
+    /// "lease = 30 s".
+    pub fn constant(&self, name: &str, value: &Recorded) -> Text {
+        let words = if name.len() > 1 { english::spelled(&name.to_ascii_lowercase()) } else { name.to_owned() };
+        let value = self.value(value);
+        say!("{words} = {value}", "{name} = {value}")
     }
 
     /// A handler's result, with names for the values that mean nothing by themselves. `None` if it has none.

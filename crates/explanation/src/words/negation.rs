@@ -35,13 +35,18 @@ pub fn negation(title: &str) -> Option<String> {
         }
         ["Every" | "Each", ref rest @ ..] => spliced(&[], "not every", rest),
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
+        ["The" | "Both", plural, verb, "the", "same", ..]
+            if plural.ends_with('s') && !verb.ends_with('s') && verb != "are" =>
+        {
+            spliced(&["The", plural], "do not", &words[2..])
+        }
         _ => with_negated_predicate(&words)?,
     };
     sentence.get_mut(..1)?.make_ascii_uppercase();
     Some(sentence)
 }
 
-/// Of a sentence whose subject has no quantifier and no clause of its own.
+/// Of a sentence whose subject has no quantifier.
 fn with_negated_predicate(words: &[&str]) -> Option<String> {
     let quantifiers: Vec<usize> =
         (0..words.len()).filter(|it| is_among(QUANTIFIERS, &words[*it].to_ascii_lowercase())).collect();
@@ -54,7 +59,7 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
     };
 
     let (before, after) = words.split_at(position);
-    if has_any(before, RELATIVES) || is_among(CONNECTIVES, &words[0].to_ascii_lowercase()) {
+    if !is_whole_subject(before) || is_among(CONNECTIVES, &words[0].to_ascii_lowercase()) {
         return None;
     }
     Some(match (before, after) {
@@ -75,6 +80,18 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
         (_, ["has", rest @ ..]) if is_among("a an the", rest.first()?) => spliced(before, "does not have", rest),
         _ => return None,
     })
+}
+
+/// Whether the next word belongs to the main clause. A relative clause must have its own verb and no subject: "that went live".
+fn is_whole_subject(words: &[&str]) -> bool {
+    match words.iter().position(|word| is_among(RELATIVES, word)).map(|start| &words[start..]) {
+        Some(["that" | "who", verb, rest @ ..]) => {
+            is_among("fails reports serves went", verb)
+                && !rest.is_empty()
+                && !has_any(rest, "a an it that the they which who")
+        }
+        clause => clause.is_none(),
+    }
 }
 
 /// What takes the place of "no" before a subject, which its verb shows to be singular or plural.

@@ -1,6 +1,6 @@
 //! Why a property is false, in one sentence.
 
-use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural};
+use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, phrase};
 use super::{Words, same};
 use crate::fact::{Fact, Relation};
 use crate::property::Reason;
@@ -275,7 +275,7 @@ impl Clause {
 }
 
 impl Reason {
-    /// Whether it is only the value or the size of one field, which the last tag of that field shows too.
+    /// Whether it is only the value or the size of one field, or is about fields whose names do not read as English. Their tags show the same.
     pub fn is_evident(&self) -> bool {
         let is_evident = match &self.facts[..] {
             [Fact::Compared { left, right, .. }] => {
@@ -285,7 +285,9 @@ impl Reason {
                             && !matches!(left.name, Name::Total(_)))
             }
             [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
-            _ => false,
+            facts => facts.iter().flat_map(Fact::places).all(|place| {
+                phrase(&place.field).is_none() && !is_participle(&place.field) && Predicate::of(&place.field).is_none()
+            }),
         };
         is_evident && self.message.is_none()
     }

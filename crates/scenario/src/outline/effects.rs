@@ -61,6 +61,10 @@ impl<'a> Effects<'a> {
 
     pub fn of_part(&mut self, part: &Part, after: &Gap) -> Vec<Effect> {
         let source = self.source;
+        if matches!(part.items[..], [Item::Local(event)] if source.local_update(event).is_some()) {
+            return Vec::new();
+        }
+
         let own = self.events_of(part);
         let is_wanted = |span: &BandSpan| {
             let takes_part = own.iter().any(|(node, _)| *node == span.node);

@@ -2,6 +2,7 @@
 
 use super::Source;
 use super::labels::joined;
+use faultline_explanation::Component;
 use faultline_explanation::components::engine;
 use faultline_protocol::card::literal;
 use faultline_sim::sorted::sort_by_key;
@@ -36,6 +37,10 @@ impl Source<'_> {
         }
 
         let own = proper(&name.en);
+        if own.len() == 1 && self.is(node, Component::Redis) {
+            return literal(format!("Redis {own}"));
+        }
+
         let namesakes = self.run.topology.nodes.iter().filter(|other| proper(other.name) == own);
         if namesakes.count() > 1 { name } else { literal(own) }
     }

@@ -40,7 +40,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
         rows: Vec::new(),
     };
 
-    if let Some(label) = source.has_own_labels().then(|| source.initial_state(columns)).flatten() {
+    if let Some(label) = source.has_own_labels().then(|| source.premises(columns)).flatten() {
         let state = (vec![Lifeline::IDLE; columns.len()], Vec::new());
         writer.rows.push(writer.row(RowKind::Fold, 0, label, Text::NONE, state));
     }

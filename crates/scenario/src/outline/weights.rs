@@ -13,6 +13,7 @@ use faultline_protocol::card::BandKind;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::Anchor;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
+use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 
 /// The weight of what is always kept, and of a cause.
@@ -185,7 +186,12 @@ impl<'a> Weights<'a> {
             }
         }
 
-        for call in source.recovery_calls() {
+        // A program's timer that sends a request has no other row.
+        let timers = source.diagnosis.key_events().filter(|event| source.handled(*event).is_none());
+        for call in source
+            .recovery_calls()
+            .chain(timers.filter_map(|event| source.message_at(source.synced(event).unwrap_or(event))))
+        {
             self.messages[call as usize] += CAUSE;
         }
 
@@ -337,6 +343,12 @@ impl<'a> Weights<'a> {
             StepKind::Fire(_) if is_expiry => false,
             StepKind::Fire(_) if source.is_own_program() => source.is_notable_timer(event),
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
+            StepKind::Start => {
+                source.is_own_program()
+                    && source.at(event) > Instant::START
+                    && source.writes(event)
+                    && source.is_notable_timer(event)
+            }
             StepKind::Disconnected(_) => true,
             _ => false,
         }

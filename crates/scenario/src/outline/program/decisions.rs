@@ -73,7 +73,7 @@ fn candidates<'a>(source: Source<'a>, calm: &[Activity]) -> Vec<(Interest, Event
 /// Whether it says something that its row and the other notes do not.
 fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
     let diagnosis = source.diagnosis;
-    let falls_back = source.activity(event).is_some_and(|it| matches!(it.recovery, Some(Deed::FallsBack(_))));
+    let falls_back = source.activity(event).is_some_and(|it| matches!(it.recovery, Some(Deed::FallsBack(..))));
     let is_news = match &decision.outcome {
         Outcome::Skips(field) => {
             let is_idle = !source.assigns(event) && source.handled(event).is_some() && !source.calls(event);

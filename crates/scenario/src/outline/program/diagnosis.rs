@@ -129,13 +129,15 @@ impl Source<'_> {
     /// The sentences under a program's failure. `None` if nothing is known beyond what its monitor reports.
     pub fn program_reason(self) -> Option<Vec<Text>> {
         let reason = self.diagnosis.reason.as_ref()?;
-        let is_said = reason.is_evident()
-            && self.invariant_violation().is_some()
-            && negation(&self.run.failed()?.property.title.en).is_some();
+        let title = &self.run.failed()?.property.title.en;
+        let is_stated = negation(title).is_some();
+        let is_said = is_stated && reason.is_evident() && self.invariant_violation().is_some();
         let sentence =
             self.words()?.reason(reason).filter(|_| !is_said).map(|words| match self.invariant_violation() {
                 _ if reason.message.is_some() => words,
-                None if self.violation().is_some() => say!("In the end, {words}", "最终{words:#}"),
+                None if self.violation().is_some() && !title.contains("in the end") => {
+                    say!("In the end, {words}", "最终{words:#}")
+                }
                 _ => capitalised(words),
             });
         let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));

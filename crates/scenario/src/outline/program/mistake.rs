@@ -44,23 +44,25 @@ pub(super) fn of(source: Source, fixed: Source, switch: &str) -> Option<Mistake>
     let run = source.run;
     let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| causes::is_harmful(run, fault));
     let injected = faults.filter_map(|(_, steps)| Some(run.trace.event_of(*steps.first()?)));
-    let activities =
-        (0..source.last + 1).zip(&source.diagnosis.activities).skip(injected.clone().min().unwrap_or(0) as usize);
+    let activities = (0..source.last + 1).zip(&source.diagnosis.activities);
+    let readers = activities.filter(|(_, it)| it.constants.keys().any(|name| name == switch));
+    let events: Vec<EventIndex> = readers.map(|(event, _)| event).collect();
 
-    let events: Vec<EventIndex> =
-        activities.filter(|(_, it)| it.constants.iter().any(|name| name == switch)).map(|(event, _)| event).collect();
     let latest = &events[events.len().saturating_sub(COMPARED_MAX)..];
     let mut differences: Vec<Difference> =
         latest.iter().filter_map(|event| Difference::since(source, fixed, *event)).collect();
     differences.dedup_by_key(|difference| difference.event);
 
+    let first_fault = injected.clone().min().unwrap_or(0);
+    let (earlier, later) = differences.split_at(differences.partition_point(|it| it.event < first_fault));
+    let checked = later.iter().find_map(Difference::unchecked);
+
     // After a loss, whatever else differs may only follow from that.
-    let is_direct = source.diagnosis.losses.is_empty();
-    let checked = differences.iter().find_map(Difference::unchecked);
-    let worded = checked
-        .or_else(|| differences.iter().filter(|_| is_direct).find_map(|it| it.omitted().or_else(|| it.premature())));
+    let mut direct = later.iter().chain(earlier.last()).filter(|_| source.diagnosis.losses.is_empty());
+    let worded =
+        checked.or_else(|| direct.find_map(|it| it.omitted().or_else(|| it.premature()).or_else(|| it.miscomputed())));
     worded.or_else(|| {
-        let [only] = &differences[..] else { return None };
+        let [only] = later else { return None };
         (injected.max()? <= only.event).then(|| Mistake { event: only.event, sentence: None, places: Vec::new() })
     })
 }
@@ -177,14 +179,22 @@ impl<'a> Difference<'a> {
             Some((action, _)) => {
                 say!("{action} without sending {method}() to {callee}", "没有向{callee:#}发送 {method}() 就{action:#}")
             }
-            None => say!("does not go on to send {method}() to {callee}", "没有接着向{callee:#}发送 {method}()"),
+            None if !self.own.calls.is_empty() => {
+                say!("sends no {method}() to {callee} here", "在这里没有向{callee:#}发送 {method}()")
+            }
+            None => {
+                say!("stops here, and sends no {method}() to {callee}", "到此为止，没有向{callee:#}发送 {method}()")
+            }
         };
         self.mistake(words, Vec::new())
     }
 
     /// It removes something that the fix keeps, or records something before the call that would justify it.
     fn premature(&self) -> Option<Mistake> {
-        let change = self.own.changes_beyond(&self.fixed).next()?;
+        let is_telling = |it: &&Change| {
+            self.source.diagnosis.quotes(&it.place.field) || !it.removed().is_empty() || it.after.is_none()
+        };
+        let change = self.own.changes_beyond(&self.fixed).find(is_telling)?;
         let (action, places) = self.action()?;
         let words = match self.own.calls.first().filter(|_| self.own.calls == self.fixed.calls) {
             Some((_, method)) => {
@@ -193,6 +203,31 @@ impl<'a> Difference<'a> {
             None => matches!(Deed::of(change), Deed::Removes(..)).then_some(action)?,
         };
         self.mistake(words, places)
+    }
+
+    /// It gives a field another number or time than the fix does, or forgets what the fix keeps.
+    fn miscomputed(&self) -> Option<Mistake> {
+        let words = self.source.words()?;
+        self.own.changes.iter().find_map(|own| {
+            let fixed = self
+                .fixed
+                .changes
+                .iter()
+                .find(|it| (&it.place, &it.before) == (&own.place, &own.before) && it.after != own.after)?;
+            let action = words.deed(&Deed::of(own));
+            let value = words.value(fixed.after.as_ref()?);
+
+            let predicate = match (own.after.as_ref()?, fixed.after.as_ref()?) {
+                (Recorded::None, Recorded::Text(_)) => {
+                    say!("{action} instead of keeping “{value}”", "{action:#}，而没有保留 {value}")
+                }
+                (Recorded::Int(_), Recorded::Int(_)) | (Recorded::Time(_), Recorded::Time(_)) => {
+                    say!("{action} instead of {value}", "{action:#}，而不是 {value}")
+                }
+                _ => return None,
+            };
+            self.mistake(predicate, vec![own.place.clone()])
+        })
     }
 
     /// What it does only without the fix, with the field that this changes.

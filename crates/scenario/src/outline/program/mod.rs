@@ -13,6 +13,7 @@ mod mistake;
 mod noise;
 mod notes;
 mod overtaking;
+mod premises;
 mod rounding;
 mod slice;
 mod tags;

@@ -25,8 +25,12 @@ impl Source<'_> {
 
     /// Whether the failure does not depend on a wave, and no fault hits it.
     pub fn is_unrelated(self, wave: &Wave) -> bool {
-        wave.messages()
-            .all(|it| !self.is_lost(it) && !is_late(self, it) && self.ends(it).all(|end| !self.is_in_slice(end)))
+        let sender = self.trigger_at_node(self.sent(wave.exchanges[0].request));
+        let is_key = self.handled(sender).is_none() && self.diagnosis.key_events().any(|event| event == sender);
+        !is_key
+            && wave
+                .messages()
+                .all(|it| !self.is_lost(it) && !is_late(self, it) && self.ends(it).all(|end| !self.is_in_slice(end)))
     }
 
     /// Whether a wave changes nothing and leads to nothing, and its sender tries again before the failure.

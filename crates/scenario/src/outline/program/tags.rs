@@ -1,18 +1,15 @@
 //! Which of a program's assignments a row shows: in a failure, only those that something later depends on.
 
+use crate::outline::Source;
 use crate::outline::labels::joined;
-use crate::outline::{Column, Source};
 use faultline_explanation::components::KEYS;
-use faultline_explanation::{Activity, Change, Component, Place, Recorded};
-use faultline_program::ProgramNode;
+use faultline_explanation::{Activity, Change, Component, Place};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
-use faultline_text::{Text, say};
+use faultline_text::Text;
 
 /// How many changes of one node a row names.
 const CHANGES_MAX: usize = 2;
-/// More initial values would be a table.
-const INITIAL_MAX: usize = 3;
 /// A list of more results only repeats their arrows.
 const HISTORY_MAX: usize = 3;
 
@@ -32,7 +29,7 @@ impl Source<'_> {
         });
 
         let words = self.words()?;
-        let tags = changes.iter().take(CHANGES_MAX).map(|change| words.change(change));
+        let tags = changes.iter().take(CHANGES_MAX).map(|change| words.change(change, self.names_cells()));
         (!changes.is_empty()).then(|| joined(tags, "; "))
     }
 
@@ -47,12 +44,22 @@ impl Source<'_> {
             (Some(_), Some(_)) => is_quoted || self.handled(event).is_some_and(|it| self.method(it) == "add"),
             (_, None) => true,
             (None, Some(reason)) if is_quoted => !reason.is_flag() && !self.is_history(change, event),
-            (None, Some(_)) if self.is_noted(place) => true,
+            (None, Some(_))
+                if self.is_noted(place)
+                    || self.activity(event).and_then(|it| it.recovery.as_ref()?.place()) == Some(place) =>
+            {
+                true
+            }
             (None, Some(reason)) => {
                 self.is_shared(place, event)
                     || [change.added(), change.removed()].concat().iter().any(|it| reason.names(it))
             }
         }
+    }
+
+    /// Whether the verdict is about a column of a row.
+    fn names_cells(self) -> bool {
+        self.diagnosis.verdict_places().any(|place| place.keys.len() > 1)
     }
 
     /// Whether a note is about it.
@@ -87,46 +94,5 @@ impl Source<'_> {
     fn is_plain_command(self, event: EventIndex) -> bool {
         self.handled(event)
             .is_some_and(|message| ["set", "incr", "delete", "delete_if"].contains(&self.method(message)))
-    }
-
-    /// "Initially, stock[pen] = 5", for the tables that the run touches and the fields that its verdict names.
-    pub fn initial_state(self, columns: &[Column]) -> Option<Text> {
-        let words = self.words()?;
-        let mut states: Vec<(Vec<NodeId>, Text)> = Vec::new();
-        for node in self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)) {
-            let mut values = Change::initial(node);
-            values.retain(|value| self.is_worth_stating(value));
-            let is_shown = columns.iter().any(|column| column.nodes.contains(&NodeId(node.me)));
-            if !is_shown || !(1..=INITIAL_MAX).contains(&values.len()) {
-                continue;
-            }
-
-            let state = joined(values.iter().map(|value| words.change(value)), ", ");
-            match states.iter_mut().find(|(_, own)| *own == state) {
-                Some((nodes, _)) => nodes.push(NodeId(node.me)),
-                None => states.push((vec![NodeId(node.me)], state)),
-            }
-        }
-
-        let line = |(nodes, state): &(Vec<NodeId>, Text)| {
-            let names = self.names(nodes);
-            let verb = if nodes.len() == 1 { "has" } else { "have" };
-            say!("{names} {verb} {state}", "{names:#}上{state:#}")
-        };
-        let all = joined(states.iter().take(CHANGES_MAX).map(line), "; ");
-        (!states.is_empty()).then(|| say!("Initially, {all}", "初始状态：{all:#}"))
-    }
-
-    /// Zero, an empty collection or a word such as "idle" is where everything starts.
-    fn is_worth_stating(self, Change { place, after, .. }: &Change) -> bool {
-        let is_set = match after {
-            Some(Recorded::Int(number)) => *number != 0,
-            Some(Recorded::Text(text)) => !place.keys.is_empty() || !text.chars().all(char::is_alphabetic),
-            Some(Recorded::List(items) | Recorded::Set(items)) => !items.is_empty(),
-            value => matches!(value, Some(Recorded::Dict(_))),
-        };
-        let is_touched =
-            || self.sent_in(0..self.last).filter_map(|it| self.access(it)).any(|it| it.place.overlaps(place));
-        is_set && (self.diagnosis.quotes(&place.field) || is_touched())
     }
 }

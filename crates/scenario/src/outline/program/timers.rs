@@ -2,7 +2,7 @@
 
 use crate::outline::Source;
 use crate::outline::order::is_late;
-use faultline_explanation::Component;
+use faultline_explanation::{Component, Deed};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Span;
@@ -27,7 +27,7 @@ impl Source<'_> {
                 Text::new("Deadlock check", "死锁检测")
             }
             (_, Some((_, Some(field)))) if self.is_timeout(event) => {
-                say!("Stops waiting on “{field}”", "等待 {field} 超时")
+                say!("Gives up waiting", "等待 {field} 超时")
             }
             _ if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
             (_, Some((_, Some(constant)))) => say!("{constant} timer fires", "{constant} 定时器触发"),
@@ -35,15 +35,35 @@ impl Source<'_> {
             _ if let Some(attempts @ 2..) = self.failed_attempts(event) => {
                 return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
             }
-            _ if self.activity(event).is_some_and(|it| it.consults.is_empty()) => {
-                return Some(Text::new("Local update", "本地更新"));
-            }
+            _ if let Some(update) = self.local_update(event) => return Some(update),
             _ => return Some(Text::new("Timer fires", "定时器触发")),
         };
 
         let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;
         let wait = wait.short();
         Some(if is_timed { say!("{label} after {wait}", "{}（{wait}）", label.zh) } else { label })
+    }
+
+    /// "Sets its version to 2", if that is all that the end of a nameless sleep shows. It then needs no tag.
+    pub fn local_update(self, event: EventIndex) -> Option<Text> {
+        let wakeup = self.activity(event)?.wakeup.as_ref()?;
+        let is_nameless = wakeup.method.is_none() && wakeup.subject.is_none() && !self.is_timeout(event);
+        if !is_nameless
+            || !self.has_own_labels()
+            || self.calls(event)
+            || self.failed_attempts(event) > Some(1)
+            || self.diagnosis.key_events().any(|it| it == event)
+        {
+            return None;
+        }
+
+        let mut changes = self.changes(event);
+        changes.retain(|change| self.is_shown(change, event));
+        let [change] = &changes[..] else { return None };
+
+        let mut label = self.words()?.deed(&Deed::of(change));
+        label.en.to_mut().get_mut(..1)?.make_ascii_uppercase();
+        Some(label)
     }
 
     /// How many equal calls of a task have timed out in a row before this event, if it makes no more.

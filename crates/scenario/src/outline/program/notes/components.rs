@@ -198,7 +198,7 @@ impl Step<'_> {
     }
 
     /// The event at which the `COMMIT` of a statement's transaction arrives.
-    fn commit_of(self, statement: MessageIndex) -> Option<EventIndex> {
+    pub(super) fn commit_of(self, statement: MessageIndex) -> Option<EventIndex> {
         let source = self.source;
         let transaction = |index: MessageIndex| {
             let message = source.message(index);

@@ -7,7 +7,7 @@ use crate::outline::program::overtaking::Overtaking;
 use crate::words::instant;
 use faultline_explanation::Recorded;
 use faultline_explanation::components::arguments;
-use faultline_sim::sorted::sort_by_key;
+use faultline_sim::sorted::{SortedSet, sort_by_key};
 use faultline_sim::trace::{EventIndex, MessageIndex, StretchKind};
 use faultline_text::{Text, say};
 
@@ -35,7 +35,8 @@ impl Step<'_> {
         let is_harmful = self.row.is_culprit && self.part.is_whole(message);
         let harm = is_harmful
             .then(|| self.reapplied(message).or_else(|| self.retried(message)).or_else(|| self.outdated(message)));
-        let cause = self.hasty(all).or_else(|| self.recovering(message)).or(harm.flatten());
+        let cause =
+            self.hasty(all).or_else(|| self.recovering(message)).or(harm.flatten()).or_else(|| self.outvoted(message));
         cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.held_back(message)?)))
     }
 
@@ -197,6 +198,32 @@ impl Step<'_> {
             "{caller} waits for only {count} of {all} responses, so it misses {value} from {other}.",
             "{caller:#}只等 {all} 个响应中的 {count} 个，因此漏掉了{other:#}返回的{value:#}。"
         ))
+    }
+
+    /// The last of a task's equal requests to several nodes, if the task then violates the property although one has refused.
+    fn outvoted(self, last: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        source.handled(source.violation()?).filter(|response| Some(*response) == source.response_to(last))?;
+
+        let own =
+            source.sent_in(0..source.sent(last) + 1).rev().filter(|it| source.task_of(*it) == source.task_of(last));
+        let series: Vec<MessageIndex> =
+            own.take_while(|it| source.full_label(*it) == source.full_label(last)).collect();
+        let receivers: SortedSet<_> = series.iter().map(|it| source.message(*it).name.to).collect();
+        let responses = series
+            .iter()
+            .filter_map(|it| source.response_to(*it))
+            .filter(|it| !source.is_lost(*it) && !is_late(source, *it));
+        let granted = responses.filter(|it| source.label(*it).long.en == "True").count();
+
+        let all = series.len();
+        let [name, _] = self.ends(last);
+        (receivers.len() == all && all > 2 && (1..all).contains(&granted)).then(|| {
+            say!(
+                "{granted} of {all} agree, which is enough for {name}.",
+                "{all} 个节点中有 {granted} 个同意，对{name:#}来说已经足够。"
+            )
+        })
     }
 
     /// At the violation: the first delayed message that is still on its way to a node that the verdict names.

@@ -94,6 +94,8 @@ impl Step<'_> {
         let decision =
             decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
 
+        // The bug says more about a message than that it is late or repeated.
+        let of_row = of_row.filter(|_| mistake.is_none() || !self.handles_mistake());
         let reason = if is_timed { decision } else { mistake.or(decision) };
         [of_row, reason, self.skewed(), self.in_flight()].into_iter().flatten().collect()
     }
@@ -101,6 +103,14 @@ impl Step<'_> {
     /// Whether it is the first row that shows an event.
     fn introduces(self, event: EventIndex) -> bool {
         self.part.shows(self.source, event) && !self.earlier.iter().any(|part| part.shows(self.source, event))
+    }
+
+    fn handles_mistake(self) -> bool {
+        self.source
+            .diagnosis
+            .mistaken_event()
+            .and_then(|event| self.source.handled(event))
+            .is_some_and(|it| self.source.is_request(it))
     }
 
     /// Whether it is red, or has the violation.

@@ -29,6 +29,10 @@ impl Step<'_> {
                 "{name} still relies on the key of step {step}, which expired in step {changed}.",
                 "{name:#}仍依赖第 {step} 步的 key，但它已在第 {changed} 步过期。"
             ),
+            false if self.is_write_skew(request, event) => say!(
+                "Neither transaction saw the other's write, and they change different rows, so both commit. This is write skew.",
+                "两个事务都没看到对方的写入，修改的又是不同的行，所以都能提交。这就是写偏斜（write skew）。"
+            ),
             false if source.sent(request) < event => say!(
                 "What {name} read in step {step} was still current when it sent this, but step {changed} has changed it since.",
                 "{name:#}发出它时，第 {step} 步读到的数据还是最新的，但已在第 {changed} 步被修改。"
@@ -38,6 +42,21 @@ impl Step<'_> {
                 "{name:#}依据的是第 {step} 步读到的数据，而它已在第 {changed} 步被修改。"
             ),
         })
+    }
+
+    /// Whether a `COMMIT` and the earlier one at this event write different rows, each of which the other transaction has read.
+    fn is_write_skew(self, commit: MessageIndex, earlier: EventIndex) -> bool {
+        let source = self.source;
+        let accesses = |end: Option<EventIndex>, is_read: bool| -> Vec<Place> {
+            let own = self.earlier_messages().filter(|it| end.is_some() && self.commit_of(*it) == end);
+            own.filter_map(|it| source.access(it)).filter(|it| it.is_read == is_read).map(|it| it.place).collect()
+        };
+        let overlap = |one: &[Place], other: &[Place]| one.iter().any(|own| other.iter().any(|it| it.overlaps(own)));
+
+        let ends = [source.ends(commit).next(), Some(earlier)];
+        let reads = ends.map(|end| accesses(end, true));
+        let writes = ends.map(|end| accesses(end, false));
+        overlap(&reads[0], &writes[1]) && overlap(&reads[1], &writes[0]) && !overlap(&writes[0], &writes[1])
     }
 
     /// What a request's response has told its caller about. `SET NX` tells it who has the key.

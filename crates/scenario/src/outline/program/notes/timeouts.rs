@@ -74,7 +74,7 @@ impl Step<'_> {
 
         match (&activity.recovery, activity.started.first()) {
             (_, Some(method)) => Some(say!("starts {method}() in the background", "在后台启动 {method}()")),
-            (Some(deed @ Deed::FallsBack(_)), _) => Some(source.words()?.deed(deed)),
+            (Some(deed @ Deed::FallsBack(..)), _) => Some(source.words()?.deed(deed)),
             _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
             (Some(Deed::Stops | Deed::Raises), _) => Some(Text::new("gives up", "放弃")),
             (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,

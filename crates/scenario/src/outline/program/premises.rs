@@ -1,0 +1,80 @@
+//! The first row: the constants and the initial values that a program's run rests on.
+
+use crate::outline::labels::joined;
+use crate::outline::{Column, Source};
+use faultline_explanation::{Change, Recorded};
+use faultline_program::ProgramNode;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
+
+/// More would be a table.
+const CONSTANTS_MAX: usize = 3;
+const INITIAL_MAX: usize = 3;
+const STATES_MAX: usize = 2;
+
+impl Source<'_> {
+    pub fn premises(self, columns: &[Column]) -> Option<Text> {
+        let initial = self.initial_state(columns);
+        let both = self.constants(initial.as_ref()).into_iter().chain(initial);
+        both.reduce(|one, other| say!("{one}. {other}", "{one:#}。{other:#}"))
+    }
+
+    /// "Settings: lease = 30 s", for the numbers and durations that a failure depends on, unless the `initial` state has them.
+    fn constants(self, initial: Option<&Text>) -> Option<Text> {
+        let words = self.words()?;
+        let activities = (0..=self.last).zip(&self.diagnosis.activities).filter(|(event, _)| self.is_in_slice(*event));
+        let of_property = &self.diagnosis.reason.as_ref()?.constants;
+
+        let mut all: Vec<Text> = Vec::new();
+        for (name, value) in of_property.iter().chain(activities.flat_map(|(_, activity)| activity.constants.iter())) {
+            let is_initial = initial.is_some_and(|state| state.en.ends_with(&format!("= {}", words.value(value))));
+            let constant = (matches!(value, Recorded::Int(_) | Recorded::Duration(_)) && !is_initial)
+                .then(|| words.constant(name, value));
+            all.extend(constant.filter(|constant| !all.contains(constant)));
+        }
+
+        let list = (1..=CONSTANTS_MAX).contains(&all.len()).then(|| joined(all.into_iter(), ", "))?;
+        Some(say!("Settings: {list}", "参数：{list:#}"))
+    }
+
+    /// "Initially, MySQL has stock[pen] = 5", for the tables that the run touches and the fields that its verdict names.
+    fn initial_state(self, columns: &[Column]) -> Option<Text> {
+        let words = self.words()?;
+        let mut states: Vec<(Vec<NodeId>, Text)> = Vec::new();
+        for node in self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)) {
+            let mut values = Change::initial(node);
+            values.retain(|value| self.is_worth_stating(value));
+            let is_shown = columns.iter().any(|column| column.nodes.contains(&NodeId(node.me)));
+            if !is_shown || !(1..=INITIAL_MAX).contains(&values.len()) {
+                continue;
+            }
+
+            let state = joined(values.iter().map(|value| words.change(value, false)), ", ");
+            match states.iter_mut().find(|(_, own)| *own == state) {
+                Some((nodes, _)) => nodes.push(NodeId(node.me)),
+                None => states.push((vec![NodeId(node.me)], state)),
+            }
+        }
+
+        let line = |(nodes, state): &(Vec<NodeId>, Text)| {
+            let names = self.names(nodes);
+            let verb = if nodes.len() == 1 { "has" } else { "have" };
+            say!("{names} {verb} {state}", "{names:#}上{state:#}")
+        };
+        let all = joined(states.iter().take(STATES_MAX).map(line), "; ");
+        (!states.is_empty()).then(|| say!("Initially, {all}", "初始状态：{all:#}"))
+    }
+
+    /// Zero, an empty collection or a word such as "idle" is where everything starts.
+    fn is_worth_stating(self, Change { place, after, .. }: &Change) -> bool {
+        let is_set = match after {
+            Some(Recorded::Int(number)) => *number != 0,
+            Some(Recorded::Text(text)) => !place.keys.is_empty() || !text.chars().all(char::is_alphabetic),
+            Some(Recorded::List(items) | Recorded::Set(items)) => !items.is_empty(),
+            value => matches!(value, Some(Recorded::Dict(_))),
+        };
+        let is_touched =
+            || self.sent_in(0..self.last).filter_map(|it| self.access(it)).any(|it| it.place.overlaps(place));
+        is_set && (self.diagnosis.quotes(&place.field) || is_touched())
+    }
+}
