@@ -4,6 +4,7 @@ use crate::change::Change;
 use crate::fact::{Fact, behind};
 use crate::log::Log;
 use crate::term::{Name, Place, Term, fields_in};
+use crate::words::english::Predicate;
 use faultline_lang::tracing::Recorded;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_sim::sorted::SortedMap;
@@ -70,6 +71,14 @@ impl Reason {
 
         let entries: Vec<Place> = facts.iter().flat_map(Fact::places).cloned().collect();
         facts.retain(|fact| !is_implied(fact, &entries));
+
+        // A first flag such as `seeded` only says that the property applies.
+        if let [Fact::Is(flag), _, _, ..] = &facts[..]
+            && flag.value == Recorded::Bool(true)
+            && flag.place().is_some_and(|place| Predicate::of(&place.field).is_none())
+        {
+            facts.remove(0);
+        }
 
         let places =
             facts.iter().flat_map(Fact::places).chain(sources.iter().filter_map(Term::place)).cloned().collect();

@@ -48,6 +48,18 @@ impl Words<'_> {
         }
     }
 
+    /// The same for an entry that a check of its age removes.
+    pub fn expiry(&self, place: &Place, item: &Recorded) -> Text {
+        let path = self.path(place);
+        let value = self.value(item);
+        let noun = match (english::singular(&path), item) {
+            (Some(one), Recorded::Int(_)) => format!("{one} {value}"),
+            (Some(one), _) if value.starts_with(&one) => value.clone(),
+            (one, _) => format!("the {} for {value}", one.as_deref().unwrap_or("entry")),
+        };
+        say!("discards {noun}", "从 {path} 中删除 {value}")
+    }
+
     /// It follows "because". That a field has a value goes without saying if another fact compares it.
     pub fn grounds(&self, facts: &[Fact]) -> Text {
         let has_more = facts.iter().any(|fact| matches!(fact, Fact::Compared { .. }));
@@ -154,14 +166,24 @@ impl Words<'_> {
             (Relation::Below, _) => Text::new("below", "小于"),
             (Relation::Above, _) => Text::new("above", "大于"),
         };
+        let needed = self.value(&right.value);
         match &left.name {
+            Name::Variable(name)
+                if let (Some(noun), Recorded::Int(twice)) = (name.strip_prefix("2 * "), &left.value)
+                    && english::is_plural(noun) =>
+            {
+                let count = twice / 2;
+                say!("it had {count} of {needed} {noun}", "{noun} 为 {count}，总数为 {needed}")
+            }
+            Name::Count(inner) if relation == Relation::Below && is_by_node(inner) => {
+                say!("it had a result from only {value} of {needed} nodes", "{needed} 个节点中只有 {value} 个有结果")
+            }
             Name::Clock => say!("its clock read {value}, {words} {other}", "它的时钟为 {value}，{words:#}{other:#}"),
             Name::Age(_) => {
                 say!("{value} had passed on its clock, {words} {other}", "按它的时钟已过去 {value}，{words:#}{other:#}")
             }
             Name::Count(inner) if relation == Relation::Below => {
                 let name = self.own(inner, None);
-                let needed = self.value(&right.value);
                 say!("{name} had only {value} of {needed} entries", "{name:#}只有 {value} 项，不足 {needed} 项")
             }
             _ => {
@@ -202,6 +224,7 @@ impl Words<'_> {
                 say!("the {phrase}", "{name}")
             }
             Name::Variable(name) if !name.contains(' ') => say!("“{name}”", "{name}"),
+            Name::Constant(name) if name.contains(' ') => Text::new("the limit", "阈值"),
             Name::Variable(name) | Name::Constant(name) => same(name),
             Name::Count(inner) => {
                 let inner = self.own(inner, None);
@@ -225,4 +248,10 @@ fn noun(term: &Term) -> Option<&str> {
     } else {
         None
     }
+}
+
+/// Whether it looks like the responses to a broadcast.
+fn is_by_node(term: &Term) -> bool {
+    term.place().is_none()
+        && matches!(&term.value, Recorded::Dict(entries) if matches!(entries[..], [(Recorded::Node(_), _), ..]))
 }

@@ -72,11 +72,16 @@ impl<'a> Words<'a> {
         keys.fold(first.unwrap_or_else(|| place.field.clone()), |path, key| format!("{path}[{key}]"))
     }
 
-    /// "lease = 30 s".
-    pub fn constant(&self, name: &str, value: &Recorded) -> Text {
+    /// "lease = 30 s". `None` unless it is a duration, or a number whose name says what it counts.
+    pub fn constant(&self, name: &str, value: &Recorded) -> Option<Text> {
+        let is_named = name.len() == 1 || english::phrase(name).is_some();
+        if !matches!((value, is_named), (Recorded::Duration(_), _) | (Recorded::Int(_), true)) {
+            return None;
+        }
+
         let words = if name.len() > 1 { english::spelled(&name.to_ascii_lowercase()) } else { name.to_owned() };
         let value = self.value(value);
-        say!("{words} = {value}", "{name} = {value}")
+        Some(say!("{words} = {value}", "{name} = {value}"))
     }
 
     /// A handler's result, with names for the values that mean nothing by themselves. `None` if it has none.
@@ -84,6 +89,10 @@ impl<'a> Words<'a> {
         let name = |item: &Term| match (&item.name, &item.value) {
             (_, Recorded::None | Recorded::Text(_) | Recorded::Dict(_) | Recorded::Unknown) => None,
             (Name::Field(place), _) if place.keys.is_empty() => Some(place.field.clone()),
+            (Name::Field(place), Recorded::Int(_)) if let [_, Recorded::Text(column)] = &place.keys[..] => {
+                Some(column.clone())
+            }
+            (Name::Count(inner), _) => inner.place().map(|place| format!("{} length", self.path(place))),
             (Name::Variable(name), Recorded::Int(_) | Recorded::Time(_)) if english::is_noun(name) => {
                 Some(name.clone())
             }

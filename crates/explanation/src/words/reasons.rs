@@ -249,8 +249,8 @@ impl Words<'_> {
             Relation::Different => say!("{words} instead of {limit}", "{words:#}，而不是 {limit}"),
             _ if matches!((&bound.name, &bound.value), (Name::None, Recorded::Int(0 | 1))) => words,
             Relation::Equal => words,
-            Relation::Above => say!("{words}, above the limit of {limit}", "{words:#}，超过上限 {limit}"),
-            Relation::Below => say!("{words}, below the limit of {limit}", "{words:#}，低于下限 {limit}"),
+            Relation::Above => say!("{words} instead of at most {limit}", "{words:#}，超过上限 {limit}"),
+            Relation::Below => say!("{words} instead of at least {limit}", "{words:#}，低于下限 {limit}"),
         }
     }
 }

@@ -119,8 +119,10 @@ impl System {
                 let parameters = self.parameters_of(message, to);
                 let values = heap.unpack(arguments);
 
-                let is_bare = |value| {
-                    matches!(value, Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_) | Value::Time(_))
+                let is_bare = |value| match value {
+                    Value::Str(text) => text.length == 1 || self.is_unique_id(heap.text(text)),
+                    Value::None | Value::Bool(_) | Value::Int(_) | Value::Duration(_) | Value::Time(_) => true,
+                    _ => false,
                 };
                 let shown = |((name, default), value): (&(Symbol, Option<u16>), Value)| match (
                     self.module.name(*name),
@@ -143,6 +145,11 @@ impl System {
 
         let passed = self.parameters_of(message, to).zip(values).filter(|(_, value)| *value != Value::Unset);
         passed.map(|((name, _), value)| (self.module.name(*name), heap.shown(value))).collect()
+    }
+
+    /// Whether it has the form of a result of `unique()`, which a reader may take for a node's name.
+    fn is_unique_id(&self, text: &str) -> bool {
+        text.rsplit_once('-').is_some_and(|(start, _)| self.names.iter().any(|name| start.ends_with(name)))
     }
 
     pub(crate) fn parameters_of(&self, request: &Message, to: u8) -> impl Iterator<Item = &(Symbol, Option<u16>)> {

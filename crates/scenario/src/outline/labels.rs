@@ -125,6 +125,7 @@ impl Source<'_> {
             (Leg::Departure, _) => Some(self.departure(arrow)),
             (Leg::Arrival, []) => Some(self.arrival(messages[0])),
             (Leg::Duplicate, []) => Some(Text::new("duplicate", "重复投递")),
+            (Leg::Whole, []) if self.is_own_program() && self.is_retry(messages[0]) => Some(Text::new("retry", "重试")),
             (Leg::Whole, []) => is_late(self, messages[0]).then(|| self.arrival(messages[0])),
             (_, [first, ..]) if lost.len() == messages.len() => {
                 let reason =

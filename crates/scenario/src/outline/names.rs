@@ -2,8 +2,6 @@
 
 use super::Source;
 use super::labels::joined;
-use faultline_explanation::Component;
-use faultline_explanation::components::engine;
 use faultline_protocol::card::literal;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
@@ -30,16 +28,11 @@ impl Source<'_> {
             return name;
         }
 
-        if name.en == "db"
-            && let Some(engine) = self.system().and_then(|system| engine(system, node.0))
-        {
-            return Text::same(engine);
+        if let Some(name) = self.component_name(node, &name.en) {
+            return name;
         }
 
         let own = proper(&name.en);
-        if own.len() == 1 && self.is(node, Component::Redis) {
-            return literal(format!("Redis {own}"));
-        }
 
         let namesakes = self.run.topology.nodes.iter().filter(|other| proper(other.name) == own);
         if namesakes.count() > 1 { name } else { literal(own) }

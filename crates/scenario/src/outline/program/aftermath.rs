@@ -25,7 +25,8 @@ pub(super) fn of(source: Source) -> Vec<EventIndex> {
     let mut idle = Vec::new();
     for event in (0..=violation).rev().take_while(|event| since(*event) <= source.latencies(AFTERMATH_LATENCIES)) {
         let Some(node) = source.node_of(event) else { continue };
-        if !horizons.iter().any(|(own, last)| *own == node && event <= *last) {
+        let is_unsynced = source.synced(event) > Some(violation);
+        if is_unsynced || !horizons.iter().any(|(own, last)| *own == node && event <= *last) {
             idle.push(event);
         } else if let StepKind::Deliver(message) = source.kind(event) {
             horizons.push((source.message(message).name.from, source.sent(message)));

@@ -4,12 +4,23 @@ use crate::outline::Source;
 use crate::outline::order::is_late;
 use faultline_explanation::Component;
 use faultline_explanation::components::{self, Access, KEYS};
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, StepKind};
+use faultline_protocol::card::literal;
+use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
     pub(super) fn access(self, request: MessageIndex) -> Option<Access> {
         components::access(self.system()?, self.message(request)).filter(|_| self.is_request(request))
+    }
+
+    /// What a component is, if its variable does not say so.
+    pub fn component_name(self, node: NodeId, variable: &str) -> Option<Text> {
+        match (self.component(node)?, variable) {
+            (Component::Database, "db") => components::engine(self.system()?, node.0).map(Text::same),
+            (Component::Queue, "dead") => Some(Text::new("DLQ", "死信队列")),
+            (Component::Redis, _) if variable.len() == 1 => Some(literal(format!("Redis {}", variable.to_uppercase()))),
+            _ => None,
+        }
     }
 
     /// Whether a timer of a Redis removes a key.

@@ -16,6 +16,8 @@ const CANDIDATES_MAX: usize = 8;
 enum Interest {
     /// It is the first to read a field that a crash has reset.
     Misled,
+    /// A handler finds nothing where the bug has removed something.
+    Consequence,
     /// Without the faults, it always goes the other way.
     Reversed,
     Timed,
@@ -36,10 +38,8 @@ pub(super) fn deciding(source: Source, program: &TracedProgram, calm: &[Activity
     for (interest, event, decision) in candidates(source, calm) {
         let room = if interest == Interest::Final { 1 } else { DECISIONS_MAX } - usize::from(has_mistake);
         let is_new = chosen.iter().all(|(own, other)| *own != event && !other.has_same_condition(decision));
-        if chosen.len() < room
-            && is_new
-            && program.is_critical(driver(program, source.run), (event, decision), property, until)
-        {
+        let is_critical = || program.is_critical(driver(program, source.run), (event, decision), property, until);
+        if chosen.len() < room && is_new && (interest == Interest::Consequence || is_critical()) {
             chosen.push((event, decision.clone()));
         }
     }
@@ -86,7 +86,9 @@ fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
         }
         _ => true,
     };
-    is_news && !falls_back && decision.facts.iter().any(Fact::is_informative)
+    let is_of_mistake = diagnosis.mistake().is_some_and(|it| it.event == event && it.sentence.is_some())
+        && !decision.facts.iter().any(Fact::is_about_time);
+    is_news && !is_of_mistake && !falls_back && decision.facts.iter().any(Fact::is_informative)
 }
 
 fn leaves(source: Source, event: EventIndex, field: &str) -> bool {
@@ -109,6 +111,13 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
 
     if facts.iter().any(|fact| source.is_misled(event, fact)) {
         Some(Interest::Misled)
+    } else if is_handler
+        && source
+            .diagnosis
+            .mistake()
+            .is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)))
+    {
+        Some(Interest::Consequence)
     } else if facts.iter().all(Fact::is_state) && !is_refusal {
         None
     } else if is_unusual && usual.iter().any(|other| other.has_same_condition(decision)) {
@@ -134,6 +143,9 @@ impl Source<'_> {
             Outcome::Does(Deed::Stops) if is_idle => Text::new("ignores it", "忽略了它"),
             Outcome::Does(Deed::Adds(_, added)) if matches!(&decision.facts[..], [Fact::Member { item, .. }] if item.value == *added) => {
                 Text::new("treats it as new", "把它当作新的来处理")
+            }
+            Outcome::Does(Deed::Removes(place, item)) if decision.facts.iter().any(Fact::is_about_time) => {
+                words.expiry(place, item)
             }
             Outcome::Does(deed) => self.action(event, deed)?,
             Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),

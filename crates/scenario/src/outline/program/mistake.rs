@@ -2,7 +2,7 @@
 
 use super::causes;
 use crate::outline::Source;
-use faultline_explanation::{Activity, Change, Decision, Deed, Fact, Place, Recorded, Term};
+use faultline_explanation::{Activity, Change, Component, Decision, Deed, Fact, Place, Recorded, Term};
 use faultline_program::ProgramNode;
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
@@ -15,10 +15,17 @@ const FOLLOWED_MAX: usize = 3;
 #[derive(Debug)]
 pub(super) struct Mistake {
     pub event: EventIndex,
-    /// `None` if the fix only computes another value.
+    /// `None` if the difference has no short description.
     pub sentence: Option<Text>,
     /// The fields that the sentence is about.
     pub places: Vec<Place>,
+}
+
+impl Mistake {
+    /// Whether a fact finds `None` in one of its fields.
+    pub fn has_emptied(&self, fact: &Fact) -> bool {
+        matches!(fact, Fact::Is(term) if term.value == Recorded::None && term.place().is_some_and(|it| self.places.contains(it)))
+    }
 }
 
 /// One event, in one of the two runs.
@@ -27,6 +34,8 @@ struct Version<'a> {
     changes: Vec<Change>,
     /// The receiver and the method of each request.
     calls: Vec<(u8, &'a str)>,
+    /// Those of its last request, with the entries of a dict as arguments of their own.
+    arguments: Vec<(String, Recorded)>,
     responses: Vec<String>,
 }
 
@@ -59,11 +68,18 @@ pub(super) fn of(source: Source, fixed: Source, switch: &str) -> Option<Mistake>
 
     // After a loss, whatever else differs may only follow from that.
     let mut direct = later.iter().chain(earlier.last()).filter(|_| source.diagnosis.losses.is_empty());
-    let worded =
-        checked.or_else(|| direct.find_map(|it| it.omitted().or_else(|| it.premature()).or_else(|| it.miscomputed())));
+    let worded = checked.or_else(|| {
+        direct.find_map(|it| {
+            it.omitted().or_else(|| it.premature()).or_else(|| it.wrong_value()).or_else(|| it.wrong_argument())
+        })
+    });
     worded.or_else(|| {
         let [only] = later else { return None };
-        (injected.max()? <= only.event).then(|| Mistake { event: only.event, sentence: None, places: Vec::new() })
+        (injected.max()? <= only.event && only.own.calls != only.fixed.calls).then(|| Mistake {
+            event: only.event,
+            sentence: None,
+            places: Vec::new(),
+        })
     })
 }
 
@@ -78,7 +94,20 @@ impl<'a> Version<'a> {
             requests.iter().map(|(to, request)| (*to, system.module.name(request.method))).collect();
         calls.retain(|(to, method)| *method != "begin" || system.component(*to).is_none());
         let responses = responses.iter().map(|(to, response)| system.content(response, *to)).collect();
-        Some(Version { activity, changes: source.changes(event), calls, responses })
+
+        let words = source.words()?;
+        let flattened = |(name, value): (&str, Recorded)| match value {
+            Recorded::Dict(entries) => entries.into_iter().map(|(key, value)| (words.value(&key), value)).collect(),
+            value => vec![(name.to_owned(), value)],
+        };
+        let arguments = requests.last().into_iter().flat_map(|(to, request)| Recorded::arguments(system, request, *to));
+        Some(Version {
+            activity,
+            changes: source.changes(event),
+            calls,
+            arguments: arguments.flat_map(flattened).collect(),
+            responses,
+        })
     }
 
     /// Its changes to places that the other leaves alone.
@@ -115,7 +144,8 @@ impl<'a> Difference<'a> {
 
         let own = Version::of(source, event)?;
         let fixed = Version::of(fixed, same)?;
-        let differs = (&own.changes, &own.calls, &own.responses) != (&fixed.changes, &fixed.calls, &fixed.responses);
+        let differs = (&own.changes, &own.calls, &own.arguments, &own.responses)
+            != (&fixed.changes, &fixed.calls, &fixed.arguments, &fixed.responses);
         differs.then_some(Difference { source, event, own, fixed })
     }
 
@@ -206,7 +236,7 @@ impl<'a> Difference<'a> {
     }
 
     /// It gives a field another number or time than the fix does, or forgets what the fix keeps.
-    fn miscomputed(&self) -> Option<Mistake> {
+    fn wrong_value(&self) -> Option<Mistake> {
         let words = self.source.words()?;
         self.own.changes.iter().find_map(|own| {
             let fixed = self
@@ -228,6 +258,26 @@ impl<'a> Difference<'a> {
             };
             self.mistake(predicate, vec![own.place.clone()])
         })
+    }
+
+    /// It makes the same call as the fix, with one other argument.
+    fn wrong_argument(&self) -> Option<Mistake> {
+        let (to, _) = self.own.calls.last().filter(|_| self.own.calls == self.fixed.calls)?;
+        let differing: Vec<_> =
+            self.own.arguments.iter().zip(&self.fixed.arguments).filter(|(own, fixed)| own != fixed).collect();
+        let [((name, own), (same, fixed))] = differing[..] else { return None };
+        let is_plain =
+            matches!((own, fixed), (Recorded::Int(_), Recorded::Int(_)) | (Recorded::Text(_), Recorded::Text(_)));
+        if !is_plain || name != same || self.source.is(NodeId(*to), Component::Database) {
+            return None;
+        }
+
+        let words = self.source.words()?;
+        let [own, fixed] = [own, fixed].map(|value| words.value(value));
+        self.mistake(
+            say!("uses {own} as the {name} instead of {fixed}", "使用的 {name} 是 {own}，而不是 {fixed}"),
+            Vec::new(),
+        )
     }
 
     /// What it does only without the fix, with the field that this changes.

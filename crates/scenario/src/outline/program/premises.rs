@@ -28,9 +28,7 @@ impl Source<'_> {
         let mut all: Vec<Text> = Vec::new();
         for (name, value) in of_property.iter().chain(activities.flat_map(|(_, activity)| activity.constants.iter())) {
             let is_initial = initial.is_some_and(|state| state.en.ends_with(&format!("= {}", words.value(value))));
-            let constant = (matches!(value, Recorded::Int(_) | Recorded::Duration(_)) && !is_initial)
-                .then(|| words.constant(name, value));
-            all.extend(constant.filter(|constant| !all.contains(constant)));
+            all.extend(words.constant(name, value).filter(|constant| !is_initial && !all.contains(constant)));
         }
 
         let list = (1..=CONSTANTS_MAX).contains(&all.len()).then(|| joined(all.into_iter(), ", "))?;

@@ -52,6 +52,8 @@ pub(super) fn of(source: Source) -> Vec<bool> {
 fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
     let mut seeds: Vec<EventIndex> = source.diagnosis.key_events().chain(source.invariant_violation()).collect();
 
+    seeds.extend(source.diagnosis.deciding_places().flat_map(|place| source.writes_to(place)));
+
     let quoted = source.story.changes_between(None, source.last).iter().rev().filter(|it| source.changes_quoted(it));
     for (age, event) in quoted.map(|change| source.trigger_at_node(change.event)).enumerate() {
         seeds.extend(

@@ -1,6 +1,7 @@
 //! The timers of a user's program, which have no names of their own.
 
 use crate::outline::Source;
+use crate::outline::exchanges::route;
 use crate::outline::order::is_late;
 use faultline_explanation::{Component, Deed};
 use faultline_sim::fault::Fault;
@@ -75,6 +76,20 @@ impl Source<'_> {
 
         let is_failed = |call: &MessageIndex| (self.sent(*call)..event).any(|it| self.timed_out(it) == Some(*call));
         Some(calls.take_while(|call| self.full_label(*call) == last && is_failed(call)).count())
+    }
+
+    /// Whether a request that arrives on time repeats its task's previous one, which has arguments and has timed out.
+    pub fn is_retry(self, request: MessageIndex) -> bool {
+        let task = self.task_of(request).filter(|_| self.is_request(request) && !is_late(self, request));
+        let previous = (0..request).rfind(|it| task.is_some() && self.task_of(*it) == task);
+        previous.is_some_and(|previous| {
+            let label = self.full_label(request);
+            route(self.message(previous)) == route(self.message(request))
+                && self.component(self.message(request).name.from).is_none()
+                && self.full_label(previous) == label
+                && !label.en.ends_with("()")
+                && (self.sent(previous)..=self.sent(request)).any(|event| self.timed_out(event) == Some(previous))
+        })
     }
 
     /// The call that times out at this event: the unanswered request of the handler that set the timer.

@@ -35,8 +35,12 @@ impl Step<'_> {
         let is_harmful = self.row.is_culprit && self.part.is_whole(message);
         let harm = is_harmful
             .then(|| self.reapplied(message).or_else(|| self.retried(message)).or_else(|| self.outdated(message)));
-        let cause =
-            self.hasty(all).or_else(|| self.recovering(message)).or(harm.flatten()).or_else(|| self.outvoted(message));
+        let cause = self
+            .hasty(all)
+            .or_else(|| self.recovering(message))
+            .or(harm.flatten())
+            .or_else(|| self.outvoted(message))
+            .or_else(|| self.presumed(message));
         cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.held_back(message)?)))
     }
 
@@ -197,6 +201,20 @@ impl Step<'_> {
         Some(say!(
             "{caller} waits for only {count} of {all} responses, so it misses {value} from {other}.",
             "{caller:#}只等 {all} 个响应中的 {count} 个，因此漏掉了{other:#}返回的{value:#}。"
+        ))
+    }
+
+    /// A response that violates the property, and is only the default for an entry that its sender does not have.
+    fn presumed(self, request: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let response = source.handled(source.violation()?).filter(|it| Some(*it) == source.response_to(request))?;
+        let key = source.words()?.value(source.activity(source.sent(response))?.missing.as_ref()?.keys.last()?);
+
+        let [name, _] = self.ends(response);
+        let value = source.full_label(response);
+        Some(say!(
+            "{name} has no entry for {key}, so it returns its default, “{value}”.",
+            "{name:#}没有 {key} 的记录，于是返回默认值{value:#}。"
         ))
     }
 

@@ -95,9 +95,10 @@ impl Step<'_> {
             decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
 
         // The bug says more about a message than that it is late or repeated.
-        let of_row = of_row.filter(|_| mistake.is_none() || !self.handles_mistake());
+        let of_row = of_row.filter(|_| mistake.is_none() || is_timed || !self.handles_mistake());
         let reason = if is_timed { decision } else { mistake.or(decision) };
-        [of_row, reason, self.skewed(), self.in_flight()].into_iter().flatten().collect()
+        let [first, second] = if is_timed { [reason, of_row] } else { [of_row, reason] };
+        [first, second, self.skewed(), self.in_flight()].into_iter().flatten().collect()
     }
 
     /// Whether it is the first row that shows an event.

@@ -9,7 +9,7 @@ use faultline_text::{Text, say};
 impl Step<'_> {
     pub(super) fn of_timer(self, event: EventIndex) -> Option<Note> {
         let source = self.source;
-        if let Some(words) = source.drift(event) {
+        if let Some(words) = source.drift(event).filter(|_| self.is_key() || source.local_update(event).is_none()) {
             return Some((Rank::Cause, say!("{words}.", "{words:#}。")));
         }
 
