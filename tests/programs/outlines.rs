@@ -82,10 +82,10 @@ fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
 #[test]
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
     let phrases = [
-        "refund(key=1) → paid = 10 [Shop: paid = 10; seen = {1}]",
-        "only in memory: seen = {1}",
+        "refund(key=1) → paid = 10 [Shop: paid = 10; seen: 1]",
+        "Shop kept “seen” only in memory, so it has forgotten 1.",
         "paid = 20",
-        "Shop applies both. Shop found that key (1) was not in seen (empty until then).",
+        "applies it a second time. Shop accepts it, because key 1 was not marked as seen.",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, CRASH, &phrases);
@@ -94,38 +94,59 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
 #[test]
 fn the_cause_has_only_the_faults_that_the_failure_needs() {
     let query = format!("jump=client@500ms+1h&{CRASH}");
-    assert_tells(REFUNDS, &query, &["Trigger: Shop crashes and forgets “seen” (step"]);
+    assert_tells(REFUNDS, &query, &["The property holds without the fault of step 4."]);
 }
 
 #[test]
-fn a_value_that_changes_before_its_comparison_is_left_out() {
+fn a_condition_has_the_values_at_the_moment_of_its_comparison() {
     let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
-    assert_tells(&source, CRASH, &["Shop found that key was not in seen."]);
+    assert_tells(&source, CRASH, &["because key 2 was not marked as seen."]);
 }
 
 #[test]
 fn a_counter_that_explains_nothing_has_no_tag_beside_a_field_that_does() {
     let source = REFUNDS.replace("seen = set()", "calls = durable(0)\n    seen = set()");
     let source = source.replace("self.paid += 10", "self.paid += 10\n        self.calls += 1");
-    assert_tells(&source, CRASH, &["[Shop: paid = 10; seen = {1}]"]);
+    assert_tells(&source, CRASH, &["[Shop: paid = 10; seen: 1]"]);
 }
 
 #[test]
-fn the_docstring_of_the_violating_handler_is_quoted() {
-    let source = REFUNDS.replace("if key in", "\"\"\"Pays once per key.\"\"\"\n        if key in");
-    assert_tells(&source, CRASH, &["refund() is documented as “Pays once per key”."]);
+fn a_call_that_the_failure_does_not_depend_on_has_no_row() {
+    let logger = "class Logger(Node):\n    def main(self):\n        sleep(seconds(3))\n        shop.open()\n\nlogger = Logger()\n";
+    let run = run_of(&format!("{REFUNDS}{logger}"), CRASH);
+    let columns: Vec<&str> = run.outline().columns.iter().map(|column| &*column.name.en).collect();
+    assert_eq!(columns, ["Client", "Shop"]);
+}
+
+#[test]
+fn a_condition_that_makes_no_difference_has_no_note() {
+    let run =
+        run_of(&REFUNDS.replace("return None", "self.seen.add(0)\n        else:\n            self.seen.add(2)"), CRASH);
+    let mut notes = run.outline().rows.iter().flat_map(|row| &row.note);
+    assert!(!crate::violated(&run).is_empty() && notes.all(|note| !note.en.contains("because")));
+}
+
+#[test]
+fn the_verdict_negates_the_title_of_the_property() {
+    let source =
+        REFUNDS.replace("return shop.paid", "\"\"\"An order is refunded at most once\"\"\"\n    return shop.paid");
+    assert_tells(&source, CRASH, &["✗ An order is refunded more than once. Shop has paid 20 instead of at most 10"]);
 }
 
 #[test]
 fn a_liveness_failure_names_the_field_that_is_stuck() {
     let source = REFUNDS.replace("@always", "@eventually").replace("<= 10", "== 10");
-    assert_tells(&source, CRASH, &["Shop: paid ends up 20 (without faults: 10)"]);
+    assert_tells(&source, CRASH, &["In the end, Shop has paid 20 instead of 10"]);
 }
 
 #[test]
 fn a_timeout_says_whether_its_request_arrived() {
-    assert_tells(REFUNDS, "drop=client:refund:shop", &["refund(key=1) (dropped)", "refund times out after 1 s"]);
-    assert_tells(REFUNDS, "drop=shop:refund-reply:client", &["refund times out after 1 s", "Shop got the request"]);
+    assert_tells(REFUNDS, "drop=client:refund:shop", &["refund(key=1) (dropped)", "refund() times out after 1 s"]);
+    assert_tells(
+        REFUNDS,
+        "drop=shop:refund-reply:client",
+        &["refund() times out after 1 s", "Shop has already executed refund()"],
+    );
 }
 
 #[test]
@@ -152,7 +173,7 @@ fn a_fix_is_named_only_if_its_author_offers_it_and_it_prevents_the_failure() {
     };
     let working = "key in self.seen or (CHECK and self.paid > 0)";
 
-    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix for step 5: check the ledger"));
+    assert_eq!(fix("Fix: check the ledger", working).as_deref(), Some("Fix: check the ledger"));
     assert_eq!(fix("Fix: check the ledger", "key in self.seen or (CHECK and self.paid > 10)"), None);
     assert_eq!(fix("Only one refund", working), None);
 }
@@ -177,7 +198,7 @@ fn what_a_program_prints_is_the_note_of_its_step() {
 #[test]
 fn a_comparison_of_times_has_the_values_that_the_node_saw() {
     let source = LEASE.replace("ms(3500)", "ms(1500)");
-    assert_tells(&source, "jump=server@1s+10s", &["Server found that now() (11.5 s) exceeded expires (3 s)."]);
+    assert_tells(&source, "jump=server@1s+10s", &["because its clock read 11.5 s, after the expiry time (3 s)."]);
 }
 
 #[test]
@@ -197,7 +218,7 @@ client, redis = Client(), Redis()
     let phrases = [
         "SET lock a NX, TTL 2 s → OK",
         "SET lock b NX → nil",
-        "The TTL of lock expires",
+        "“lock” expires",
         "GET lock → nil",
         "INCRBY count 5 → 5",
         "DEL count → 1",
@@ -226,12 +247,12 @@ poller = Poller()
 fn a_crash_names_the_background_task_that_it_ends() {
     let later = "self.settle(wait=False)\n\n    def settle(self):\n        sleep(seconds(3))\n\n    def refund";
     let source = REFUNDS.replace("return\n\n    def refund", later);
-    assert_tells(&source, CRASH, &["Shop starts settle() in the background", "The crash ends settle()"]);
+    assert_tells(&source, CRASH, &["The crash ends the background task settle()"]);
 }
 
 #[test]
-fn a_single_cause_is_followed_to_what_it_interrupts() {
+fn a_timeout_says_what_the_caller_does_about_it() {
     let retry = "try:\n            shop.refund(1)\n        except Timeout:\n            shop.refund(2)";
     let source = REFUNDS.replacen("shop.refund(1)", retry, 1);
-    assert_tells(&source, "drop=shop:refund-reply:client", &["although Shop applies the request"]);
+    assert_tells(&source, "drop=shop:refund-reply:client", &["but Client sees only a timeout, and calls refund()"]);
 }

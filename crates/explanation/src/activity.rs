@@ -4,7 +4,7 @@ use crate::decision::Decision;
 use crate::deed::Deed;
 use crate::log::{Evaluation, Log};
 use crate::syntax::{formula, own_field, receiver, updated_field};
-use crate::term::{Place, Term, elements, fields_in};
+use crate::term::{Place, Term, fields_in, is_default};
 use faultline_lang::Report;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_lang::tracing::{Kind, Recorded, Site, walk};
@@ -32,8 +32,8 @@ pub struct Activity {
     pub result: Vec<Term>,
     /// The fields that the result was computed from.
     pub result_sources: Vec<Place>,
-    /// The entry that is missing, if the result is the default of a `get`.
-    pub missing: Option<Place>,
+    /// Whether the result is the default for an entry that is missing.
+    pub is_default: bool,
     /// The methods that it starts in the background.
     pub started: Vec<String>,
     /// What `now()` returns, in microseconds.
@@ -75,8 +75,8 @@ impl Activity {
                 Form::Collection(Kind::Tuple, _) => items.collect::<Option<_>>().unwrap_or_default(),
                 _ => vec![Term::of(result)],
             };
-            self.missing = missing(result.resolved());
             self.result_sources = fields_in(result).iter().filter_map(Term::place).cloned().collect();
+            self.is_default = is_default(result.resolved());
         }
     }
 
@@ -118,12 +118,6 @@ impl Activity {
 fn is_result(evaluation: Evaluation) -> bool {
     let entry = evaluation.entry();
     entry.frame == 1 && matches!(&entry.code.statement.kind, StatementKind::Return(Some(value)) if entry.is_of(value))
-}
-
-fn missing(get: Evaluation) -> Option<Place> {
-    let (_, [key, _]) = get.expression.call()? else { return None };
-    let is_missing = !elements(get.receiver_of(&["get"])?.value())?.contains(&get.operand(&key.value)?.value());
-    Term::of(get).place().filter(|_| is_missing).cloned()
 }
 
 fn wakeup(call: Evaluation) -> Option<Wakeup> {

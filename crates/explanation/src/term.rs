@@ -116,6 +116,7 @@ fn computed(evaluation: Evaluation) -> Option<Name> {
             is_age.then(|| Name::Age(Box::new(since)))
         }
         _ => place(evaluation)
+            .filter(|_| !is_default(evaluation))
             .map(Name::Field)
             .or_else(|| measured("len").map(Name::Count))
             .or_else(|| measured("sum").or_else(|| summed_field(evaluation)).map(Name::Total)),
@@ -162,6 +163,15 @@ fn place(evaluation: Evaluation) -> Option<Place> {
     Some(place(container.resolved()).filter(|_| is_data)?.entry(key))
 }
 
+/// Whether it is a `get` that returns its second argument, because there is no such entry.
+pub(crate) fn is_default(get: Evaluation) -> bool {
+    let is_missing = || {
+        let (_, [key, _]) = get.expression.call()? else { return None };
+        Some(!elements(get.receiver_of(&["get"])?.value())?.contains(&get.operand(&key.value)?.value()))
+    };
+    is_missing() == Some(true)
+}
+
 /// The fields that a value was computed from, each once.
 pub(crate) fn fields_in(evaluation: Evaluation) -> Vec<Term> {
     let mut fields = Vec::new();
@@ -172,7 +182,8 @@ pub(crate) fn fields_in(evaluation: Evaluation) -> Vec<Term> {
 fn add_fields(evaluation: Evaluation, fields: &mut Vec<Term>) {
     let evaluation = evaluation.resolved();
     if let Some(place) = place(evaluation) {
-        let term = Term { name: Name::Field(place), value: evaluation.value().clone() };
+        let value = if is_default(evaluation) { Recorded::None } else { evaluation.value().clone() };
+        let term = Term { name: Name::Field(place), value };
         return fields.extend(Some(term).filter(|term| !fields.contains(term)));
     }
 

@@ -1,6 +1,6 @@
 //! Why a property is false, in one sentence.
 
-use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, phrase};
+use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, phrase, singular};
 use super::{Words, same};
 use crate::fact::{Fact, Relation};
 use crate::property::Reason;
@@ -219,6 +219,9 @@ impl Words<'_> {
         let done = self.done(collection, item, is_in, zh.clone());
         done.unwrap_or_else(|| {
             match collection.place().filter(|place| !self.is_table(place) && !self.is_redis_data(place)) {
+                Some(place) if singular(&self.path(place)).is_some_and(|noun| item.starts_with(&noun)) => {
+                    self.about(place, Predicate::Does(format!("has {item}")), is_in, zh)
+                }
                 Some(place) => self.about(
                     place,
                     Predicate::Does(format!("has {item} in {}", container(&self.path(place)))),

@@ -14,8 +14,8 @@ fn assert_healthy(player: &Player) {
     assert_eq!((player.violations(), player.unmet()), (vec![], vec![]), "{player}");
 }
 
-fn balance(player: &Player) -> String {
-    player.field(if player.run.topology.named("b").is_some() { "b" } else { "p2" }, "balance")
+fn revenue(player: &Player) -> String {
+    player.field(if player.run.topology.named("b").is_some() { "b" } else { "p2" }, "revenue")
 }
 
 #[test]
@@ -69,8 +69,8 @@ fn a_saga_compensates_a_refused_order() {
 fn a_message_outlasts_an_outage() {
     for (id, node) in [("outbox", "mq"), ("notify", "b")] {
         let mut player = open(id);
-        assert_eq!(balance(player.tap(node, "Crash").press(ORDER).watch(15.0)), "¥0");
-        assert_eq!(balance(player.press("Restart").watch(20.0)), "¥30", "{player}");
+        assert_eq!(revenue(player.tap(node, "Crash").press(ORDER).watch(15.0)), "¥0");
+        assert_eq!(revenue(player.press("Restart").watch(20.0)), "¥30", "{player}");
         assert_healthy(&player);
     }
 }
@@ -79,7 +79,7 @@ fn a_message_outlasts_an_outage() {
 fn a_check_back_resolves_the_half_message() {
     let mut player = open("mq-transaction");
     assert_eq!(player.press(ORDER).watch(5.0).status("db"), "uncommitted");
-    assert_eq!(balance(player.tap("a1", "Crash").watch(14.0)), "¥30", "{player}");
+    assert_eq!(revenue(player.tap("a1", "Crash").watch(14.0)), "¥30", "{player}");
     assert_eq!(player.press("Mistake › answer").violations(), ["always-in-somebodys-hands"]);
 }
 
@@ -93,7 +93,7 @@ fn orders_succeed_after_a_refusal_and_a_client_restart() {
 
         // A message's receiver cannot roll its sender back.
         let is_atomic = matches!(id, "2pc" | "3pc" | "tcc" | "saga");
-        assert_eq!(balance(&player), if is_atomic { "¥30" } else { "¥30 ≠ ¥15030" });
+        assert_eq!(revenue(&player), if is_atomic { "¥30" } else { "¥30 ≠ ¥15030" });
         assert_eq!(player.unmet().is_empty(), is_atomic, "{player}");
     }
 }

@@ -440,12 +440,17 @@ impl<'a> Source<'a> {
         if is_prompt { handler } else { sent }
     }
 
-    /// Whether a program's read of a component arrives after its timeout.
+    /// Whether a program's read arrives after its timeout.
     fn is_futile(self, request: MessageIndex, end: EventIndex) -> bool {
+        let is_read = || match self.component(self.message(request).name.to) {
+            Some(_) => {
+                ["SELECT", "GET"].contains(&&*self.call_name(request)) && !self.full_label(request).en.contains(" FOR ")
+            }
+            None => !self.assigns(end) && !self.is_in_slice(end),
+        };
         self.is_own_program()
             && self.kind(end) == StepKind::Deliver(request)
-            && ["SELECT", "GET"].contains(&&*self.call_name(request))
-            && !self.full_label(request).en.contains(" FOR ")
+            && is_read()
             && (self.sent(request)..end).any(|event| self.timed_out(event) == Some(request))
     }
 

@@ -89,7 +89,7 @@ static KINDS: [Kind; DATABASES_MAX as usize] = [
     },
     Kind {
         name: Text::new("Payments", "支付"),
-        column: Text::new("balance", "余额"),
+        column: Text::new("revenue", "收款额"),
         unit: Text::new("yuan", "元"),
         effect: Effect::ReceivesPrice,
         refusal: Text::new("the card is over its limit", "银行卡超出限额"),
@@ -189,7 +189,7 @@ impl Business {
         &Self::kind(number).unit
     }
 
-    /// The name of the database's value column: "stock", "balance".
+    /// The name of the database's value column: "stock", "revenue".
     pub fn column(number: u8) -> &'static Text {
         &Self::kind(number).column
     }

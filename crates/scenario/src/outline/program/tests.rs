@@ -4,11 +4,19 @@ use crate::fixture::scenario;
 use crate::program::code_of;
 use crate::run::Run;
 
-/// The rows and notes, one to a line. The red row has a star.
-fn told(program: &str, query: &str) -> String {
+fn source(program: &str) -> String {
     let path = format!("{}/../../tests/programs/corpus/tuning/{program}.py", env!("CARGO_MANIFEST_DIR"));
-    // These rules must do without an author's fix.
-    let code = code_of(&std::fs::read_to_string(path).unwrap().replace("FIX", "SWITCH")).unwrap();
+    std::fs::read_to_string(path).unwrap()
+}
+
+/// Most rules must do without an author's fix.
+fn told(program: &str, query: &str) -> String {
+    steps(&source(program).replace("FIX", "SWITCH"), query)
+}
+
+/// The rows and notes, one to a line. The red row has a star.
+fn steps(source: &str, query: &str) -> String {
+    let code = code_of(source).unwrap();
     let run = Run::of(scenario(&format!("1/own?{query}&code={code}")));
 
     let mut lines = Vec::new();
@@ -24,15 +32,14 @@ fn told(program: &str, query: &str) -> String {
 fn a_late_write_that_overwrites_a_newer_one_is_the_red_row() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
     assert!(steps.contains("*5 Backfill"), "{steps}");
-    assert!(steps.contains("upsert() of step 4, but arrives later and overwrites users[ann][email]."), "{steps}");
-    assert!(steps.contains("overwrites a newer value (step 5)"), "{steps}");
+    assert!(steps.contains("after the newer one of step 4 and overwrites its result."), "{steps}");
 }
 
 #[test]
 fn an_upsert_and_a_verdict_do_not_repeat_values() {
     let steps = told("shard-backfill-with-dual-writes", "delay=backfill:put:new+2.1s");
-    assert!(steps.contains("upsert(users, id = "), "{steps}");
-    assert!(steps.contains("New: users = {ann: {email: ann@old.example}, …}"), "{steps}");
+    assert!(steps.contains("upsert users[ann] = {email: ann@old.example}"), "{steps}");
+    assert!(steps.contains("but New has users[ann][email] = ann@old.example"), "{steps}");
     assert!(!steps.contains("ON CONFLICT"), "{steps}");
 }
 
@@ -47,7 +54,7 @@ fn an_upsert_that_adds_is_written_out() {
          &restart=cron@5606min",
     );
     assert!(steps.contains("SET cents = interest.cents + 5"), "{steps}");
-    assert!(!steps.contains("upsert("), "{steps}");
+    assert!(!steps.contains("upsert"), "{steps}");
 }
 
 #[test]
@@ -61,7 +68,6 @@ fn a_message_that_dies_with_its_sender_has_one_row() {
          &restart=cron@5606min",
     );
     assert!(steps.contains("(lost: the sender crashes)"), "{steps}");
-    assert!(steps.contains("; Cron crashes (step 6)"), "{steps}");
     assert!(!steps.contains("in flight"), "{steps}");
 }
 
@@ -73,29 +79,31 @@ fn a_late_request_says_what_it_removes_and_who_gave_up() {
          &do=service@after:registry:register-reply*2:redeploy\
          &delay=service:deregister:registry+3.1s",
     );
-    assert!(steps.contains("removes endpoints[10.0.0.7]"), "{steps}");
-    assert!(steps.contains("Service gave up at step 2, but Registry still applies"), "{steps}");
+    assert!(steps.contains("endpoints[10.0.0.7] removed"), "{steps}");
+    assert!(steps.contains("Service has stopped waiting, but that does not cancel the request"), "{steps}");
 }
 
 #[test]
 fn a_late_append_overwrites_nothing() {
     let steps = told("lease-journal-then-command", "delay=controller1:program:switch*2+15s");
-    assert!(steps.contains("before the program() of step 5, but arrives later."), "{steps}");
+    assert!(steps.contains("was still current when it sent this, but step 4 has changed it"), "{steps}");
     assert!(!steps.contains("overwrites"), "{steps}");
-    assert!(!steps.contains("The same request"), "{steps}");
+    assert!(!steps.contains("same request"), "{steps}");
 }
 
 #[test]
 fn a_late_request_is_not_red_if_another_completes_the_violation() {
     let steps = told("transaction-joint-overdraft", "delay=atm1:commit:db+1s");
-    assert!(steps.contains("*9 ATM 2"), "{steps}");
+    assert!(steps.contains("*7 ATM 2"), "{steps}");
+    assert!(steps.contains("ATM 1 has not committed yet"), "{steps}");
+    assert!(steps.contains("This is write skew."), "{steps}");
 }
 
 #[test]
 fn a_duplicate_is_red_and_idle_acknowledgements_have_no_row() {
     let steps = told("scheduler-failure-report", "delay=worker:download:source+1s&twice=worker:report:scheduler+5.1s");
-    assert!(steps.contains("*9 Worker"), "{steps}");
-    assert!(steps.contains("It overwrites state, which step 8 had set."), "{steps}");
+    assert!(steps.contains("*8 Worker"), "{steps}");
+    assert!(steps.contains("which overwrites the result of step 7."), "{steps}");
     assert!(!steps.contains("Scheduler to Worker"), "{steps}");
 }
 
@@ -103,22 +111,15 @@ fn a_duplicate_is_red_and_idle_acknowledgements_have_no_row() {
 fn the_end_of_a_pause_has_no_row_if_it_comes_too_late() {
     let steps = told("2pc-cooperative-termination", "pause=coordinator@before:finish:branch2+10s");
     assert!(steps.contains("finish(commit) → OK"), "{steps}");
-    assert!(steps.contains("meanwhile Branch 2 times out (step 4)"), "{steps}");
     assert!(!steps.contains("Resumed"), "{steps}");
     assert!(!steps.contains("in flight"), "{steps}");
 }
 
 #[test]
-fn a_timeout_names_its_condition() {
+fn a_wait_for_a_condition_times_out() {
     let steps = told("2pc-cooperative-termination", "pause=coordinator@before:finish:branch2+10s");
-    assert!(steps.contains("The wait for record != \"prepared\" times out"), "{steps}");
+    assert!(steps.contains("Branch 2: Gives up waiting after 10 s"), "{steps}");
     assert!(!steps.contains("self."), "{steps}");
-}
-
-#[test]
-fn a_field_keeps_its_owner_beside_a_variable_of_its_name() {
-    let steps = told("raft-become-follower", "crash=server1@before:timer:sleep&restart=server1@6s");
-    assert!(steps.contains("term (1) was not greater than Server 3.term (1)"), "{steps}");
 }
 
 #[test]
@@ -130,8 +131,8 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
          &do=deployer@before:timer:sleep:release\
          &pause=deployer@before:timer:sleep.1+40s",
     );
-    assert!(steps.contains("leak_memory() wakes up after 25 s"), "{steps}");
-    assert!(steps.contains("does not know that Canary changed at step 7"), "{steps}");
+    assert!(steps.contains("6 Canary: Is no longer healthy"), "{steps}");
+    assert!(steps.contains("read in step 4, which has been stale since step 6"), "{steps}");
     assert!(!steps.contains("halted"), "{steps}");
 }
 
@@ -139,16 +140,18 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
 fn a_deadline_that_has_passed_has_a_note() {
     let steps = told("tcc-reservation-expiry", "until=16min&pause=agent@before:reserve:venue2+15min");
     assert!(steps.contains("deadline = 15 min"), "{steps}");
-    assert!(steps.contains("Venue 1 found that now() (15 min) was just past deadline (15 min)"), "{steps}");
-    assert!(steps.contains("between reserve() (step 1) and reserve() (step 4)"), "{steps}");
-    assert!(!steps.contains("does not know"), "{steps}");
-    assert!(!steps.contains("Venue 2 found"), "{steps}");
+    assert!(steps.contains("because its clock read 15 min, just after its deadline"), "{steps}");
+    assert!(!steps.contains("stale"), "{steps}");
+    assert!(!steps.contains("Venue 2 sets"), "{steps}");
 }
 
 #[test]
 fn a_time_check_in_a_comprehension_is_quoted() {
     let steps = told("idempotency-key-retention", "until=26h&delay=client:transfer:api+25h");
-    assert!(steps.contains("now() - v[\"at\"] (25 h) exceeded RETENTION (24 h)"), "{steps}");
+    assert!(
+        steps.contains("discards key-1, because 25 h had passed on its clock, over the retention (24 h)"),
+        "{steps}"
+    );
     assert!(!steps.contains("90000"), "{steps}");
 }
 
@@ -162,8 +165,8 @@ fn a_durable_write_survives_a_crash() {
          &restart=east@2s\
          &do=east@3s:drain",
     );
-    assert!(steps.contains("it wrote to disk: serving = True"), "{steps}");
-    assert!(steps.contains("after it applies install(), but before it responds"), "{steps}");
+    assert!(steps.contains("writes to disk (serving), but before it responds"), "{steps}");
+    assert!(steps.contains("install(epoch=2) (retry)"), "{steps}");
     assert!(!steps.contains("only in memory"), "{steps}");
 }
 
@@ -173,37 +176,40 @@ fn a_run_without_the_action_is_no_comparison() {
         "config-rollback-targets",
         "do=rollout@after:timer:timeout*2:roll-back&oneway=host1,host2,host3/rollout@2s+6ms",
     );
-    assert!(steps.contains("so the apply response is lost (step 4)"), "{steps}");
-    assert!(!steps.contains("without faults"), "{steps}");
+    assert!(steps.contains("Host 2 has already executed apply()"), "{steps}");
+    assert!(!steps.contains("never sends"), "{steps}");
 }
 
 #[test]
 fn a_pause_is_not_blamed_on_the_disk() {
     let steps = told("payment-dated-key", "until=3h&pause=payroll@after:write:durable-fields+100min");
-    assert!(steps.contains("pay times out"), "{steps}");
+    assert!(steps.contains("pay() times out"), "{steps}");
     assert!(steps.contains("before its pause"), "{steps}");
-    assert!(steps.contains("applies both this pay() and that of step 4"), "{steps}");
+    assert!(steps.contains("a different “key” than in step 4, and Bank applies both"), "{steps}");
     assert!(!steps.contains("disk"), "{steps}");
 }
 
 #[test]
-fn several_causes_are_only_listed() {
+fn faults_that_are_all_needed_get_no_note() {
     let steps = told(
         "2pc-unlogged-abort",
         "drop=stock1:prepare-reply:coordinator&crash=coordinator@after:finish:stock1&restart=coordinator@2s",
     );
-    assert!(steps.contains("is dropped (step 2); Coordinator crashes (step 5)."), "{steps}");
-    assert!(!steps.contains("done = True"), "{steps}");
+    assert!(!steps.contains("The property holds"), "{steps}");
+    assert!(!steps.contains("done"), "{steps}");
 }
 
 #[test]
-fn the_cause_names_what_happens_while_a_response_is_delayed() {
+fn a_note_names_what_happens_while_a_response_is_delayed() {
     let steps = told("id-block-allocation", "delay=db:add-reply:service1+1s");
-    assert!(steps.contains("meanwhile Service 2's UPDATE takes effect (step 3)"), "{steps}");
+    assert!(
+        steps.contains("Service 2's UPDATE (step 3) has come between Service 1's UPDATE and its SELECT"),
+        "{steps}"
+    );
 }
 
 #[test]
-fn a_delayed_broadcast_is_one_cause() {
+fn a_delayed_broadcast_is_one_row() {
     let steps = told(
         "quorum-commit-on-five-nodes",
         "twice=follower1:ack:leader+10us\
@@ -211,7 +217,8 @@ fn a_delayed_broadcast_is_one_cause() {
          &delay=leader:replicate:follower3+3ms\
          &delay=leader:replicate:follower4+3ms",
     );
-    assert!(steps.contains("the replicate request to Followers 2–4 is delayed"), "{steps}");
+    assert!(steps.contains("Followers 2–4: replicate([command 1]) (delayed)"), "{steps}");
+    assert!(!steps.contains("arrives"), "{steps}");
 }
 
 #[test]
@@ -220,14 +227,15 @@ fn each_restart_names_its_node_and_its_loss() {
         "lock-redlock-three-servers",
         "crash=b@after:set-reply:worker1&restart=b@7s&crash=a@after:worker2:delete_if&restart=a@8s",
     );
-    assert!(steps.contains("A: Restarted\nA has lost what was only in memory"), "{steps}");
-    assert!(steps.contains("B: Restarted\nB has lost"), "{steps}");
+    assert!(steps.contains("A: Restarted\nRedis A has no persistence, so the restart loses “lock”"), "{steps}");
+    assert!(steps.contains("B: Restarted\nRedis B has no persistence"), "{steps}");
+    assert!(steps.contains("2 of 3 agree"), "{steps}");
 }
 
 #[test]
 fn a_slow_clock_prolongs_a_wait() {
     let steps = told("cache-takedown-wait", "rate=edge@0ms-500000&rate=origin@0ms+500000");
-    assert!(steps.contains("Edge is still waiting: 12 s on its clock takes 24 s"), "{steps}");
+    assert!(steps.contains("12 s on Edge's clock really takes 24 s, and is not over yet"), "{steps}");
 }
 
 #[test]
@@ -236,6 +244,64 @@ fn a_restarted_node_starts_over() {
         "2pc-unlogged-abort",
         "drop=stock1:prepare-reply:coordinator&crash=coordinator@after:finish:stock1&restart=coordinator@2s",
     );
-    assert!(steps.contains("Coordinator starts over, and sends prepare() again."), "{steps}");
-    assert!(steps.contains("outcome (abort) was already set"), "{steps}");
+    assert!(steps.contains("Coordinator starts over from step 1."), "{steps}");
+    assert!(steps.contains("ignores it, because its outcome was “abort”"), "{steps}");
+}
+
+#[test]
+fn the_bug_is_what_the_fix_changes() {
+    for (program, query, bug) in [
+        (
+            "raft-become-follower",
+            "crash=server1@100ms&restart=server1@6s",
+            "Server 3 clears “voted_for”, although term 1 was the same",
+        ),
+        (
+            "inbox-last-event",
+            "delay=queue:consume:meter+5.1s",
+            "Meter applies it, although number 1 was below its last number (2)",
+        ),
+        (
+            "registry-ephemeral-entry",
+            "drop=registry:join-reply:broker",
+            "Registry leaves the stored entry for /brokers/1 at 1",
+        ),
+        (
+            "dead-letter-redrive",
+            "pause=mailer@before:queue:consume+10s",
+            "Redriver uses redriver-1 as the id instead of shop-1",
+        ),
+        (
+            "2pc-cooperative-termination",
+            "pause=coordinator@before:finish:branch2+10s",
+            "Branch 1 clears its record instead of keeping",
+        ),
+    ] {
+        let steps = steps(&source(program), query);
+        assert!(steps.contains(&format!("The bug: {bug}")), "{steps}");
+        assert!(!told(program, query).contains("The bug"), "{program}");
+    }
+}
+
+#[test]
+fn what_only_follows_from_a_lost_field_is_not_the_bug() {
+    let query = "delay=worker1:write:storage+16s&crash=storage@17.1s&restart=storage@20s";
+    let steps = steps(&source("fencing-storage-gateway"), query);
+    assert!(steps.contains("kept its highest token only in memory, so the restart resets it from 2 to 0"), "{steps}");
+    assert!(steps.contains("accepts it, because token 1 was above its highest token (0)"), "{steps}");
+    assert!(!steps.contains("The bug"), "{steps}");
+}
+
+#[test]
+fn a_fallback_names_its_constant() {
+    let steps = told("config-fetch-at-startup", "crash=app@4.1s&restart=app@4.2s&crash=config@3s");
+    assert!(steps.contains("With no response from Config, App falls back to the defaults"), "{steps}");
+}
+
+#[test]
+fn a_write_to_an_old_primary_is_explained_and_begin_shares_a_row() {
+    let steps = told("inventory-flash-sale-counter", "do=replica@1s:failover");
+    assert!(steps.starts_with("0 Settings: stock = 1"), "{steps}");
+    assert!(steps.contains("Neither Buyer 1 nor Primary knows of the failover yet"), "{steps}");
+    assert!(steps.contains("Buyer 1 to PostgreSQL: BEGIN; INSERT"), "{steps}");
 }

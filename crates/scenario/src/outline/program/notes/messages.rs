@@ -40,7 +40,8 @@ impl Step<'_> {
             .or_else(|| self.recovering(message))
             .or(harm.flatten())
             .or_else(|| self.outvoted(message))
-            .or_else(|| self.presumed(message));
+            .or_else(|| self.presumed(message))
+            .or_else(|| all.iter().find_map(|read| self.interleaved(*read)));
         cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.held_back(message)?)))
     }
 
@@ -208,7 +209,8 @@ impl Step<'_> {
     fn presumed(self, request: MessageIndex) -> Option<Text> {
         let source = self.source;
         let response = source.handled(source.violation()?).filter(|it| Some(*it) == source.response_to(request))?;
-        let key = source.words()?.value(source.activity(source.sent(response))?.missing.as_ref()?.keys.last()?);
+        let activity = source.activity(source.sent(response)).filter(|activity| activity.is_default)?;
+        let key = source.words()?.value(activity.result_sources.first()?.keys.last()?);
 
         let [name, _] = self.ends(response);
         let value = source.full_label(response);

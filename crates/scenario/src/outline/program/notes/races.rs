@@ -44,6 +44,23 @@ impl Step<'_> {
         })
     }
 
+    /// A red read of what its task has just written, if another node has changed that in between.
+    pub(super) fn interleaved(self, read: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let place = source.access(read).filter(|access| access.is_read && self.row.is_culprit)?.place;
+        let write = source.request_of(source.parent(read)?)?;
+        source.access(write).filter(|access| !access.is_read && access.place == place)?;
+
+        let (step, event) = self.invalidation(write, &[place])?;
+        let other = source.handled(event)?;
+        let [[name, _], [rival, _]] = [read, other].map(|it| self.ends(it));
+        let [write, other, read] = [write, other, read].map(|it| source.call_noun(it));
+        Some(say!(
+            "{rival}'s {other} (step {step}) has come between {name}'s {write} and its {read}.",
+            "{rival:#}的 {other}（第 {step} 步）插在了{name:#}的 {write} 和 {read} 之间。"
+        ))
+    }
+
     /// Whether a `COMMIT` and the earlier one at this event write different rows, each of which the other transaction has read.
     fn is_write_skew(self, commit: MessageIndex, earlier: EventIndex) -> bool {
         let source = self.source;
