@@ -256,3 +256,25 @@ fn a_timeout_says_what_the_caller_does_about_it() {
     let source = REFUNDS.replacen("shop.refund(1)", retry, 1);
     assert_tells(&source, "drop=shop:refund-reply:client", &["but Client sees only a timeout, and calls refund()"]);
 }
+
+#[test]
+fn the_next_attempt_of_a_loop_is_not_giving_up() {
+    let attempts = "for key in [1, 2]:\n            try:\n                shop.refund(key)\n            except Timeout:\n                continue";
+    let source = REFUNDS.replacen("shop.refund(1)", attempts, 1);
+    assert_tells(&source, "drop=shop:refund-reply:client", &["but Client sees only a timeout."]);
+}
+
+#[test]
+fn deleting_the_lock_of_another_node_has_a_note() {
+    let source = "
+class Worker(Node):
+    def main(self):
+        sleep(seconds(3 * self.number))
+        redis.set('lock', self.name, nx=True, px=seconds(2))
+        sleep(seconds(4))
+        redis.delete('lock')
+
+workers, redis = many(Worker, 2), Redis()
+";
+    assert_tells(source, "until=9s", &["The key now belongs to Worker 2, but Worker 1 deletes it."]);
+}

@@ -94,11 +94,10 @@ impl Activity {
 
     fn note(&mut self, evaluation: Evaluation) {
         let expression = evaluation.expression;
+        let code = evaluation.entry().code;
 
         let field = own_field(expression).filter(|_| matches!(expression.form, Form::Attribute(..)));
-        self.uses
-            .extend(field.filter(|_| field != updated_field(evaluation.entry().code.statement)).map(str::to_owned));
-        let code = evaluation.entry().code;
+        self.uses.extend(field.filter(|_| field != updated_field(code.statement)).map(str::to_owned));
         self.conditions.extend(code.role.map(|_| (Site::of(expression), evaluation.is_true())));
         if code.role.is_some() || matches!(code.statement.kind, StatementKind::For { .. }) || is_result(evaluation) {
             self.consults.extend(fields_in(evaluation).iter().filter_map(Term::place).map(|place| place.field.clone()));

@@ -1,10 +1,12 @@
 //! The usual conditions on collections, each reduced to the element that decides it.
 
 use crate::change::Change;
-use crate::fact::{Fact, Relation, are_equal, behind};
+use crate::condition::{are_equal, behind};
+use crate::english::singular;
+use crate::fact::{Fact, Relation};
 use crate::log::Evaluation;
+use crate::syntax::is_projection;
 use crate::term::{Name, Place, Term, elements, fields_in};
-use crate::words::english::singular;
 use faultline_lang::tracing::ast::{Clause, Expression, Form, Item};
 use faultline_lang::tracing::{Kind, Recorded};
 
@@ -50,6 +52,16 @@ pub fn missing(part: Evaluation, whole: Evaluation) -> Option<Vec<Fact>> {
         }
     }
     Some(facts)
+}
+
+/// An element of the intersection `a & b` of two fields.
+pub fn shared<'a>(intersection: Evaluation<'a>, sides: &'a [Expression; 2]) -> Option<Vec<Fact>> {
+    let item = Term::unnamed(elements(intersection.value())?.first()?);
+    let member = |side| {
+        let collection = Some(Term::of_collection(intersection.operand(side)?)).filter(|it| it.place().is_some())?;
+        Some(Fact::Member { item: item.clone(), collection, is_in: true })
+    };
+    sides.iter().map(member).collect()
 }
 
 fn comprehension(expression: &Expression) -> Option<(&Expression, &[Clause])> {
@@ -144,10 +156,12 @@ fn counted(count: Evaluation, relation: Relation) -> Option<Vec<Fact>> {
 }
 
 /// A collection's elements. Those of a comprehension have names, and include what a set has discarded.
+/// `None` if it computes them, because no field would then have them.
 fn produced(collection: Evaluation) -> Option<Vec<Term>> {
     let collection = collection.resolved();
     let own = elements(collection.value())?;
     Some(match comprehension(collection.expression) {
+        Some((item, _)) if !is_projection(item) => return None,
         Some((item, _)) => collection.each(item).into_iter().map(Term::of).collect(),
         None => own.into_iter().map(Term::unnamed).collect(),
     })

@@ -1,9 +1,10 @@
 //! A condition that a node has evaluated: why it came out as it did, and what followed.
 
+use crate::condition::behind;
 use crate::deed::Deed;
-use crate::fact::{Fact, behind};
+use crate::fact::Fact;
 use crate::log::Evaluation;
-use crate::syntax::{Role, is_inside, updated_field};
+use crate::syntax::{Role, updated_field};
 use crate::term::{Place, Term, elements};
 use faultline_lang::tracing::ast::{Expression, Form, Statement, StatementKind};
 use faultline_lang::tracing::{Recorded, Site};
@@ -38,8 +39,14 @@ impl Decision {
             Role::Loop | Role::Filter(_) => return None,
         };
 
+        // A helper's result is part of its caller's condition.
+        if matches!(outcome, Outcome::Does(Deed::Returns(_))) && condition.entry().frame > 1 {
+            return None;
+        }
+
         let mut facts = behind(condition);
-        facts.retain(|fact| !matches!(fact, Fact::Involves(_)));
+        let is_loop = matches!(condition.entry().code.role, Some(Role::Loop));
+        facts.retain(|fact| !matches!(fact, Fact::Involves(_)) && (!is_loop || fact.is_about_time()));
         let is_known = !facts.is_empty() && facts.iter().all(Fact::is_known) && !condition.log.is_exhausted();
         is_known.then(|| Decision {
             site: Site::of(condition.expression),
@@ -69,7 +76,7 @@ fn of_branch(condition: Evaluation, body: &[Statement], node: u8) -> Outcome {
     use StatementKind::{Break, Continue, Raise, Return};
     let own = condition.entry();
     let statements = condition.log.onward(condition.index).filter(|(_, it)| it.is_statement() && it.frame == own.frame);
-    let inside = statements.take_while(|(_, entry)| is_inside(entry.code.statement, own.code.statement));
+    let inside = statements.take_while(|(_, entry)| own.code.contains(&entry.code));
     let inside: Vec<usize> = inside.map(|(index, _)| index).collect();
 
     let is_guard = body.last().is_some_and(|last| matches!(last.kind, Return(_) | Raise(_) | Break | Continue));
@@ -80,13 +87,12 @@ fn of_branch(condition: Evaluation, body: &[Statement], node: u8) -> Outcome {
     }
 }
 
-/// A helper's result is part of its caller's condition, and `a or b` may choose a value instead of testing one.
+/// `a or b` may choose a value instead of testing one.
 fn of_value(condition: Evaluation, node: u8) -> Option<Outcome> {
     let deed = Deed::at(condition.log, condition.index, node)?;
-    let is_of_helper = matches!(deed, Deed::Returns(_)) && condition.entry().frame > 1;
     let is_choice =
         matches!(condition.expression.form, Form::Logical(..)) && !matches!(condition.value(), Recorded::Bool(_));
-    (!is_of_helper && !is_choice).then_some(Outcome::Does(deed))
+    (!is_choice).then_some(Outcome::Does(deed))
 }
 
 /// Names the element of a field that a comprehension leaves out, or its key.

@@ -5,7 +5,7 @@ use crate::log::Log;
 use crate::syntax::{constant, own_field, receiver};
 use crate::term::Place;
 use faultline_lang::tracing::Recorded;
-use faultline_lang::tracing::ast::{Expression, Form, StatementKind};
+use faultline_lang::tracing::ast::{Expression, Form, Statement, StatementKind};
 
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -67,12 +67,12 @@ impl Deed {
         log.evaluations().filter(|evaluation| evaluation.index > start).find_map(|evaluation| {
             let name = constant(evaluation.expression)?;
             let code = evaluation.entry().code;
-            let is_stored = matches!(&code.statement.kind, StatementKind::Return(Some(value)) | StatementKind::Assign { value, .. }
-                if code.is_recovery && !matches!(value.form, Form::Call(..) | Form::Compare(..)));
-            let is_default = log.evaluation(evaluation.index + 1).is_some_and(|it| matches!(it.expression.form, Form::Logical(true, _) | Form::Conditional(_)));
+            let parent = log.evaluation(evaluation.index + 1).map(|next| &next.expression.form);
+            let is_default = matches!(parent, Some(Form::Logical(true, _) | Form::Conditional(_)));
 
             let is_data = !matches!(evaluation.value(), Recorded::Bool(_) | Recorded::Duration(_));
-            (is_data && (is_stored || is_default)).then(|| Deed::FallsBack(name.to_owned(), evaluation.value().clone()))
+            let is_used = is_default || (code.is_recovery && stores_value(code.statement));
+            (is_data && is_used).then(|| Deed::FallsBack(name.to_owned(), evaluation.value().clone()))
         })
     }
 
@@ -85,6 +85,15 @@ impl Deed {
     }
 }
 
+/// Whether it returns or assigns what is not the result of a call or a comparison.
+fn stores_value(statement: &Statement) -> bool {
+    let (StatementKind::Return(Some(value)) | StatementKind::Assign { value, .. }) = &statement.kind else {
+        return false;
+    };
+    !matches!(value.form, Form::Call(..) | Form::Compare(..))
+}
+
+/// A statement that a node runs at an entry of its log.
 struct Running<'a> {
     log: &'a Log<'a>,
     index: usize,

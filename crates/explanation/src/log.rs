@@ -1,6 +1,6 @@
 //! What one task has run in one event, and the way from a recorded value to those that it was computed from.
 
-use crate::syntax::{Code, Role, Syntax, constant, is_inside, receiver};
+use crate::syntax::{Code, Role, Syntax, constant, receiver};
 use faultline_lang::tracing::ast::{Expression, Form, Statement, StatementKind};
 use faultline_lang::tracing::{Record, Recorded};
 use std::cell::Cell;
@@ -86,6 +86,10 @@ impl<'a> Log<'a> {
         self.evaluation(statement.find(|(_, entry)| entry.is_of(expression))?.0)
     }
 
+    pub fn exhaust(&self) {
+        self.visits_left.set(0);
+    }
+
     pub fn is_exhausted(&self) -> bool {
         self.visits_left.get() == 0
     }
@@ -149,14 +153,14 @@ impl<'a> Evaluation<'a> {
 
     /// The conditions of the `if` statements that it is in, the outermost first.
     pub fn guards(self) -> Vec<Evaluation<'a>> {
-        let mut inner = self.entry().code.statement;
+        let mut inner = self.entry().code;
         let mut guards = Vec::new();
-        for (index, entry) in self.log.before(self.index) {
+        for (index, entry) in self.log.before(self.index).filter(|_| self.hops < HOPS_MAX) {
             if let (Some(expression), Some(Role::Branch(_))) = (entry.code.expression, entry.code.role)
-                && is_inside(inner, entry.code.statement)
+                && entry.code.contains(&inner)
             {
-                guards.insert(0, Evaluation { index, expression, ..self });
-                inner = entry.code.statement;
+                guards.insert(0, Evaluation { index, expression, hops: self.hops + 1, ..self });
+                inner = entry.code;
             }
         }
         guards

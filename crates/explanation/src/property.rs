@@ -1,10 +1,11 @@
 //! Why a property is false.
 
 use crate::change::Change;
-use crate::fact::{Fact, behind};
-use crate::log::Log;
-use crate::term::{Name, Place, Term, fields_in};
-use crate::words::english::Predicate;
+use crate::condition::behind;
+use crate::english::is_english;
+use crate::fact::Fact;
+use crate::log::{Evaluation, Log};
+use crate::term::{FIELDS_MAX, Name, Place, Term, fields_in};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_sim::sorted::SortedMap;
@@ -57,37 +58,70 @@ impl Reason {
             None => None,
         };
 
-        let mut facts = behind(condition);
-        let is_local = |fact: &Fact| fact.places().next().is_none();
-        let mut sources = if facts.iter().any(is_local) { fields_in(condition) } else { Vec::new() };
-        if sources.is_empty() && facts.iter().all(is_local) {
-            sources = all_fields(log);
-        }
-
-        // A local variable means nothing to a reader of the picture, but its fields do.
-        if facts.is_empty() || !facts.iter_mut().all(|fact| !is_local(fact) || locate(fact, &sources)) {
-            facts = sources.iter().cloned().map(Fact::Involves).collect();
-        }
-
-        let entries: Vec<Place> = facts.iter().flat_map(Fact::places).cloned().collect();
-        facts.retain(|fact| !is_implied(fact, &entries));
-
-        // A first flag such as `seeded` only says that the property applies.
-        if let [Fact::Is(flag), _, _, ..] = &facts[..]
-            && flag.value == Recorded::Bool(true)
-            && flag.place().is_some_and(|place| Predicate::of(&place.field).is_none())
-        {
-            facts.remove(0);
-        }
+        let (mut facts, sources) = about_fields(condition)?;
+        remove_needless(&mut facts);
 
         let places =
             facts.iter().flat_map(Fact::places).chain(sources.iter().filter_map(Term::place)).cloned().collect();
-        (facts.iter().all(Fact::is_known) && !log.is_exhausted()).then_some(Reason {
-            facts,
-            message,
-            places,
-            constants: log.constants().collect(),
-        })
+        let constants = log.constants().collect();
+        facts.iter().all(Fact::is_known).then_some(Reason { facts, message, places, constants })
+    }
+
+    /// Whether the tags of its fields say as much: it is only the value or the size of one, or their names are not English.
+    pub fn is_evident(&self) -> bool {
+        let is_evident = match &self.facts[..] {
+            [Fact::Compared { left, right, .. }] => match left.name {
+                _ if !right.is_fixed() => false,
+                Name::Count(_) => true,
+                Name::Total(_) => false,
+                _ => matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_)),
+            },
+            [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
+            facts => !facts.iter().flat_map(Fact::places).any(|place| is_english(&place.field)),
+        };
+        is_evident && self.message.is_none()
+    }
+
+    /// Whether it is only a flag, or a list of them, in which the program records its own failure.
+    pub fn is_flag(&self) -> bool {
+        let [Fact::Is(term) | Fact::Involves(term)] = &self.facts[..] else { return false };
+        match &term.value {
+            Recorded::Bool(is_set) => *is_set,
+            Recorded::List(items) => matches!(items[..], [Recorded::Bool(_), ..]),
+            _ => false,
+        }
+    }
+}
+
+/// The facts behind a condition, and the fields that any local variables among them come from. Such a variable means nothing
+/// to a reader of the picture.
+fn about_fields(condition: Evaluation) -> Option<(Vec<Fact>, Vec<Term>)> {
+    let mut facts = behind(condition);
+    let is_local = |fact: &Fact| fact.places().next().is_none();
+    let mut sources = if facts.iter().any(is_local) { fields_in(condition) } else { Vec::new() };
+    if sources.is_empty() && facts.iter().all(is_local) {
+        sources = all_fields(condition.log);
+    }
+    if condition.log.is_exhausted() {
+        return None;
+    }
+
+    if facts.is_empty() || !facts.iter_mut().all(|fact| !is_local(fact) || locate(fact, &sources)) {
+        facts = sources.iter().cloned().map(Fact::Involves).collect();
+    }
+    Some((facts, sources))
+}
+
+fn remove_needless(facts: &mut Vec<Fact>) {
+    let entries: Vec<Place> = facts.iter().flat_map(Fact::places).cloned().collect();
+    facts.retain(|fact| !is_implied(fact, &entries));
+
+    // A first flag such as `seeded` only says that the property applies.
+    if let [Fact::Is(flag), _, _, ..] = &facts[..]
+        && flag.value == Recorded::Bool(true)
+        && flag.place().is_some_and(|place| !is_english(&place.field))
+    {
+        facts.remove(0);
     }
 }
 
@@ -119,7 +153,7 @@ fn is_implied(fact: &Fact, entries: &[Place]) -> bool {
 fn all_fields(log: &Log) -> Vec<Term> {
     let mut fields = Vec::new();
     for term in log.evaluations().filter(|it| matches!(it.expression.form, Form::Attribute(..))).map(Term::of) {
-        if matches!(term.name, Name::Field(_)) && !fields.contains(&term) {
+        if matches!(term.name, Name::Field(_)) && fields.len() < FIELDS_MAX && !fields.contains(&term) {
             fields.push(term);
         }
     }

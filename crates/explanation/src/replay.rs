@@ -18,6 +18,9 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::{EventIndex, Trace};
 use std::sync::Arc;
 
+/// For all evaluations of a property in one run. After that, it counts as false.
+const PROPERTY_STEPS: u32 = 4 * limits::STEPS;
+
 pub struct TracedProgram {
     /// The drivers that its methods take must be of this topology, and at their start.
     pub topology: Topology,
@@ -57,7 +60,8 @@ impl TracedProgram {
             let reports = ProgramNode::of(&**driver.nodes().get(index)?)?.reports;
             driver.replay_to(trace.events.get(event as usize + 1).copied().unwrap_or(trace.steps.len() as u32));
 
-            let node = ProgramNode::of(&*driver.nodes()[index])?;
+            // Its longer code makes a waiting task a few bytes larger, so it may reach a limit that the run has not.
+            let node = ProgramNode::of(&*driver.nodes()[index]).filter(|node| !node.process.is_at_limit())?;
             let records = tracing::take_records(self.system())?;
             let mut activity = tasks.read(&syntax, &records, node.me);
             activity.report = node.report.clone().filter(|_| node.reports != reports);
@@ -69,7 +73,7 @@ impl TracedProgram {
     /// Why the property with this index is false of these nodes, which may be those of the untraced program.
     pub fn reason(&self, property: usize, nodes: &[Arc<dyn Node>]) -> Option<Reason> {
         tracing::reset(self.system());
-        self.holds(property, nodes).filter(|holds| !holds)?;
+        self.holds(property, nodes, &mut { PROPERTY_STEPS }).filter(|holds| !holds)?;
 
         let records = tracing::take_records(self.system())?;
         Reason::of(&Log::of(&Syntax::of(&self.block), &records))
@@ -87,6 +91,7 @@ impl TracedProgram {
         let system = self.system();
         let is_invariant = system.module.properties.get(property).is_some_and(|it| it.kind == PropertyKind::Always);
         let mut holds = true;
+        let mut steps = PROPERTY_STEPS;
 
         while holds || !is_invariant {
             let next = driver.events();
@@ -98,25 +103,24 @@ impl TracedProgram {
                 break;
             }
             if driver.events() > next.max(event) && is_invariant {
-                holds = self.holds(property, driver.nodes()) == Some(true);
+                holds = self.holds(property, driver.nodes(), &mut steps) == Some(true);
             }
         }
 
         // The other branch may not be able to run, such as one that removes an item which is not there.
         let has_error =
             driver.nodes().iter().filter_map(|node| ProgramNode::of(&**node)).any(|it| it.process.error().is_some());
-        if is_invariant { holds } else { has_error || self.holds(property, driver.nodes()) == Some(true) }
+        if is_invariant { holds } else { has_error || self.holds(property, driver.nodes(), &mut steps) == Some(true) }
     }
 
     fn system(&self) -> &System {
         &self.instance.system
     }
 
-    fn holds(&self, property: usize, nodes: &[Arc<dyn Node>]) -> Option<bool> {
+    fn holds(&self, property: usize, nodes: &[Arc<dyn Node>], steps: &mut u32) -> Option<bool> {
         self.system().module.properties.get(property)?;
         let nodes: Vec<&ProgramNode> = nodes.iter().map(|node| ProgramNode::of(&**node)).collect::<Option<_>>()?;
-        let mut steps = limits::STEPS;
-        Some(self.system().evaluate_untimed(property, &|node| nodes[usize::from(node)].snapshot(), &mut steps).is_ok())
+        Some(self.system().evaluate_untimed(property, &|node| nodes[usize::from(node)].snapshot(), steps).is_ok())
     }
 }
 

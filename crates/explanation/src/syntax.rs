@@ -14,6 +14,16 @@ pub struct Code<'a> {
     pub role: Option<Role<'a>>,
     /// Whether the statement is in an `except` clause.
     pub is_recovery: bool,
+    /// Of the last statement inside it, or else its own.
+    end: Site,
+}
+
+impl Code<'_> {
+    /// Whether another's statement is in one of its blocks.
+    pub fn contains(&self, inner: &Code) -> bool {
+        let start = Site::of_statement(inner.statement);
+        Site::of_statement(self.statement) < start && start <= self.end
+    }
 }
 
 /// What a condition decides.
@@ -47,7 +57,7 @@ impl<'a> Syntax<'a> {
 
     fn add(&mut self, function: &'a str, block: &'a [Statement], is_recovery: bool) {
         for statement in block {
-            let code = Code { function, statement, expression: None, role: None, is_recovery };
+            let code = Code { function, statement, expression: None, role: None, is_recovery, end: end(statement) };
             self.0.insert(Site::of_statement(statement), code);
 
             let expressions: Vec<_> = statement.expressions().into_iter().flat_map(Expression::all).collect();
@@ -64,6 +74,11 @@ impl<'a> Syntax<'a> {
             }
         }
     }
+}
+
+fn end(statement: &Statement) -> Site {
+    let last = statement.blocks().into_iter().filter_map(|block| block.last()).max_by_key(|it| Site::of_statement(it));
+    last.map_or(Site::of_statement(statement), end)
 }
 
 fn conditions(statement: &Statement) -> Vec<(&Expression, Role<'_>)> {
@@ -85,9 +100,9 @@ fn nested_condition(expression: &Expression) -> Option<(&Expression, Role<'_>)> 
     Some((test, Role::Filter(source)))
 }
 
-/// Whether a statement is in one of another's blocks.
-pub fn is_inside(inner: &Statement, outer: &Statement) -> bool {
-    outer.blocks().into_iter().flatten().any(|own| std::ptr::eq(own, inner) || is_inside(inner, own))
+/// Whether an expression only picks a value or a part of one.
+pub fn is_projection(expression: &Expression) -> bool {
+    matches!(expression.form, Form::Name(_) | Form::Index(_) | Form::Attribute(..))
 }
 
 /// The field that `self.rows`, `self.rows[key]` or `self.rows.add(key)` is about.

@@ -1,10 +1,13 @@
 //! A value, with what a sentence can call it.
 
 use crate::log::Evaluation;
-use crate::syntax::{constant, formula};
-use faultline_lang::tracing::ast::{Expression, Form};
+use crate::syntax::{constant, formula, is_projection};
+use faultline_lang::tracing::ast::{Clause, Expression, Form};
 use faultline_lang::tracing::{Binary, NODE_ATTRIBUTES, Recorded};
 use faultline_program::ProgramNode;
+
+/// How many fields or entries of one value are kept.
+pub(crate) const FIELDS_MAX: usize = 64;
 
 /// A node's field, or an entry inside it.
 #[derive(Clone, Debug, PartialEq)]
@@ -95,6 +98,13 @@ impl Term {
         field.and_then(|field| place.keys.iter().try_fold(field, entry)).unwrap_or(&Recorded::None) == &self.value
     }
 
+    pub(crate) fn is_known(&self) -> bool {
+        match &self.name {
+            Name::Count(collection) => elements(&collection.value).is_some(),
+            _ => self.value != Recorded::Unknown,
+        }
+    }
+
     pub(crate) fn is_fixed(&self) -> bool {
         matches!(self.name, Name::Constant(_) | Name::None)
     }
@@ -127,9 +137,12 @@ fn computed(evaluation: Evaluation) -> Option<Name> {
 fn summed_field(sum: Evaluation) -> Option<Box<Term>> {
     let amounts = sum.argument_of(&["sum"])?;
     let Form::Comprehension(_, item, clauses) = &amounts.expression.form else { return None };
-    let is_plain = clauses.len() == 1 && matches!(item.expressions().first()?.form, Form::Name(_) | Form::Index(_));
-    let [field] = fields_in(amounts).try_into().ok().filter(|_| is_plain)?;
-    Some(Box::new(field))
+    let [Clause::For { source, .. }] = &clauses[..] else { return None };
+    let source = amounts.operand(source)?;
+
+    let field = Term::of(source.receiver_of(&["items", "values"]).unwrap_or(source));
+    let is_own = is_projection(item.expressions().first()?) && fields_in(amounts) == [field.clone()];
+    is_own.then(|| Box::new(field))
 }
 
 fn written(expression: &Expression) -> Option<Name> {
@@ -184,7 +197,7 @@ fn add_fields(evaluation: Evaluation, fields: &mut Vec<Term>) {
     if let Some(place) = place(evaluation) {
         let value = if is_default(evaluation) { Recorded::None } else { evaluation.value().clone() };
         let term = Term { name: Name::Field(place), value };
-        return fields.extend(Some(term).filter(|term| !fields.contains(term)));
+        return fields.extend(Some(term).filter(|term| fields.len() < FIELDS_MAX && !fields.contains(term)));
     }
 
     // A callee or a generator has no record, but what is inside it does.

@@ -64,6 +64,27 @@ fn a_sum_has_its_value_and_its_bound() {
 }
 
 #[test]
+fn a_strict_bound_is_not_stated_as_allowed() {
+    assert_reason("return a.balances['bob'] <= 80", "A has balances[bob] = 110 instead of at most 80");
+    assert_reason("return a.balances['bob'] < 80", "A has balances[bob] = 110 instead of less than 80");
+    assert_reason("return 200 < a.balances['bob']", "A has balances[bob] = 110 instead of more than 200");
+    assert_reason("return sum(r.holding for r in replicas) < 2", "A and B are both holding");
+}
+
+#[test]
+fn what_is_computed_from_a_field_is_not_said_of_the_field() {
+    assert_reason("return sum(x for x in a.seen[:2]) == 0", "A has seen 1, 3 and 2");
+    assert_reason("return len({x % 2 for x in a.seen}) == len(a.seen)", "A has seen 1, 3 and 2");
+}
+
+#[test]
+fn variables_cannot_multiply_the_facts_without_bound() {
+    let level = |n: usize| format!("v{} = {}\n", n + 1, vec![format!("v{n}"); 40].join(" and "));
+    let levels: String = (0..5).map(level).collect();
+    assert_eq!(reason(&format!("for i in range(5000): pass\nv0 = a.ids\n{levels}return not v5")), None);
+}
+
+#[test]
 fn only_the_operands_that_decide_are_named() {
     assert_reason("return a.holding and b.version == 1 and c.holding", "B has version 2 instead of 1");
     assert_reason("return not a.holding or b.version == 1", "A is holding, but B has version 2");

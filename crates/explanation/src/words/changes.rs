@@ -1,9 +1,9 @@
 //! The tag for a change, and the note for what a crash loses.
 
-use super::english::{Predicate, container, is_modifier, is_plural, spelled, takes_object};
 use super::{Words, same};
 use crate::change::Change;
 use crate::deed::Deed;
+use crate::english::{Predicate, container, is_modifier, is_plural, spelled, takes_object};
 use crate::term::{Place, is_empty};
 use faultline_lang::tracing::Recorded;
 use faultline_text::{Text, say};
@@ -115,19 +115,19 @@ impl Words<'_> {
         let pronoun = if is_plural(field) { "them" } else { "it" };
         let result = match after {
             _ if self.is_redis_data(place) && !lost.is_empty() => {
-                say!("the restart loses “{items}”", "{items:#}已丢失")
+                say!("the crash loses “{items}”", "{items:#}已丢失")
             }
             None if lost.len() == 1 => say!("it has forgotten the entry for {items}", "{items:#}这一项已丢失"),
             _ if !lost.is_empty() => say!("it has forgotten {items}", "{items:#}已丢失"),
             _ if !place.keys.is_empty() => say!("{path} is back to {new}", "{path} 变回 {new}"),
-            Some(Recorded::None) => say!("the restart erases {pronoun}", "原来的值 {old} 已丢失"),
-            _ => say!("the restart resets {pronoun} from {old} to {new}", "它从 {old} 变回 {new}"),
+            Some(Recorded::None) => say!("the crash erases {pronoun}", "原来的值 {old} 已丢失"),
+            _ => say!("the crash resets {pronoun} from {old} to {new}", "它从 {old} 变回 {new}"),
         };
         Some(match self.is_redis_data(place) {
             true => say!("{node} has no persistence, so {result}.", "{node:#}没有开启持久化，{result:#}。"),
             false => say!(
                 "{node} kept {noun} only in memory, so {result}.",
-                "{node:#}的 {field} 只保存在内存中，重启后{result:#}。"
+                "{node:#}的 {field} 只保存在内存中，宕机后{result:#}。"
             ),
         })
     }

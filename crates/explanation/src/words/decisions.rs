@@ -1,8 +1,8 @@
 //! What a node does and why. The reasons are in the past tense, because the row's tags show the state afterwards.
 
-use super::english::{self, Predicate, container, is_noun, is_participle};
 use super::{Words, same};
 use crate::deed::Deed;
+use crate::english::{self, Predicate, container, is_noun, is_participle};
 use crate::fact::{Fact, Relation};
 use crate::term::{Name, Place, Term, elements, is_empty};
 use faultline_lang::tracing::Recorded;
@@ -89,7 +89,7 @@ impl Words<'_> {
 
     fn neither(&self, facts: &[&Fact]) -> Option<Text> {
         let sides = |fact: &Fact| match fact {
-            Fact::Compared { left, relation: Relation::Different, right } => {
+            Fact::Compared { left, relation: Relation::Different, right, .. } => {
                 Some((self.valued(left, None), self.valued(right, noun(left))))
             }
             _ => None,
@@ -103,13 +103,18 @@ impl Words<'_> {
     fn ground(&self, fact: &Fact) -> Text {
         match fact {
             Fact::Is(term) | Fact::Involves(term) => self.past_state(term),
+            Fact::Compared { left, relation: Relation::Below, right, is_strict }
+                if let Some(words) = self.shortfall(left, right, *is_strict) =>
+            {
+                words
+            }
             Fact::Member { item, collection, is_in } => self.past_membership(&self.item(item), collection, *is_in),
-            Fact::Compared { left, relation, right }
+            Fact::Compared { left, relation, right, .. }
                 if left.place().is_some() && noun(right).is_some() && !matches!(left.name, Name::Count(_)) =>
             {
                 self.comparison(right, relation.reversed(), left)
             }
-            Fact::Compared { left, relation, right } => self.comparison(left, *relation, right),
+            Fact::Compared { left, relation, right, .. } => self.comparison(left, *relation, right),
             Fact::Repeated { item, .. } => {
                 let item = self.item(item);
                 say!("{item} occurred more than once", "{item} 出现了不止一次")
@@ -146,6 +151,32 @@ impl Words<'_> {
         }
     }
 
+    /// A count that is too low.
+    fn shortfall(&self, count: &Term, bound: &Term, is_strict: bool) -> Option<Text> {
+        let (&Recorded::Int(value), &Recorded::Int(all)) = (&count.value, &bound.value) else { return None };
+        let needed = all.checked_add(i64::from(!is_strict))?;
+
+        Some(match (&count.name, &bound.name) {
+            // `2 * votes > len(members)`
+            (Name::Variable(formula), Name::Count(_)) => {
+                let noun = formula.strip_prefix("2 * ").filter(|noun| ["acks", "votes"].contains(noun))?;
+                let count = value / 2;
+                say!("it had {count} of {all} {noun}", "{noun} 为 {count}，总数为 {all}")
+            }
+            (Name::Count(inner), _) if is_by_node(inner) => {
+                say!(
+                    "it had a result from only {value} of the {needed} nodes needed",
+                    "只有 {value} 个节点有结果，不足 {needed} 个"
+                )
+            }
+            (Name::Count(inner), _) => {
+                let name = self.own(inner, None);
+                say!("{name} had only {value} of {needed} entries", "{name:#}只有 {value} 项，不足 {needed} 项")
+            }
+            _ => return None,
+        })
+    }
+
     fn comparison(&self, left: &Term, relation: Relation, right: &Term) -> Text {
         let value = self.value(&left.value);
         let looks_equal = value == self.value(&right.value);
@@ -166,25 +197,10 @@ impl Words<'_> {
             (Relation::Below, _) => Text::new("below", "小于"),
             (Relation::Above, _) => Text::new("above", "大于"),
         };
-        let needed = self.value(&right.value);
         match &left.name {
-            Name::Variable(name)
-                if let (Some(noun), Recorded::Int(twice)) = (name.strip_prefix("2 * "), &left.value)
-                    && english::is_plural(noun) =>
-            {
-                let count = twice / 2;
-                say!("it had {count} of {needed} {noun}", "{noun} 为 {count}，总数为 {needed}")
-            }
-            Name::Count(inner) if relation == Relation::Below && is_by_node(inner) => {
-                say!("it had a result from only {value} of {needed} nodes", "{needed} 个节点中只有 {value} 个有结果")
-            }
             Name::Clock => say!("its clock read {value}, {words} {other}", "它的时钟为 {value}，{words:#}{other:#}"),
             Name::Age(_) => {
                 say!("{value} had passed on its clock, {words} {other}", "按它的时钟已过去 {value}，{words:#}{other:#}")
-            }
-            Name::Count(inner) if relation == Relation::Below => {
-                let name = self.own(inner, None);
-                say!("{name} had only {value} of {needed} entries", "{name:#}只有 {value} 项，不足 {needed} 项")
             }
             _ => {
                 let own = self.valued(left, None);

@@ -2,13 +2,13 @@
 
 mod changes;
 mod decisions;
-pub(crate) mod english;
 mod negation;
 mod reasons;
 
 pub use negation::negation;
 
 use crate::components::KEYS;
+use crate::english;
 use crate::term::{Name, Place, Term};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::{Component, System, excerpt};

@@ -1,10 +1,11 @@
 //! Turns the English title of a property into the statement of its failure. It knows a few plain forms, and leaves the rest alone.
 
-use super::english::is_among;
+use crate::english::is_among;
 
 /// With one of these, changing one word may not negate the sentence.
-const CONNECTIVES: &str = "always and any anything because but can cannot either ever exactly except if may must neither nor once \
+const CONNECTIVES: &str = "always and any anybody anyone anything anywhere because but can cannot either ever exactly except fewer if less may must neither nor once \
     only or should so unless until when whenever";
+const IMPERATIVES: &str = "assert check ensure expect guarantee make test verify";
 const QUANTIFIERS: &str = "all both each every least most never no nobody none not nothing some";
 const RELATIVES: &str = "after as before that what where which while who whose";
 const SINGULAR_VERBS: &str =
@@ -19,7 +20,7 @@ pub fn negation(title: &str) -> Option<String> {
     let is_plain = title.chars().all(|letter| letter.is_ascii_alphanumeric() || " '’-_".contains(letter))
         && !title.contains("n't");
     let connects = |pair: &[&str]| is_among(CONNECTIVES, pair[1]) && pair != ["most", "once"];
-    if !is_plain || words.len() < 3 || words.windows(2).any(connects) {
+    if !is_plain || words.len() < 3 || has_any(&words[..1], IMPERATIVES) || words.windows(2).any(connects) {
         return None;
     }
 
@@ -33,6 +34,7 @@ pub fn negation(title: &str) -> Option<String> {
         ["Every" | "Each", ref rest @ .., "at", "most", "once"] if !has_any(rest, QUANTIFIERS) => {
             spliced(&[], article(rest.first()?), rest) + " more than once"
         }
+        ["All" | "Every" | "Each", ref rest @ ..] if has_any(rest, "never no not") => return None,
         ["Every" | "Each", ref rest @ ..] => spliced(&[], "not every", rest),
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
         ["The" | "Both", plural, verb, "the", "same", ..]
@@ -155,6 +157,10 @@ mod tests {
             "The value the client has is current",
             "Some replica never falls behind",
             "No lost updates",
+            "Ensure the order is never charged twice",
+            "No fewer than two seats are free",
+            "The bank never charges anyone twice",
+            "Every account is never overdrawn",
             "最多扣款一次",
             "charged_once",
             "",

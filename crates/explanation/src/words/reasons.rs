@@ -1,7 +1,7 @@
 //! Why a property is false, in one sentence.
 
-use super::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, phrase, singular};
 use super::{Words, same};
+use crate::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, singular};
 use crate::fact::{Fact, Relation};
 use crate::property::Reason;
 use crate::term::{Name, Place, Term, elements, is_empty};
@@ -28,10 +28,10 @@ impl Words<'_> {
             return None;
         }
 
-        if let [Fact::Compared { left, relation, right }] = &reason.facts[..]
-            && right.is_fixed()
+        if let [Fact::Compared { left, relation, right, is_strict }] = &reason.facts[..]
+            && right.place().is_none()
         {
-            return Some(self.against(left, *relation, right));
+            return Some(self.against(left, (*relation, *is_strict), right));
         }
 
         let mut clauses: Vec<Clause> = Vec::new();
@@ -83,7 +83,7 @@ impl Words<'_> {
             Fact::Member { item, collection, is_in } => self.membership(&self.item(item), collection, *is_in),
             Fact::Compared { left, right, .. } if right.place().is_none() => self.state(left),
             Fact::Compared { left, right, .. } if left.place().is_none() => self.state(right),
-            Fact::Compared { left, relation: Relation::Below, right } => {
+            Fact::Compared { left, relation: Relation::Below, right, .. } => {
                 return vec![self.state(right), self.state(left)];
             }
             Fact::Compared { left, right, .. } => return vec![self.state(left), self.state(right)],
@@ -177,9 +177,10 @@ impl Words<'_> {
             (Recorded::Int(_), _) if is_numbered(&path) => format!("has {path} {value}"),
             (Recorded::Text(_), _) if is_noun(&path) => format!("has {path} “{value}”"),
             (Recorded::Dict(entries), _) if (1..=3).contains(&entries.len()) => {
-                let entry =
-                    |(key, value): &(Recorded, Recorded)| same(&format!("{} = {}", self.value(key), self.value(value)));
-                format!("has {} in {}", Text::list(entries.iter().map(entry)), container(&path))
+                let entry = |(key, value): &(Recorded, Recorded)| {
+                    same(&format!("{} = {}", self.path(&place.entry(key)), self.value(value)))
+                };
+                format!("has {}", Text::list(entries.iter().map(entry)))
             }
             _ => format!("has {path} = {value}"),
         };
@@ -205,6 +206,10 @@ impl Words<'_> {
                 format!("有 {count} 项"),
             ),
             (_, [one, other]) if one == other => self.repetition(&self.value(one), count, collection),
+            (Some(place), [_, ..]) => {
+                let words = format!("has {} in {}", counted(count as u64, "item"), container(&self.path(place)));
+                self.about(place, Predicate::Does(words), true, format!("有 {count} 项"))
+            }
             _ => self.state(collection),
         }
     }
@@ -244,7 +249,7 @@ impl Words<'_> {
     }
 
     /// A value beside the bound that it misses. A property's title says so if that is zero or one.
-    fn against(&self, term: &Term, relation: Relation, bound: &Term) -> Text {
+    fn against(&self, term: &Term, (relation, is_strict): (Relation, bool), bound: &Term) -> Text {
         let words = self.clause(&self.state(term), None);
         let limit = self.value(&bound.value);
         match relation {
@@ -252,6 +257,12 @@ impl Words<'_> {
             Relation::Different => say!("{words} instead of {limit}", "{words:#}，而不是 {limit}"),
             _ if matches!((&bound.name, &bound.value), (Name::None, Recorded::Int(0 | 1))) => words,
             Relation::Equal => words,
+            Relation::Above if !is_strict => {
+                say!("{words} instead of less than {limit}", "{words:#}，而它应小于 {limit}")
+            }
+            Relation::Below if !is_strict => {
+                say!("{words} instead of more than {limit}", "{words:#}，而它应大于 {limit}")
+            }
             Relation::Above => say!("{words} instead of at most {limit}", "{words:#}，超过上限 {limit}"),
             Relation::Below => say!("{words} instead of at least {limit}", "{words:#}，低于下限 {limit}"),
         }
@@ -272,35 +283,6 @@ impl Clause {
                 true
             }
             (Clause::Other(own), Clause::Other(other)) => own == other,
-            _ => false,
-        }
-    }
-}
-
-impl Reason {
-    /// Whether it is only the value or the size of one field, or is about fields whose names do not read as English. Their tags show the same.
-    pub fn is_evident(&self) -> bool {
-        let is_evident = match &self.facts[..] {
-            [Fact::Compared { left, right, .. }] => {
-                right.is_fixed()
-                    && (matches!(left.name, Name::Count(_))
-                        || matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_))
-                            && !matches!(left.name, Name::Total(_)))
-            }
-            [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
-            facts => facts.iter().flat_map(Fact::places).all(|place| {
-                phrase(&place.field).is_none() && !is_participle(&place.field) && Predicate::of(&place.field).is_none()
-            }),
-        };
-        is_evident && self.message.is_none()
-    }
-
-    /// Whether it is only a flag, or a list of them, in which the program records its own failure.
-    pub fn is_flag(&self) -> bool {
-        let [Fact::Is(term) | Fact::Involves(term)] = &self.facts[..] else { return false };
-        match &term.value {
-            Recorded::Bool(is_set) => *is_set,
-            Recorded::List(items) => matches!(items[..], [Recorded::Bool(_), ..]),
             _ => false,
         }
     }

@@ -170,7 +170,7 @@ impl<'a> Effects<'a> {
     fn is_too_late(&self, node: NodeId, event: EventIndex) -> bool {
         let source = self.source;
         let is_later = self.is_above_verdict && source.invariant_violation().is_some_and(|violation| event > violation);
-        is_later && (source.diagnosis.names(node) || !source.handled(event).is_some_and(|it| source.is_request(it)))
+        is_later && (source.diagnosis.names(node) || !source.handles_request(event))
     }
 
     /// One effect for all nodes that have the same state.

@@ -135,8 +135,9 @@ impl<'a> Source<'a> {
     /// Whether an event, or its fsync, changes a field of its node.
     pub fn assigns(self, event: EventIndex) -> bool {
         let node = self.run.trace.event(event).node;
-        let events = [Some(event), self.synced(event)];
-        self.story.changes.iter().any(|it| it.node == node && it.fields != 0 && events.contains(&Some(it.event)))
+        let events = [Some(event), self.synced(event)].into_iter().flatten();
+        let mut changes = events.flat_map(|event| self.story.changes_between(event.checked_sub(1), event));
+        changes.any(|change| change.node == node && change.fields != 0)
     }
 
     /// Whether an event writes to its node's disk.

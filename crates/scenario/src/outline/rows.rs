@@ -181,7 +181,10 @@ impl Writer<'_> {
         }
         self.effects.is_above_verdict = false;
 
-        let append = |all: Text, detail: &Text| say!("{all}. {detail}", "{}。{}", all.zh, detail.zh);
+        let append = |all: Text, detail: &Text| {
+            let [en, zh] = [&all.en, &all.zh].map(|words| words.trim_end_matches(['.', '。']));
+            say!("{en}. {detail}", "{zh}。{}", detail.zh)
+        };
         let sentence = details.iter().chain(&fix).fold(ending.signed(&label), append);
 
         let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));

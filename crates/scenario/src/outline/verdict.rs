@@ -97,10 +97,10 @@ impl Source<'_> {
             return sentences;
         }
 
-        // A picture has no source beside it, so a program's reason keeps only its values.
+        // A picture has no source beside it, so a program's reason keeps only its values, unless they are cut short.
         let is_of_program = note.text.en.starts_with("Line ") && note.text.en.contains(" is false");
         let values = note.text.en.split_once(": ").zip(note.text.zh.split_once('：'));
-        let values = values.map(|((_, en), (_, zh))| say!("{en}", "{zh}"));
+        let values = values.filter(|((_, en), _)| !en.contains('…')).map(|((_, en), (_, zh))| say!("{en}", "{zh}"));
         if is_of_program { values.into_iter().collect() } else { vec![note.text.clone()] }
     }
 

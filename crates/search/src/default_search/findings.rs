@@ -206,7 +206,7 @@ impl Findings {
     pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, mut found: Found) {
         let is_unrestricted = scope.allows_permanent && scope.from.is_none();
         if is_unrestricted && setup.scenario.own_source().is_some() && !found.is_order_only() {
-            found = simplified(&trial(setup, scope, found.instant, true), &setup.space, found);
+            found = simplified(&trial(setup, scope, found.instant, true), &setup.space, scope.to, found);
         }
 
         let (found, threshold) = shorten(setup, scope, found, true);

@@ -9,34 +9,36 @@ use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Message, StepIndex, StepKind};
 
-/// Each attempt takes a run, so a longer counterexample stays as it is.
-const EVENTS_MAX: u32 = 2000;
-const ROUNDS_MAX: usize = 8;
+/// For the runs of all variants together, each taken to be as long as the counterexample.
+const EVENTS_BUDGET: usize = 50_000;
 /// How many of the messages that the faults hit are tried, and how many quiet moments on either side of a fault.
 const MESSAGES_MAX: usize = 6;
 const MOMENTS_MAX: usize = 3;
 /// A quiet moment is at least this far from any event.
 const QUIET: Span = Span::millis(100);
 
-/// The result is in the space, and has no more faults.
-pub(super) fn simplified(trial: &Trial, space: &FaultSpace, mut found: Found) -> Found {
+/// The result is in the space, has no more faults, and injects none after `to`.
+pub(super) fn simplified(trial: &Trial, space: &FaultSpace, to: Instant, mut found: Found) -> Found {
     let property = found.property;
-    for _ in 0..ROUNDS_MAX {
+    let mut events_left = EVENTS_BUDGET;
+    loop {
         let run = Run::of(found.scenario.clone());
-        if run.len() > EVENTS_MAX {
-            break;
-        }
+        let faults = Faults { added: &found.added, run: &run, to };
+        let movable = (0..found.added.len()).filter(|index| !space.is_postponement(&found.added[*index]));
+        let mut variants: Vec<_> = movable.flat_map(|index| faults.variants(index)).collect();
+        variants.retain(|other| space.contains(other) && space.count(other) <= space.count(&found.added));
 
-        let faults = Faults { added: &found.added, run: &run };
-        let variants = (0..found.added.len()).flat_map(|index| faults.variants(index));
-        let valid = variants.filter(|faults| space.contains(faults) && trial.violates(faults, property));
+        let Some(left) = events_left.checked_sub(variants.len() * run.len() as usize) else { return found };
+        events_left = left;
+
+        let valid =
+            variants.into_iter().filter(|faults| trial.violates(faults, property) && trial.restarts_apply(faults));
         let rated = valid.filter_map(|faults| trial.shown(faults, property)).map(|other| (complexity(&other), other));
         match rated.min_by_key(|(complexity, _)| *complexity) {
             Some((least, simpler)) if least < complexity(&found) => found = simpler,
-            _ => break,
+            _ => return found,
         }
     }
-    found
 }
 
 /// About twice the number of rows that it takes to show.
@@ -76,6 +78,7 @@ fn complexity(found: &Found) -> usize {
 struct Faults<'a> {
     added: &'a [Fault],
     run: &'a Run,
+    to: Instant,
 }
 
 impl Faults<'_> {
@@ -133,9 +136,11 @@ impl Faults<'_> {
     /// Those near a fault of a node that keep its order with the node's other crashes and restarts.
     fn quiet_moments(&self, index: usize) -> Vec<Instant> {
         let Some((node, own)) = self.added[index].node().zip(self.injected_at(index)) else { return Vec::new() };
-        let is_outage = |other: &usize| {
-            *other != index
-                && matches!(self.added[*other], Fault::Crash { node: it, .. } | Fault::Restart { node: it, .. } if it == node)
+        let is_outage = |other: &usize| match self.added[*other] {
+            Fault::Crash { node: own, .. } | Fault::PowerLoss { node: own, .. } | Fault::Restart { node: own, .. } => {
+                own == node && *other != index
+            }
+            _ => false,
         };
         let others: Vec<Instant> =
             (0..self.added.len()).filter(is_outage).filter_map(|it| self.injected_at(it)).collect();
@@ -143,7 +148,7 @@ impl Faults<'_> {
         let gaps = self.run.trace.steps.windows(2).filter(|pair| pair[1].at.since(pair[0].at) > QUIET.times(3));
         let rounded = |at: Instant| Instant::from_micros((at + QUIET).as_micros().next_multiple_of(QUIET.as_micros()));
         let mut moments: Vec<Instant> = gaps.map(|pair| rounded(pair[0].at)).collect();
-        moments.retain(|at| others.iter().all(|other| (*other < own) == (other < at)));
+        moments.retain(|at| *at <= self.to && others.iter().all(|other| (*other < own) == (other < at)));
 
         let first = moments.partition_point(|at| *at < own).saturating_sub(MOMENTS_MAX);
         moments.into_iter().skip(first).take(2 * MOMENTS_MAX).collect()

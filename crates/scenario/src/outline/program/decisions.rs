@@ -5,7 +5,6 @@ use crate::outline::Source;
 use faultline_explanation::{Activity, Decision, Deed, Fact, Outcome, Reason, Recorded, TracedProgram};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
-use faultline_text::{Text, say};
 
 const DECISIONS_MAX: usize = 2;
 /// Each takes a run.
@@ -27,8 +26,8 @@ enum Interest {
     Final,
 }
 
-/// The most telling decisions of which a further run confirms that the property holds if they go the other way. `calm` is
-/// the run without faults.
+/// The most telling decisions that follow from the bug, or of which a further run confirms that the property holds if they
+/// go the other way. `calm` is the run without faults.
 pub(super) fn deciding(source: Source, program: &TracedProgram, calm: &[Activity]) -> Vec<(EventIndex, Decision)> {
     let Some(property) = failed_property(source.run) else { return Vec::new() };
     let until = source.at(source.last);
@@ -102,21 +101,15 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
     let is_unusual = !usual.iter().any(|other| other.repeats(decision));
     let is_refusal =
         matches!(decision.outcome, Outcome::Skips(_) | Outcome::Does(Deed::Raises | Deed::Stops | Deed::Returns(_)));
-    let is_harmful = source
-        .violation()
-        .into_iter()
-        .chain(source.diagnosis.mistaken_event())
-        .any(|it| source.trigger_at_node(it) == event);
-    let is_handler = source.handled(event).is_some_and(|message| source.is_request(message));
+    let mistake = source.diagnosis.mistake();
+    let mut harmful = source.violation().into_iter().chain(mistake.map(|it| it.event));
+    let is_harmful = harmful.any(|it| source.trigger_at_node(it) == event);
+    let is_consequence = mistake.is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)));
+    let is_handler = source.handles_request(event);
 
     if facts.iter().any(|fact| source.is_misled(event, fact)) {
         Some(Interest::Misled)
-    } else if is_handler
-        && source
-            .diagnosis
-            .mistake()
-            .is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)))
-    {
+    } else if is_handler && is_consequence {
         Some(Interest::Consequence)
     } else if facts.iter().all(Fact::is_state) && !is_refusal {
         None
@@ -132,59 +125,8 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
 }
 
 impl Source<'_> {
-    /// "Shop accepts the request, because 1 was not in its “seen”."
-    pub(super) fn decision_note(self, event: EventIndex, decision: &Decision) -> Option<Text> {
-        let words = self.words()?;
-        let is_handler = self.handled(event).is_some_and(|message| self.is_request(message));
-        let is_idle = is_handler && !self.assigns(event) && !self.calls(event);
-
-        let outcome = match &decision.outcome {
-            Outcome::Does(Deed::Raises) if is_idle => Text::new("rejects the request", "拒绝了请求"),
-            Outcome::Does(Deed::Stops) if is_idle => Text::new("ignores it", "忽略了它"),
-            Outcome::Does(Deed::Adds(_, added)) if matches!(&decision.facts[..], [Fact::Member { item, .. }] if item.value == *added) => {
-                Text::new("treats it as new", "把它当作新的来处理")
-            }
-            Outcome::Does(Deed::Removes(place, item)) if decision.facts.iter().any(Fact::is_about_time) => {
-                words.expiry(place, item)
-            }
-            Outcome::Does(deed) => self.action(event, deed)?,
-            Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),
-            Outcome::Skips(Some(field)) if self.assigns(event) => {
-                say!("leaves “{field}” unchanged", "没有修改 {field}")
-            }
-            Outcome::Skips(_) if is_handler => Text::new("ignores it", "忽略了它"),
-            Outcome::Skips(_) => Text::new("changes nothing", "没有做任何修改"),
-            Outcome::FiltersOut(item) => {
-                let item = words.value(item);
-                say!("filters out entry {item}", "过滤掉了 {item}")
-            }
-            _ => Text::new("goes ahead", "继续执行"),
-        };
-
-        let name = self.name(self.node_of(event)?);
-        let misled: Vec<Fact> = decision.facts.iter().filter(|fact| self.is_misled(event, fact)).cloned().collect();
-        let grounds = words.grounds(if misled.is_empty() { &decision.facts } else { &misled });
-        Some(say!("{name} {outcome}, because {grounds}.", "{name:#}{outcome:#}，因为当时{grounds:#}。"))
-    }
-
-    /// A handler that stores an argument accepts its request.
-    pub(super) fn action(self, event: EventIndex, deed: &Deed) -> Option<Text> {
-        match deed {
-            Deed::Sets(_, value) | Deed::Adds(_, value) if self.carries(event, value) => {
-                Some(Text::new("accepts it", "接受了请求"))
-            }
-            _ => Some(self.words()?.deed(deed)),
-        }
-    }
-
     /// Whether a fact is about a field that a crash has reset, and this event is the first to use that.
-    fn is_misled(self, event: EventIndex, fact: &Fact) -> bool {
+    pub(super) fn is_misled(self, event: EventIndex, fact: &Fact) -> bool {
         self.diagnosis.losses.iter().any(|loss| loss.first_use == Some(event) && fact.places().any(|it| loss.has(it)))
-    }
-
-    /// Whether an event sends a request, at once or after its fsync.
-    pub(super) fn calls(self, event: EventIndex) -> bool {
-        let sending = self.synced(event).unwrap_or(event);
-        self.sent_in(sending..sending + 1).any(|message| self.is_request(message))
     }
 }

@@ -3,21 +3,17 @@
 use super::fix::{self, Fix};
 use super::losses::{self, Loss};
 use super::mistake::Mistake;
-use super::{aftermath, causes, decisions, slice};
+use super::{aftermath, causes, decisions, slice, verdict};
 use crate::outline::Source;
-use crate::outline::exchanges::route;
 use crate::outline::order::Item;
 use crate::run::Run;
-use crate::untriggered::untriggered;
-use faultline_check::PropertyKind;
-use faultline_explanation::{Activity, Decision, Place, Reason, TracedProgram, negation};
+use faultline_explanation::{Activity, Change, Decision, Place, Reason, TracedProgram};
 use faultline_protocol::card::literal;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::payload::Tone;
-use faultline_sim::sorted::SortedSet;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId};
-use faultline_text::{Text, say};
+use faultline_text::Text;
+use std::sync::OnceLock;
 
 /// Of a replay, and of each further run.
 pub(super) const EVENTS_MAX: EventIndex = 3000;
@@ -28,6 +24,8 @@ const PRINTED_MAX: usize = 5;
 pub struct Diagnosis {
     /// For each of the first events.
     pub(super) activities: Vec<Activity>,
+    /// For the same events. Each takes two replays, so it is computed on first use.
+    pub(super) changes: Vec<OnceLock<Vec<Change>>>,
     /// What the program prints, whether it fails or not: its author's notes.
     pub(super) printed: Vec<(EventIndex, Text)>,
     pub(super) losses: Vec<Loss>,
@@ -38,7 +36,7 @@ pub struct Diagnosis {
     pub(super) aftermath: Vec<EventIndex>,
     pub(super) fix: Option<Fix>,
     /// The request that a liveness failure waits for in vain.
-    omission: Option<Text>,
+    pub(super) omission: Option<Text>,
 }
 
 impl Diagnosis {
@@ -50,7 +48,11 @@ impl Diagnosis {
 
         let activities = replay(&program, run);
         let printed = printed(&activities, source.last);
-        let mut known = Diagnosis { activities, printed, reason: reason(source, &program), ..Diagnosis::default() };
+        let changes = vec![OnceLock::new(); activities.len()];
+        let reason = reason(source, &program);
+
+        // Each stage builds on those before it.
+        let mut known = Diagnosis { activities, changes, printed, reason, ..Diagnosis::default() };
         known.losses = losses::of(Source { diagnosis: &known, ..source });
         if run.failed().is_none() {
             return known;
@@ -67,14 +69,9 @@ impl Diagnosis {
         Diagnosis {
             slice: slice::of(source),
             causes: causes::of(source),
-            omission: is_comparable(run, &calm).then(|| omission(source, &calm)).flatten(),
+            omission: verdict::omission(source, &calm),
             ..known
         }
-    }
-
-    /// Of a run that is only compared with another.
-    pub(super) fn of_activities(run: &Run) -> Option<Diagnosis> {
-        Some(Diagnosis { activities: replay(&TracedProgram::of(&run.topology)?, run), ..Diagnosis::default() })
     }
 
     /// The events that its notes are about.
@@ -116,45 +113,6 @@ impl Diagnosis {
     }
 }
 
-impl Source<'_> {
-    /// A user's property has no wording for its failure, and must not read as if it were true.
-    pub fn failure(self, title: &Text) -> Text {
-        let quoted = say!("Violates “{title}”", "违反性质“{}”", title.zh);
-        match negation(&title.en).filter(|_| self.diagnosis.reason.is_some()) {
-            Some(statement) => Text { en: statement.into(), ..quoted },
-            None => quoted,
-        }
-    }
-
-    /// The sentences under a program's failure. `None` if nothing is known beyond what its monitor reports.
-    pub fn program_reason(self) -> Option<Vec<Text>> {
-        let reason = self.diagnosis.reason.as_ref()?;
-        let title = &self.run.failed()?.property.title.en;
-        let is_stated = negation(title).is_some();
-        let is_said = is_stated && reason.is_evident() && self.invariant_violation().is_some();
-        let sentence =
-            self.words()?.reason(reason).filter(|_| !is_said).map(|words| match self.invariant_violation() {
-                _ if reason.message.is_some() => words,
-                None if self.violation().is_some() && !title.contains("in the end") => {
-                    say!("In the end, {words}", "最终{words:#}")
-                }
-                _ => capitalised(words),
-            });
-        let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));
-        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).chain(timers).collect())
-    }
-}
-
-/// A value of the program keeps its case.
-fn capitalised(mut text: Text) -> Text {
-    if ["the ", "in ", "row "].iter().any(|word| text.en.starts_with(word))
-        && let Some(initial) = text.en.to_mut().get_mut(..1)
-    {
-        initial.make_ascii_uppercase();
-    }
-    text
-}
-
 /// At the start of the same run in the traced program.
 pub(super) fn driver(program: &TracedProgram, run: &Run) -> Driver {
     let scenario = &run.scenario;
@@ -164,7 +122,7 @@ pub(super) fn driver(program: &TracedProgram, run: &Run) -> Driver {
     driver.without_digest().following(scenario.schedule.clone(), &program.topology)
 }
 
-fn replay(program: &TracedProgram, run: &Run) -> Vec<Activity> {
+pub(super) fn replay(program: &TracedProgram, run: &Run) -> Vec<Activity> {
     program.activities(driver(program, run), &run.trace, EVENTS_MAX)
 }
 
@@ -191,23 +149,4 @@ fn printed(activities: &[Activity], last: EventIndex) -> Vec<(EventIndex, Text)>
         }
     }
     all.split_off(all.len().saturating_sub(PRINTED_MAX))
-}
-
-/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
-fn is_comparable(run: &Run, calm: &Run) -> bool {
-    let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
-    is_liveness && causes::holds_in(run, calm) && untriggered(calm).next().is_none()
-}
-
-/// The first call that one of the program's own nodes makes only without the faults.
-fn omission(source: Source, calm: &Run) -> Option<Text> {
-    let made: SortedSet<_> = source.run.trace.messages.iter().map(route).collect();
-    let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
-    let (from, kind, to) =
-        requests.map(route).find(|call| !made.contains(call) && source.component(call.0).is_none())?;
-
-    let from = source.name(from);
-    let callee = source.name(to);
-    let method = kind.trim_end_matches("-request");
-    Some(say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()"))
 }

@@ -62,6 +62,10 @@ impl<'a> Source<'a> {
         self.message(message).payload.tone() == Tone::Request
     }
 
+    pub fn handles_request(self, event: EventIndex) -> bool {
+        self.handled(event).is_some_and(|message| self.is_request(message))
+    }
+
     /// Whether a request changes its receiver's state when it is delivered at `end`.
     pub fn applies(self, message: MessageIndex, end: EventIndex) -> bool {
         self.is_request(message) && !self.is_lost(message) && self.assigns(end)
@@ -98,21 +102,38 @@ impl<'a> Source<'a> {
 
     /// What an event changes in its node's memory, whether that is on disk yet or not.
     pub fn changes(self, event: EventIndex) -> Vec<Change> {
-        self.compare(self.run.trace.event(event).node, (event, event), Change::latest)
+        let compute = || changes(self.run, event);
+        self.diagnosis.changes.get(event as usize).map_or_else(compute, |known| known.get_or_init(compute).clone())
     }
 
-    /// Compares a node before the first of two events with the same after the second.
-    pub fn compare(
-        self,
-        node: NodeId,
-        (first, last): (EventIndex, EventIndex),
-        changes: fn(&ProgramNode, &ProgramNode) -> Vec<Change>,
-    ) -> Vec<Change> {
-        let after = |event| Some(self.run.driver_after(event)?.nodes().get(node.index())?.clone());
-        let initial = || Some(self.run.topology.nodes.get(node.index())?.node.clone());
-        let states = first.checked_sub(1).map_or_else(initial, after).zip(after(last));
-
-        let changes = states.and_then(|(old, new)| Some(changes(ProgramNode::of(&*old)?, ProgramNode::of(&*new)?)));
-        changes.unwrap_or_default()
+    /// Whether every event has its activity, so that what none of them does never happens.
+    pub fn is_fully_traced(self) -> bool {
+        self.diagnosis.activities.len() == self.run.len() as usize
     }
+
+    /// Whether an event sends a request, at once or after its fsync.
+    pub(super) fn calls(self, event: EventIndex) -> bool {
+        let sending = self.synced(event).unwrap_or(event);
+        self.sent_in(sending..sending + 1).any(|message| self.is_request(message))
+    }
+}
+
+/// See [`Source::changes`].
+pub(super) fn changes(run: &Run, event: EventIndex) -> Vec<Change> {
+    compare(run, run.trace.event(event).node, (event, event), Change::latest)
+}
+
+/// Compares a node before the first of two events with the same after the second.
+pub(super) fn compare(
+    run: &Run,
+    node: NodeId,
+    (first, last): (EventIndex, EventIndex),
+    changes: fn(&ProgramNode, &ProgramNode) -> Vec<Change>,
+) -> Vec<Change> {
+    let after = |event| Some(run.driver_after(event)?.nodes().get(node.index())?.clone());
+    let initial = || Some(run.topology.nodes.get(node.index())?.node.clone());
+    let states = first.checked_sub(1).map_or_else(initial, after).zip(after(last));
+
+    let changes = states.and_then(|(old, new)| Some(changes(ProgramNode::of(&*old)?, ProgramNode::of(&*new)?)));
+    changes.unwrap_or_default()
 }

@@ -1,9 +1,8 @@
 //! The switch that a program's author offers as its fix, if a further run confirms that it prevents the failure.
 
+use super::causes;
 use super::mistake::{self, Mistake};
-use super::{Diagnosis, causes};
 use crate::outline::Source;
-use crate::run::Run;
 use crate::untriggered::untriggered;
 use crate::variants;
 use faultline_check::Verdict;
@@ -48,13 +47,9 @@ pub(super) fn confirmed(source: Source) -> Option<Fix> {
         let has_violation = fixed.verdicts.iter().any(|it| matches!(it.verdict, Verdict::Violated { .. }));
         let has_faults = fixed.scenario.faults.len() == scenario.faults.len() && untriggered(&fixed).next().is_none();
         let prevents = has_faults && !has_violation && causes::holds_in(run, &fixed);
-        prevents.then(|| Fix { description: description.to_owned(), mistake: mistake(source, &fixed, switch) })
+        prevents
+            .then(|| Fix { description: description.to_owned(), mistake: mistake::of(source, &fixed, &switch.name.en) })
     })
-}
-
-fn mistake(source: Source, fixed: &Run, switch: &Parameter) -> Option<Mistake> {
-    let diagnosis = &Diagnosis::of_activities(fixed)?;
-    mistake::of(source, Source { run: fixed, diagnosis, ..source }, &switch.name.en)
 }
 
 /// Any other switch may only turn the workload off.

@@ -56,7 +56,7 @@ impl Source<'_> {
         (is_only && !is_ack).then(|| self.words()?.result(&activity.result))?
     }
 
-    /// "Job 2 keeps calling acquire() for 8 s", if that is all that a fold has.
+    /// "Job 2 keeps sending acquire() for 8 s", if that is all that a fold has.
     pub fn repeated_call(self, requests: &[MessageIndex], lasts: Option<Span>) -> Option<Text> {
         let [first, _, ..] = *requests else { return None };
         if requests.iter().any(|it| !self.is_request(*it) || self.method(*it) != self.method(first)) {

@@ -80,7 +80,8 @@ impl<'a> Source<'a> {
 
     /// Whether a note says that it is lost.
     pub(super) fn is_said_lost(self, place: &Place) -> bool {
-        self.diagnosis.losses.iter().filter_map(|loss| self.main_loss(loss.noticed)).any(|loss| loss.has(place))
+        let own = self.diagnosis.losses.iter().filter(|loss| loss.has(place));
+        own.filter_map(|loss| self.main_loss(loss.noticed)).any(|loss| loss.has(place))
     }
 
     fn main_loss(self, event: EventIndex) -> Option<&'a Loss> {

@@ -1,16 +1,12 @@
 //! The bug itself: the step that a program takes differently with its author's fix, and what the difference is.
 
-use super::causes;
+use super::difference::{self, Difference, Fixed};
+use super::{causes, diagnosis};
 use crate::outline::Source;
-use faultline_explanation::{Activity, Change, Component, Decision, Deed, Fact, Place, Recorded, Term};
-use faultline_program::ProgramNode;
+use crate::run::Run;
+use faultline_explanation::{Change, Component, Decision, Deed, Fact, Place, Recorded, TracedProgram};
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
-
-/// How many of the latest events that read the switch are compared. Each takes replays.
-const COMPARED_MAX: usize = 16;
-/// For how many events the task that has read it is followed.
-const FOLLOWED_MAX: usize = 3;
 
 #[derive(Debug)]
 pub(super) struct Mistake {
@@ -24,197 +20,80 @@ pub(super) struct Mistake {
 impl Mistake {
     /// Whether a fact finds `None` in one of its fields.
     pub fn has_emptied(&self, fact: &Fact) -> bool {
-        matches!(fact, Fact::Is(term) if term.value == Recorded::None && term.place().is_some_and(|it| self.places.contains(it)))
+        let Fact::Is(term) = fact else { return false };
+        term.value == Recorded::None && term.place().is_some_and(|place| self.places.contains(place))
     }
-}
-
-/// One event, in one of the two runs.
-struct Version<'a> {
-    activity: &'a Activity,
-    changes: Vec<Change>,
-    /// The receiver and the method of each request.
-    calls: Vec<(u8, &'a str)>,
-    /// Those of its last request, with the entries of a dict as arguments of their own.
-    arguments: Vec<(String, Recorded)>,
-    responses: Vec<String>,
-}
-
-/// The same event as it is, and with the fix.
-struct Difference<'a> {
-    source: Source<'a>,
-    event: EventIndex,
-    own: Version<'a>,
-    fixed: Version<'a>,
 }
 
 /// It is the first difference since the first fault that the fix makes by a check, or else the first that can be put into words.
-/// `fixed` has only its run and its activities.
-pub(super) fn of(source: Source, fixed: Source, switch: &str) -> Option<Mistake> {
+pub(super) fn of(source: Source, fixed: &Run, switch: &str) -> Option<Mistake> {
+    // A switch that changes the nodes makes another system.
     let run = source.run;
+    if !run.topology.nodes.iter().map(|node| node.name).eq(fixed.topology.nodes.iter().map(|node| node.name)) {
+        return None;
+    }
+
+    let activities = &diagnosis::replay(&TracedProgram::of(&fixed.topology)?, fixed);
+    let differences = difference::all(source, Fixed { run: fixed, activities }, switch);
+
     let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| causes::is_harmful(run, fault));
     let injected = faults.filter_map(|(_, steps)| Some(run.trace.event_of(*steps.first()?)));
-    let activities = (0..source.last + 1).zip(&source.diagnosis.activities);
-    let readers = activities.filter(|(_, it)| it.constants.keys().any(|name| name == switch));
-    let events: Vec<EventIndex> = readers.map(|(event, _)| event).collect();
-
-    let latest = &events[events.len().saturating_sub(COMPARED_MAX)..];
-    let mut differences: Vec<Difference> =
-        latest.iter().filter_map(|event| Difference::since(source, fixed, *event)).collect();
-    differences.dedup_by_key(|difference| difference.event);
-
-    let first_fault = injected.clone().min().unwrap_or(0);
-    let (earlier, later) = differences.split_at(differences.partition_point(|it| it.event < first_fault));
-    let checked = later.iter().find_map(Difference::unchecked);
+    let (earlier, later): (Vec<_>, Vec<_>) = differences.iter().partition(|it| Some(it.event) < injected.clone().min());
 
     // After a loss, whatever else differs may only follow from that.
     let mut direct = later.iter().chain(earlier.last()).filter(|_| source.diagnosis.losses.is_empty());
-    let worded = checked.or_else(|| {
-        direct.find_map(|it| {
-            it.omitted().or_else(|| it.premature()).or_else(|| it.wrong_value()).or_else(|| it.wrong_argument())
-        })
-    });
+    let worded = later.iter().find_map(|it| it.unchecked()).or_else(|| direct.find_map(|it| it.described()));
     worded.or_else(|| {
-        let [only] = later else { return None };
-        (injected.max()? <= only.event && only.own.calls != only.fixed.calls).then(|| Mistake {
-            event: only.event,
-            sentence: None,
-            places: Vec::new(),
-        })
+        let [Difference { event, own, fixed, .. }] = later[..] else { return None };
+        let is_cause = injected.max() <= Some(*event) && own.calls != fixed.calls;
+        is_cause.then_some(Mistake { event: *event, sentence: None, places: Vec::new() })
     })
 }
 
-impl<'a> Version<'a> {
-    fn of(source: Source<'a>, event: EventIndex) -> Option<Version<'a>> {
-        let system = source.system()?;
-        let activity = source.activity(event)?;
-        let sends = activity.report.as_ref()?.sends.iter();
-        let (responses, requests): (Vec<_>, Vec<_>) = sends.partition(|(_, message)| message.responds_to().is_some());
-
-        let mut calls: Vec<_> =
-            requests.iter().map(|(to, request)| (*to, system.module.name(request.method))).collect();
-        calls.retain(|(to, method)| *method != "begin" || system.component(*to).is_none());
-        let responses = responses.iter().map(|(to, response)| system.content(response, *to)).collect();
-
-        let words = source.words()?;
-        let flattened = |(name, value): (&str, Recorded)| match value {
-            Recorded::Dict(entries) => entries.into_iter().map(|(key, value)| (words.value(&key), value)).collect(),
-            value => vec![(name.to_owned(), value)],
-        };
-        let arguments = requests.last().into_iter().flat_map(|(to, request)| Recorded::arguments(system, request, *to));
-        Some(Version {
-            activity,
-            changes: source.changes(event),
-            calls,
-            arguments: arguments.flat_map(flattened).collect(),
-            responses,
-        })
-    }
-
-    /// Its changes to places that the other leaves alone.
-    fn changes_beyond<'s>(&'s self, other: &'s Version) -> impl Iterator<Item = &'s Change> {
-        self.changes.iter().filter(|change| other.changes.iter().all(|it| !it.place.overlaps(&change.place)))
-    }
-
-    fn call_beyond(&self, other: &Version) -> Option<(u8, &'a str)> {
-        self.calls.iter().copied().find(|call| !other.calls.contains(call))
-    }
-}
-
-impl<'a> Difference<'a> {
-    /// At this event, or at one of the next of its task.
-    fn since(source: Source<'a>, fixed: Source<'a>, event: EventIndex) -> Option<Difference<'a>> {
-        let task = source.activity(event)?.task();
-        let later = source
-            .later_activities(source.node_of(event)?, event)
-            .filter(|(_, it)| task.is_some() && it.task() == task);
-        let mut events = [event].into_iter().chain(later.map(|(event, _)| event)).take(FOLLOWED_MAX);
-        events.find_map(|event| Difference::at(source, fixed, event))
-    }
-
-    /// `None` unless the fixed run has the same event, with the same message, and it goes differently there.
-    fn at(source: Source<'a>, fixed: Source<'a>, event: EventIndex) -> Option<Difference<'a>> {
-        let identity = |source: Source, event: EventIndex| {
-            let trace = &source.run.trace;
-            let kind = source.kind(event);
-            (trace.event(event).node, trace.anchor(kind).ok_or((kind, source.at(event))))
-        };
-        let own = identity(source, event);
-        let duplicates = (0..event).filter(|earlier| identity(source, *earlier) == own).count();
-        let same = (0..fixed.run.len()).filter(|other| identity(fixed, *other) == own).nth(duplicates)?;
-
-        let own = Version::of(source, event)?;
-        let fixed = Version::of(fixed, same)?;
-        let differs = (&own.changes, &own.calls, &own.arguments, &own.responses)
-            != (&fixed.changes, &fixed.calls, &fixed.arguments, &fixed.responses);
-        differs.then_some(Difference { source, event, own, fixed })
-    }
-
+impl Difference<'_> {
     /// It does something that a check of the fix prevents.
     fn unchecked(&self) -> Option<Mistake> {
         let (action, mut places) = self.action()?;
         let is_new = |decision: &&Decision| {
             !self.own.activity.has_decided(decision)
+                && decision.facts.iter().any(Fact::is_informative)
                 && decision.facts.iter().flat_map(Fact::terms).all(|term| self.is_known(term))
         };
-        let check = self
-            .fixed
-            .activity
-            .decisions
-            .iter()
-            .filter(|it| it.facts.iter().any(Fact::is_informative))
-            .rfind(is_new)?;
+        let check = self.fixed.activity.decisions.iter().rfind(is_new)?;
 
         places.extend(check.facts.iter().flat_map(Fact::places).cloned());
         let grounds = self.source.words()?.grounds(&check.facts);
         self.mistake(say!("{action}, although {grounds}", "{action:#}，尽管当时{grounds:#}"), places)
     }
 
-    /// Whether a value of the fixed run is the same in this one. A field that only the fix writes would mean nothing to a reader.
-    fn is_known(&self, term: &Term) -> bool {
-        let Some(place) = term.place() else { return true };
-        let is_written = self.fixed.changes.iter().any(|change| change.place.overlaps(place));
-        let is_of_fix = is_written && self.source.writes_to(place).next().is_none();
-
-        let state = self.event.checked_sub(1).and_then(|before| self.source.run.driver_after(before));
-        let node = state.as_ref().and_then(|state| ProgramNode::of(&*state.nodes()[usize::from(place.node)]));
-        !is_of_fix && node.is_some_and(|node| term.holds_of(node))
+    fn described(&self) -> Option<Mistake> {
+        let kinds =
+            [Self::omitted_change, Self::omitted_call, Self::premature, Self::wrong_value, Self::wrong_argument];
+        kinds.iter().find_map(|kind| kind(self))
     }
 
-    /// It leaves out a change or a call.
-    fn omitted(&self) -> Option<Mistake> {
-        let source = self.source;
-        let is_subset = self.own.call_beyond(&self.fixed).is_none();
-        if let Some(change) =
-            self.fixed.changes_beyond(&self.own).find(|it| is_subset && self.is_known(&it.old_value()))
-        {
-            return self.mistake(source.words()?.omission(change), vec![change.place.clone()]);
-        }
+    fn omitted_change(&self) -> Option<Mistake> {
+        let is_subset = self.own.calls_beyond(&self.fixed).is_empty();
+        let change = self.fixed.changes_beyond(&self.own).find(|it| is_subset && self.is_known(&it.old_value()))?;
+        self.mistake(self.source.words()?.omission(change), vec![change.place.clone()])
+    }
 
-        let (to, method) =
-            self.fixed.call_beyond(&self.own).filter(|(to, _)| source.component(NodeId(*to)).is_none())?;
-        let callee = source.names(
-            &self
-                .fixed
-                .calls
-                .iter()
-                .filter(|it| it.1 == method && !self.own.calls.contains(it))
-                .map(|it| NodeId(it.0))
-                .collect::<Vec<_>>(),
-        );
-        let is_retry = source
-            .timed_out(self.event)
-            .is_some_and(|it| (source.message(it).name.to.0, source.method(it)) == (to, method));
+    fn omitted_call(&self) -> Option<Mistake> {
+        let source = self.source;
+        let calls = self.fixed.calls_beyond(&self.own);
+        let &(to, method) = calls.first().filter(|(to, _)| source.component(*to).is_none())?;
+        let receivers: Vec<NodeId> = calls.iter().filter(|(_, own)| *own == method).map(|(to, _)| *to).collect();
+
+        let callee = source.names(&receivers);
+        let timed_out = source.timed_out(self.event).map(|it| (source.message(it).name.to, source.method(it)));
         let words = match self.action() {
-            Some((action, _)) if is_retry => say!("{action} instead of retrying", "没有重试就{action:#}"),
+            Some((action, _)) if timed_out == Some((to, method)) => {
+                say!("{action} instead of retrying", "没有重试就{action:#}")
+            }
             Some((action, _)) => {
                 say!("{action} without sending {method}() to {callee}", "没有向{callee:#}发送 {method}() 就{action:#}")
             }
-            None if !self.own.calls.is_empty() => {
-                say!("sends no {method}() to {callee} here", "在这里没有向{callee:#}发送 {method}()")
-            }
-            None => {
-                say!("stops here, and sends no {method}() to {callee}", "到此为止，没有向{callee:#}发送 {method}()")
-            }
+            None => say!("sends no {method}() to {callee} at this point", "此时没有向{callee:#}发送 {method}()"),
         };
         self.mistake(words, Vec::new())
     }
@@ -239,11 +118,8 @@ impl<'a> Difference<'a> {
     fn wrong_value(&self) -> Option<Mistake> {
         let words = self.source.words()?;
         self.own.changes.iter().find_map(|own| {
-            let fixed = self
-                .fixed
-                .changes
-                .iter()
-                .find(|it| (&it.place, &it.before) == (&own.place, &own.before) && it.after != own.after)?;
+            let is_same = |other: &&Change| (&other.place, &other.before) == (&own.place, &own.before);
+            let fixed = self.fixed.changes.iter().find(is_same).filter(|fixed| fixed.after != own.after)?;
             let action = words.deed(&Deed::of(own));
             let value = words.value(fixed.after.as_ref()?);
 
@@ -268,7 +144,7 @@ impl<'a> Difference<'a> {
         let [((name, own), (same, fixed))] = differing[..] else { return None };
         let is_plain =
             matches!((own, fixed), (Recorded::Int(_), Recorded::Int(_)) | (Recorded::Text(_), Recorded::Text(_)));
-        if !is_plain || name != same || self.source.is(NodeId(*to), Component::Database) {
+        if !is_plain || name != same || self.source.is(*to, Component::Database) {
             return None;
         }
 
@@ -282,36 +158,29 @@ impl<'a> Difference<'a> {
 
     /// What it does only without the fix, with the field that this changes.
     fn action(&self) -> Option<(Text, Vec<Place>)> {
-        let source = self.source;
-        let words = source.words()?;
-        let changes = self.own.changes_beyond(&self.fixed);
+        let Difference { source, own, fixed, .. } = self;
+        if let Some(change) = own.changes_beyond(fixed).min_by_key(|it| !source.diagnosis.quotes(&it.place.field)) {
+            return Some((self.change(&Deed::of(change))?, vec![change.place.clone()]));
+        }
 
-        match (
-            changes.min_by_key(|change| !source.diagnosis.quotes(&change.place.field)),
-            self.own.call_beyond(&self.fixed),
-        ) {
-            (Some(change), _) => {
-                let deed = Deed::of(change);
-                let is_refused = source.handled(self.event).is_some()
-                    && self.fixed.changes.is_empty()
-                    && self.fixed.calls.is_empty();
-                let is_plain = matches!(deed, Deed::Sets(_, Recorded::Int(_) | Recorded::Text(_)) | Deed::Adds(..));
-                let action = if is_refused && is_plain {
-                    Text::new("applies it", "照样执行了它")
-                } else {
-                    source.action(self.event, &deed)?
-                };
-                Some((action, vec![change.place.clone()]))
+        let words = match (own.calls_beyond(fixed).first(), &own.activity.result[..]) {
+            (Some((to, _)), _) if source.component(*to).is_some() => Text::new("goes ahead", "继续执行"),
+            (Some((_, method)), _) => source.words()?.deed(&Deed::Calls((*method).to_owned())),
+            (None, [result]) if own.responses != fixed.responses => {
+                source.words()?.deed(&Deed::Returns(result.value.clone()))
             }
-            (None, Some((to, _))) if source.component(NodeId(to)).is_some() => {
-                Some((Text::new("goes ahead", "继续执行"), Vec::new()))
-            }
-            (None, Some((_, method))) => Some((words.deed(&Deed::Calls(method.to_owned())), Vec::new())),
-            (None, None) => {
-                let [result] = &self.own.activity.result[..] else { return None };
-                (self.own.responses != self.fixed.responses)
-                    .then(|| (words.deed(&Deed::Returns(result.value.clone())), Vec::new()))
-            }
+            _ => return None,
+        };
+        Some((words, Vec::new()))
+    }
+
+    /// If the fix does nothing at all with a message, the row's tags show the details.
+    fn change(&self, deed: &Deed) -> Option<Text> {
+        let is_refused = self.fixed.changes.is_empty() && self.fixed.calls.is_empty();
+        let is_plain = matches!(deed, Deed::Sets(_, Recorded::Int(_) | Recorded::Text(_)) | Deed::Adds(..));
+        match is_refused && is_plain && self.source.handled(self.event).is_some() {
+            true => Some(Text::new("applies it", "照样执行了它")),
+            false => self.source.action(self.event, deed),
         }
     }
 

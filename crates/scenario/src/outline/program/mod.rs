@@ -5,6 +5,8 @@ mod causes;
 mod components;
 mod decisions;
 mod diagnosis;
+mod difference;
+mod drift;
 mod execution;
 mod fix;
 mod labels;
@@ -19,7 +21,9 @@ mod slice;
 mod tags;
 #[cfg(test)]
 mod tests;
+mod timeouts;
 mod timers;
+mod verdict;
 
 pub(super) use diagnosis::Diagnosis;
 pub(super) use rounding::round_times;

@@ -1,5 +1,6 @@
 //! Which of a program's assignments a row shows: in a failure, only those that something later depends on.
 
+use super::execution::compare;
 use crate::outline::Source;
 use crate::outline::labels::joined;
 use faultline_explanation::components::KEYS;
@@ -19,7 +20,7 @@ impl Source<'_> {
         let mut own = self.story.changes.iter().filter(|it| it.node == node && it.fields != 0 && events(it.event));
         let first = own.next()?.event;
         let last = own.next_back().map_or(first, |change| change.event);
-        Some((last, self.tag(self.compare(node, (first, last), Change::visible), last)?))
+        Some((last, self.tag(compare(self.run, node, (first, last), Change::visible), last)?))
     }
 
     pub(super) fn tag(self, mut changes: Vec<Change>, event: EventIndex) -> Option<Text> {
@@ -71,13 +72,12 @@ impl Source<'_> {
     fn is_shared(self, place: &Place, event: EventIndex) -> bool {
         let task = self.activity(event).and_then(Activity::task);
         let is_alike = |other| self.node_of(other).is_some_and(|node| self.role(node) == self.role(NodeId(place.node)));
-        let is_rival = |other| {
-            self.node_of(other) == self.node_of(event) || self.handled(other).is_some_and(|it| self.is_request(it))
-        };
+        let is_rival = |other| self.node_of(other) == self.node_of(event) || self.handles_request(other);
 
+        let matters = |other| self.is_in_slice(other) || self.invariant_violation().is_none();
         let mut readers =
             (0..=self.last).zip(&self.diagnosis.activities).filter(|(_, it)| it.consults.contains(&place.field));
-        readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && self.is_in_slice(other))
+        readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && matters(other))
     }
 
     /// Whether a caller only appends the result that its arrow shows, with nothing or too much to compare it with.

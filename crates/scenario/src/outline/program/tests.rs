@@ -227,7 +227,7 @@ fn each_restart_names_its_node_and_its_loss() {
         "lock-redlock-three-servers",
         "crash=b@after:set-reply:worker1&restart=b@7s&crash=a@after:worker2:delete_if&restart=a@8s",
     );
-    assert!(steps.contains("A: Restarted\nRedis A has no persistence, so the restart loses “lock”"), "{steps}");
+    assert!(steps.contains("A: Restarted\nRedis A has no persistence, so the crash loses “lock”"), "{steps}");
     assert!(steps.contains("B: Restarted\nRedis B has no persistence"), "{steps}");
     assert!(steps.contains("2 of 3 agree"), "{steps}");
 }
@@ -287,7 +287,7 @@ fn the_bug_is_what_the_fix_changes() {
 fn what_only_follows_from_a_lost_field_is_not_the_bug() {
     let query = "delay=worker1:write:storage+16s&crash=storage@17.1s&restart=storage@20s";
     let steps = steps(&source("fencing-storage-gateway"), query);
-    assert!(steps.contains("kept its highest token only in memory, so the restart resets it from 2 to 0"), "{steps}");
+    assert!(steps.contains("kept its highest token only in memory, so the crash resets it from 2 to 0"), "{steps}");
     assert!(steps.contains("accepts it, because token 1 was above its highest token (0)"), "{steps}");
     assert!(!steps.contains("The bug"), "{steps}");
 }

@@ -1,37 +1,28 @@
-//! What a reader has to know about Redis, a queue or a database, because the program does not say it.
+//! What a reader has to know about Redis or a queue, because the program does not say it.
 
 use super::{Note, Rank, Step};
 use crate::outline::order::Item;
-use crate::words::instant;
-use faultline_explanation::components::{argument, ends_victims, has_dirty_reads};
+use faultline_explanation::components::argument;
 use faultline_explanation::{Change, Component, Recorded};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 impl Step<'_> {
-    pub(super) fn of_component(self) -> Option<Note> {
-        let cause = |words| (Rank::Cause, words);
-        let context = |words| (Rank::Context, words);
-
-        self.part.items.iter().find_map(|item| match *item {
-            Item::Local(event) => self.failover(event).or_else(|| self.deadlock(event)).map(cause),
-            Item::Send(message) => {
-                let words = self.preempted(message).or_else(|| self.rolled_back(message));
-                words.map(cause).or_else(|| self.redelivered(message).map(context))
-            }
+    pub(super) fn of_component(self, item: Item) -> Option<Note> {
+        match item {
+            Item::Local(event) => Some((Rank::Cause, self.failover(event)?)),
+            Item::Send(message) => Some((Rank::Context, self.redelivered(message)?)),
             Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => {
-                let words = self
-                    .deadlock(end)
-                    .or_else(|| self.uncommitted(message, end))
-                    .or_else(|| self.after_deadlock(message));
-                let words = words.or_else(|| self.at_old_primary(message, end)).or_else(|| self.expired(message, end));
-                words.map(cause).or_else(|| {
-                    self.blocked(message, end).or_else(|| self.ignored_replication(message, end)).map(context)
-                })
+                let cause = [Self::at_old_primary, Self::expired, Self::foreign_delete]
+                    .iter()
+                    .find_map(|it| it(self, message, end));
+                cause
+                    .map(|words| (Rank::Cause, words))
+                    .or_else(|| Some((Rank::Context, self.ignored_replication(message, end)?)))
             }
             _ => None,
-        })
+        }
     }
 
     /// The Redis that an event promotes.
@@ -71,8 +62,7 @@ impl Step<'_> {
     /// A `SET NX` that finds its key expired before a timer has removed it, as after a clock jump.
     fn expired(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
         let source = self.source;
-        argument(source.system()?, source.message(request), "nx").filter(|flag| *flag == Recorded::Bool(true))?;
-        let place = source.access(request)?.place;
+        let place = source.access(request).filter(|_| self.is_claim(request))?.place;
         let is_replaced = |change: &Change| change.place.keys == place.keys && change.before.is_some();
 
         let key = source.words()?.path(&place);
@@ -83,6 +73,33 @@ impl Step<'_> {
                 "按{redis:#}的时钟，{key} 已经过期，所以 NX 成功。"
             )
         })
+    }
+
+    /// A `DEL` of a key that its sender has once taken with `NX`, and another node since.
+    fn foreign_delete(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let place = (source.method(request) == "delete" && source.assigns(end)).then(|| source.access(request))??.place;
+        let is_of_key = |it: &MessageIndex| source.access(*it).is_some_and(|access| access.place == place);
+        let mut claims = source
+            .sent_in(0..end)
+            .filter(|it| self.is_claim(*it) && source.ends(*it).any(|own| own < end))
+            .filter(is_of_key);
+
+        let [owner, _] = self.ends(claims.next_back()?);
+        let [name, _] = self.ends(request);
+        (owner != name && claims.any(|claim| self.ends(claim)[0] == name)).then(|| {
+            say!(
+                "The key now belongs to {owner}, but {name} deletes it.",
+                "这个 key 此时已属于{owner:#}，{name:#}却删除了它。"
+            )
+        })
+    }
+
+    /// Whether it is a `SET NX` that succeeds.
+    pub(super) fn is_claim(self, request: MessageIndex) -> bool {
+        let source = self.source;
+        let nx = source.system().and_then(|system| argument(system, source.message(request), "nx"));
+        nx == Some(Recorded::Bool(true)) && source.ends(request).any(|end| source.applies(request, end))
     }
 
     fn ignored_replication(self, message: MessageIndex, end: EventIndex) -> Option<Text> {
@@ -116,99 +133,5 @@ impl Step<'_> {
                 "{queue:#}没有收到 ack，于是重新投递同一条消息。"
             )
         })
-    }
-
-    fn preempted(self, request: MessageIndex) -> Option<Text> {
-        let end = instant(self.source.preempted_until(request)?);
-        Some(say!(
-            "This statement is preempted until {end}, while other sessions run.",
-            "这条语句被抢占，到 {end} 才继续；其他会话在此期间照常执行。"
-        ))
-    }
-
-    /// Of PostgreSQL's response to the `COMMIT` of a failed transaction.
-    fn rolled_back(self, response: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let is_of_commit =
-            source.is(source.message(response).name.from, Component::Database) && source.method(response) == "commit";
-        (is_of_commit && source.full_label(response).en == "ROLLBACK").then_some(Text::new(
-            "In PostgreSQL, an error aborts the whole transaction, even if the application catches it. COMMIT then rolls back.",
-            "在 PostgreSQL 中，即使应用捕获了错误，整个事务也已失效，COMMIT 实际执行的是回滚。",
-        ))
-    }
-
-    fn blocked(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let blockers: Vec<NodeId> =
-            source.activity(end)?.blockers(source.message(request).name.from.0).into_iter().map(NodeId).collect();
-        let [waiter, _] = self.ends(request);
-        let names = source.names(&blockers);
-        (!blockers.is_empty()).then(|| say!("{waiter} waits for a lock of {names}.", "{waiter:#}等待{names:#}的锁。"))
-    }
-
-    fn deadlock(self, event: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let victim = source.name(NodeId(source.activity(event)?.victim()?));
-        let database = source.name(source.node_of(event)?);
-        Some(say!(
-            "{database} detects a deadlock, and rolls back {victim}'s whole transaction.",
-            "{database:#}检测到死锁，回滚了{victim:#}的整个事务。"
-        ))
-    }
-
-    /// The first statement that a deadlock's victim sends to MySQL for the same transaction.
-    fn after_deadlock(self, request: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let system = source.system()?;
-        let name = source.message(request).name;
-        let failure =
-            source.parent(request).filter(|_| ends_victims(system, name.to.0) && source.access(request).is_some())?;
-
-        let is_victim = source.activity(source.sent(failure))?.victim() == Some(name.from.0);
-        let is_new =
-            source.sent_in(source.sent(request)..source.sent(request) + 1).any(|it| source.method(it) == "begin");
-        (is_victim && !is_new).then_some(Text::new(
-            "The transaction is over, so this statement commits by itself, without the earlier ones.",
-            "事务已经结束，所以这条语句会单独提交，不包含之前的修改。",
-        ))
-    }
-
-    /// A read that misses what another node's open transaction has written.
-    fn uncommitted(self, read: MessageIndex, end: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let system = source.system()?;
-        let name = source.message(read).name;
-        let place = source.access(read).filter(|it| it.is_read && source.is(name.to, Component::Database))?.place;
-        source.response_to(read).filter(|response| source.trigger_at_node(source.sent(*response)) == end)?;
-
-        let is_hidden = |write: &MessageIndex| {
-            let is_rival = source.access(*write).is_some_and(|it| !it.is_read && it.place.overlaps(&place));
-            let is_done = || source.response_to(*write).is_some_and(|it| source.sent(it) < end);
-            let commits_later = || self.commit_of(*write).is_some_and(|commit| commit > end && source.assigns(commit));
-            is_rival && source.message(*write).name.from != name.from && is_done() && commits_later()
-        };
-        let write = self.earlier_messages().find(is_hidden)?;
-
-        let step = self.step_of(write).filter(|_| !has_dirty_reads(system, name.to.0, &source.run.trace.messages))?;
-        let [writer, _] = self.ends(write);
-        Some(say!(
-            "{writer} has not committed yet, so this read does not see its write of step {step}.",
-            "{writer:#}还没有提交，所以这次查询看不到它在第 {step} 步的写入。"
-        ))
-    }
-
-    /// The event at which the `COMMIT` of a statement's transaction arrives.
-    pub(super) fn commit_of(self, statement: MessageIndex) -> Option<EventIndex> {
-        let source = self.source;
-        let transaction = |index: MessageIndex| {
-            let message = source.message(index);
-            Some((message.name.from, message.name.to, argument(source.system()?, message, "_tx")?))
-        };
-        let own = transaction(statement)?;
-
-        let later = source.sent_in(source.sent(statement) + 1..source.run.len());
-        let mut bounds = later.filter(|it| ["begin", "commit", "rollback"].contains(&source.method(*it)));
-        let end = bounds.find(|it| transaction(*it).as_ref() == Some(&own))?;
-        source.ends(end).next().filter(|_| source.method(end) == "commit")
     }
 }

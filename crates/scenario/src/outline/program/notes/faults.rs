@@ -2,6 +2,7 @@
 
 use super::{Note, Rank, Step};
 use crate::outline::order::Item;
+use crate::outline::program::execution::compare;
 use faultline_explanation::Change;
 use faultline_program::ProgramNode;
 use faultline_sim::fault::Fault;
@@ -28,7 +29,7 @@ impl Step<'_> {
     fn survived(self, crash: EventIndex) -> Option<Text> {
         let source = self.source;
         let node = source.node_of(crash)?;
-        let mut written = source.compare(node, (crash, crash), Change::visible);
+        let mut written = compare(source.run, node, (crash, crash), Change::visible);
         written.retain(|change| source.is_durable(&change.place));
         let written = source.tag(written, crash)?;
 
@@ -72,7 +73,7 @@ impl Step<'_> {
     fn interrupted(self, crash: EventIndex) -> Option<Text> {
         let source = self.source;
         let node = source.node_of(crash)?;
-        let state = source.run.driver_after(crash.checked_sub(1)?)?;
+        let state = source.run.driver_after(crash.checked_sub(1).filter(|_| source.is_fully_traced())?)?;
         let before = ProgramNode::of(&*state.nodes()[node.index()])?;
 
         let last_start = |method: &str| {

@@ -1,4 +1,4 @@
-//! Messages that are late, repeated or not waited for.
+//! Messages that are late or repeated.
 
 use super::{Note, Rank, Step};
 use crate::outline::exchanges::route;
@@ -7,7 +7,6 @@ use crate::outline::program::overtaking::Overtaking;
 use crate::words::instant;
 use faultline_explanation::Recorded;
 use faultline_explanation::components::arguments;
-use faultline_sim::sorted::{SortedSet, sort_by_key};
 use faultline_sim::trace::{EventIndex, MessageIndex, StretchKind};
 use faultline_text::{Text, say};
 
@@ -39,6 +38,7 @@ impl Step<'_> {
             .hasty(all)
             .or_else(|| self.recovering(message))
             .or(harm.flatten())
+            .or_else(|| self.write_skew(*all.get(1)?, self.source.ends(message).next()?))
             .or_else(|| self.outvoted(message))
             .or_else(|| self.presumed(message))
             .or_else(|| all.iter().find_map(|read| self.interleaved(*read)));
@@ -60,7 +60,7 @@ impl Step<'_> {
         let source = self.source;
         let first = self.step_of(message)?;
         let [_, receiver] = self.ends(message);
-        let is_applied = source.ends(message).filter(|own| *own <= end).all(|own| source.assigns(own));
+        let is_applied = source.ends(message).filter(|own| *own <= end).all(|own| self.has_effect(own));
 
         let harm = match source.overtaking(self.earlier, message, end) {
             Some(Overtaking { step, undoes: true, .. }) => {
@@ -79,7 +79,16 @@ impl Step<'_> {
     }
 
     fn is_applied(self, request: MessageIndex) -> bool {
-        self.source.ends(request).any(|end| end <= self.part.end() && self.source.applies(request, end))
+        self.source
+            .ends(request)
+            .any(|end| end <= self.part.end() && self.source.applies(request, end) && self.has_effect(end))
+    }
+
+    /// A handler that recognises a duplicate may still count it.
+    fn has_effect(self, event: EventIndex) -> bool {
+        let source = self.source;
+        let is_of_component = source.node_of(event).and_then(|node| source.component(node)).is_some();
+        source.assigns(event) && (is_of_component || source.tag(source.changes(event), event).is_some())
     }
 
     /// A request that changes its receiver's state, as an equal one has before.
@@ -176,74 +185,6 @@ impl Step<'_> {
             "{name} prepared this message at {ready}, {reason}.",
             "{name:#}在 {ready} 时就要发出它，{reason:#}。"
         ))
-    }
-
-    /// A caller that goes on with a quorum, although the other responses would tell it something else.
-    fn hasty(self, requests: &[MessageIndex]) -> Option<Text> {
-        let source = self.source;
-        let [first, _, ..] = *requests else { return None };
-        let sent = Some(source.sent(first)).filter(|sent| requests.iter().all(|it| source.sent(*it) == *sent))?;
-
-        let is_response =
-            |it: &MessageIndex| !source.is_lost(*it) && requests.iter().any(|own| source.is_of_call(*it, *own));
-        let responses = source.sent_in(sent + 1..source.run.len()).filter(is_response);
-        let mut responses: Vec<_> = responses.filter_map(|it| Some((source.ends(it).next()?, it))).collect();
-        sort_by_key(&mut responses, |(end, _)| *end);
-
-        let count =
-            responses.iter().position(|(end, _)| source.activity(*end).is_some_and(|it| it.task().is_some()))? + 1;
-        let (read, unread) = responses.split_at(count);
-        let is_news = |other| read.iter().all(|(_, own)| source.label(*own).long != source.label(other).long);
-        let &(_, missed) = unread.iter().find(|(_, other)| is_news(*other))?;
-
-        let [other, caller] = self.ends(missed);
-        let all = requests.len();
-        let value = source.named_result(missed).unwrap_or_else(|| source.full_label(missed));
-        Some(say!(
-            "{caller} waits for only {count} of {all} responses, so it misses {value} from {other}.",
-            "{caller:#}只等 {all} 个响应中的 {count} 个，因此漏掉了{other:#}返回的{value:#}。"
-        ))
-    }
-
-    /// A response that violates the property, and is only the default for an entry that its sender does not have.
-    fn presumed(self, request: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let response = source.handled(source.violation()?).filter(|it| Some(*it) == source.response_to(request))?;
-        let activity = source.activity(source.sent(response)).filter(|activity| activity.is_default)?;
-        let key = source.words()?.value(activity.result_sources.first()?.keys.last()?);
-
-        let [name, _] = self.ends(response);
-        let value = source.full_label(response);
-        Some(say!(
-            "{name} has no entry for {key}, so it returns its default, “{value}”.",
-            "{name:#}没有 {key} 的记录，于是返回默认值{value:#}。"
-        ))
-    }
-
-    /// The last of a task's equal requests to several nodes, if the task then violates the property although one has refused.
-    fn outvoted(self, last: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        source.handled(source.violation()?).filter(|response| Some(*response) == source.response_to(last))?;
-
-        let own =
-            source.sent_in(0..source.sent(last) + 1).rev().filter(|it| source.task_of(*it) == source.task_of(last));
-        let series: Vec<MessageIndex> =
-            own.take_while(|it| source.full_label(*it) == source.full_label(last)).collect();
-        let receivers: SortedSet<_> = series.iter().map(|it| source.message(*it).name.to).collect();
-        let responses = series
-            .iter()
-            .filter_map(|it| source.response_to(*it))
-            .filter(|it| !source.is_lost(*it) && !is_late(source, *it));
-        let granted = responses.filter(|it| source.label(*it).long.en == "True").count();
-
-        let all = series.len();
-        let [name, _] = self.ends(last);
-        (receivers.len() == all && all > 2 && (1..all).contains(&granted)).then(|| {
-            say!(
-                "{granted} of {all} agree, which is enough for {name}.",
-                "{all} 个节点中有 {granted} 个同意，对{name:#}来说已经足够。"
-            )
-        })
     }
 
     /// At the violation: the first delayed message that is still on its way to a node that the verdict names.

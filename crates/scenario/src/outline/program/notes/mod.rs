@@ -1,9 +1,12 @@
 //! The notes of a user's program: what it prints, and the few sentences that tell most about its faults and decisions.
 
 mod components;
+mod databases;
+mod decisions;
 mod faults;
 mod messages;
 mod races;
+mod responses;
 mod timeouts;
 
 use crate::outline::order::{Item, Part};
@@ -74,7 +77,25 @@ impl Step<'_> {
 
     fn sentences(self) -> Vec<Note> {
         let source = self.source;
-        let of_row = match (&self.row.kind, self.part.items[0]) {
+        let decision = source.diagnosis.decisions.iter().find(|(event, _)| self.introduces(*event));
+        let is_timed = decision.is_some_and(|(_, decision)| decision.facts.iter().any(Fact::is_about_time));
+        let decision =
+            decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
+
+        let mistake = source.diagnosis.mistake().filter(|mistake| self.introduces(mistake.event));
+        let own = match mistake.and_then(|mistake| Some((mistake.event, mistake.sentence.clone()?))) {
+            _ if is_timed => [decision, self.of_row()],
+            // The bug says more about a request than that it is late or repeated.
+            Some((event, bug)) if source.handles_request(event) => [None, Some((Rank::Cause, bug))],
+            Some((_, bug)) => [self.of_row(), Some((Rank::Cause, bug))],
+            None => [self.of_row(), decision],
+        };
+        own.into_iter().chain([self.skewed(), self.in_flight()]).flatten().collect()
+    }
+
+    /// What its fault, its timer or its message does.
+    fn of_row(self) -> Option<Note> {
+        let of_program = match (&self.row.kind, self.part.items[0]) {
             (RowKind::Fault(_), _) => self.of_fault(),
             (RowKind::Local(_), Item::Local(event)) => self.of_timer(event),
             (RowKind::Messages(arrow), Item::End(message, end)) if arrow.leg == Leg::Duplicate => {
@@ -84,34 +105,14 @@ impl Step<'_> {
             (RowKind::Messages(arrow), Item::Send(message)) => self.of_sending(message, &arrow.messages),
             _ => None,
         };
-
-        let of_row = self.of_component().into_iter().chain(of_row).min_by_key(|(rank, _)| *rank);
-
-        let mistake = source.diagnosis.mistake().filter(|mistake| self.introduces(mistake.event));
-        let mistake = mistake.and_then(|mistake| Some((Rank::Cause, mistake.sentence.clone()?)));
-        let decision = source.diagnosis.decisions.iter().find(|(event, _)| self.introduces(*event));
-        let is_timed = decision.is_some_and(|(_, decision)| decision.facts.iter().any(Fact::is_about_time));
-        let decision =
-            decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
-
-        // The bug says more about a message than that it is late or repeated.
-        let of_row = of_row.filter(|_| mistake.is_none() || is_timed || !self.handles_mistake());
-        let reason = if is_timed { decision } else { mistake.or(decision) };
-        let [first, second] = if is_timed { [reason, of_row] } else { [of_row, reason] };
-        [first, second, self.skewed(), self.in_flight()].into_iter().flatten().collect()
+        let of_component =
+            self.part.items.iter().find_map(|it| self.of_database(*it).or_else(|| self.of_component(*it)));
+        of_component.into_iter().chain(of_program).min_by_key(|(rank, _)| *rank)
     }
 
     /// Whether it is the first row that shows an event.
     fn introduces(self, event: EventIndex) -> bool {
         self.part.shows(self.source, event) && !self.earlier.iter().any(|part| part.shows(self.source, event))
-    }
-
-    fn handles_mistake(self) -> bool {
-        self.source
-            .diagnosis
-            .mistaken_event()
-            .and_then(|event| self.source.handled(event))
-            .is_some_and(|it| self.source.is_request(it))
     }
 
     /// Whether it is red, or has the violation.

@@ -2,8 +2,7 @@
 
 use super::Step;
 use crate::outline::order::Item;
-use faultline_explanation::components::argument;
-use faultline_explanation::{Place, Recorded};
+use faultline_explanation::Place;
 use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::{Text, say};
 
@@ -22,16 +21,16 @@ impl Step<'_> {
             Some((read, self.invalidation(read, &places)?))
         })?;
 
+        if let Some(words) = self.write_skew(request, event) {
+            return Some(words);
+        }
+
         let step = self.step_of(read)?;
         let [name, _] = self.ends(request);
         Some(match source.is_expiry(event) {
             true => say!(
                 "{name} still relies on the key of step {step}, which expired in step {changed}.",
                 "{name:#}仍依赖第 {step} 步的 key，但它已在第 {changed} 步过期。"
-            ),
-            false if self.is_write_skew(request, event) => say!(
-                "Neither transaction saw the other's write, and they change different rows, so both commit. This is write skew.",
-                "两个事务都没看到对方的写入，修改的又是不同的行，所以都能提交。这就是写偏斜（write skew）。"
             ),
             false if source.sent(request) < event => say!(
                 "What {name} read in step {step} was still current when it sent this, but step {changed} has changed it since.",
@@ -61,31 +60,39 @@ impl Step<'_> {
         ))
     }
 
-    /// Whether a `COMMIT` and the earlier one at this event write different rows, each of which the other transaction has read.
-    fn is_write_skew(self, commit: MessageIndex, earlier: EventIndex) -> bool {
+    /// If a `COMMIT` and the earlier one at this event write different rows, each of which the other transaction has read.
+    pub(super) fn write_skew(self, commit: MessageIndex, earlier: EventIndex) -> Option<Text> {
         let source = self.source;
-        let accesses = |end: Option<EventIndex>, is_read: bool| -> Vec<Place> {
-            let own = self.earlier_messages().filter(|it| end.is_some() && self.commit_of(*it) == end);
+        let own = source
+            .ends(commit)
+            .next()
+            .filter(|end| source.method(commit) == "commit" && source.assigns(*end) && source.assigns(earlier))?;
+
+        let accesses = |end: EventIndex, is_read: bool| -> Vec<Place> {
+            let own = self.earlier_messages().filter(|it| self.commit_of(*it) == Some(end));
             own.filter_map(|it| source.access(it)).filter(|it| it.is_read == is_read).map(|it| it.place).collect()
         };
         let overlap = |one: &[Place], other: &[Place]| one.iter().any(|own| other.iter().any(|it| it.overlaps(own)));
 
-        let ends = [source.ends(commit).next(), Some(earlier)];
+        let ends = [own, earlier];
         let reads = ends.map(|end| accesses(end, true));
         let writes = ends.map(|end| accesses(end, false));
-        overlap(&reads[0], &writes[1]) && overlap(&reads[1], &writes[0]) && !overlap(&writes[0], &writes[1])
+        let is_skew =
+            overlap(&reads[0], &writes[1]) && overlap(&reads[1], &writes[0]) && !overlap(&writes[0], &writes[1]);
+        is_skew.then_some(Text::new(
+            "Neither transaction saw the other's write, and they change different rows, so both commit. This is write skew.",
+            "两个事务都没看到对方的写入，修改的又是不同的行，所以都能提交。这就是写偏斜（write skew）。",
+        ))
     }
 
     /// What a request's response has told its caller about. `SET NX` tells it who has the key.
     fn places_read(self, request: MessageIndex) -> Vec<Place> {
         let source = self.source;
         let response = source.response_to(request).filter(|it| !source.is_lost(*it) && self.gave_up(*it).is_none());
-        let Some((response, system)) = response.zip(source.system()) else { return Vec::new() };
+        let Some(response) = response else { return Vec::new() };
 
-        let is_claim = argument(system, source.message(request), "nx") == Some(Recorded::Bool(true))
-            && source.assigns(source.sent(response));
         match source.access(request) {
-            Some(access) => (access.is_read || is_claim).then_some(access.place).into_iter().collect(),
+            Some(access) => (access.is_read || self.is_claim(request)).then_some(access.place).into_iter().collect(),
             None => {
                 source.activity(source.sent(response)).map_or(Vec::new(), |activity| activity.result_sources.clone())
             }

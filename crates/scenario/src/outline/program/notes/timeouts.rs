@@ -55,12 +55,18 @@ impl Step<'_> {
         source.assigns(arrival) || (is_passed_on && is_answered)
     }
 
-    /// Whether the task's next request is the same again.
-    fn retries(self, timeout: EventIndex, request: MessageIndex) -> bool {
+    /// Of the task whose request has timed out.
+    fn next_request(self, timeout: EventIndex, request: MessageIndex) -> Option<MessageIndex> {
         let source = self.source;
-        let task = source.task_of(request);
-        let next = source.sent_in(timeout..source.last + 1).find(|it| task.is_some() && source.task_of(*it) == task);
-        next.is_some_and(|next| source.full_label(next) == source.full_label(request))
+        let task = source.task_of(request)?;
+        let is_own =
+            |it: MessageIndex| source.activity(source.sent(it)).is_some_and(|activity| activity.tasks.contains(&task));
+        source.sent_in(timeout..source.run.len()).find(|it| source.is_request(*it) && is_own(*it))
+    }
+
+    fn retries(self, timeout: EventIndex, request: MessageIndex) -> bool {
+        let call = |it| (self.source.message(it).name.to, self.source.full_label(it));
+        self.next_request(timeout, request).is_some_and(|next| call(next) == call(request))
     }
 
     /// It follows the caller's name.
@@ -70,13 +76,14 @@ impl Step<'_> {
             source.diagnosis.mistake().filter(|mistake| mistake.sentence.is_some()).map(|mistake| mistake.event);
         let is_told = mistake == Some(timeout) || source.diagnosis.decisions.iter().any(|(event, _)| *event == timeout);
         let activity = source.activity(timeout).filter(|_| !is_told)?;
+        let next = self.next_request(timeout, request);
         let is_uncaught = activity.report.as_ref()?.uncaught.is_some();
 
         match (&activity.recovery, activity.started.first()) {
             (_, Some(method)) => Some(say!("starts {method}() in the background", "在后台启动 {method}()")),
             (Some(deed @ Deed::FallsBack(..)), _) => Some(source.words()?.deed(deed)),
             _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
-            (Some(Deed::Stops | Deed::Raises), _) => Some(Text::new("gives up", "放弃")),
+            (Some(Deed::Stops | Deed::Raises), _) => next.is_none().then_some(Text::new("gives up", "放弃")),
             (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
             (Some(Deed::Returns(value)), _) => {
                 let value = source.words()?.value(value);

@@ -30,6 +30,10 @@ pub fn is_among(words: &str, word: &str) -> bool {
     words.split(' ').any(|own| own == word)
 }
 
+pub fn is_english(name: &str) -> bool {
+    phrase(name).is_some() || is_participle(name) || Predicate::of(name).is_some()
+}
+
 pub fn is_participle(name: &str) -> bool {
     is_among(PARTICIPLES, name)
 }

@@ -1,0 +1,116 @@
+//! The events that go differently with the fix of a program's author.
+
+use super::execution;
+use crate::outline::Source;
+use crate::run::Run;
+use faultline_explanation::{Activity, Change, Recorded, Term};
+use faultline_program::ProgramNode;
+use faultline_sim::trace::{EventIndex, NodeId};
+
+/// How many of the latest events that read the switch are compared. Each takes replays.
+const COMPARED_MAX: usize = 16;
+/// For how many events the task that has read it is followed.
+const FOLLOWED_MAX: usize = 3;
+
+/// The run with the fix.
+#[derive(Clone, Copy)]
+pub(super) struct Fixed<'a> {
+    pub run: &'a Run,
+    pub activities: &'a [Activity],
+}
+
+/// One event, in one of the two runs.
+pub(super) struct Version<'a> {
+    pub activity: &'a Activity,
+    pub changes: Vec<Change>,
+    /// The receiver and the method of each request.
+    pub calls: Vec<(NodeId, &'a str)>,
+    /// Those of its last request, with the entries of a dict as arguments of their own.
+    pub arguments: Vec<(String, Recorded)>,
+    pub responses: Vec<String>,
+}
+
+/// The same event as it is, and with the fix.
+pub(super) struct Difference<'a> {
+    pub source: Source<'a>,
+    pub event: EventIndex,
+    pub own: Version<'a>,
+    pub fixed: Version<'a>,
+}
+
+/// For each event that reads a switch, the first difference there or soon after in its task.
+pub(super) fn all<'a>(source: Source<'a>, fixed: Fixed<'a>, switch: &str) -> Vec<Difference<'a>> {
+    let activities = (0..=source.last).zip(&source.diagnosis.activities);
+    let readers: Vec<_> = activities.filter(|(_, it)| it.constants.keys().any(|name| name == switch)).collect();
+
+    let first = |&(event, activity): &(EventIndex, &Activity)| {
+        let later = source.later_activities(source.node_of(event)?, event);
+        let of_task = later.filter(|(_, it)| it.task().is_some() && it.task() == activity.task());
+        let mut events = [event].into_iter().chain(of_task.map(|(event, _)| event)).take(FOLLOWED_MAX);
+        events.find_map(|event| Difference::at(source, fixed, event))
+    };
+
+    let mut all: Vec<Difference> =
+        readers[readers.len().saturating_sub(COMPARED_MAX)..].iter().filter_map(first).collect();
+    all.dedup_by_key(|difference| difference.event);
+    all
+}
+
+impl<'a> Version<'a> {
+    fn of(source: Source<'a>, activity: &'a Activity, changes: Vec<Change>) -> Option<Version<'a>> {
+        let system = source.system()?;
+        let sends = activity.report.as_ref()?.sends.iter();
+        let (responses, requests): (Vec<_>, Vec<_>) = sends.partition(|(_, message)| message.responds_to().is_some());
+
+        let mut calls: Vec<_> = requests.iter().map(|(to, it)| (NodeId(*to), system.module.name(it.method))).collect();
+        calls.retain(|(to, method)| *method != "begin" || source.component(*to).is_none());
+        let responses = responses.iter().map(|(to, response)| system.content(response, *to)).collect();
+
+        let words = source.words()?;
+        let flattened = |(name, value): (&str, Recorded)| match value {
+            Recorded::Dict(entries) => entries.into_iter().map(|(key, value)| (words.value(&key), value)).collect(),
+            value => vec![(name.to_owned(), value)],
+        };
+        let arguments = requests.last().into_iter().flat_map(|(to, request)| Recorded::arguments(system, request, *to));
+        Some(Version { activity, changes, calls, arguments: arguments.flat_map(flattened).collect(), responses })
+    }
+
+    /// Its changes to places that the other leaves alone.
+    pub fn changes_beyond<'s>(&'s self, other: &'s Version) -> impl Iterator<Item = &'s Change> {
+        self.changes.iter().filter(|change| other.changes.iter().all(|it| !it.place.overlaps(&change.place)))
+    }
+
+    pub fn calls_beyond(&self, other: &Version) -> Vec<(NodeId, &'a str)> {
+        self.calls.iter().copied().filter(|call| !other.calls.contains(call)).collect()
+    }
+}
+
+impl<'a> Difference<'a> {
+    /// `None` unless the fixed run has the same event, with the same message, and it goes differently there.
+    fn at(source: Source<'a>, fixed: Fixed<'a>, event: EventIndex) -> Option<Difference<'a>> {
+        let identity = |run: &Run, event: EventIndex| {
+            let step = run.trace.event(event);
+            (step.node, run.trace.anchor(step.kind).ok_or((step.kind, step.at)))
+        };
+        let own = identity(source.run, event);
+        let duplicates = (0..event).filter(|earlier| identity(source.run, *earlier) == own).count();
+        let same = (0..fixed.run.len()).filter(|other| identity(fixed.run, *other) == own).nth(duplicates)?;
+
+        let own = Version::of(source, source.activity(event)?, source.changes(event))?;
+        let fixed = Version::of(source, fixed.activities.get(same as usize)?, execution::changes(fixed.run, same))?;
+        let differs = (&own.changes, &own.calls, &own.arguments, &own.responses)
+            != (&fixed.changes, &fixed.calls, &fixed.arguments, &fixed.responses);
+        differs.then_some(Difference { source, event, own, fixed })
+    }
+
+    /// Whether a value of the fixed run is the same in this one. A field that only the fix writes would mean nothing to a reader.
+    pub fn is_known(&self, term: &Term) -> bool {
+        let Some(place) = term.place() else { return true };
+        let is_written = self.fixed.changes.iter().any(|change| change.place.overlaps(place));
+        let is_of_fix = is_written && self.source.writes_to(place).next().is_none();
+
+        let state = self.event.checked_sub(1).and_then(|before| self.source.run.driver_after(before));
+        let node = state.as_ref().and_then(|state| ProgramNode::of(&*state.nodes()[usize::from(place.node)]));
+        !is_of_fix && node.is_some_and(|node| term.holds_of(node))
+    }
+}

@@ -1,0 +1,44 @@
+//! How long a wait really takes on a clock that runs fast or slow.
+
+use crate::outline::Source;
+use faultline_sim::fault::Fault;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, StepKind};
+use faultline_text::{Text, say};
+
+impl Source<'_> {
+    /// How long a timer that fires at this event has really taken, if its node's clock drifts.
+    pub(super) fn drift(self, fires: EventIndex) -> Option<Text> {
+        let run = self.run;
+        let node = self.node_of(fires)?;
+        let mut own = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| fault.node() == Some(node));
+        let ((Fault::ClockRate { error_ppm, .. }, steps), None) = (own.next()?, own.next()) else { return None };
+
+        let set = self.at(self.timer_set(fires)?);
+        let begins = self.at(run.trace.event_of(*steps.first()?)).max(set);
+        let drifting = self.at(fires).max(begins).since(begins).as_micros() as f64;
+        let real = self.at(fires).since(set);
+        let intended = Span::micros((real.as_micros() as f64 + drifting * f64::from(*error_ppm) / 1e6).round() as u64);
+
+        let name = self.name(node);
+        let [intended, real] = [intended, real].map(Span::short);
+        (intended != real).then(|| {
+            say!(
+                "A wait of {intended} on {name}'s clock really takes {real}",
+                "{name:#}按自己的时钟等待 {intended}，实际是 {real}"
+            )
+        })
+    }
+
+    /// The same for the next timer of each node whose clock runs slow, if it is pending at this event.
+    pub fn slow_timers(self, event: EventIndex) -> Vec<Text> {
+        let slowed = |fault: &Fault| {
+            let Fault::ClockRate { node, error_ppm: ..0, .. } = *fault else { return None };
+            let fires = (event + 1..self.run.len())
+                .find(|it| self.node_of(*it) == Some(node) && matches!(self.kind(*it), StepKind::Fire(_)))?;
+            let words = self.drift(fires).filter(|_| self.timer_set(fires) < Some(event))?;
+            Some(say!("{words}, and is not over yet", "{words:#}，此时还没结束"))
+        };
+        self.run.scenario.faults.iter().filter_map(slowed).collect()
+    }
+}

@@ -1,0 +1,123 @@
+//! What a reader has to know about a database's transactions, because the program does not say it.
+
+use super::{Note, Rank, Step};
+use crate::outline::order::Item;
+use crate::words::instant;
+use faultline_explanation::Component;
+use faultline_explanation::components::{argument, ends_victims, has_dirty_reads};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
+use faultline_text::{Text, say};
+
+impl Step<'_> {
+    pub(super) fn of_database(self, item: Item) -> Option<Note> {
+        let cause = match item {
+            Item::Local(event) => self.deadlock(event),
+            Item::Send(message) => self.preempted(message).or_else(|| self.rolled_back(message)),
+            Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => {
+                let cause = self
+                    .deadlock(end)
+                    .or_else(|| self.uncommitted(message, end))
+                    .or_else(|| self.after_deadlock(message));
+                return cause
+                    .map(|words| (Rank::Cause, words))
+                    .or_else(|| Some((Rank::Context, self.blocked(message, end)?)));
+            }
+            _ => None,
+        };
+        Some((Rank::Cause, cause?))
+    }
+
+    fn preempted(self, request: MessageIndex) -> Option<Text> {
+        let end = instant(self.source.preempted_until(request)?);
+        Some(say!(
+            "This statement is preempted until {end}, while other sessions run.",
+            "这条语句被抢占，到 {end} 才继续；其他会话在此期间照常执行。"
+        ))
+    }
+
+    /// Of PostgreSQL's response to the `COMMIT` of a failed transaction.
+    fn rolled_back(self, response: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let is_of_commit =
+            source.is(source.message(response).name.from, Component::Database) && source.method(response) == "commit";
+        (is_of_commit && source.full_label(response).en == "ROLLBACK").then_some(Text::new(
+            "In PostgreSQL, an error aborts the whole transaction, even if the application catches it. COMMIT then rolls back.",
+            "在 PostgreSQL 中，即使应用捕获了错误，整个事务也已失效，COMMIT 实际执行的是回滚。",
+        ))
+    }
+
+    fn blocked(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let blockers: Vec<NodeId> =
+            source.activity(end)?.blockers(source.message(request).name.from.0).into_iter().map(NodeId).collect();
+        let [waiter, _] = self.ends(request);
+        let names = source.names(&blockers);
+        (!blockers.is_empty()).then(|| say!("{waiter} waits for a lock of {names}.", "{waiter:#}等待{names:#}的锁。"))
+    }
+
+    fn deadlock(self, event: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let victim = source.name(NodeId(source.activity(event)?.victim()?));
+        let database = source.name(source.node_of(event)?);
+        Some(say!(
+            "{database} detects a deadlock, and rolls back {victim}'s whole transaction.",
+            "{database:#}检测到死锁，回滚了{victim:#}的整个事务。"
+        ))
+    }
+
+    /// The first statement that a deadlock's victim sends to MySQL for the same transaction.
+    fn after_deadlock(self, request: MessageIndex) -> Option<Text> {
+        let source = self.source;
+        let system = source.system()?;
+        let name = source.message(request).name;
+        let failure =
+            source.parent(request).filter(|_| ends_victims(system, name.to.0) && source.access(request).is_some())?;
+
+        let is_victim = source.activity(source.sent(failure))?.victim() == Some(name.from.0);
+        let is_new =
+            source.sent_in(source.sent(request)..source.sent(request) + 1).any(|it| source.method(it) == "begin");
+        (is_victim && !is_new).then_some(Text::new(
+            "The transaction is over, so this statement commits by itself, without the earlier ones.",
+            "事务已经结束，所以这条语句会单独提交，不包含之前的修改。",
+        ))
+    }
+
+    /// A read that misses what another node's open transaction has written.
+    fn uncommitted(self, read: MessageIndex, end: EventIndex) -> Option<Text> {
+        let source = self.source;
+        let system = source.system()?;
+        let name = source.message(read).name;
+        let place = source.access(read).filter(|it| it.is_read && source.is(name.to, Component::Database))?.place;
+        source.response_to(read).filter(|response| source.trigger_at_node(source.sent(*response)) == end)?;
+
+        let is_hidden = |write: &MessageIndex| {
+            let is_rival = source.access(*write).is_some_and(|it| !it.is_read && it.place.overlaps(&place));
+            let is_done = || source.response_to(*write).is_some_and(|it| source.sent(it) < end);
+            let commits_later = || self.commit_of(*write).is_some_and(|commit| commit > end && source.assigns(commit));
+            is_rival && source.message(*write).name.from != name.from && is_done() && commits_later()
+        };
+        let write = self.earlier_messages().find(is_hidden)?;
+
+        let step = self.step_of(write).filter(|_| !has_dirty_reads(system, name.to.0, &source.run.trace.messages))?;
+        let [writer, _] = self.ends(write);
+        Some(say!(
+            "{writer} has not committed yet, so this read does not see its write of step {step}.",
+            "{writer:#}还没有提交，所以这次查询看不到它在第 {step} 步的写入。"
+        ))
+    }
+
+    /// The event at which the `COMMIT` of a statement's transaction arrives.
+    pub(super) fn commit_of(self, statement: MessageIndex) -> Option<EventIndex> {
+        let source = self.source;
+        let transaction = |index: MessageIndex| {
+            let message = source.message(index);
+            Some((message.name.from, message.name.to, argument(source.system()?, message, "_tx")?))
+        };
+        let own = transaction(statement)?;
+
+        let later = source.sent_in(source.sent(statement) + 1..source.run.len());
+        let mut bounds = later.filter(|it| ["begin", "commit", "rollback"].contains(&source.method(*it)));
+        let end = bounds.find(|it| transaction(*it).as_ref() == Some(&own))?;
+        source.ends(end).next().filter(|_| source.method(end) == "commit")
+    }
+}

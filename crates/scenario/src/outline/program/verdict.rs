@@ -1,0 +1,76 @@
+//! The words for a program's failure.
+
+use super::causes;
+use crate::outline::Source;
+use crate::outline::exchanges::route;
+use crate::run::Run;
+use crate::untriggered::untriggered;
+use faultline_check::PropertyKind;
+use faultline_explanation::{Reason, negation};
+use faultline_sim::payload::Tone;
+use faultline_sim::sorted::SortedSet;
+use faultline_text::{Text, say};
+
+impl Source<'_> {
+    /// A user's property has no wording for its failure, and must not read as if it were true.
+    pub fn failure(self, title: &Text) -> Text {
+        let quoted = say!("Violates “{title}”", "违反性质“{}”", title.zh);
+
+        // Without a reason, the property may have raised an error instead of being false.
+        match negation(&title.en).filter(|_| self.diagnosis.reason.is_some()) {
+            Some(statement) => Text { en: statement.into(), ..quoted },
+            None => quoted,
+        }
+    }
+
+    /// The sentences under it. `None` if nothing is known beyond what the property's monitor reports.
+    pub fn program_reason(self) -> Option<Vec<Text>> {
+        let sentence = self.reason_sentence(self.diagnosis.reason.as_ref()?);
+        let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));
+        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).chain(timers).collect())
+    }
+
+    fn reason_sentence(self, reason: &Reason) -> Option<Text> {
+        let title = &self.run.failed()?.property.title.en;
+        let words = self.words()?.reason(reason)?;
+        let has_settled = self.violation().is_some() && !title.contains("in the end");
+
+        match self.invariant_violation() {
+            _ if reason.message.is_some() => Some(words),
+            Some(_) if reason.is_evident() && negation(title).is_some() => None,
+            None if has_settled => Some(say!("In the end, {words}", "最终{words:#}")),
+            _ => Some(capitalised(words)),
+        }
+    }
+}
+
+/// A value of the program keeps its case.
+fn capitalised(mut text: Text) -> Text {
+    if ["the ", "in ", "row "].iter().any(|word| text.en.starts_with(word)) {
+        text.en.to_mut()[..1].make_ascii_uppercase();
+    }
+    text
+}
+
+/// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
+fn is_comparable(run: &Run, calm: &Run) -> bool {
+    let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
+    is_liveness && causes::holds_in(run, calm) && untriggered(calm).next().is_none()
+}
+
+/// The first call that one of the program's own nodes makes only without the faults.
+pub(super) fn omission(source: Source, calm: &Run) -> Option<Text> {
+    if !is_comparable(source.run, calm) {
+        return None;
+    }
+
+    let made: SortedSet<_> = source.run.trace.messages.iter().map(route).collect();
+    let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
+    let (from, kind, to) =
+        requests.map(route).find(|call| !made.contains(call) && source.component(call.0).is_none())?;
+
+    let from = source.name(from);
+    let callee = source.name(to);
+    let method = kind.trim_end_matches("-request");
+    Some(say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()"))
+}
