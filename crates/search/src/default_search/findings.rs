@@ -3,7 +3,6 @@
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
-use super::simplification::simplified;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
 use crate::threshold::shortened;
@@ -202,13 +201,8 @@ impl Findings {
         self.0[index].beyond_threshold = threshold;
     }
 
-    /// Records a counterexample inside the assumptions, with its faults as plain and as short as they can be.
-    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, mut found: Found) {
-        let is_unrestricted = scope.allows_permanent && scope.from.is_none();
-        if is_unrestricted && setup.scenario.own_source().is_some() && !found.is_order_only() {
-            found = simplified(&trial(setup, scope, found.instant, true), &setup.space, scope.to, found);
-        }
-
+    /// Records a counterexample inside the assumptions, with its faults as short as they can be.
+    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
         let (found, threshold) = shorten(setup, scope, found, true);
         self.0[index].counterexample = Some(found);
         self.0[index].threshold = threshold;

@@ -25,7 +25,6 @@ mod rows;
 mod sampler;
 mod schedule;
 mod search;
-mod simplification;
 mod sites;
 mod source;
 mod target;
