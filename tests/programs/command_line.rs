@@ -113,7 +113,7 @@ fn a_sweep_takes_its_axis_from_the_programs_timeouts_and_a_sample_points_to_the_
 #[test]
 fn a_counterexample_shows_its_cause_and_folds_the_polls() {
     let (_, output) = run("gap.py", design("outbox-gap-broken.py").as_bytes(), "explore FILE");
-    assert!(output.contains("last_id = 2") && output.matches("SELECT * FROM outbox").count() <= 4, "{output}");
+    assert!(output.contains("last ID = 2") && output.matches("SELECT * FROM outbox").count() <= 4, "{output}");
     let (_, output) = run("rescuer.py", design("rescuer.py").as_bytes(), "explore FILE");
     assert!(output.contains("retryable") && output.contains("  … ") && output.contains("Threshold: "), "{output}");
 }

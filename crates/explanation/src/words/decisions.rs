@@ -171,7 +171,10 @@ impl Words<'_> {
             }
             (Name::Count(inner), _) => {
                 let name = self.own(inner, None);
-                say!("{name} had only {value} of {needed} entries", "{name:#}只有 {value} 项，不足 {needed} 项")
+                say!(
+                    "{name} had only {value} of the {needed} entries needed",
+                    "{name:#}只有 {value} 项，不足 {needed} 项"
+                )
             }
             _ => return None,
         })

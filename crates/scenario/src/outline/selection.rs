@@ -120,6 +120,7 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
         let wave = |message: &MessageIndex| traffic.wave_of[*message as usize];
         if let Some(first) = gap.hidden.first().filter(|first| !source.label(**first).is_routine)
             && gap.hidden.iter().all(|message| wave(message) == wave(first))
+            && !(source.is_own_program() && source.is_unrelated(traffic.wave(*first)))
         {
             kept.push(Candidate::Wave(wave(first)));
         }

@@ -37,7 +37,7 @@ pub(super) fn of(source: Source) -> Vec<bool> {
         slice[event as usize] = true;
     }
 
-    let mut needs = Needs::default();
+    let mut needs = if source.invariant_violation().is_some() { Needs::default() } else { Needs::of_omission(source) };
     for event in (0..=source.last).rev() {
         if slice[event as usize] || needs.include(source, event) {
             needs.add(source, event);
@@ -98,6 +98,16 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
 }
 
 impl<'a> Needs<'a> {
+    /// Any field that a node tests may be why something never happens.
+    fn of_omission(source: Source<'a>) -> Needs<'a> {
+        let mut needs = Needs::default();
+        for (event, activity) in (0..).zip(&source.diagnosis.activities) {
+            let node = source.run.trace.event(event).node;
+            needs.fields.extend(activity.consults.iter().map(|field| (node, &**field)));
+        }
+        needs
+    }
+
     fn include(&self, source: Source<'a>, event: EventIndex) -> bool {
         let node = source.run.trace.event(event).node;
         let mut tasks = source.activity(event).into_iter().flat_map(|activity| &activity.tasks);

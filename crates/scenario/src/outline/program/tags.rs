@@ -53,6 +53,7 @@ impl Source<'_> {
             }
             (None, Some(reason)) => {
                 self.is_shared(place, event)
+                    || self.may_prevent_progress(place, event)
                     || [change.added(), change.removed()].concat().iter().any(|it| reason.names(it))
             }
         }
@@ -78,6 +79,13 @@ impl Source<'_> {
         let mut readers =
             (0..=self.last).zip(&self.diagnosis.activities).filter(|(_, it)| it.consults.contains(&place.field));
         readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && matters(other))
+    }
+
+    /// Whether a liveness property fails, and the node goes on to test this field, as it would a cursor.
+    fn may_prevent_progress(self, place: &Place, event: EventIndex) -> bool {
+        let later = (0..).zip(&self.diagnosis.activities).skip(event as usize + 1);
+        let mut own = later.filter(|(other, _)| self.node_of(*other) == Some(NodeId(place.node)));
+        self.invariant_violation().is_none() && own.any(|(_, it)| it.consults.contains(&place.field))
     }
 
     /// Whether a caller only appends the result that its arrow shows, with nothing or too much to compare it with.
