@@ -64,9 +64,11 @@ impl Step<'_> {
         source.sent_in(timeout..source.run.len()).find(|it| source.is_request(*it) && is_own(*it))
     }
 
+    /// A later poll is no retry, so only the requests up to the last row count.
     fn retries(self, timeout: EventIndex, request: MessageIndex) -> bool {
         let call = |it| (self.source.message(it).name.to, self.source.full_label(it));
-        self.next_request(timeout, request).is_some_and(|next| call(next) == call(request))
+        let next = self.next_request(timeout, request).filter(|next| self.source.sent(*next) <= self.source.last);
+        next.is_some_and(|next| call(next) == call(request))
     }
 
     /// It follows the caller's name.
