@@ -36,6 +36,8 @@ pub(super) struct Difference<'a> {
     pub event: EventIndex,
     pub own: Version<'a>,
     pub fixed: Version<'a>,
+    /// Whether the fields that it reads with the fix have the same values in both runs.
+    has_same_inputs: bool,
 }
 
 /// For each event that reads a switch, the first difference there or soon after in its task.
@@ -96,16 +98,19 @@ impl<'a> Difference<'a> {
         let duplicates = (0..event).filter(|earlier| identity(source.run, *earlier) == own).count();
         let same = (0..fixed.run.len()).filter(|other| identity(fixed.run, *other) == own).nth(duplicates)?;
 
+        let activity = fixed.activities.get(same as usize)?;
+        let has_same_inputs = inputs(source.run, event, activity) == inputs(fixed.run, same, activity);
+
         let own = Version::of(source, source.activity(event)?, source.changes(event))?;
-        let fixed = Version::of(source, fixed.activities.get(same as usize)?, execution::changes(fixed.run, same))?;
+        let fixed = Version::of(source, activity, execution::changes(fixed.run, same))?;
         let differs = (&own.changes, &own.calls, &own.arguments, &own.responses)
             != (&fixed.changes, &fixed.calls, &fixed.arguments, &fixed.responses);
-        differs.then_some(Difference { source, event, own, fixed })
+        differs.then_some(Difference { source, event, own, fixed, has_same_inputs })
     }
 
     /// Whether a value of the fixed run is the same in this one. A field that only the fix writes would mean nothing to a reader.
     pub fn is_known(&self, term: &Term) -> bool {
-        let Some(place) = term.place() else { return true };
+        let Some(place) = term.place() else { return self.has_same_inputs };
         let is_written = self.fixed.changes.iter().any(|change| change.place.overlaps(place));
         let is_of_fix = is_written && self.source.writes_to(place).next().is_none();
 
@@ -113,4 +118,14 @@ impl<'a> Difference<'a> {
         let node = state.as_ref().and_then(|state| ProgramNode::of(&*state.nodes()[usize::from(place.node)]));
         !is_of_fix && node.is_some_and(|node| term.holds_of(node))
     }
+}
+
+/// The values before an event of the fields that an activity reads.
+fn inputs(run: &Run, event: EventIndex, activity: &Activity) -> Option<Vec<Recorded>> {
+    let state = run.driver_after(event.checked_sub(1)?)?;
+    let node = ProgramNode::of(&*state.nodes()[run.trace.event(event).node.index()])?;
+
+    let fields = Recorded::fields(node.system(), node.me, node.latest()).into_iter();
+    let used = fields.filter(|(name, _)| activity.uses.iter().any(|own| own == name));
+    Some(used.map(|(_, value)| value).collect())
 }

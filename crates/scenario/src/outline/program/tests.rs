@@ -293,6 +293,14 @@ fn what_only_follows_from_a_lost_field_is_not_the_bug() {
 }
 
 #[test]
+fn the_bug_quotes_no_value_that_only_the_fixed_run_computes() {
+    let query = "do=agent@1s:refund&do=agent@5s:refund&drop=processor:credit-reply:agent";
+    let steps = steps(&source("../held-out/order-partial-refunds"), query);
+    assert!(steps.contains("The bug: Agent leaves “refunded” at 0"), "{steps}");
+    assert!(!steps.contains("although"), "{steps}");
+}
+
+#[test]
 fn a_fallback_names_its_constant() {
     let steps = told("config-fetch-at-startup", "crash=app@4.1s&restart=app@4.2s&crash=config@3s");
     assert!(steps.contains("With no response from Config, App falls back to the defaults"), "{steps}");
