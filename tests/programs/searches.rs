@@ -78,3 +78,16 @@ def saved():
     let run = Run::of(Link::read(&link, KNOWN).expect("a link").scenario);
     assert!(link.contains("restart=api") && untriggered(&run).next().is_none(), "{link}");
 }
+
+#[test]
+fn a_counterexample_drops_a_message_where_that_is_enough() {
+    let corpus = broken::Broken::all(broken::TUNING);
+    for file in ["config-rollback-targets.py", "membership-decommission.py"] {
+        let program = corpus.iter().find(|it| it.file == file).expect("a tuning program");
+        let verdicts = verdicts_of(&program.source, "", 1_000_000);
+
+        let link = &verdicts.rows[0].counterexample.as_ref().expect("a counterexample").link;
+        assert_eq!(link.matches("drop=").count(), 1, "{link}");
+        assert!(["cut=", "oneway=", "delay="].iter().all(|fault| !link.contains(fault)), "{link}");
+    }
+}

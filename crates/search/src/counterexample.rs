@@ -246,7 +246,7 @@ impl Trial {
 
     /// Whether every added restart finds its node down. Rounding can move one before its crash, and a liveness violation
     /// would then seem to outlast the restart.
-    fn restarts_apply(&self, added: &[Fault]) -> bool {
+    pub fn restarts_apply(&self, added: &[Fault]) -> bool {
         let indexed = (self.scenario.faults.len() as FaultIndex..).zip(added);
         let mut restarts = indexed.filter(|(_, fault)| matches!(fault, Fault::Restart { .. })).peekable();
         restarts.peek().is_none() || {

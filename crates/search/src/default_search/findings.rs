@@ -3,12 +3,14 @@
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
+use super::simplification::simplified;
 use crate::counterexample::{Found, Trial};
 use crate::fault_injection::SearchParameters;
 use crate::threshold::shortened;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::{Breach, breach};
+use faultline_scenario::program;
 use faultline_scenario::program::NO_ERRORS;
 use faultline_scenario::window::plain;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
@@ -201,8 +203,13 @@ impl Findings {
         self.0[index].beyond_threshold = threshold;
     }
 
-    /// Records a counterexample inside the assumptions, with its faults as short as they can be.
-    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
+    /// Records a counterexample inside the assumptions, with its faults as plain and as short as they can be.
+    pub fn accept(&mut self, setup: &Setup, scope: Scope, index: usize, mut found: Found) {
+        let is_unrestricted = scope.allows_permanent && scope.from.is_none();
+        if is_unrestricted && setup.scenario.protocol.id() == program::ID && !found.is_order_only() {
+            found = simplified(&trial(setup, scope, found.instant, true), &setup.space, scope.to, found);
+        }
+
         let (found, threshold) = shorten(setup, scope, found, true);
         self.0[index].counterexample = Some(found);
         self.0[index].threshold = threshold;

@@ -25,6 +25,7 @@ mod rows;
 mod sampler;
 mod schedule;
 mod search;
+mod simplification;
 mod sites;
 mod source;
 mod target;
