@@ -3,7 +3,7 @@
 use crate::decision::Decision;
 use crate::deed::Deed;
 use crate::log::{Evaluation, Log};
-use crate::syntax::{formula, own_field, receiver, updated_field};
+use crate::syntax::{constant, own_field, receiver, updated_field};
 use crate::term::{Place, Term, fields_in, is_default};
 use faultline_lang::Report;
 use faultline_lang::tracing::ast::{Form, StatementKind};
@@ -121,7 +121,7 @@ fn is_result(evaluation: Evaluation) -> bool {
 
 fn wakeup(call: Evaluation) -> Option<Wakeup> {
     let subject = match call.expression.call()? {
-        ("sleep", [duration]) => formula(&duration.value).filter(|name| !name.contains(char::is_lowercase)),
+        ("sleep", [duration]) => constant(&duration.value).map(str::to_owned),
         ("wait_until", [condition, ..]) => condition.value.all().into_iter().find_map(own_field).map(str::to_owned),
         _ => return None,
     };

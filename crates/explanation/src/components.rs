@@ -1,11 +1,11 @@
 //! What a request does at a built-in component, whose code is not traced.
 
 use crate::activity::Activity;
-use crate::term::Place;
+use crate::term::{Place, elements};
 use faultline_database::{Engine, Event, Isolation};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::{Component, System, client};
-use faultline_program::Item;
+use faultline_program::{Item, ProgramNode};
 use faultline_sim::trace::Message;
 
 /// The field that holds a Redis's keys.
@@ -26,6 +26,17 @@ pub fn arguments<'a>(system: &'a System, request: &Message) -> Vec<(&'a str, Rec
 
 pub fn argument(system: &System, request: &Message, name: &str) -> Option<Recorded> {
     arguments(system, request).into_iter().find_map(|(own, value)| (own == name).then_some(value))
+}
+
+/// The arguments of a request, or the result in a response.
+pub fn content(system: &System, message: &Message) -> Option<String> {
+    Some(system.content(Item::message(&*message.payload)?, message.name.to.0))
+}
+
+/// Whether a Redis stores a key, even one that has expired.
+pub fn has_key(redis: &ProgramNode, key: &Recorded) -> bool {
+    let fields = Recorded::fields(redis.system(), redis.me, redis.latest());
+    fields.iter().any(|(name, value)| *name == KEYS && elements(value).is_some_and(|keys| keys.contains(&key)))
 }
 
 /// The method that a message calls or responds for.

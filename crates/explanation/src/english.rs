@@ -12,7 +12,7 @@ const VERBS: &str = "has holds leads needs owns wants";
 /// "has version 2".
 const NUMBERED: &str = "balance ballot epoch generation index position revision session term token value version";
 /// "its highest token".
-const MODIFIERS: &str = "best current first highest last latest local lowest newest next oldest previous";
+const MODIFIERS: &str = "best current first highest last latest local lowest newest next oldest previous recent";
 const PREPOSITIONS: &str = "after at before by for from in of on since to until";
 /// Common names for times, which are not nouns.
 const TIMES: [(&str, &str); 6] = [
@@ -93,6 +93,7 @@ pub fn container(name: &str) -> String {
 }
 
 /// What a flag says about its node.
+#[derive(PartialEq)]
 pub enum Predicate {
     Is(String),
     Has(String),

@@ -70,6 +70,16 @@ impl Fact {
         is_ordered || self.is_about_time() || self.places().next().is_some()
     }
 
+    /// False of a size that does not simply fall short, which would take the source to understand.
+    pub fn is_readable(&self) -> bool {
+        let Fact::Compared { left, relation, right, is_strict } = self else { return true };
+        match (&left.name, &right.name) {
+            (Name::Count(_), Name::Count(_)) => *relation == Relation::Below && *is_strict,
+            (Name::Count(_), _) | (_, Name::Count(_)) => *relation != Relation::Different,
+            _ => true,
+        }
+    }
+
     /// Whether it finds that something is new: a check for duplicates, or one against a count.
     pub fn is_lookup(&self) -> bool {
         match self {
@@ -88,6 +98,10 @@ impl Fact {
             Fact::Compared { right, .. } => right.is_fixed() && matches!(right.value, Recorded::Text(_)),
             _ => false,
         }
+    }
+
+    pub(crate) fn is_set_flag(&self) -> bool {
+        matches!(self, Fact::Is(term) if term.value == Recorded::Bool(true))
     }
 
     pub(crate) fn is_known(&self) -> bool {

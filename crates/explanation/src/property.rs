@@ -5,7 +5,7 @@ use crate::condition::behind;
 use crate::english::is_english;
 use crate::fact::Fact;
 use crate::log::{Evaluation, Log};
-use crate::term::{FIELDS_MAX, Name, Place, Term, fields_in};
+use crate::term::{FIELDS_MAX, Name, Place, Term, elements, fields_in};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_sim::sorted::SortedMap;
@@ -67,16 +67,22 @@ impl Reason {
         facts.iter().all(Fact::is_known).then_some(Reason { facts, message, places, constants })
     }
 
-    /// Whether the tags of its fields say as much: it is only the value or the size of one, or their names are not English.
+    /// Whether the tags of its fields say as much: it is only one node's values, it lists whole collections, or its names are
+    /// not English.
     pub fn is_evident(&self) -> bool {
         let is_evident = match &self.facts[..] {
             [Fact::Compared { left, right, .. }] => match left.name {
-                _ if !right.is_fixed() => false,
+                _ if !right.is_fixed() => left.place().map(|it| it.node) == right.place().map(|it| it.node),
                 Name::Count(_) => true,
                 Name::Total(_) => false,
                 _ => matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_)),
             },
             [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
+            facts
+                if facts.iter().any(|fact| matches!(fact, Fact::Involves(term) if elements(&term.value).is_some())) =>
+            {
+                true
+            }
             facts => !facts.iter().flat_map(Fact::places).any(|place| is_english(&place.field)),
         };
         is_evident && self.message.is_none()

@@ -301,7 +301,7 @@ impl Narrator<'_> {
             }
             Fault::ClockJump { node, by_micros, .. } => {
                 let name = self.name(*node);
-                let jump = clock_jump(*by_micros);
+                let jump = clock_jump(*by_micros, span);
                 say!(
                     "The wall clock of {name} jumps {jump}: its timestamps are skewed, but its timers are unaffected",
                     "{name:#}的系统时钟{jump:#}：时间戳出现偏差，定时器不受影响"

@@ -84,7 +84,7 @@ impl<'a> Words<'a> {
                 with_interval(fault, *at, *lasting)
             }
             Fault::ClockJump { node, place, by_micros } => {
-                let jump = clock_jump(*by_micros);
+                let jump = clock_jump(*by_micros, span);
                 self.node_fault("Set the wall clock of", *node, say!(" {jump}", "系统时钟{jump:#}"), place)
             }
             Fault::ClockRate { node, place, error_ppm } => {
@@ -244,7 +244,7 @@ fn with_interval(fault: Text, at: Instant, duration: Option<Span>) -> Text {
 }
 
 /// "back by 30 s".
-pub(crate) fn clock_jump(by_micros: i64) -> Text {
+pub(crate) fn clock_jump(by_micros: i64, span: fn(Span) -> String) -> Text {
     let by = span(Span::micros(by_micros.unsigned_abs()));
     if by_micros < 0 { say!("back by {by}", "回拨 {by}") } else { say!("forward by {by}", "拨快 {by}") }
 }

@@ -44,7 +44,8 @@ impl Words<'_> {
                 let key = self.value(key);
                 say!("row {key} in {table}", "{table} 表有记录 {key}")
             }
-            _ if is_empty(after) => say!("{name}: none", "{path} 为空"),
+            (Recorded::None, _) => say!("{name}: none", "{path} 为空"),
+            _ if is_empty(after) => say!("{name}: empty", "{path} 为空"),
             (Recorded::List(items) | Recorded::Set(items), _) => {
                 self.collection(change, &say!("{name}", "{path}"), items)
             }
@@ -64,7 +65,7 @@ impl Words<'_> {
         match (&change.added()[..], &change.removed()[..]) {
             (added @ [_, ..], []) if is_long && added.len() < items.len() => {
                 let added = self.list(added);
-                say!("{path} gains {added}", "{path:#}新增{added:#}")
+                say!("{added} added to {path}", "{path:#}新增{added:#}")
             }
             _ => say!("{path}: {all}", "{path:#}：{all}"),
         }
@@ -93,7 +94,7 @@ impl Words<'_> {
             }
             (_, Some(Recorded::None), _) => say!("does not record “{new}” in {own}", "没有把 {new} 记入 {path}"),
             _ => {
-                say!("leaves {own} at {old} instead of updating it to {new}", "没有把 {path} 从 {old} 更新为 {new}")
+                say!("does not update {own} from {old} to {new}", "没有把 {path} 从 {old} 更新为 {new}")
             }
         }
     }
@@ -120,6 +121,7 @@ impl Words<'_> {
             None if lost.len() == 1 => say!("it has forgotten the entry for {items}", "{items:#}这一项已丢失"),
             _ if !lost.is_empty() => say!("it has forgotten {items}", "{items:#}已丢失"),
             _ if !place.keys.is_empty() => say!("{path} is back to {new}", "{path} 变回 {new}"),
+            Some(Recorded::Bool(false)) => say!("the crash clears that flag", "它从 {old} 变回 {new}"),
             Some(Recorded::None) => say!("the crash erases {pronoun}", "原来的值 {old} 已丢失"),
             _ => say!("the crash resets {pronoun} from {old} to {new}", "它从 {old} 变回 {new}"),
         };

@@ -32,6 +32,7 @@ impl Words<'_> {
                 let words = predicate.becoming(*flag);
                 say!("{words}", "把 {path} 设为 {value}")
             }
+            Deed::Sets(_, Recorded::Text(_)) => say!("sets {noun} to “{value}”", "把 {path} 设为 {value}"),
             Deed::Sets(..) => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
             Deed::Adds(..) if is_participle(&path) => say!("marks {value} as {path}", "把 {value} 加入 {path}"),
             Deed::Adds(..) => say!("adds {value} to {collection}", "把 {value} 加入 {path}"),
@@ -83,7 +84,8 @@ impl Words<'_> {
             ([], Some(noun)) if noun == field => format!("its current {noun}"),
             ([], Some(noun)) if english::is_modifier(field) => format!("its {field} {noun}"),
             ([], _) if let Some(phrase) = english::phrase(field) => format!("its {phrase}"),
-            _ => format!("“{}”", self.path(place)),
+            ([], _) => format!("“{field}”"),
+            _ => self.path(place),
         }
     }
 
@@ -207,8 +209,15 @@ impl Words<'_> {
             }
             _ => {
                 let own = self.valued(left, None);
-                let verb =
-                    if relation == Relation::Different { "did not match".to_owned() } else { format!("was {words}") };
+                let verb = match relation {
+                    Relation::Different => "did not match".to_owned(),
+                    _ if left.place().is_some_and(|place| english::is_plural(&self.path(place)))
+                        && !matches!(left.name, Name::Count(_) | Name::Total(_)) =>
+                    {
+                        format!("were {words}")
+                    }
+                    _ => format!("was {words}"),
+                };
                 say!("{own} {verb} {other}", "{own:#}{words:#}{other:#}")
             }
         }

@@ -40,6 +40,7 @@ impl<'a> Words<'a> {
             Recorded::None => "None".to_owned(),
             Recorded::Bool(flag) => if *flag { "True" } else { "False" }.to_owned(),
             Recorded::Int(number) => number.to_string(),
+            Recorded::Duration(0) | Recorded::Time(0) => "0 ms".to_owned(),
             Recorded::Duration(micros) | Recorded::Time(micros) => {
                 format!("{}{}", if *micros < 0 { "-" } else { "" }, Span::micros(micros.unsigned_abs()).short())
             }

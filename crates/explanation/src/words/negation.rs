@@ -12,6 +12,7 @@ const SINGULAR_VERBS: &str =
     "commits earns exceeds follows gets goes has holds is leads loses receives runs sees serves stays takes was";
 /// None of them is likely to be a noun.
 const PLAIN_VERBS: &str = "applies contains equals gets includes keeps remains returns sees stays survives";
+const TRANSITIVE_VERBS: &str = "covers gets holds keeps knows lists receives reflects returns sees serves shows stores";
 const MASS_NOUNS: &str = "cash data information inventory memory money progress stock traffic work";
 
 /// "An ID is issued twice" for "No ID is issued twice".
@@ -36,6 +37,7 @@ pub fn negation(title: &str) -> Option<String> {
         }
         ["All" | "Every" | "Each", ref rest @ ..] if has_any(rest, "never no not") => return None,
         ["Every" | "Each", ref rest @ ..] => spliced(&[], "not every", rest),
+        ["A" | "An" | "The", ..] if let Some(sentence) = with_negated_universal(&words) => sentence,
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
         ["The" | "Both", plural, verb, "the", "same", ..]
             if plural.ends_with('s') && !verb.ends_with('s') && verb != "are" =>
@@ -48,6 +50,15 @@ pub fn negation(title: &str) -> Option<String> {
     Some(sentence)
 }
 
+/// "A page does not show every edit that …", if the verb follows a plain subject.
+fn with_negated_universal(words: &[&str]) -> Option<String> {
+    let (before, after) = words.split_at(words.iter().position(|word| *word == "every")?);
+    let (verb, subject) = before.split_last()?;
+    let is_plain = [RELATIVES, QUANTIFIERS, SINGULAR_VERBS].iter().all(|among| !has_any(subject, among));
+    (is_plain && is_among(TRANSITIVE_VERBS, verb))
+        .then(|| spliced(subject, &format!("does not {}", verb.trim_end_matches('s')), after))
+}
+
 /// Of a sentence whose subject has no quantifier.
 fn with_negated_predicate(words: &[&str]) -> Option<String> {
     let quantifiers: Vec<usize> =
@@ -57,6 +68,10 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
             words.iter().position(|word| is_among("are has is", word) || is_among(PLAIN_VERBS, word))?
         }
         [position] if position > 0 => position,
+        // "is never reported as not found"
+        [position, ..] if position > 0 && words[position] == "never" && words[position + 1..].contains(&"as") => {
+            position
+        }
         _ => return None,
     };
 
@@ -72,7 +87,7 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
         }
         ([.., "has" | "holds"], ["no", rest @ ..]) => {
             let is_plural = rest.iter().take(2).any(|word| word.ends_with('s') || is_among(MASS_NOUNS, word));
-            spliced(before, if is_plural { "some" } else { article(rest.first()?) }, rest)
+            spliced(before, if is_plural { "" } else { article(rest.first()?) }, rest)
         }
         (_, [_, rest @ ..]) if rest.iter().any(|word| is_among("are has is", word)) => return None,
         (_, [verb @ ("is" | "are"), rest @ ..]) => spliced(before, &format!("{verb} not"), rest),
@@ -135,6 +150,8 @@ mod tests {
             ("The card is charged at most once", "The card is charged more than once"),
             ("Each order is paid at most once", "An order is paid more than once"),
             ("Every job is finished", "Not every job is finished"),
+            ("A page shows every saved edit", "A page does not show every saved edit"),
+            ("A product is never reported as not found", "A product is reported as not found"),
             ("The user is never logged out", "The user is logged out"),
             ("A backup has every acknowledged key", "A backup is missing an acknowledged key"),
             ("An old token is refused after the reset", "An old token is not refused after the reset"),

@@ -1,7 +1,7 @@
 //! Why a property is false, in one sentence.
 
 use super::{Words, same};
-use crate::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, singular};
+use crate::english::{Predicate, container, is_noun, is_numbered, is_participle, is_plural, singular, spelled};
 use crate::fact::{Fact, Relation};
 use crate::property::Reason;
 use crate::term::{Name, Place, Term, elements, is_empty};
@@ -13,6 +13,7 @@ const CLAUSES_MAX: usize = 4;
 const MESSAGE_CHARS_MAX: usize = 200;
 
 /// Nodes of which the same is said share a clause.
+#[derive(PartialEq)]
 enum Clause {
     About { nodes: Vec<u8>, predicate: Predicate, is_true: bool, zh: String },
     Other(Text),
@@ -38,6 +39,15 @@ impl Words<'_> {
         for clause in reason.facts.iter().flat_map(|fact| self.clauses(fact)) {
             if !clauses.iter_mut().any(|known| known.absorbs(&clause)) {
                 clauses.push(clause);
+            }
+        }
+
+        // Among several, a flag that is set only says that the property applies.
+        if clauses.len() > 2 {
+            let flags: Vec<Clause> =
+                reason.facts.iter().filter(|fact| fact.is_set_flag()).flat_map(|it| self.clauses(it)).collect();
+            if let [flag] = &flags[..] {
+                clauses.retain(|clause| clause != flag);
             }
         }
 
@@ -182,6 +192,7 @@ impl Words<'_> {
                 };
                 format!("has {}", Text::list(entries.iter().map(entry)))
             }
+            _ if place.keys.is_empty() => format!("has {} = {value}", spelled(&path)),
             _ => format!("has {path} = {value}"),
         };
         object
@@ -206,6 +217,7 @@ impl Words<'_> {
                 format!("有 {count} 项"),
             ),
             (_, [one, other]) if one == other => self.repetition(&self.value(one), count, collection),
+            (Some(_), [one @ Recorded::Text(_)]) => self.membership(&self.value(one), collection, true),
             (Some(place), [_, ..]) => {
                 let words = format!("has {} in {}", counted(count as u64, "item"), container(&self.path(place)));
                 self.about(place, Predicate::Does(words), true, format!("有 {count} 项"))
@@ -254,17 +266,20 @@ impl Words<'_> {
         let limit = self.value(&bound.value);
         match relation {
             _ if is_empty(&term.value) => words,
+            Relation::Different if matches!(bound.value, Recorded::Text(_)) => {
+                say!("{words} instead of “{limit}”", "{words:#}，而不是 {limit}")
+            }
             Relation::Different => say!("{words} instead of {limit}", "{words:#}，而不是 {limit}"),
             _ if matches!((&bound.name, &bound.value), (Name::None, Recorded::Int(0 | 1))) => words,
             Relation::Equal => words,
             Relation::Above if !is_strict => {
-                say!("{words} instead of less than {limit}", "{words:#}，而它应小于 {limit}")
+                say!("{words} (expected less than {limit})", "{words:#}，而它应小于 {limit}")
             }
             Relation::Below if !is_strict => {
-                say!("{words} instead of more than {limit}", "{words:#}，而它应大于 {limit}")
+                say!("{words} (expected more than {limit})", "{words:#}，而它应大于 {limit}")
             }
-            Relation::Above => say!("{words} instead of at most {limit}", "{words:#}，超过上限 {limit}"),
-            Relation::Below => say!("{words} instead of at least {limit}", "{words:#}，低于下限 {limit}"),
+            Relation::Above => say!("{words} (expected at most {limit})", "{words:#}，超过上限 {limit}"),
+            Relation::Below => say!("{words} (expected at least {limit})", "{words:#}，低于下限 {limit}"),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! A second compilation of a program, which records its statements and the value of every expression.
 //!
-//! It behaves exactly as the first, because recording costs no steps. Runs and searches use the first, and pay nothing.
+//! Recording costs no steps, so it behaves as the first, except that its longer code may reach the size limit of a waiting task
+//! sooner. Runs and searches use the first.
 
 mod recorded;
 

@@ -85,7 +85,11 @@ impl Arrangement<'_> {
             let request = self.traffic.requests[echo as usize]
                 .filter(|it| part.is_whole(*it) && source.parent(echo) == Some(*it));
             let deadline = source.start_of(part) + source.latencies(PROMPT_LATENCIES);
-            let is_in_time = |end| source.at(end) <= deadline && end <= source.last;
+            let decides_before = |end| {
+                let mut own = source.diagnosis.key_events().filter(|it| source.node_of(*it) == source.node_of(end));
+                own.any(|event| (part.start().event + 1..end).contains(&event))
+            };
+            let is_in_time = |end| source.at(end) <= deadline && end <= source.last && !decides_before(end);
             request.is_some() && (source.is_buffered(echo) || source.ends(echo).any(is_in_time))
         };
         let outlives_receiver = |echo: MessageIndex| {

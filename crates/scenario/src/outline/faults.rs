@@ -14,6 +14,8 @@ use faultline_text::{Text, say};
 impl Source<'_> {
     pub fn fault_label(self, fault: &Fault) -> Text {
         let words = Words::new(self.run.scenario.protocol, &self.run.topology);
+        // A search has chosen a program's durations, and its notes round them too.
+        let span = if self.is_own_program() { Span::short } else { span };
         match fault {
             Fault::Crash { .. } => Text::new("Crashed", "宕机"),
             Fault::PowerLoss { .. } => Text::new("Power loss: unsynced writes are gone", "断电，未刷盘的写入丢失"),
@@ -33,7 +35,7 @@ impl Source<'_> {
                 say!("Slow link from {from} to {to}: +{by}", "{from:#}到{to:#}的延迟增加 {by}")
             }
             Fault::ClockJump { by_micros, .. } => {
-                let jump = clock_jump(*by_micros);
+                let jump = clock_jump(*by_micros, span);
                 say!("Clock jumps {jump}", "时钟{jump:#}")
             }
             Fault::ClockRate { error_ppm, .. } => {

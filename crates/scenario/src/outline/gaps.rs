@@ -58,7 +58,7 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
         let begins_wave = |it: &&MessageIndex| traffic.wave(**it).exchanges[0].request == **it;
         let waves =
             hidden.iter().filter(begins_wave).filter(|it| source.sent(**it) >= ended && !source.is_implied(**it));
-        let waves = waves.filter(|it| !source.is_own_program() || !source.is_unrelated(traffic.wave(**it)));
+        let waves = waves.filter(|it| !source.is_unrelated(traffic.wave(**it)));
         let halves: usize = waves.map(|it| if source.is_background(*it) { 1 } else { 2 }).sum();
         let is_full = halves / 2
             >= if is_first {

@@ -7,7 +7,7 @@ use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
 
-const ACRONYMS: [&str; 9] = ["api", "atm", "cdn", "db", "dlq", "dns", "gc", "lb", "mq"];
+const ACRONYMS: [&str; 10] = ["api", "atm", "cdn", "db", "dlq", "dns", "gc", "lb", "mq", "ttl"];
 
 impl Source<'_> {
     /// "Client 1, Servers 2–4".

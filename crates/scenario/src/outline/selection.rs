@@ -120,7 +120,7 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
         let wave = |message: &MessageIndex| traffic.wave_of[*message as usize];
         if let Some(first) = gap.hidden.first().filter(|first| !source.label(**first).is_routine)
             && gap.hidden.iter().all(|message| wave(message) == wave(first))
-            && !(source.is_own_program() && source.is_unrelated(traffic.wave(*first)))
+            && !source.is_unrelated(traffic.wave(*first))
         {
             kept.push(Candidate::Wave(wave(first)));
         }
@@ -207,7 +207,8 @@ impl Planner<'_> {
         self.traffic.wave(request).exchanges.iter().any(|other| receiver(other.request) != receiver(request))
     }
 
-    /// Whether a program's response is an acknowledgement that changes nothing, or is ignored, outlives its caller or waits out a pause.
+    /// Whether a program's response is an acknowledgement that changes nothing, or follows the violation, is ignored,
+    /// outlives its caller or waits out a pause.
     fn is_incidental(&self, response: MessageIndex, request: MessageIndex) -> bool {
         let source = self.source;
         let sent = source.sent(response);
@@ -222,7 +223,10 @@ impl Planner<'_> {
         let caller = source.message(request).name.from;
         let mut wait = source.sent(request)..source.ends(response).next().unwrap_or(sent);
         let is_orphan = wait.any(|event| source.is_crash(event) && source.node_of(event) == Some(caller));
-        is_empty || is_ignored || is_orphan || source.is_buffered(response)
+        let is_too_late = is_plain
+            && source.invariant_violation().is_some()
+            && source.ends(response).all(|end| source.is_aftermath(end));
+        is_empty || is_too_late || is_ignored || is_orphan || source.is_buffered(response)
     }
 
     /// Whether a message is a response that needs no row of its own.

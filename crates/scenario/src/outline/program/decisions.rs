@@ -13,6 +13,10 @@ const CANDIDATES_MAX: usize = 8;
 /// Why a decision may matter, the best reason first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Interest {
+    /// It removes something because of its age.
+    Expiry,
+    /// It is never made without the faults, and makes the change that violates the property.
+    Harmful,
     /// It is the first to read a field that a crash has reset.
     Misled,
     /// A handler finds nothing where the bug has removed something.
@@ -106,8 +110,14 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
     let is_harmful = harmful.any(|it| source.trigger_at_node(it) == event);
     let is_consequence = mistake.is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)));
     let is_handler = source.handles_request(event);
+    let changes_quoted = matches!(&decision.outcome, Outcome::Does(deed) if deed.place().is_some_and(|it| source.diagnosis.quotes(&it.field)));
+    let is_timed = facts.iter().any(Fact::is_about_time);
 
-    if facts.iter().any(|fact| source.is_misled(event, fact)) {
+    if is_timed && matches!(decision.outcome, Outcome::Does(Deed::Removes(..))) {
+        Some(Interest::Expiry)
+    } else if is_harmful && is_unusual && changes_quoted && !facts.iter().all(Fact::is_state) {
+        Some(Interest::Harmful)
+    } else if facts.iter().any(|fact| source.is_misled(event, fact)) {
         Some(Interest::Misled)
     } else if is_handler && is_consequence {
         Some(Interest::Consequence)
@@ -115,7 +125,7 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
         None
     } else if is_unusual && usual.iter().any(|other| other.has_same_condition(decision)) {
         Some(Interest::Reversed)
-    } else if facts.iter().any(Fact::is_about_time) {
+    } else if is_timed {
         Some(Interest::Timed)
     } else if is_unusual && is_refusal {
         Some(Interest::New)

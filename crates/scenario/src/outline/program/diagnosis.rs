@@ -7,7 +7,7 @@ use super::{aftermath, causes, decisions, slice, verdict};
 use crate::outline::Source;
 use crate::outline::order::Item;
 use crate::run::Run;
-use faultline_explanation::{Activity, Change, Decision, Place, Reason, TracedProgram};
+use faultline_explanation::{Activity, Change, Decision, Fact, Place, Reason, TracedProgram};
 use faultline_protocol::card::literal;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::time::Instant;
@@ -109,7 +109,14 @@ impl Diagnosis {
 
     pub(super) fn deciding_places(&self) -> impl Iterator<Item = &Place> {
         let of_decisions = self.decisions.iter().flat_map(|(_, decision)| decision.places());
-        of_decisions.chain(self.mistake().into_iter().flat_map(|mistake| &mistake.places))
+        let mistake = self.mistake().filter(|mistake| !self.time_checks().any(|event| event == mistake.event));
+        of_decisions.chain(mistake.into_iter().flat_map(|mistake| &mistake.places))
+    }
+
+    /// The events whose decisions compare times. Their notes take the place of the bug's.
+    pub(super) fn time_checks(&self) -> impl Iterator<Item = EventIndex> {
+        let timed = self.decisions.iter().filter(|(_, decision)| decision.facts.iter().any(Fact::is_about_time));
+        timed.map(|(event, _)| *event)
     }
 }
 

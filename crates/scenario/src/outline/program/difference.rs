@@ -3,9 +3,9 @@
 use super::execution;
 use crate::outline::Source;
 use crate::run::Run;
-use faultline_explanation::{Activity, Change, Recorded, Term};
-use faultline_program::ProgramNode;
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_explanation::{Activity, Change, Recorded, Term, components};
+use faultline_program::{ProgramNode, System};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// How many of the latest events that read the switch are compared. Each takes replays.
 const COMPARED_MAX: usize = 16;
@@ -36,7 +36,7 @@ pub(super) struct Difference<'a> {
     pub event: EventIndex,
     pub own: Version<'a>,
     pub fixed: Version<'a>,
-    /// Whether the fields that it reads with the fix have the same values in both runs.
+    /// Whether the fields that it reads with the fix, and the messages of its task, are the same in both runs.
     has_same_inputs: bool,
 }
 
@@ -46,7 +46,7 @@ pub(super) fn all<'a>(source: Source<'a>, fixed: Fixed<'a>, switch: &str) -> Vec
     let readers: Vec<_> = activities.filter(|(_, it)| it.constants.keys().any(|name| name == switch)).collect();
 
     let first = |&(event, activity): &(EventIndex, &Activity)| {
-        let later = source.later_activities(source.node_of(event)?, event);
+        let later = source.later_activities(source.node_of(event)?, event).take_while(|(it, _)| *it <= source.last);
         let of_task = later.filter(|(_, it)| it.task().is_some() && it.task() == activity.task());
         let mut events = [event].into_iter().chain(of_task.map(|(event, _)| event)).take(FOLLOWED_MAX);
         events.find_map(|event| Difference::at(source, fixed, event))
@@ -99,13 +99,19 @@ impl<'a> Difference<'a> {
         let same = (0..fixed.run.len()).filter(|other| identity(fixed.run, *other) == own).nth(duplicates)?;
 
         let activity = fixed.activities.get(same as usize)?;
-        let has_same_inputs = inputs(source.run, event, activity) == inputs(fixed.run, same, activity);
-
         let own = Version::of(source, source.activity(event)?, source.changes(event))?;
-        let fixed = Version::of(source, activity, execution::changes(fixed.run, same))?;
-        let differs = (&own.changes, &own.calls, &own.arguments, &own.responses)
-            != (&fixed.changes, &fixed.calls, &fixed.arguments, &fixed.responses);
-        differs.then_some(Difference { source, event, own, fixed, has_same_inputs })
+        let other = Version::of(source, activity, execution::changes(fixed.run, same))?;
+        if (&own.changes, &own.calls, &own.arguments, &own.responses)
+            == (&other.changes, &other.calls, &other.arguments, &other.responses)
+        {
+            return None;
+        }
+
+        let system = source.system()?;
+        let has_same_inputs = inputs(source.run, event, activity) == inputs(fixed.run, same, activity)
+            && received(system, source.run, &source.diagnosis.activities, event)
+                == received(system, fixed.run, fixed.activities, same);
+        Some(Difference { source, event, own, fixed: other, has_same_inputs })
     }
 
     /// Whether a value of the fixed run is the same in this one. A field that only the fix writes would mean nothing to a reader.
@@ -114,18 +120,29 @@ impl<'a> Difference<'a> {
         let is_written = self.fixed.changes.iter().any(|change| change.place.overlaps(place));
         let is_of_fix = is_written && self.source.writes_to(place).next().is_none();
 
-        let state = self.event.checked_sub(1).and_then(|before| self.source.run.driver_after(before));
-        let node = state.as_ref().and_then(|state| ProgramNode::of(&*state.nodes()[usize::from(place.node)]));
-        !is_of_fix && node.is_some_and(|node| term.holds_of(node))
+        let state = execution::state_before(self.source.run, NodeId(place.node), self.event);
+        !is_of_fix && state.as_deref().and_then(ProgramNode::of).is_some_and(|node| term.holds_of(node))
     }
 }
 
 /// The values before an event of the fields that an activity reads.
 fn inputs(run: &Run, event: EventIndex, activity: &Activity) -> Option<Vec<Recorded>> {
-    let state = run.driver_after(event.checked_sub(1)?)?;
-    let node = ProgramNode::of(&*state.nodes()[run.trace.event(event).node.index()])?;
+    let state = execution::state_before(run, run.trace.event(event).node, event)?;
+    let node = ProgramNode::of(&*state)?;
 
     let fields = Recorded::fields(node.system(), node.me, node.latest()).into_iter();
     let used = fields.filter(|(name, _)| activity.uses.iter().any(|own| own == name));
     Some(used.map(|(_, value)| value).collect())
+}
+
+/// The contents of the messages that the task of an event has received by then.
+fn received(system: &System, run: &Run, activities: &[Activity], event: EventIndex) -> Vec<String> {
+    let task = activities.get(event as usize).and_then(Activity::task);
+    let own = (0..=event).zip(activities).filter(|(_, activity)| activity.task() == task);
+
+    let content = |(event, _)| match run.trace.event(event).kind {
+        StepKind::Deliver(message) => components::content(system, run.trace.message(message)),
+        _ => None,
+    };
+    own.filter_map(content).collect()
 }

@@ -5,8 +5,10 @@ use crate::run::Run;
 use crate::story;
 use faultline_explanation::{Activity, Change, Component, Place, Recorded, Words, components};
 use faultline_program::{ProgramNode, System};
+use faultline_sim::node::Node;
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use std::sync::Arc;
 
 fn first_node(run: &Run) -> Option<&ProgramNode> {
     run.scenario.own_source()?;
@@ -42,15 +44,29 @@ impl<'a> Source<'a> {
         self.diagnosis.activities.get(self.trigger_at_node(event) as usize)
     }
 
-    /// Those of a node after an event, up to the last row.
+    /// Those of a node after an event.
     pub fn later_activities(self, node: NodeId, event: EventIndex) -> impl Iterator<Item = (EventIndex, &'a Activity)> {
-        let all = (0..=self.last).zip(&self.diagnosis.activities).skip(event as usize + 1);
+        let all = (0..).zip(&self.diagnosis.activities).skip(event as usize + 1);
         all.filter(move |(event, _)| self.run.trace.event(*event).node == node)
     }
 
     /// The task that sends a message.
     pub fn task_of(self, message: MessageIndex) -> Option<u32> {
         self.activity(self.sent(message))?.task()
+    }
+
+    /// Whether a task is among those that run when a message is sent.
+    pub fn may_send(self, task: u32, message: MessageIndex) -> bool {
+        self.activity(self.sent(message)).is_some_and(|activity| activity.tasks.contains(&task))
+    }
+
+    /// The activity that computes a response, which may then wait for the fsync of another task.
+    pub fn responding(self, response: MessageIndex) -> Option<&'a Activity> {
+        let arrival = self
+            .request_of(response)
+            .and_then(|request| self.ends(request).take_while(|end| *end <= self.sent(response)).last());
+        let at_once = arrival.and_then(|arrival| self.activity(arrival)).filter(|activity| !activity.result.is_empty());
+        at_once.or_else(|| self.activity(self.sent(response)))
     }
 
     /// The method that a message calls or responds for.
@@ -130,10 +146,14 @@ pub(super) fn compare(
     (first, last): (EventIndex, EventIndex),
     changes: fn(&ProgramNode, &ProgramNode) -> Vec<Change>,
 ) -> Vec<Change> {
-    let after = |event| Some(run.driver_after(event)?.nodes().get(node.index())?.clone());
-    let initial = || Some(run.topology.nodes.get(node.index())?.node.clone());
-    let states = first.checked_sub(1).map_or_else(initial, after).zip(after(last));
-
+    let states = state_before(run, node, first).zip(state_before(run, node, last + 1));
     let changes = states.and_then(|(old, new)| Some(changes(ProgramNode::of(&*old)?, ProgramNode::of(&*new)?)));
     changes.unwrap_or_default()
+}
+
+pub(super) fn state_before(run: &Run, node: NodeId, event: EventIndex) -> Option<Arc<dyn Node>> {
+    match event.checked_sub(1) {
+        Some(previous) => run.driver_after(previous)?.nodes().get(node.index()).cloned(),
+        None => Some(run.topology.nodes.get(node.index())?.node.clone()),
+    }
 }

@@ -50,7 +50,7 @@ impl Source<'_> {
     /// A response with the names that its handler has for its values.
     pub fn named_result(self, response: MessageIndex) -> Option<Text> {
         let sent = self.sent(response);
-        let activity = self.activity(sent).filter(|it| it.task().is_some() && self.has_own_labels())?;
+        let activity = self.responding(response).filter(|it| it.task().is_some() && self.has_own_labels())?;
         let is_only = self.sent_in(sent..sent + 1).filter(|it| !self.is_request(*it)).eq([response]);
         let is_ack = self.component(self.message(response).name.to).is_some();
         (is_only && !is_ack).then(|| self.words()?.result(&activity.result))?

@@ -43,8 +43,8 @@ pub(super) fn of(source: Source) -> Vec<Loss> {
         changes.retain(|change| !source.is_durable(&change.place));
         for changes in changes.chunk_by(|one, other| one.place.field == other.place.field) {
             let field = &changes[0].place.field;
-            let first_use =
-                source.later_activities(node, crash).find(|(_, it)| it.uses.contains(field)).map(|(event, _)| event);
+            let mut later = source.later_activities(node, crash).take_while(|(event, _)| *event <= source.last);
+            let first_use = later.find(|(_, it)| it.uses.contains(field)).map(|(event, _)| event);
 
             // A flag that the node sets again before it looks has lost nothing.
             let restored = source.writes_to(&changes[0].place).find(|event| *event > crash);

@@ -54,9 +54,12 @@ impl Difference<'_> {
     /// It does something that a check of the fix prevents.
     fn unchecked(&self) -> Option<Mistake> {
         let (action, mut places) = self.action()?;
+        let is_old_value = |fact: &Fact| matches!(fact, Fact::Is(term) if term.place() == places.first());
         let is_new = |decision: &&Decision| {
             !self.own.activity.has_decided(decision)
                 && decision.facts.iter().any(Fact::is_informative)
+                && decision.facts.iter().all(Fact::is_readable)
+                && !decision.facts.iter().all(is_old_value)
                 && decision.facts.iter().flat_map(Fact::terms).all(|term| self.is_known(term))
         };
         let check = self.fixed.activity.decisions.iter().rfind(is_new)?;
@@ -75,7 +78,14 @@ impl Difference<'_> {
     fn omitted_change(&self) -> Option<Mistake> {
         let is_subset = self.own.calls_beyond(&self.fixed).is_empty();
         let change = self.fixed.changes_beyond(&self.own).find(|it| is_subset && self.is_known(&it.old_value()))?;
-        self.mistake(self.source.words()?.omission(change), vec![change.place.clone()])
+
+        let is_unrecorded =
+            change.before.is_none() && self.own.changes.is_empty() && self.source.handles_request(self.event);
+        let words = match is_unrecorded {
+            true => Text::new("keeps no record of this request", "没有为这个请求留下任何记录"),
+            false => self.source.words()?.omission(change),
+        };
+        self.mistake(words, vec![change.place.clone()])
     }
 
     fn omitted_call(&self) -> Option<Mistake> {
@@ -93,7 +103,7 @@ impl Difference<'_> {
             Some((action, _)) => {
                 say!("{action} without sending {method}() to {callee}", "没有向{callee:#}发送 {method}() 就{action:#}")
             }
-            None => say!("sends no {method}() to {callee} at this point", "此时没有向{callee:#}发送 {method}()"),
+            None => say!("does not send {method}() to {callee} here", "此时没有向{callee:#}发送 {method}()"),
         };
         self.mistake(words, Vec::new())
     }

@@ -23,11 +23,12 @@ impl Source<'_> {
         wave.exchanges.iter().all(|it| is_idle(it.request))
     }
 
-    /// Whether the failure does not depend on a wave, and no fault hits it.
+    /// Whether a program's failure does not depend on a wave, and no fault hits it.
     pub fn is_unrelated(self, wave: &Wave) -> bool {
         let sender = self.trigger_at_node(self.sent(wave.exchanges[0].request));
         let is_key = self.handled(sender).is_none() && self.diagnosis.key_events().any(|event| event == sender);
-        !is_key
+        self.is_own_program()
+            && !is_key
             && wave
                 .messages()
                 .all(|it| !self.is_lost(it) && !is_late(self, it) && self.ends(it).all(|end| !self.is_in_slice(end)))

@@ -26,6 +26,11 @@ pub fn round_times(rows: &mut [Row], program: &str) {
 
     let rounded = |piece: &str| {
         let word = piece.trim_end_matches(is_boundary).trim_end_matches('.');
+        if let Some(millis) = word.strip_suffix("ms").filter(|it| it.parse::<u32>().is_ok() && !program.contains(word))
+        {
+            return piece.replace(word, &format!("{millis} ms"));
+        }
+
         time(word)
             .filter(|time| !shared.contains(&time.short()) && !program.contains(word))
             .map_or_else(|| piece.to_owned(), |time| piece.replace(word, &time.short()))

@@ -37,22 +37,36 @@ pub(super) fn of(source: Source) -> Vec<bool> {
         slice[event as usize] = true;
     }
 
+    // A liveness failure is settled by then, although the program goes on with other items.
+    let end = slice.iter().rposition(|is_seed| *is_seed).map_or(source.last, |end| end as EventIndex);
     let mut needs = if source.invariant_violation().is_some() { Needs::default() } else { Needs::of_omission(source) };
-    for event in (0..=source.last).rev() {
+    for event in (0..=end).rev() {
         if slice[event as usize] || needs.include(source, event) {
             needs.add(source, event);
             let sender = source.handled(event).map(|message| source.sent(message));
-            [event, source.trigger_at_node(event)].into_iter().chain(sender).for_each(|it| slice[it as usize] = true);
+            let causes =
+                [event, source.trigger_at_node(event)].into_iter().chain(sender).chain(unblocked(source, event));
+            causes.for_each(|it| slice[it as usize] = true);
         }
     }
     slice
 }
 
+/// The arrivals of the statements that a database completes at an event, which may have waited for a lock.
+fn unblocked(source: Source, event: EventIndex) -> impl Iterator<Item = EventIndex> {
+    let responses = source
+        .sent_in(event..event + 1)
+        .filter(move |it| source.is(source.message(*it).name.from, Component::Database));
+    responses.filter_map(move |response| source.ends(source.request_of(response)?).next())
+}
+
 /// The changes that the verdict is about, the decisions, and what the faults hit or let overtake.
 fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
     let mut seeds: Vec<EventIndex> = source.diagnosis.key_events().chain(source.invariant_violation()).collect();
+    let decided = seeds.iter().max().map(|event| source.synced(*event).unwrap_or(*event));
 
-    seeds.extend(source.diagnosis.deciding_places().flat_map(|place| source.writes_to(place)));
+    let writes = source.diagnosis.deciding_places().flat_map(|place| source.writes_to(place));
+    seeds.extend(writes.filter(|write| Some(*write) <= decided));
 
     let quoted = source.story.changes_between(None, source.last).iter().rev().filter(|it| source.changes_quoted(it));
     for (age, event) in quoted.map(|change| source.trigger_at_node(change.event)).enumerate() {
@@ -84,6 +98,7 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
     seeds.extend(changes.map(|change| source.trigger_at_node(change.event)).filter(is_timer));
 
     // What a crash loses or interrupts has no later event that would depend on it.
+    seeds.extend(source.recovery_calls().flat_map(|call| source.ends(call)));
     for loss in &source.diagnosis.losses {
         seeds.extend(loss.last_write(source));
     }

@@ -4,7 +4,7 @@ use super::execution::compare;
 use crate::outline::Source;
 use crate::outline::labels::joined;
 use faultline_explanation::components::KEYS;
-use faultline_explanation::{Activity, Change, Component, Place};
+use faultline_explanation::{Activity, Change, Component, Place, Recorded};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Text;
@@ -51,6 +51,7 @@ impl Source<'_> {
             {
                 true
             }
+            (None, Some(_)) if self.is_uncontended(change) => false,
             (None, Some(reason)) => {
                 self.is_shared(place, event)
                     || self.may_prevent_progress(place, event)
@@ -81,17 +82,26 @@ impl Source<'_> {
         readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && matters(other))
     }
 
+    /// Whether it is a flag such as `busy`, which is set for a while, and which no task finds set.
+    fn is_uncontended(self, Change { place, after, .. }: &Change) -> bool {
+        let is_set = |event| self.writes_to(place).take_while(|write| *write < event).count() % 2 == 1;
+        let mut activities = self.later_activities(NodeId(place.node), 0);
+        matches!(after, Some(Recorded::Bool(_)))
+            && place.keys.is_empty()
+            && self.writes_to(place).count() > 1
+            && !activities.any(|(event, it)| it.consults.contains(&place.field) && is_set(event))
+    }
+
     /// Whether a liveness property fails, and the node goes on to test this field, as it would a cursor.
     fn may_prevent_progress(self, place: &Place, event: EventIndex) -> bool {
-        let later = (0..).zip(&self.diagnosis.activities).skip(event as usize + 1);
-        let mut own = later.filter(|(other, _)| self.node_of(*other) == Some(NodeId(place.node)));
-        self.invariant_violation().is_none() && own.any(|(_, it)| it.consults.contains(&place.field))
+        let mut later = self.later_activities(NodeId(place.node), event);
+        self.invariant_violation().is_none() && later.any(|(_, it)| it.consults.contains(&place.field))
     }
 
     /// Whether a caller only appends the result that its arrow shows, with nothing or too much to compare it with.
     fn is_history(self, change: &Change, event: EventIndex) -> bool {
         let response = self.handled(event).filter(|message| !self.is_request(*message));
-        let activity = response.and_then(|response| self.activity(self.sent(response)));
+        let activity = response.and_then(|response| self.responding(response));
         let is_result =
             activity.is_some_and(|it| matches!(&it.result[..], [result] if change.added() == [&result.value]));
         let count = self.writes_to(&change.place).take_while(|event| *event <= self.last).count();

@@ -1,6 +1,7 @@
 //! The labels of a program's timers, which have no names of their own.
 
 use crate::outline::Source;
+use crate::outline::names::proper;
 use faultline_explanation::{Component, Deed};
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, StepIndex, StepKind};
@@ -27,13 +28,16 @@ impl Source<'_> {
                 say!("Gives up waiting", "等待 {field} 超时")
             }
             _ if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
-            (_, Some((_, Some(constant)))) => say!("{constant} timer fires", "{constant} 定时器触发"),
+            (_, Some((_, Some(constant)))) => {
+                let name = proper(&constant.to_ascii_lowercase());
+                say!("{name} timer fires", "{constant} 定时器触发")
+            }
             (_, Some((Some(method), None))) => return Some(say!("Runs {method}()", "执行 {method}()")),
             _ if let Some(attempts @ 2..) = self.failed_attempts(event) => {
                 return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
             }
             _ if let Some(update) = self.local_update(event) => return Some(update),
-            _ => return Some(Text::new("Timer fires", "定时器触发")),
+            _ => Text::new("Timer fires", "定时器触发"),
         };
 
         let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;

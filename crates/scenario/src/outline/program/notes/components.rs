@@ -2,8 +2,10 @@
 
 use super::{Note, Rank, Step};
 use crate::outline::order::Item;
-use faultline_explanation::components::argument;
-use faultline_explanation::{Change, Component, Recorded};
+use crate::outline::program::execution::state_before;
+use faultline_explanation::components::{argument, has_key};
+use faultline_explanation::{Component, Recorded};
+use faultline_program::ProgramNode;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
@@ -63,11 +65,11 @@ impl Step<'_> {
     fn expired(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
         let source = self.source;
         let place = source.access(request).filter(|_| self.is_claim(request))?.place;
-        let is_replaced = |change: &Change| change.place.keys == place.keys && change.before.is_some();
+        let before = state_before(source.run, NodeId(place.node), end)?;
 
         let key = source.words()?.path(&place);
         let [_, redis] = self.ends(request);
-        source.changes(end).iter().any(is_replaced).then(|| {
+        has_key(ProgramNode::of(&*before)?, place.keys.first()?).then(|| {
             say!(
                 "By {redis}'s clock, “{key}” has already expired, so NX succeeds.",
                 "按{redis:#}的时钟，{key} 已经过期，所以 NX 成功。"
@@ -99,7 +101,12 @@ impl Step<'_> {
     pub(super) fn is_claim(self, request: MessageIndex) -> bool {
         let source = self.source;
         let nx = source.system().and_then(|system| argument(system, source.message(request), "nx"));
-        nx == Some(Recorded::Bool(true)) && source.ends(request).any(|end| source.applies(request, end))
+
+        // Replacing an expired key with the same value changes no field that a picture shows.
+        let is_granted =
+            || source.response_to(request).is_some_and(|response| source.label(response).long.en == "True");
+        nx == Some(Recorded::Bool(true))
+            && (source.ends(request).any(|end| source.applies(request, end)) || is_granted())
     }
 
     fn ignored_replication(self, message: MessageIndex, end: EventIndex) -> Option<Text> {

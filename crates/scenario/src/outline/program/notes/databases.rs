@@ -52,7 +52,7 @@ impl Step<'_> {
             source.activity(end)?.blockers(source.message(request).name.from.0).into_iter().map(NodeId).collect();
         let [waiter, _] = self.ends(request);
         let names = source.names(&blockers);
-        (!blockers.is_empty()).then(|| say!("{waiter} waits for a lock of {names}.", "{waiter:#}等待{names:#}的锁。"))
+        (!blockers.is_empty()).then(|| say!("{waiter} is blocked by {names}.", "{waiter:#}被{names:#}阻塞。"))
     }
 
     fn deadlock(self, event: EventIndex) -> Option<Text> {

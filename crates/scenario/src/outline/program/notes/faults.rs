@@ -1,8 +1,8 @@
 //! What a crash, a restart or a wrong clock does to a node.
 
-use super::{Note, Rank, Step};
+use super::{Note, Rank, Step, followed};
 use crate::outline::order::Item;
-use crate::outline::program::execution::compare;
+use crate::outline::program::execution::{compare, state_before};
 use faultline_explanation::Change;
 use faultline_program::ProgramNode;
 use faultline_sim::fault::Fault;
@@ -17,7 +17,7 @@ impl Step<'_> {
             let cause = self.source.loss_note(event).or_else(|| self.of_crash(event));
             cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.started_over(event)?)))
         });
-        notes.take(2).reduce(|(rank, one), (_, other)| (rank, say!("{one} {other}", "{}{}", one.zh, other.zh)))
+        notes.take(2).reduce(|(rank, one), (_, other)| (rank, followed(&one, &other)))
     }
 
     fn of_crash(self, crash: EventIndex) -> Option<Text> {
@@ -73,8 +73,8 @@ impl Step<'_> {
     fn interrupted(self, crash: EventIndex) -> Option<Text> {
         let source = self.source;
         let node = source.node_of(crash)?;
-        let state = source.run.driver_after(crash.checked_sub(1).filter(|_| source.is_fully_traced())?)?;
-        let before = ProgramNode::of(&*state.nodes()[node.index()])?;
+        let state = source.is_fully_traced().then(|| state_before(source.run, node, crash))??;
+        let before = ProgramNode::of(&*state)?;
 
         let last_start = |method: &str| {
             let own = (0..).zip(&source.diagnosis.activities).filter(|(event, _)| source.node_of(*event) == Some(node));
@@ -101,7 +101,7 @@ impl Step<'_> {
         Some(say!("{name} starts over from step {step}.", "{name:#}从第 {step} 步重新开始。"))
     }
 
-    /// The first row in which a node reads a clock that has jumped.
+    /// Where a clock that has jumped decides something, or else where it is read.
     pub(super) fn skewed(self) -> Option<Note> {
         let source = self.source;
         let reading = |event: EventIndex| {
@@ -111,16 +111,22 @@ impl Step<'_> {
             (error != 0 && source.run.scenario.faults.iter().any(jumps)).then_some((node, error))
         };
         let (node, error) = self.part.moments.iter().find_map(|(_, moment)| reading(moment.event))?;
+        let check = source.diagnosis.time_checks().find(|event| reading(*event).is_some_and(|(own, _)| own == node));
 
         let name = source.name(node);
         let by = Span::micros(error.unsigned_abs()).short();
         let way = if error < 0 { Text::new("behind", "慢") } else { Text::new("ahead", "快") };
-        Some((
-            Rank::Context,
-            say!(
-                "{name} uses its own clock here, which is {by} {way}.",
-                "{name:#}在这里用的是自己的时钟，它{way:#}了 {by}。"
-            ),
-        ))
+        match check {
+            Some(event) => self
+                .introduces(event)
+                .then(|| (Rank::Cause, say!("{name}'s clock is {by} {way}.", "{name:#}的时钟{way:#}了 {by}。"))),
+            None => Some((
+                Rank::Context,
+                say!(
+                    "{name} uses its own clock here, which is {by} {way}.",
+                    "{name:#}在这里用的是自己的时钟，它{way:#}了 {by}。"
+                ),
+            )),
+        }
     }
 }

@@ -97,15 +97,19 @@ impl Step<'_> {
         let system = source.system()?;
         let request = |index: MessageIndex| {
             let own = source.message(index);
-            self.is_applied(index).then(|| (route(own), arguments(system, own)))
+            (self.is_applied(index) && !self.is_claim(index)).then(|| (route(own), arguments(system, own)))
         };
         let is_data = |(name, value): &(&str, Recorded)| !name.starts_with('_') && *value != Recorded::Unknown;
         let own = request(message).filter(|(_, arguments)| !arguments.is_empty() && arguments.iter().all(is_data))?;
 
         // An equal request before a late one says nothing about the delay, but a retry does.
         let is_rival = |other: MessageIndex| other > message || (other < message && !is_late(source, message));
-        let step =
-            self.step_of(self.earlier_messages().find(|it| is_rival(*it) && request(*it).as_ref() == Some(&own))?)?;
+        let first = self.earlier_messages().find(|it| is_rival(*it) && request(*it).as_ref() == Some(&own))?;
+
+        let [old, new] =
+            [first, message].map(|it| source.ends(it).next().map_or(Vec::new(), |end| source.changes(end)));
+        let is_alike = old.iter().any(|old| new.iter().any(|new| old.place.field == new.place.field));
+        let step = self.step_of(first).filter(|_| is_alike)?;
         let [_, receiver] = self.ends(message);
         Some(say!(
             "This is the same request as in step {step}, and {receiver} applies it a second time.",
@@ -176,7 +180,7 @@ impl Step<'_> {
             source.run.trace.stretches.iter().filter(|it| it.node == sender && it.what == StretchKind::Paused);
         let reason = match pauses.any(|it| (handler..sent).contains(&it.from)) {
             true => Text::new("before its pause", "但随即停顿"),
-            false => Text::new("but had to wait for its disk", "但一直在等刷盘"),
+            false => Text::new("but sends it only once its last write is on disk", "但必须等之前的写入落盘"),
         };
 
         let name = source.name(sender);

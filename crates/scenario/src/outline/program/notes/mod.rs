@@ -11,7 +11,6 @@ mod timeouts;
 
 use crate::outline::order::{Item, Part};
 use crate::outline::{Leg, Row, RowKind, Source};
-use faultline_explanation::Fact;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::{Text, say};
@@ -41,56 +40,84 @@ enum Rank {
 
 type Note = (Rank, Text);
 
+enum Printed {
+    /// It replaces the derived note.
+    Sentence(Text),
+    /// It begins in lower case, and is quoted after the derived note.
+    LogLine(Text),
+}
+
 impl Source<'_> {
     /// One for each numbered row.
     pub fn program_notes(self, rows: &[&Row], parts: &[&Part]) -> Vec<Option<Text>> {
-        let mut notes = Vec::new();
+        let mut printed = Vec::new();
         let mut sentences: Vec<(Rank, usize, Text)> = Vec::new();
         for (index, (row, part)) in rows.iter().zip(parts).enumerate() {
             let step = Step { source: self, row, part, earlier: &parts[..index] };
-            let printed = step.printed();
-            for (rank, sentence) in step.sentences().into_iter().filter(|_| printed.is_none()) {
+            let own = step.printed();
+            for (rank, sentence) in step.sentences().into_iter().filter(|_| !matches!(own, Some(Printed::Sentence(_))))
+            {
                 if sentences.iter().all(|(.., known)| *known != sentence) {
                     sentences.push((rank, index, sentence));
                 }
             }
-            notes.push(printed);
+            printed.push(own.map(|(Printed::Sentence(words) | Printed::LogLine(words))| words));
         }
 
+        let mut notes: Vec<Option<Text>> = vec![None; rows.len()];
         sort_by_key(&mut sentences, |(rank, index, _)| (*rank, usize::MAX - index));
         for (count, (rank, index, sentence)) in sentences.into_iter().enumerate().take(SENTENCES_MAX) {
             match &mut notes[index] {
-                Some(note) if rank == Rank::Cause => *note = say!("{note} {sentence}", "{}{}", note.zh, sentence.zh),
+                Some(note) if rank == Rank::Cause => *note = followed(note, &sentence),
                 note @ None if rank != Rank::Minor || count < SENTENCES_FEW => *note = Some(sentence),
                 _ => {}
             }
         }
-        notes
+
+        let both = notes.into_iter().zip(printed).map(|(note, printed)| note.into_iter().chain(printed));
+        both.map(|both| both.reduce(|note, printed| followed(&note, &printed))).collect()
     }
 }
 
+fn followed(one: &Text, other: &Text) -> Text {
+    say!("{one} {other}", "{}{}", one.zh, other.zh)
+}
+
 impl Step<'_> {
-    fn printed(self) -> Option<Text> {
-        let (_, words) = self.source.diagnosis.printed.iter().rfind(|(event, _)| self.introduces(*event))?;
-        Some(words.clone())
+    fn printed(self) -> Option<Printed> {
+        let (event, words) = self.source.diagnosis.printed.iter().rfind(|(event, _)| self.introduces(*event))?;
+        if !words.en.starts_with(char::is_lowercase) {
+            return Some(Printed::Sentence(words.clone()));
+        }
+
+        let name = self.source.name(self.source.node_of(*event)?);
+        Some(Printed::LogLine(say!("{name} logs “{words}”.", "{name:#}输出日志“{words}”。")))
     }
 
     fn sentences(self) -> Vec<Note> {
         let source = self.source;
         let decision = source.diagnosis.decisions.iter().find(|(event, _)| self.introduces(*event));
-        let is_timed = decision.is_some_and(|(_, decision)| decision.facts.iter().any(Fact::is_about_time));
-        let decision =
-            decision.and_then(|(event, decision)| Some((Rank::Cause, source.decision_note(*event, decision)?)));
+        let decision = decision.and_then(|(event, decision)| Some((*event, source.decision_note(*event, decision)?)));
 
-        let mistake = source.diagnosis.mistake().filter(|mistake| self.introduces(mistake.event));
-        let own = match mistake.and_then(|mistake| Some((mistake.event, mistake.sentence.clone()?))) {
-            _ if is_timed => [decision, self.of_row()],
-            // The bug says more about a request than that it is late or repeated.
-            Some((event, bug)) if source.handles_request(event) => [None, Some((Rank::Cause, bug))],
-            Some((_, bug)) => [self.of_row(), Some((Rank::Cause, bug))],
-            None => [self.of_row(), decision],
+        let is_timed = source.diagnosis.time_checks().any(|event| self.introduces(event));
+        let mistake = source.diagnosis.mistake().filter(|mistake| !is_timed && self.introduces(mistake.event));
+        let bug = mistake.and_then(|mistake| Some((mistake.event, mistake.sentence.clone()?)));
+
+        // The label already says that a message is late or repeated.
+        let is_stale = matches!(self.part.items[0], Item::End(..));
+        let own = match (bug, decision) {
+            (Some((event, bug)), _) if source.handles_request(event) => [None, Some((Rank::Cause, bug))],
+            (None, Some((_, decision))) if is_timed => {
+                [Some((Rank::Cause, decision)), self.of_row().filter(|_| !self.is_duplicate())]
+            }
+            (None, Some((_, decision))) if is_stale => [None, Some((Rank::Cause, decision))],
+            (bug, decision) => [self.of_row(), bug.or(decision).map(|(_, words)| (Rank::Cause, words))],
         };
         own.into_iter().chain([self.skewed(), self.in_flight()]).flatten().collect()
+    }
+
+    fn is_duplicate(self) -> bool {
+        matches!(&self.row.kind, RowKind::Messages(arrow) if arrow.leg == Leg::Duplicate)
     }
 
     /// What its fault, its timer or its message does.
@@ -98,9 +125,7 @@ impl Step<'_> {
         let of_program = match (&self.row.kind, self.part.items[0]) {
             (RowKind::Fault(_), _) => self.of_fault(),
             (RowKind::Local(_), Item::Local(event)) => self.of_timer(event),
-            (RowKind::Messages(arrow), Item::End(message, end)) if arrow.leg == Leg::Duplicate => {
-                self.duplicated(message, end)
-            }
+            (_, Item::End(message, end)) if self.is_duplicate() => self.duplicated(message, end),
             (RowKind::Messages(_), Item::End(message, end)) => self.of_arrival(message, end),
             (RowKind::Messages(arrow), Item::Send(message)) => self.of_sending(message, &arrow.messages),
             _ => None,

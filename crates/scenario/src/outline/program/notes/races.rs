@@ -11,7 +11,7 @@ impl Step<'_> {
     pub(super) fn outdated(self, request: MessageIndex) -> Option<Text> {
         let source = self.source;
         let task = source.task_of(request).filter(|_| source.ends(request).any(|end| source.applies(request, end)))?;
-        let mut reads = self.earlier_messages().rev().filter(|it| *it < request && source.task_of(*it) == Some(task));
+        let mut reads = self.earlier_messages().rev().filter(|it| *it < request && source.may_send(task, *it));
 
         let mut refreshed: Vec<Place> = Vec::new();
         let (read, (changed, event)) = reads.find_map(|read| {
@@ -33,8 +33,8 @@ impl Step<'_> {
                 "{name:#}仍依赖第 {step} 步的 key，但它已在第 {changed} 步过期。"
             ),
             false if source.sent(request) < event => say!(
-                "What {name} read in step {step} was still current when it sent this, but step {changed} has changed it since.",
-                "{name:#}发出它时，第 {step} 步读到的数据还是最新的，但已在第 {changed} 步被修改。"
+                "This request is based on the read of step {step}, which step {changed} has since made stale.",
+                "这个请求依据的是第 {step} 步读到的数据，而它随后在第 {changed} 步被修改。"
             ),
             false => say!(
                 "{name} acts on what it read in step {step}, which has been stale since step {changed}.",
@@ -93,9 +93,7 @@ impl Step<'_> {
 
         match source.access(request) {
             Some(access) => (access.is_read || self.is_claim(request)).then_some(access.place).into_iter().collect(),
-            None => {
-                source.activity(source.sent(response)).map_or(Vec::new(), |activity| activity.result_sources.clone())
-            }
+            None => source.responding(response).map_or(Vec::new(), |activity| activity.result_sources.clone()),
         }
     }
 

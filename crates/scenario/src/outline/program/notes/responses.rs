@@ -38,7 +38,7 @@ impl Step<'_> {
     pub(super) fn presumed(self, request: MessageIndex) -> Option<Text> {
         let source = self.source;
         let response = source.handled(source.violation()?).filter(|it| Some(*it) == source.response_to(request))?;
-        let activity = source.activity(source.sent(response)).filter(|activity| activity.is_default)?;
+        let activity = source.responding(response).filter(|activity| activity.is_default)?;
         let key = source.words()?.value(activity.result_sources.first()?.keys.last()?);
 
         let [name, _] = self.ends(response);

@@ -59,9 +59,7 @@ impl Step<'_> {
     fn next_request(self, timeout: EventIndex, request: MessageIndex) -> Option<MessageIndex> {
         let source = self.source;
         let task = source.task_of(request)?;
-        let is_own =
-            |it: MessageIndex| source.activity(source.sent(it)).is_some_and(|activity| activity.tasks.contains(&task));
-        source.sent_in(timeout..source.run.len()).find(|it| source.is_request(*it) && is_own(*it))
+        source.sent_in(timeout..source.run.len()).find(|it| source.is_request(*it) && source.may_send(task, *it))
     }
 
     /// A later poll is no retry, so only the requests up to the last row count.
@@ -87,6 +85,9 @@ impl Step<'_> {
             _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
             (Some(Deed::Stops | Deed::Raises), _) => next.is_none().then_some(Text::new("gives up", "放弃")),
             (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
+            (Some(Deed::Returns(Recorded::None)), _) => {
+                Some(Text::new("treats the timeout as an empty result", "把超时当作结果为空"))
+            }
             (Some(Deed::Returns(value)), _) => {
                 let value = source.words()?.value(value);
                 Some(say!("treats the timeout as a result of {value}", "把 {value} 当作结果"))
