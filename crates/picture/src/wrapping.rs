@@ -30,10 +30,19 @@ fn belong_together(word: &str, next: &str) -> bool {
     let is_name = word.ends_with(char::is_alphabetic)
         && word.is_ascii()
         && (word.starts_with(char::is_uppercase) || word.len() > 2);
-    let is_unit = UNITS.contains(&next.trim_end_matches(|letter: char| !letter.is_alphabetic()));
     let has_operator = OPERATORS.contains(&word) || OPERATORS.contains(&next);
     let is_key = word.ends_with(':') && (word.starts_with('{') || next.starts_with('{'));
-    has_operator || is_key || (is_name && next.starts_with(is_digit)) || (word.ends_with(is_digit) && is_unit)
+    has_operator || is_key || (is_name && next.starts_with(is_digit)) || is_time(word, next)
+}
+
+/// Whether it has a number with a unit of time.
+pub(crate) fn has_time(text: &str) -> bool {
+    text.split(' ').zip(text.split(' ').skip(1)).any(|(word, next)| is_time(word, next))
+}
+
+fn is_time(number: &str, unit: &str) -> bool {
+    number.ends_with(|letter: char| letter.is_ascii_digit())
+        && UNITS.contains(&unit.trim_end_matches(|letter: char| !letter.is_alphabetic()))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ mod pool;
 mod tests;
 mod traffic;
 
-pub use periods::Rate;
+pub use periods::{Rate, level};
 pub use pool::{Pool, Worker};
 pub use traffic::Traffic;
 

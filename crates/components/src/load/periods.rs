@@ -6,6 +6,12 @@ use faultline_protocol::prelude::*;
 /// Beyond this many periods, adjacent pairs are merged.
 const PERIODS_MAX: u64 = 200;
 
+/// A horizontal line across the span of another series.
+pub fn level(name: Text, value: u64, beside: &Series) -> Series {
+    let points = beside.points.iter().map(|point| Point { at: point.at, value: Some(value) }).collect();
+    Series { name, node: None, points }
+}
+
 /// Merging of adjacent periods.
 pub trait Merge: Clone + Default {
     fn merge(&mut self, later: &Self);

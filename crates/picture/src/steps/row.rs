@@ -4,6 +4,7 @@ use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, PROSE, SMALL, SM
 use super::{Grid, Strip, arrow, lifelines, moved, tags, verdict};
 use crate::flow::Area;
 use crate::svg::{self, Style};
+use crate::wrapping::has_time;
 use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
 use faultline_scenario::words::instant;
 use faultline_sim::payload::Tone;
@@ -57,22 +58,29 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
     strips
 }
 
-/// The time that each row shows: in the gutter whenever it changes, and without a gutter only after a long wait.
+/// The time that each row shows: in the gutter whenever it changes, and without a gutter only after a long wait that may matter.
 fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
     let end = rows.iter().rev().find_map(|row| row.at).unwrap_or(Instant::START);
     let leap = Span::micros(end.as_micros() / LEAP_DIVISOR).clamp(LEAP_MIN, LEAP_MAX);
+
+    let is_about_time = rows.iter().any(involves_time);
 
     let mut previous = None;
     let time = |row: &Row| {
         let at = row.at?;
         let before = previous.replace(at);
         let is_news = match grid.is_narrow {
-            true => at.since(before.unwrap_or(Instant::START)) >= leap,
+            true => is_about_time && at.since(before.unwrap_or(Instant::START)) >= leap,
             false => before.map(instant) != Some(instant(at)),
         };
         is_news.then(|| instant(at))
     };
     rows.iter().map(time).collect()
+}
+
+/// Whether it is a timer, or names a time or a duration.
+fn involves_time(row: &Row) -> bool {
+    matches!(row.kind, RowKind::Local(_)) || row.note.iter().chain([&row.sentence]).any(|text| has_time(&text.en))
 }
 
 /// Draws a row's number at the left edge.
@@ -237,9 +245,13 @@ impl Drawing<'_> {
         strip.height = area.y + area.height;
     }
 
-    /// Without a gutter, puts the time above what has been drawn. Returns how far that has moved down.
+    fn has_time_above(&self) -> bool {
+        self.time.as_ref().is_some_and(|time| TIME_LEFT_PX + SMALL.width(time) > self.grid.left)
+    }
+
+    /// Puts a time that the gutter has no room for above what has been drawn. Returns how far that has moved down.
     fn time_above(&mut self) -> f64 {
-        let Some(time) = self.time.as_ref().filter(|_| self.grid.is_narrow) else { return 0.0 };
+        let Some(time) = self.time.as_ref().filter(|_| self.has_time_above()) else { return 0.0 };
         let block = Block::of(time, SMALL, f64::MAX);
         let strip = &mut self.strip;
         let shift = LINE_PX - PADDING_PX;
@@ -255,11 +267,11 @@ impl Drawing<'_> {
 
     fn gutter(&mut self, anchor: f64) {
         let lift = if matches!(self.row.kind, RowKind::Messages(_)) { 6.0 } else { 0.0 };
-        let is_under_time = self.grid.is_narrow && self.time.is_some();
+        let is_under_time = self.has_time_above();
         let top = if is_under_time { PADDING_PX } else { (anchor - NUMBER_PX / 2.0 - lift).max(PADDING_PX) };
         number(&mut self.strip, self.row, top);
 
-        let Some(time) = self.time.as_ref().filter(|_| !self.grid.is_narrow) else { return };
+        let Some(time) = self.time.as_ref().filter(|_| !is_under_time) else { return };
         let block = Block::of(time, SMALL, self.grid.left - TIME_LEFT_PX);
         let top = top + (NUMBER_PX - LINE_PX) / 2.0;
         self.strip.write(&block, "key", TIME_LEFT_PX + block.width / 2.0, top);

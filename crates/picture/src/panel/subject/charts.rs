@@ -39,10 +39,26 @@ pub(super) fn of(run: &Run) -> Vec<Chart> {
     }
 }
 
+/// Whether it is drawn as a bar for each node. Without a fault, the shares matter more than when they grew.
+pub(super) fn is_bars(run: &Run, chart: &Chart) -> bool {
+    let is_count = |series: &Series| series.points.iter().filter_map(|point| point.value).is_sorted();
+    is_by_node(chart) && run.scenario.faults.is_empty() && chart.series.iter().all(is_count)
+}
+
+fn is_by_node(chart: &Chart) -> bool {
+    chart.series.len() > 1 && chart.series.iter().all(|series| series.node.is_some())
+}
+
 /// Returns the height.
 pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], notes: &[Note], scene: &Scene) -> f64 {
     let points = charts.iter().flat_map(|chart| &chart.series).filter_map(|series| series.points.last());
-    let end = points.map(|point| point.at.as_micros()).max().unwrap_or(0).max(1);
+    let end = points
+        .map(|point| point.at)
+        .chain(notes.iter().map(|note| note.at))
+        .map(Instant::as_micros)
+        .max()
+        .unwrap_or(0)
+        .max(1);
     let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, end, notes, now: scene.at };
     for chart in charts {
         plots.chart(chart);
@@ -77,15 +93,13 @@ impl Plots<'_, '_> {
 
     fn chart(&mut self, chart: &Chart) {
         self.paragraph(STRONG, &chart.title);
-
-        // The lines of similar nodes would hide each other.
-        let series: Vec<(usize, &Series)> = chart.series.iter().enumerate().collect();
-        let has_tracks = series.len() > 1 && chart.series.iter().all(|series| series.node.is_some());
-        let is_count = |series: &Series| series.points.iter().filter_map(|point| point.value).is_sorted();
-        if has_tracks && self.canvas.run.scenario.faults.is_empty() && chart.series.iter().all(is_count) {
+        if is_bars(self.canvas.run, chart) {
             return self.bars(chart);
         }
 
+        // The lines of similar nodes would hide each other.
+        let has_tracks = is_by_node(chart);
+        let series: Vec<(usize, &Series)> = chart.series.iter().enumerate().collect();
         for shared in series.chunks(if has_tracks { 1 } else { series.len().max(1) }) {
             self.legend(chart, shared);
             if shared[0].0 == 0 {
@@ -96,7 +110,7 @@ impl Plots<'_, '_> {
         self.time_axis();
     }
 
-    /// Each node's count at the playhead. Without a fault, the shares matter more than when they grew.
+    /// Each node's count at the playhead.
     fn bars(&mut self, chart: &Chart) {
         let names = chart.series.iter().map(|series| self.canvas.width(MUTED, &series.name)).fold(0.0, f64::max);
         let left = names.min(self.right / 2.0) + 2.0 * MARGIN_PX;

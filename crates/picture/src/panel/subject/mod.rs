@@ -194,7 +194,7 @@ impl Subject {
         };
 
         // A run that follows a schedule has only an order.
-        let has_times = topic == Topic::Charts && run.scenario.schedule.is_none();
+        let has_times = run.scenario.schedule.is_none() && self.charts.iter().any(|chart| !charts::is_bars(run, chart));
         let mut list = |corner| notes::draw(&mut canvas, &self.notes, corner, self.width / scale, has_times);
         let height = match self.notes_place {
             NotesPlace::InSteps => height,

@@ -4,9 +4,9 @@ use super::closed_forms::{Formula, Quantity, expected};
 use super::measures::{Tally, by_formula};
 use super::message::Message;
 use super::settings::Settings;
-use faultline_check::chart::{Chart, Charting, Figure, Point, Seen, Series, Shape};
+use faultline_check::chart::{Chart, Charting, Figure, Seen, Series, Shape};
 use faultline_check::measure::Unit;
-use faultline_components::load::Rate;
+use faultline_components::load::{Rate, level};
 use faultline_protocol::Reading;
 use faultline_protocol::prelude::*;
 
@@ -29,12 +29,6 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
         lookups: settings.caches().map(|node| (node, reading.topology.display_name(node), Rate::new(period))).collect(),
         formula: expected(&settings).filter(|_| reading.faults.is_empty()),
     })
-}
-
-/// A horizontal line across the span of another series.
-fn level(name: Text, value: u64, beside: &Series) -> Series {
-    let points = beside.points.iter().map(|point| Point { at: point.at, value: Some(value) }).collect();
-    Series { name, node: None, points }
 }
 
 fn chart(id: &str, title: Text, note: Text, unit: Unit, series: Vec<Series>) -> Chart {

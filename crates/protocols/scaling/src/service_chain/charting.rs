@@ -7,7 +7,7 @@ use super::message::{Message, Origin, Response, Timer};
 use super::settings::{Settings, USERS};
 use faultline_check::chart::{Chart, Charting, Figure, Line, Seen, Series, Shape, killing, named};
 use faultline_check::measure::Unit;
-use faultline_components::load::{Rate, Traffic};
+use faultline_components::load::{Rate, Traffic, level};
 use faultline_protocol::Reading;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
@@ -17,7 +17,11 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let period = if settings.rate < 100 { Span::seconds(1) } else { Span::millis(100) };
     let closed_form = closed_form(&settings).filter(|_| reading.faults.is_empty()).map(Figure::from);
-    Box::new(Tally { closed_form, ..Tally::new(reading.topology, reading.faults, period) })
+    Box::new(Tally {
+        closed_form,
+        capacity: Some(settings.capacity),
+        ..Tally::new(reading.topology, reading.faults, period)
+    })
 }
 
 #[derive(Clone, Copy)]
@@ -32,6 +36,8 @@ pub(super) struct Tally {
     topology: Topology,
     killing: Vec<bool>,
     closed_form: Option<Figure>,
+    /// Of each database, in calls per second.
+    capacity: Option<u32>,
     pending: BTreeMap<Origin, PendingCall>,
     /// Pending database calls: now, and at the peak.
     in_flight: u64,
@@ -106,6 +112,12 @@ impl Charting for Tally {
         };
         let line = |node, points| named(node, &self.topology, points);
         let calls_at = |node: NodeId| line(node, self.calls[node.index()].series(Text::NONE).points);
+        let mut calls: Vec<Series> = self.nodes().skip(1).map(calls_at).collect();
+        let capacity = self.capacity.zip(calls.last());
+        calls.extend(
+            capacity.map(|(most, last)| level(Text::new("database capacity", "数据库容量"), most.into(), last)),
+        );
+
         let backlogs: Vec<Series> =
             self.databases().map(|node| line(node, self.backlogs[node.index()].points())).collect();
         let [requests, latency] = self.traffic.charts();
@@ -116,7 +128,7 @@ impl Charting for Tally {
                 Text::new("Calls per second, by layer", "各层每秒收到的调用"),
                 Text::new("Calls sent to each node, including retries.", "发往各节点的调用，包含重试。"),
                 Shape::Slopes,
-                self.nodes().skip(1).map(calls_at).collect(),
+                calls,
             ),
             chart(
                 "work",
@@ -171,6 +183,7 @@ impl Tally {
             topology: topology.clone(),
             killing: killing(faults),
             closed_form: None,
+            capacity: None,
             pending: BTreeMap::new(),
             in_flight: 0,
             in_flight_max: 0,

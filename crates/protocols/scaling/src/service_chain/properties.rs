@@ -33,7 +33,7 @@ pub mod property {
     pub const RECOVERS: PropertySpec =
         eventually("recovers", "The system eventually recovers: most requests succeed", "系统最终恢复，多数请求成功")
             .so_far("Most requests are failing", "最近的请求多数失败")
-            .broken("The system never recovered", "系统始终没有恢复")
+            .broken("The system did not recover under load", "流量持续期间，系统始终没有恢复")
             .held("The system recovered", "系统已恢复")
             .source("Bronson 2021: a metastable failure outlasts its trigger");
     pub const GOODPUT: PropertySpec = always(
