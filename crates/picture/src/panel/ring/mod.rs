@@ -230,9 +230,21 @@ fn latest_lookup(run: &Run, placed: Placed, scene: &Scene) -> Option<(usize, u16
 }
 
 /// A key as a dot in its owner's colour, filled if it has moved, and numbered if it is large enough.
-pub(crate) fn dot(text: &mut String, placement: &Placement, key: usize, (x, y): (f64, f64), radius: f64) {
-    let Some(Some(owner)) = placement.now.get(key) else { return };
-    let colour = colour(usize::from(*owner));
+pub(crate) fn dot(text: &mut String, placement: &Placement, key: usize, centre: (f64, f64), radius: f64) {
+    if let Some(Some(owner)) = placement.now.get(key) {
+        coloured_dot(text, placement, (key, *owner), centre, radius);
+    }
+}
+
+/// The same in the colour of any owner.
+pub(super) fn coloured_dot(
+    text: &mut String,
+    placement: &Placement,
+    (key, owner): (usize, u16),
+    (x, y): (f64, f64),
+    radius: f64,
+) {
+    let colour = colour(usize::from(owner));
     let has_moved = placement.moved_from(key).is_some();
     let mut path = Path::default();
     path.circle(x, y, radius);

@@ -4,6 +4,7 @@ mod charts;
 pub(crate) mod lists;
 mod nodes;
 mod notes;
+mod owners;
 
 use super::canvas::Canvas;
 use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, views_per_row};
@@ -125,6 +126,8 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
+    /// Those of a ring that is drawn as a table of their owners.
+    keys: Option<Keys>,
     /// They are the same at every step. Empty if nothing shows them.
     notes: Vec<Note>,
     notes_place: NotesPlace,
@@ -157,11 +160,12 @@ impl Subject {
             _ => SCALES.0,
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
+        let keys = (topic == Topic::Panel(Kind::Ring)).then(|| owners::keys(run)).flatten();
         let ring_px = if topic == Topic::Panel(Kind::Ring) && has_circle(run) { RING_PX.1 } else { RING_PX.0 };
 
         // Beside the steps, only charts mark the notes.
         let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };
-        Subject { topic, width, scale, ring_px, charts, notes, notes_place: NotesPlace::InSteps }
+        Subject { topic, width, scale, ring_px, charts, keys, notes, notes_place: NotesPlace::InSteps }
     }
 
     /// With the faults and the notes, which the steps would otherwise show.
@@ -187,6 +191,7 @@ impl Subject {
         let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
         let height = match topic {
+            _ if let Some(keys) = &self.keys => owners::draw(&mut canvas, width, keys, scene),
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
             Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene),
