@@ -8,7 +8,7 @@ use crate::flow::Area;
 use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::wrapped;
-use faultline_check::chart::{Chart, Series};
+use faultline_check::chart::{Chart, Point, Series, Shape};
 use faultline_protocol::card::literal;
 use faultline_scenario::figures::amount;
 use faultline_scenario::run::{Run, Scene};
@@ -64,6 +64,20 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], notes: &[N
         plots.chart(chart);
     }
     plots.top + 4.0
+}
+
+/// A rate is known at the end of its period. Drawn only there, it would lag behind the notes.
+fn over_periods(points: &[Point]) -> Vec<Point> {
+    let is_periodic = points
+        .iter()
+        .zip(1..)
+        .all(|(point, number)| point.at.as_micros() == points[0].at.as_micros().saturating_mul(number));
+    if !is_periodic {
+        return points.to_vec();
+    }
+
+    let starts = [Instant::START].into_iter().chain(points.iter().map(|point| point.at));
+    starts.zip(points).flat_map(|(at, point)| [Point { at, ..*point }, *point]).collect()
 }
 
 /// Charts in progress, drawn down to `top`.
@@ -206,7 +220,10 @@ impl Plots<'_, '_> {
 
         for (position, (index, series)) in series.iter().enumerate() {
             let frame = Frame { place: &|at| self.x(at) / WIDTH, most, top: area.y, bottom };
-            let path = frame.line_until(&series.points, chart.shape, self.right);
+            let path = match chart.shape {
+                Shape::Steps => frame.line_until(&series.points, Shape::Steps, self.right),
+                Shape::Slopes => frame.line(&over_periods(&series.points), Shape::Slopes),
+            };
             self.line(*index, position, &path);
         }
         self.top = bottom + 3.0;

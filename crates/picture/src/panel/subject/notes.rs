@@ -28,10 +28,10 @@ pub(super) struct Note {
 pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
     let outline = run.outline();
     let words = |row: &Row| {
-        let fault = matches!(row.kind, RowKind::Fault(_)).then(|| titled(&row.subject, &row.label));
+        let fault = matches!(row.kind, RowKind::Fault(_)).then(|| fault_sentence(row));
         // Narration is about a single message, which a subject does not show.
         match (fault, row.note.clone().filter(|_| outline.annotations().has_rows())) {
-            (Some(fault), Some(note)) => Some(say!("{fault}. {note}", "{}。{}", fault.zh, note.zh)),
+            (Some(fault), Some(note)) => Some(say!("{fault} {note}", "{}{}", fault.zh, note.zh)),
             (fault, note) => fault.or(note),
         }
     };
@@ -44,6 +44,14 @@ pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
         words,
     };
     rows.zip(1..).map(note).collect()
+}
+
+/// A label of one word, such as "Crashed" or "Leaves", is its subject's verb.
+fn fault_sentence(Row { subject, label, .. }: &Row) -> Text {
+    let is_verb = *subject != Text::NONE && !label.en.contains(' ') && label.en.ends_with(['d', 's']);
+    let verb = label.en.to_ascii_lowercase();
+    let clause = if is_verb { say!("{subject} {verb}", "{subject:#}{label:#}") } else { titled(subject, label) };
+    say!("{clause}.", "{clause:#}。")
 }
 
 /// Draws them from their top left corner, and returns their lower edge.

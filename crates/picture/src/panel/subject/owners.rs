@@ -14,7 +14,8 @@ const NAME_PX: f64 = 80.0;
 const LINE_PX: f64 = 2.0 * KEY_RADIUS_PX + 3.0;
 const PADDING_PX: f64 = 4.0;
 
-/// The keys of a run whose membership changes, if they are few, and a circle would not show their owners' shares.
+/// The keys of a run whose membership changes, if they are few, and there is no circle, or it would show neither
+/// the weights nor which moves are needless.
 pub(super) fn keys(run: &Run) -> Option<Keys> {
     let hashing = run.scenario.protocol.hashing()?;
     let values = &run.scenario.values;
@@ -22,7 +23,8 @@ pub(super) fn keys(run: &Run) -> Option<Keys> {
     let ring = ring(&scene)?;
 
     let placement = (hashing.place)(values, ring, &Keys::default());
-    let is_suitable = placement.before.is_some() && (placement.arcs.is_empty() || is_weighted(ring));
+    let is_suitable =
+        placement.before.is_some() && (placement.arcs.is_empty() || is_weighted(ring) || run.story().note.is_some());
     is_suitable.then(|| (hashing.keys)(values)).filter(|keys| keys.names.len() <= KEYS_MAX)
 }
 
@@ -128,17 +130,21 @@ impl Table<'_, '_> {
     }
 
     fn legend(&mut self) {
-        let words = match self.placement.moved(self.ring).map(|moved| moved.keys) {
-            Some(moved) => {
-                let all = self.placement.now.len();
-                say!(
-                    "One key per client. ● {moved} of {all} keys moved",
-                    "每个客户端一个 key。● {all} 个中有 {moved} 个迁移"
-                )
-            }
-            None => Text::new("One key per client", "每个客户端一个 key"),
-        };
-        self.canvas.say(MUTED, (MARGIN_PX, self.baseline(0)), &words, self.left(2));
-        self.top += LINE_PX + PADDING_PX;
+        let all = self.placement.now.len();
+        let moved = self.placement.moved(self.ring).map(|moved| moved.keys);
+        let filled = moved.map(|moved| {
+            say!(
+                "Filled: moved ({moved} of {all}). Colour: previous owner.",
+                "实心：已迁移（{moved} / {all}）。颜色：原来的归属。"
+            )
+        });
+
+        for words in
+            [Text::new("Each circle is a client's key.", "每个圆点是一个客户端的 key。")].into_iter().chain(filled)
+        {
+            self.canvas.say(MUTED, (MARGIN_PX, self.baseline(0)), &words, self.left(2));
+            self.top += LINE_PX - PADDING_PX;
+        }
+        self.top += 2.0 * PADDING_PX;
     }
 }
