@@ -59,7 +59,9 @@ impl Words<'_> {
 
     fn collection(&self, change: &Change, path: &Text, items: &[Recorded]) -> Text {
         let all = self.value(&Recorded::List(items.to_vec()));
-        let all = all.strip_suffix(']').map_or(&all[1..], |all| &all[1..]);
+        // Without brackets, a number would read as a count.
+        let has_numbers = matches!(items, [Recorded::Int(_), ..]);
+        let all = if has_numbers { &all } else { all.strip_suffix(']').map_or(&all[1..], |all| &all[1..]) };
         let is_long = all.chars().count() > COLLECTION_CHARS_MAX && items.len() > 1;
 
         match (&change.added()[..], &change.removed()[..]) {

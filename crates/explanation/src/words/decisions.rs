@@ -26,6 +26,7 @@ impl Words<'_> {
         match deed {
             Deed::Raises => Text::new("raises an error", "抛出异常"),
             Deed::Stops => Text::new("goes no further", "不再继续"),
+            Deed::Returns(Recorded::Text(_)) => say!("returns “{value}”", "返回 {value}"),
             Deed::Returns(_) => say!("returns {value}", "返回 {value}"),
             Deed::Sets(_, empty) if is_empty(empty) => say!("clears {noun}", "清空 {path}"),
             Deed::Sets(_, Recorded::Bool(flag)) if let Some(predicate) = Predicate::of(&path) => {
@@ -203,6 +204,9 @@ impl Words<'_> {
             (Relation::Above, _) => Text::new("above", "大于"),
         };
         match &left.name {
+            Name::Clock if looks_equal && relation == Relation::Above => {
+                say!("{other} had just passed", "刚过了{other:#}")
+            }
             Name::Clock => say!("its clock read {value}, {words} {other}", "它的时钟为 {value}，{words:#}{other:#}"),
             Name::Age(_) => {
                 say!("{value} had passed on its clock, {words} {other}", "按它的时钟已过去 {value}，{words:#}{other:#}")

@@ -153,7 +153,8 @@ impl Source<'_> {
     }
 
     fn summary(self, messages: &[MessageIndex]) -> Text {
-        let label = self.common_label(messages);
+        let written = messages.iter().find_map(|message| self.annotations.labels.at(Item::Send(*message)));
+        let label = written.cloned().unwrap_or_else(|| self.common_label(messages));
         match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {
             Some(detail) => say!("{label}, {detail}", "{}，{}", label.zh, detail.zh),
             None => label,

@@ -78,6 +78,9 @@ impl<'a> Weights<'a> {
         for event in source.diagnosis.key_events().filter(|event| *event <= source.last) {
             weights.events[event as usize] += CAUSE;
         }
+        for event in (0..=source.last).filter(|event| source.is_deliberate_wait(*event)) {
+            weights.events[event as usize] += NOTABLE;
+        }
         weights.add_writes();
         weights.add_expiries();
         if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {

@@ -26,6 +26,8 @@ enum Interest {
     Timed,
     /// It turns a request down, and is never made without the faults.
     New,
+    /// A lookup decides the response that violates the property.
+    Response,
     /// It lets the harm happen.
     Final,
 }
@@ -129,12 +131,21 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
         Some(Interest::Timed)
     } else if is_unusual && is_refusal {
         Some(Interest::New)
+    } else if source.responds_with_harm(event) && matches!(facts[..], [Fact::Member { .. }]) {
+        Some(Interest::Response)
     } else {
         (is_harmful && is_handler && facts.iter().any(Fact::is_lookup)).then_some(Interest::Final)
     }
 }
 
 impl Source<'_> {
+    /// Whether an event sends the response that violates the property.
+    pub(super) fn responds_with_harm(self, event: EventIndex) -> bool {
+        let response =
+            self.violation().and_then(|violation| self.handled(violation)).filter(|it| !self.is_request(*it));
+        response.is_some_and(|response| self.trigger_at_node(self.sent(response)) == event)
+    }
+
     /// Whether a fact is about a field that a crash has reset, and this event is the first to use that.
     pub(super) fn is_misled(self, event: EventIndex, fact: &Fact) -> bool {
         self.diagnosis.losses.iter().any(|loss| loss.first_use == Some(event) && fact.places().any(|it| loss.has(it)))

@@ -15,10 +15,17 @@ const STATEMENT_BYTES_MIN: usize = 40;
 impl Source<'_> {
     /// A message without what goes without saying.
     pub fn brief_label(self, message: MessageIndex, label: Text) -> Text {
-        match label.en.starts_with("Failed: Timeout: ") {
-            true => literal("Failed: timeout"),
-            false => self.upsert(message).or_else(|| self.queued(message)).map_or(label, literal),
+        if label.en.starts_with("Failed: Timeout: ") {
+            return literal("Failed: timeout");
         }
+
+        // A bare number would read as a count of rows.
+        let is_row = self.is(self.message(message).name.from, Component::Database) && self.method(message) == "get";
+        if is_row && label.en.parse::<i64>().is_ok() {
+            return literal(format!("value = {label}"));
+        }
+
+        self.upsert(message).or_else(|| self.queued(message)).map_or(label, literal)
     }
 
     /// A database's `put`, whose SQL has every value twice. It must not look like SQL that a server accepts.

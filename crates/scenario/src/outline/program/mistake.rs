@@ -81,9 +81,10 @@ impl Difference<'_> {
 
         let is_unrecorded =
             change.before.is_none() && self.own.changes.is_empty() && self.source.handles_request(self.event);
-        let words = match is_unrecorded {
-            true => Text::new("keeps no record of this request", "没有为这个请求留下任何记录"),
-            false => self.source.words()?.omission(change),
+        let words = match self.source.handled(self.event).filter(|_| is_unrecorded).map(|it| self.source.method(it)) {
+            Some("consume") => Text::new("keeps no record of this message", "没有为这条消息留下任何记录"),
+            Some(method) => say!("keeps no record of this {method}()", "没有为这次 {method}() 留下任何记录"),
+            None => self.source.words()?.omission(change),
         };
         self.mistake(words, vec![change.place.clone()])
     }

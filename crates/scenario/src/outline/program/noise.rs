@@ -73,7 +73,7 @@ impl Source<'_> {
                 self.invariant_violation().is_none()
                     && (is_hit(request) || self.response_to(request).is_some_and(is_hit))
             }
-            _ => self.is_timeout(event) || (!sends && (is_key || has_tag())),
+            _ => self.is_timeout(event) || self.is_deliberate_wait(event) || (!sends && (is_key || has_tag())),
         }
     }
 }

@@ -63,7 +63,7 @@ impl Source<'_> {
         (!states.is_empty()).then(|| say!("Initially, {all}", "初始状态：{all:#}"))
     }
 
-    /// Zero, an empty collection or a word such as "idle" is where everything starts.
+    /// Zero, an empty collection or a word such as "idle" is where everything starts, unless only a note would name it.
     fn is_worth_stating(self, Change { place, after, .. }: &Change) -> bool {
         let is_set = match after {
             Some(Recorded::Int(number)) => *number != 0,
@@ -73,6 +73,10 @@ impl Source<'_> {
         };
         let is_touched =
             || self.sent_in(0..self.last).filter_map(|it| self.access(it)).any(|it| it.place.overlaps(place));
-        is_set && (self.diagnosis.quotes(&place.field) || is_touched())
+        let is_untagged =
+            matches!(after, Some(Recorded::Int(_))) && self.writes_to(place).all(|event| event > self.last);
+
+        (is_set && (self.diagnosis.quotes(&place.field) || is_touched()))
+            || (is_untagged && self.diagnosis.deciding_places().any(|own| own == place))
     }
 }

@@ -28,6 +28,10 @@ impl Source<'_> {
                 say!("Gives up waiting", "等待 {field} 超时")
             }
             _ if self.is_timeout(event) => Text::new("Timeout", "等待超时"),
+            _ if self.is_deliberate_wait(event) => {
+                let wait = wait.short();
+                return Some(say!("Waits {wait}", "等待 {wait}"));
+            }
             (_, Some((_, Some(constant)))) => {
                 let name = proper(&constant.to_ascii_lowercase());
                 say!("{name} timer fires", "{constant} 定时器触发")
@@ -37,12 +41,26 @@ impl Source<'_> {
                 return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
             }
             _ if let Some(update) = self.local_update(event) => return Some(update),
-            _ => Text::new("Timer fires", "定时器触发"),
+            _ if self.diagnosis.time_checks().any(|own| own == event) => {
+                return Some(Text::new("Checks the time", "检查时间"));
+            }
+            _ => return Some(Text::new("Timer fires", "定时器触发")),
         };
 
         let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;
         let wait = wait.short();
         Some(if is_timed { say!("{label} after {wait}", "{}（{wait}）", label.zh) } else { label })
+    }
+
+    /// Whether a task sleeps for a named constant between two different calls, as if that made the second one safe.
+    pub fn is_deliberate_wait(self, event: EventIndex) -> bool {
+        let is_named = self.activity(event).and_then(|it| it.wakeup.as_ref()?.subject.as_ref()).is_some();
+        let previous = (is_named && !self.is_timeout(event) && self.run.scenario.schedule.is_none())
+            .then(|| self.handled(self.timer_set(event)?))
+            .flatten();
+        let next = self.sent_in(event..event + 1).find(|it| self.is_request(*it));
+        previous.zip(next).is_some_and(|(previous, next)| self.method(previous) != self.method(next))
+            && self.is_in_slice(event)
     }
 
     /// "Sets its version to 2", if that is all that the end of a nameless sleep shows. It then needs no tag.

@@ -133,12 +133,11 @@ impl Step<'_> {
                 "{queue:#}不再重试，把消息转入死信队列。"
             ));
         }
-        let is_repeated = source.full_label(first) == source.full_label(message);
-        is_repeated.then(|| {
-            say!(
-                "{queue} got no ack, so it delivers the same message again.",
-                "{queue:#}没有收到 ack，于是重新投递同一条消息。"
-            )
-        })
+
+        let step = self.step_of(first).filter(|_| source.full_label(first) == source.full_label(message))?;
+        Some(say!(
+            "This is a redelivery: {queue} got no ack for step {step} in time.",
+            "这是重新投递：{queue:#}没有及时收到第 {step} 步的 ack。"
+        ))
     }
 }

@@ -28,6 +28,9 @@ impl Source<'_> {
             Outcome::Skips(Some(field)) if self.assigns(event) || self.calls(event) => {
                 say!("leaves “{field}” unchanged", "没有修改 {field}")
             }
+            Outcome::Skips(Some(field)) if self.activity(event)?.result_sources.iter().any(|it| it.field == *field) => {
+                Text::new("returns its stored value", "返回了已保存的值")
+            }
             Outcome::Skips(_) if is_handler => Text::new("ignores it", "忽略了它"),
             Outcome::Skips(_) => Text::new("changes nothing", "没有做任何修改"),
             Outcome::FiltersOut(item) => {

@@ -95,6 +95,8 @@ impl Step<'_> {
             (Some(deed), _) if deed.place().is_none_or(|place| source.diagnosis.quotes(&place.field)) => {
                 Some(source.words()?.deed(deed))
             }
+            // A broadcast goes on because of the responses that it has.
+            _ if self.has_partial_result(request, timeout) => None,
             _ if is_uncaught => (source.invariant_violation().is_none()).then_some(Text::new("gives up", "放弃")),
             _ => {
                 let changes = source.changes(timeout);
@@ -102,6 +104,13 @@ impl Step<'_> {
                 Some(source.words()?.deed(&Deed::of(change)))
             }
         }
+    }
+
+    fn has_partial_result(self, request: MessageIndex, timeout: EventIndex) -> bool {
+        let source = self.source;
+        let call = source.message(request).payload.call();
+        let mut responses = source.sent_in(source.sent(request)..timeout).filter(|it| !source.is_request(*it));
+        responses.any(|it| source.message(it).payload.call() == call && !source.is_lost(it))
     }
 
     /// The step at which a message's call times out.
