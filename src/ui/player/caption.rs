@@ -2,8 +2,12 @@
 
 use crate::ui::context::{AppContext, AppProps};
 use faultline::picture::text_metrics::is_long;
+use faultline::scenario::link::Diagram;
+use faultline::scenario::run::Run;
 use faultline::scenario::words::instant;
+use faultline::sim::trace::EventIndex;
 use faultline::state::words;
+use faultline::text::Text;
 use yew::prelude::*;
 
 /// The time and the narration. An untimed run has no times to show.
@@ -22,7 +26,9 @@ fn Caption(AppProps { app }: &AppProps) -> Html {
         _ => player.scene.clone(),
     };
     *read = Some((player.run.clone(), scene.clone()));
-    let sentence = app.text(&scene.narration);
+
+    let verdict = (app.state.diagram() == Diagram::Steps).then(|| lone_verdict(&player.run, scene.event)).flatten();
+    let sentence = app.text(verdict.unwrap_or(&scene.narration));
     let long = is_long(&sentence).then_some("long");
     html! {
         <div class="caption">
@@ -37,4 +43,12 @@ fn Caption(AppProps { app }: &AppProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// The verdict of a user's program, if it is the only row at this event. The narration would describe a step that is not shown.
+fn lone_verdict(run: &Run, event: EventIndex) -> Option<&Text> {
+    run.scenario.own_source()?;
+    let outline = run.outline();
+    let is_alone = outline.rows.iter().filter(|row| row.event == event).count() == 1;
+    outline.verdict().filter(|verdict| is_alone && verdict.event == event).map(|verdict| &verdict.label)
 }

@@ -267,7 +267,10 @@ impl Wave {
         // A request that waits for the previous one's delivery is part of a sequence.
         let is_concurrent = source.ends(self.exchanges[0].request).all(|end| end > source.sent(index));
         let is_broadcast = is_concurrent && names().all(|other| other.from == name.from && other.to != name.to);
-        let is_gathering = names().all(|other| other.to == name.to && other.from != name.from);
+        // Two nodes that must not get the same result need a row each.
+        let violating = source.violation().filter(|_| source.is_own_program()).and_then(|event| source.handled(event));
+        let is_gathering = violating.is_none_or(|it| !source.is_of_call(it, index))
+            && names().all(|other| other.to == name.to && other.from != name.from);
 
         let sent_at = |message| source.at(source.sent(message));
         let is_close =

@@ -352,6 +352,10 @@ impl Outline {
         self.annotations().subject_at.unwrap_or_else(|| self.resting_event(run))
     }
 
+    pub fn verdict(&self) -> Option<&Row> {
+        self.rows.iter().find(|row| matches!(row.kind, RowKind::Verdict(_)))
+    }
+
     /// How many rows have happened when the playhead is at this event.
     pub fn reached(&self, event: EventIndex) -> usize {
         self.rows.partition_point(|row| row.event <= event)

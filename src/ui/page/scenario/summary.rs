@@ -29,6 +29,12 @@ struct SummaryProps {
     language: Language,
 }
 
+/// Why a user's program fails, as its steps say it. The monitor has only a line and all the values that it has read.
+fn reason(run: &Run) -> Option<&Text> {
+    run.scenario.own_source().filter(|_| !run.scenario.values.is_sandbox() && !is_begun(run))?;
+    run.outline().verdict()?.details.first()
+}
+
 /// The delay before simulating past the end of an edited run, so that it renders first.
 const WAIT_MS: u32 = 120;
 
@@ -54,9 +60,13 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     let cause = run.asked().and_then(|asked| match &asked.verdict {
         Verdict::Violated { at, why } => {
             let at = instant(run.trace.event(*at).at);
+            let why = reason(run).unwrap_or(why);
             Some(say!("At {at}: {why}.", "{at} 时：{why:#}。"))
         }
-        Verdict::NotYet { why } => Some(say!("At the end: {why}.", "运行结束时：{why:#}。")),
+        Verdict::NotYet { why } => {
+            let why = reason(run).unwrap_or(why);
+            Some(say!("At the end: {why}.", "运行结束时：{why:#}。"))
+        }
         Verdict::Holds if is_settled && changed.is_none() && !is_begun(run) && untriggered(run).next().is_none() => {
             let holds = run.verdict_text(asked, run.len().saturating_sub(1));
             Some(say!("In this run: {holds}.", "本次运行：{}。", holds.zh))

@@ -37,8 +37,9 @@ pub(super) fn of(source: Source) -> Vec<bool> {
         slice[event as usize] = true;
     }
 
-    // A liveness failure is settled by then, although the program goes on with other items.
-    let end = slice.iter().rposition(|is_seed| *is_seed).map_or(source.last, |end| end as EventIndex);
+    // Once a note has explained a liveness failure, the program only goes on with other items.
+    let last_seed = slice.iter().rposition(|is_seed| *is_seed).filter(|_| diagnosis.deciding_places().next().is_some());
+    let end = last_seed.map_or(source.last, |end| end as EventIndex);
     let mut needs = if source.invariant_violation().is_some() { Needs::default() } else { Needs::of_omission(source) };
     for event in (0..=end).rev() {
         if slice[event as usize] || needs.include(source, event) {

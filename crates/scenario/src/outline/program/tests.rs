@@ -1,8 +1,12 @@
 //! The rules for a user's program, on counterexamples of the corpus.
 
+use super::diagnosis::replay;
+use super::execution::state_before;
 use crate::fixture::scenario;
 use crate::program::code_of;
 use crate::run::Run;
+use faultline_explanation::TracedProgram;
+use faultline_program::ProgramNode;
 
 fn source(program: &str) -> String {
     let path = format!("{}/../../tests/programs/corpus/tuning/{program}.py", env!("CARGO_MANIFEST_DIR"));
@@ -86,7 +90,7 @@ fn a_late_request_says_what_it_removes_and_who_gave_up() {
 #[test]
 fn a_late_append_overwrites_nothing() {
     let steps = told("lease-journal-then-command", "delay=controller1:program:switch*2+15s");
-    assert!(steps.contains("was still current when it sent this, but step 4 has changed it"), "{steps}");
+    assert!(steps.contains("which step 4 has since made stale"), "{steps}");
     assert!(!steps.contains("overwrites"), "{steps}");
     assert!(!steps.contains("same request"), "{steps}");
 }
@@ -131,8 +135,8 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
          &do=deployer@before:timer:sleep:release\
          &pause=deployer@before:timer:sleep.1+40s",
     );
-    assert!(steps.contains("6 Canary: Is no longer healthy"), "{steps}");
-    assert!(steps.contains("read in step 4, which has been stale since step 6"), "{steps}");
+    assert!(steps.contains("7 Canary: Is no longer healthy"), "{steps}");
+    assert!(steps.contains("read in step 5, which has been stale since step 7"), "{steps}");
     assert!(!steps.contains("halted"), "{steps}");
 }
 
@@ -140,7 +144,7 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
 fn a_deadline_that_has_passed_has_a_note() {
     let steps = told("tcc-reservation-expiry", "until=16min&pause=agent@before:reserve:venue2+15min");
     assert!(steps.contains("deadline = 15 min"), "{steps}");
-    assert!(steps.contains("because its clock read 15 min, just after its deadline"), "{steps}");
+    assert!(steps.contains("because its deadline had just passed"), "{steps}");
     assert!(!steps.contains("stale"), "{steps}");
     assert!(!steps.contains("Venue 2 sets"), "{steps}");
 }
@@ -264,7 +268,7 @@ fn the_bug_is_what_the_fix_changes() {
         (
             "registry-ephemeral-entry",
             "drop=registry:join-reply:broker",
-            "Registry leaves the stored entry for /brokers/1 at 1",
+            "Registry does not update the stored entry for /brokers/1 from 1 to 2",
         ),
         (
             "dead-letter-redrive",
@@ -296,7 +300,7 @@ fn what_only_follows_from_a_lost_field_is_not_the_bug() {
 fn the_bug_quotes_no_value_that_only_the_fixed_run_computes() {
     let query = "do=agent@1s:refund&do=agent@5s:refund&drop=processor:credit-reply:agent";
     let steps = steps(&source("../held-out/order-partial-refunds"), query);
-    assert!(steps.contains("The bug: Agent leaves “refunded” at 0"), "{steps}");
+    assert!(steps.contains("The bug: Agent does not update “refunded” from 0 to 60"), "{steps}");
     assert!(!steps.contains("although"), "{steps}");
 }
 
@@ -312,4 +316,76 @@ fn a_write_to_an_old_primary_is_explained_and_begin_shares_a_row() {
     assert!(steps.starts_with("0 Settings: stock = 1"), "{steps}");
     assert!(steps.contains("Neither Buyer 1 nor Primary knows of the failover yet"), "{steps}");
     assert!(steps.contains("Buyer 1 to PostgreSQL: BEGIN; INSERT"), "{steps}");
+}
+
+#[test]
+fn a_statement_that_waits_for_a_lock_is_a_cause() {
+    let steps = told("../held-out/transaction-deadlock-retry", "delay=teller1:begin:db+1s");
+    assert!(steps.contains("this statement commits by itself"), "{steps}");
+}
+
+#[test]
+fn a_response_is_not_drawn_before_the_decision_that_has_missed_it() {
+    let steps = told("../held-out/inbox-warm-up", "crash=worker@before:db:insert-reply&restart=worker@6s");
+    assert!(steps.contains("7 Worker to PostgreSQL: SELECT * FROM labels\n"), "{steps}");
+    assert!(steps.contains("This arrives before the SELECT of step 7 has returned"), "{steps}");
+}
+
+#[test]
+fn a_wait_between_two_calls_has_a_row() {
+    let steps = told("../held-out/lock-wait-for-replica", "delay=redis:replicate:replica+3s&do=replica@4s:failover");
+    assert!(steps.contains("3 Migrator 1: Waits 2 s"), "{steps}");
+}
+
+#[test]
+fn a_stale_cache_hit_has_a_note() {
+    let query = "do=editor@100ms:edit&crash=redis@200ms&restart=redis@300ms";
+    let steps = told("../held-out/cache-generation-counter", query);
+    assert!(steps.contains("Web returns its stored value"), "{steps}");
+}
+
+#[test]
+fn a_wrong_clock_is_named_where_it_decides() {
+    let steps = told("../held-out/session-magic-link", "until=6min&jump=redis@10.2s+3min&jump=auth@200ms-71s");
+    assert!(steps.contains("before the expiry time (1 min). Auth's clock is 1 min 11 s behind."), "{steps}");
+    assert_eq!(steps.matches("has already expired").count(), 1, "{steps}");
+}
+
+#[test]
+fn a_log_line_is_quoted_and_a_flag_that_nobody_sees_has_no_tag() {
+    let query = "do=agent@1s:refund&do=agent@5s:refund&drop=processor:credit-reply:agent";
+    let steps = told("../held-out/order-partial-refunds", query);
+    assert!(steps.contains("sees only a timeout. Agent logs “the refund could not be completed”."), "{steps}");
+    assert!(!steps.contains("busy"), "{steps}");
+}
+
+#[test]
+fn a_redelivery_with_another_effect_is_not_applied_twice() {
+    let query = "crash=worker@200ms&restart=worker@10s&crash=worker@10.2s&restart=worker@10.3s";
+    let steps = told("../held-out/queue-poison-counter", query);
+    assert!(steps.contains("Worker adds 640 to its quarantine, because"), "{steps}");
+    assert!(!steps.contains("a second time"), "{steps}");
+}
+
+#[test]
+fn a_stale_request_rests_on_the_latest_read() {
+    let steps = told("../held-out/registry-one-shot-watch", "delay=balancer:watch:registry*2+2s");
+    assert!(steps.contains("the read of step 4, which step 6 has since made stale"), "{steps}");
+}
+
+#[test]
+fn a_traced_replay_prints_and_sends_what_its_run_does() {
+    for program in ["2pc-unlogged-abort", "lock-redlock-three-servers", "raft-become-follower", "tcc-coupon-budget"] {
+        let run = Run::of(scenario(&format!("1/own?code={}", code_of(&source(program)).unwrap())));
+        let activities = replay(&TracedProgram::of(&run.topology).unwrap(), &run);
+        assert_eq!(activities.len(), run.len() as usize, "{program}");
+
+        let reports = (0..).zip(&activities).filter_map(|(event, it)| Some((event, it.report.as_ref()?)));
+        for (event, traced) in reports {
+            let node = state_before(&run, run.trace.event(event).node, event + 1).unwrap();
+            let plain = ProgramNode::of(&*node).unwrap().report.as_ref().unwrap();
+            let [traced, plain] = [traced, plain].map(|report| format!("{:?}", (&report.sends, &report.printed)));
+            assert_eq!(traced, plain, "{program}, event {event}");
+        }
+    }
 }

@@ -43,10 +43,10 @@ impl Step<'_> {
         })
     }
 
-    /// A red read of what its task has just written, if another node has changed that in between.
+    /// In a failure, a read of what its task has just written, if another node has changed that in between.
     pub(super) fn interleaved(self, read: MessageIndex) -> Option<Text> {
         let source = self.source;
-        let place = source.access(read).filter(|access| access.is_read && self.row.is_culprit)?.place;
+        let place = source.access(read).filter(|access| access.is_read && source.violation().is_some())?.place;
         let write = source.request_of(source.parent(read)?)?;
         source.access(write).filter(|access| !access.is_read && access.place == place)?;
 
