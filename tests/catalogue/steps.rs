@@ -12,7 +12,7 @@ use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
 use faultline::scenario::run::Run;
 use faultline::sim::fault::Fault;
 use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
-use faultline::text::Language;
+use faultline::text::{Language, Text};
 use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::BandKind;
 use std::sync::OnceLock;
@@ -433,4 +433,21 @@ fn every_caption_of_a_chapter_has_its_message_in_view_and_no_guess_is_given_away
 #[test]
 fn the_effects_of_concurrent_writes_are_in_their_order() {
     assert_tells("1/saga-lost-update", &["stock 10 → 9", "stock 9 → 6", "stock 6 → 10"]);
+}
+
+#[test]
+fn remapped_keys_are_drawn_before_and_after() {
+    let picture = export("1/load-balancer-modulo-loses-a-provider?picture=subject", Form::Picture);
+    assert!(picture.contains(">Keys before<") && picture.contains("moved (8 of 12)"));
+    assert_eq!(["<path class=\"dot ", " moved\""].map(|mark| picture.matches(mark).count()), [24, 16]);
+
+    let ring = export("1/load-balancer-ring-loses-a-provider?picture=subject", Form::Picture);
+    assert!(ring.contains("class=\"arc ") && !ring.contains(">Keys before<"));
+}
+
+#[test]
+fn a_reworded_message_keeps_its_response() {
+    static LABEL: [Annotation; 1] = [Annotation::Label("c1 sends set to m", Text::new("acquire", "加锁"))];
+    let run = run("1/redis-lock-calm").with_annotations(&LABEL);
+    assert!(sentences(run.outline()).iter().any(|row| row.contains("acquire → OK")));
 }

@@ -65,9 +65,9 @@ fn a_sum_has_its_value_and_its_bound() {
 
 #[test]
 fn a_strict_bound_is_not_stated_as_allowed() {
-    assert_reason("return a.balances['bob'] <= 80", "A has balances[bob] = 110 instead of at most 80");
-    assert_reason("return a.balances['bob'] < 80", "A has balances[bob] = 110 instead of less than 80");
-    assert_reason("return 200 < a.balances['bob']", "A has balances[bob] = 110 instead of more than 200");
+    assert_reason("return a.balances['bob'] <= 80", "A has balances[bob] = 110 (expected at most 80)");
+    assert_reason("return a.balances['bob'] < 80", "A has balances[bob] = 110 (expected less than 80)");
+    assert_reason("return 200 < a.balances['bob']", "A has balances[bob] = 110 (expected more than 200)");
     assert_reason("return sum(r.holding for r in replicas) < 2", "A and B are both holding");
 }
 

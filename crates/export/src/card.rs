@@ -118,7 +118,8 @@ mod tests {
         };
 
         let has_bars = key == "charts" && subject.contains("<rect class=\"activation");
-        assert_marks(id, subject, if has_bars { &[("text", "key")] } else { marks });
+        let has_owners = key == "ring" && subject.contains("<path class=\"hatch");
+        assert_marks(id, subject, if has_bars || has_owners { &[("text", "key")] } else { marks });
         if key == "ring" {
             assert!(subject.contains("class=\"arc ") || subject.contains("class=\"dot "), "{id}: no arcs or keys");
         }

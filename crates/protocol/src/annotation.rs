@@ -23,7 +23,7 @@ pub enum Annotation {
     Note(&'static str, Text),
     /// What the omitted events before a row achieve.
     Fold(&'static str, Text),
-    /// The name of a fault or a local event in this scenario.
+    /// The name of a fault, a local event or a message in this scenario.
     Label(&'static str, Text),
     /// Content of a message that its label leaves out, and that matters in this scenario.
     Detail(&'static str, Text),

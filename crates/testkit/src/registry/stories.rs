@@ -37,9 +37,9 @@ pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
         for annotation in written.flat_map(|(_, annotations)| *annotations) {
             let is_shown = match annotation {
                 Annotation::Note(_, text) => outline.rows.iter().any(|row| row.note.as_ref() == Some(text)),
-                Annotation::Fold(_, text) | Annotation::Label(_, text) => {
-                    outline.rows.iter().any(|row| row.label == *text)
-                }
+                Annotation::Fold(_, text) => outline.rows.iter().any(|row| row.label == *text),
+                // A message's label is followed by its fate and its response.
+                Annotation::Label(_, text) => outline.rows.iter().any(|row| row.label.en.contains(&*text.en)),
                 Annotation::Detail(_, text) | Annotation::Reason(text) => {
                     outline.rows.iter().any(|row| row.sentence.en.contains(&*text.en))
                 }

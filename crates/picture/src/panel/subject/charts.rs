@@ -241,3 +241,20 @@ impl Plots<'_, '_> {
         self.top += LINE_PX + 9.0;
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn points(all: &[(u64, u64)]) -> Vec<Point> {
+        all.iter().map(|&(at, value)| Point { at: Instant::from_micros(at), value: Some(value) }).collect()
+    }
+
+    #[test]
+    fn a_rate_is_level_over_its_period() {
+        assert_eq!(over_periods(&points(&[(10, 7), (20, 3)])), points(&[(0, 7), (10, 7), (10, 3), (20, 3)]));
+
+        let irregular = points(&[(10, 7), (13, 3)]);
+        assert_eq!(over_periods(&irregular), irregular);
+    }
+}

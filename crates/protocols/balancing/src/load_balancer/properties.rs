@@ -33,7 +33,7 @@ pub mod property {
         "键只会从不可用的节点迁出，或迁入新加入的节点",
     )
     .so_far("No unnecessary remapping so far", "目前没有多余的迁移")
-    .broken("A key was remapped needlessly", "有键发生了不必要的迁移")
+    .broken("More keys moved than necessary", "有键发生了不必要的迁移")
     .held("No key was remapped needlessly", "没有多余的迁移")
     .source("Karger and others, Consistent Hashing and Random Trees, 1997");
     pub const BOUNDED: PropertySpec =
@@ -66,7 +66,7 @@ pub mod property {
     pub const ANSWERED: PropertySpec =
         eventually("every-request-answered", "Every request eventually succeeds", "每个请求最终都成功")
             .so_far("A request has yet to succeed", "有请求尚未成功")
-            .broken("A request did not succeed", "有请求没有成功")
+            .broken("Not every request succeeded", "有请求没有成功")
             .held("Every request succeeded", "请求全部成功")
             .source("Dubbo, Cluster fault tolerance: failover; nginx: proxy_next_upstream");
     pub const QUEUED: PropertySpec = sometimes("queued", "A request waits for a worker", "有请求在排队等工作线程")

@@ -163,7 +163,9 @@ fn database_card(view: &View, world: &World, log: &Log<Row>, settings: &Settings
             let kind = if claimed.is_some() { BandKind::Held } else { BandKind::Value };
             Some(band(kind, say!("key {keys}", "键 {}", keys.zh), state(last.state)))
         }
-        None => charged.is_some().then(|| band(BandKind::Value, Text::new("no key", "没有幂等记录"), Text::NONE)),
+        None => {
+            charged.is_some().then(|| band(BandKind::Value, Text::new("no key stored", "没有幂等记录"), Text::NONE))
+        }
     };
     let expiry =
         ends.map(|at| Expiry { at, label: Some(Text::new("lease expires", "租约过期")), then: Some(expired) });

@@ -16,7 +16,7 @@ pub mod property {
     pub const IN_ORDER: PropertySpec =
         always("in-order", "An order's steps are applied in sequence", "同一订单的步骤不乱序")
             .so_far("Nothing is out of order so far", "目前没有乱序")
-            .broken("An earlier step overwrote a later one", "旧步骤覆盖了新步骤")
+            .broken("An earlier write overwrote a later one", "旧写入覆盖了新写入")
             .held("Nothing was applied out of order", "没有出现乱序")
             .source("Terry and others, Session Guarantees, 1994: monotonic writes");
     pub const ONE_AT_A_TIME: PropertySpec =
@@ -28,8 +28,8 @@ pub mod property {
     pub const ALL_APPLIED: PropertySpec =
         eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
             .so_far("An accepted step is still pending", "还有已受理的步骤没执行")
-            .broken("An accepted step was not applied", "有已受理的步骤没有执行")
-            .held("Every accepted step is applied", "已受理的步骤都已执行")
+            .broken("Not every accepted write was applied", "有已受理的写入没有执行")
+            .held("Every accepted write is applied", "已受理的写入都已执行")
             .source("a client does not retry an accepted request");
     pub const ENDS_RIGHT: PropertySpec =
         eventually("ends-right", "Each order reaches its final state", "每笔订单都会到达最终状态")

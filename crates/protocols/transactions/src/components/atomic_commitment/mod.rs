@@ -130,7 +130,7 @@ pub mod property {
     pub const IRREVOCABLE: PropertySpec =
         always("irrevocable", "Irrevocability: a decision is never reversed", "不可撤销：决定一旦作出就不再更改")
             .so_far("No decision has been reversed so far", "目前没有决定被推翻")
-            .broken("A decision was reversed", "决定被推翻了")
+            .broken("A node abandoned its decision", "有节点放弃了已作出的决定")
             .held("No decision was reversed", "没有决定被推翻")
             .source("Bernstein, Hadzilacos, Goodman 1987, §7.3");
     pub const LOCKS: PropertySpec = always(

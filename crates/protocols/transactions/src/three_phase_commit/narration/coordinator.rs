@@ -99,8 +99,8 @@ impl Event<'_> {
                 Some(Phase::Ending { .. } | Phase::Unsure { .. }),
                 Some(Phase::Decided { outcome: Outcome::Abort, .. }),
             ) => say!(
-                "No participant has committed or can still commit order {transaction:#}, so the coordinator aborts it",
-                "没有参与者提交过订单 {transaction:#}，今后也不可能提交，协调者决定回滚"
+                "From the responses that it has, the coordinator concludes that nobody can commit order {transaction:#}, and aborts it",
+                "协调者根据已收到的响应，认定没有参与者能提交订单 {transaction:#}，于是决定回滚"
             ),
             (
                 _,
