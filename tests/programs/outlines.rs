@@ -82,7 +82,7 @@ fn assert_tells(source: &str, query: &str, phrases: &[&str]) {
 #[test]
 fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
     let phrases = [
-        "refund(key=1) → paid = 10 [Shop: paid = 10; seen: 1]",
+        "refund(key=1) → paid = 10 [Shop: paid = 10; seen: [1]]",
         "Shop kept “seen” only in memory, so it has forgotten 1.",
         "paid = 20",
         "applies it a second time. Shop accepts it, because key 1 was not marked as seen.",
@@ -107,7 +107,7 @@ fn a_condition_has_the_values_at_the_moment_of_its_comparison() {
 fn a_counter_that_explains_nothing_has_no_tag_beside_a_field_that_does() {
     let source = REFUNDS.replace("seen = set()", "calls = durable(0)\n    seen = set()");
     let source = source.replace("self.paid += 10", "self.paid += 10\n        self.calls += 1");
-    assert_tells(&source, CRASH, &["[Shop: paid = 10; seen: 1]"]);
+    assert_tells(&source, CRASH, &["[Shop: paid = 10; seen: [1]]"]);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn a_condition_that_makes_no_difference_has_no_note() {
 fn the_verdict_negates_the_title_of_the_property() {
     let source =
         REFUNDS.replace("return shop.paid", "\"\"\"An order is refunded at most once\"\"\"\n    return shop.paid");
-    assert_tells(&source, CRASH, &["✗ An order is refunded more than once. Shop has paid 20 instead of at most 10"]);
+    assert_tells(&source, CRASH, &["✗ An order is refunded more than once. Shop has paid 20 (expected at most 10)"]);
 }
 
 #[test]

@@ -36,6 +36,8 @@ pub struct Activity {
     pub is_default: bool,
     /// The methods that it starts in the background.
     pub started: Vec<String>,
+    /// What `unique()` returns.
+    pub ids: Vec<String>,
     /// What `now()` returns, in microseconds.
     pub clock: Option<i64>,
     pub wakeup: Option<Wakeup>,
@@ -106,6 +108,7 @@ impl Activity {
         let is_own = receiver(expression).is_some_and(|receiver| receiver.name() == Some("self"));
         match (expression.call(), evaluation.value()) {
             (Some(("now", [])), Recorded::Time(micros)) => self.clock = Some(*micros),
+            (Some(("unique", [])), Recorded::Text(id)) => self.ids.push(id.clone()),
             (Some((method, arguments)), _) if is_own && walk::keyword(arguments, "wait").is_some() => {
                 self.started.push(method.to_owned());
             }

@@ -17,7 +17,12 @@ const MASS_NOUNS: &str = "cash data information inventory memory money progress 
 
 /// "An ID is issued twice" for "No ID is issued twice".
 pub fn negation(title: &str) -> Option<String> {
-    let words: Vec<&str> = title.split(' ').collect();
+    let mut words: Vec<&str> = title.split(' ').collect();
+    // What returns neither does not return the first.
+    if matches!(words[..], [.., "or", "a", "later" | "newer", "one"]) && !has_any(&words, QUANTIFIERS) {
+        words.truncate(words.len() - 4);
+    }
+
     let is_plain = title.chars().all(|letter| letter.is_ascii_alphanumeric() || " '’-_".contains(letter))
         && !title.contains("n't");
     let connects = |pair: &[&str]| is_among(CONNECTIVES, pair[1]) && pair != ["most", "once"];
@@ -152,6 +157,7 @@ mod tests {
             ("Every job is finished", "Not every job is finished"),
             ("A page shows every saved edit", "A page does not show every saved edit"),
             ("A product is never reported as not found", "A product is reported as not found"),
+            ("A read returns the last write or a later one", "A read does not return the last write"),
             ("The user is never logged out", "The user is logged out"),
             ("A backup has every acknowledged key", "A backup is missing an acknowledged key"),
             ("An old token is refused after the reset", "An old token is not refused after the reset"),

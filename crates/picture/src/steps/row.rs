@@ -183,16 +183,31 @@ impl Drawing<'_> {
     }
 
     fn pill(&mut self, columns: &[usize], style: Style<'static>, classes: (&str, &str)) -> f64 {
-        // The label names its nodes unless its place shows them.
-        let placed = if let [column] = columns { self.at_lifeline(*column, style) } else { None };
-        let block = placed.unwrap_or_else(|| self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX));
-        let middle = self.wall.filter(|_| columns.is_empty()).unwrap_or_else(|| self.grid.middle(columns));
+        if let Some(blocks) = self.at_lifelines(columns, style) {
+            let anchors =
+                columns.iter().zip(blocks).map(|(column, block)| self.boxed(&block, self.grid.x(*column), classes));
+            return anchors.fold(0.0, f64::max);
+        }
 
+        // Its place does not show its nodes, so it names them.
+        let block = self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX);
+        let middle = self.wall.filter(|_| columns.is_empty()).unwrap_or_else(|| self.grid.middle(columns));
+        self.boxed(&block, middle, classes)
+    }
+
+    /// A label for each column, if no two are neighbours. One across them would lie on the nodes in between.
+    fn at_lifelines(&self, columns: &[usize], style: Style<'static>) -> Option<Vec<Block>> {
+        let are_apart = !columns.is_empty() && columns.windows(2).all(|pair| pair[1] > pair[0] + 1);
+        are_apart.then(|| columns.iter().map(|column| self.at_lifeline(*column, style)).collect())?
+    }
+
+    /// Returns the height of its middle.
+    fn boxed(&mut self, block: &Block, middle: f64, classes: (&str, &str)) -> f64 {
         let width = block.width + 2.0 * INSET_PX;
         let area = Area { x: self.place(middle, width), y: PADDING_PX, width, height: block.height() + 4.0 };
 
-        self.strip.write_boxed(&block, classes, area);
-        self.strip.height = area.y + area.height;
+        self.strip.write_boxed(block, classes, area);
+        self.strip.height = self.strip.height.max(area.y + area.height);
         area.y + area.height / 2.0
     }
 

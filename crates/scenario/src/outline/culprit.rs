@@ -23,6 +23,13 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
         return Some(position);
     }
 
+    // A response only brings to light what a crash has lost.
+    let is_reported = source.handled(event).is_some_and(|message| !source.is_request(message));
+    let loses = |part: &Part| matches!(part.items[0], Item::Local(restart) if source.loss_note(restart).is_some());
+    if is_reported && let Some(position) = parts.iter().rposition(loses) {
+        return Some(position);
+    }
+
     let written = parts.iter().rposition(|part| !part.is_verdict() && part.is_at(source, event))?;
     let synced = parts.iter().position(|part| !part.is_verdict() && part.start().event == event);
     Some(synced.filter(|synced| *synced > written + 1 && source.trigger_at_node(event) != event).unwrap_or(written))

@@ -210,9 +210,9 @@ impl Source<'_> {
     fn departure(self, Arrow { from, to, messages, .. }: &Arrow) -> Text {
         let is_delayed = is_late(self, messages[0]) && !self.awaits_resume(messages[0]);
         let state = if is_delayed { Text::new("delayed", "延迟") } else { Text::new("in flight", "在途") };
-        match (&from[..], &to[..], &messages[..]) {
-            ([from], [to], [message]) if from.abs_diff(*to) > 1 => {
-                let receiver = self.name(self.message(*message).name.to);
+        match from[..] {
+            [from] if to.iter().any(|to| from.abs_diff(*to) > 1) => {
+                let receiver = self.names(&messages.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
                 let state_on_way = if is_delayed { "delayed on its way" } else { "on its way" };
                 say!("{state_on_way} to {receiver}", "发往{receiver:#}，{state:#}")
             }
@@ -236,8 +236,7 @@ impl Source<'_> {
             return Text::new("arrives", "到达");
         }
         let late = lateness(self, message).short();
-        let report = self.ends(message).next().and_then(|end| self.activity(end)?.report.as_ref());
-        match report.is_some_and(|report| report.is_ignored) {
+        match self.is_ignored(message) {
             true => say!("arrives {late} late: ignored", "迟到 {late}，被忽略"),
             false => say!("arrives {late} late", "迟到 {late}"),
         }

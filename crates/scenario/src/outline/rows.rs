@@ -268,7 +268,17 @@ impl Writer<'_> {
             let nodes: usize = arrow.from.iter().map(|column| self.columns[*column].nodes.len()).sum();
             let label = source.response_label(&arrow.messages, arrow.messages.len() < nodes);
             let call = source.is_own_program().then(|| source.call_label(request.messages[0]));
-            (call.map_or_else(|| label.clone(), |call| result(&call, &label)), arrow)
+            let label = call.map_or_else(|| label.clone(), |call| result(&call, &label));
+
+            let is_ignored = arrow.messages.iter().all(|it| source.is_ignored(*it));
+            (
+                if is_ignored {
+                    say!("{label} (too late: ignored)", "{}（太晚，被忽略）", label.zh)
+                } else {
+                    label
+                },
+                arrow,
+            )
         };
 
         let responses = source.response_kinds(request).into_iter().map(response);

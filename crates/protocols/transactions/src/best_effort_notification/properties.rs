@@ -18,7 +18,7 @@ pub const SCHEDULE: PropertySpec = always(
     "重试不提前发出，次数不超过上限",
 )
 .so_far("Every attempt is on schedule so far", "目前通知均符合重试规则")
-.broken("An attempt violated the schedule", "有通知违反了重试规则")
+.broken("Retried too soon or too often", "重试过早或次数过多")
 .held("Every attempt followed the schedule", "通知均按规定时间发送")
 .source("WeChat Pay, Payment notification 支付通知; Alipay, Asynchronous notification 异步通知");
 pub const TOLD_OR_GIVEN_UP: PropertySpec = eventually(

@@ -78,6 +78,12 @@ impl<'a> Source<'a> {
         self.message(message).payload.tone() == Tone::Request
     }
 
+    /// Whether a response arrives when its caller no longer waits for it.
+    pub fn is_ignored(self, response: MessageIndex) -> bool {
+        let report = self.ends(response).next().and_then(|end| self.activity(end)?.report.as_ref());
+        report.is_some_and(|report| report.is_ignored)
+    }
+
     pub fn handles_request(self, event: EventIndex) -> bool {
         self.handled(event).is_some_and(|message| self.is_request(message))
     }

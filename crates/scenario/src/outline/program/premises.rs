@@ -15,8 +15,23 @@ const STATES_MAX: usize = 2;
 impl Source<'_> {
     pub fn premises(self, columns: &[Column]) -> Option<Text> {
         let initial = self.initial_state(columns);
-        let both = self.constants(initial.as_ref()).into_iter().chain(initial);
-        both.reduce(|one, other| say!("{one}. {other}", "{one:#}。{other:#}"))
+        let all = [self.constants(initial.as_ref()), initial, self.generated_ids()].into_iter().flatten();
+        all.reduce(|one, other| say!("{one}. {other}", "{one:#}。{other:#}"))
+    }
+
+    /// IDs such as `worker-1` and `worker-2` would read as two workers.
+    fn generated_ids(self) -> Option<Text> {
+        let activities = (0..=self.last).zip(&self.diagnosis.activities).filter(|(event, _)| self.is_in_slice(*event));
+        let mut ids =
+            activities.flat_map(|(event, activity)| activity.ids.iter().map(move |id| (self.node_of(event), id)));
+        let (node, first) = ids.next()?;
+        let (_, second) = ids.find(|(own, _)| *own == node)?;
+
+        let name = Some(self.name(node?)).filter(|name| !name.en.ends_with(|letter: char| letter.is_ascii_digit()))?;
+        Some(say!(
+            "{name} generates the unique IDs {first}, {second}, …",
+            "{first}、{second} 等是{name:#}生成的唯一 ID"
+        ))
     }
 
     /// "Settings: lease = 30 s", for the numbers and durations that a failure depends on, unless the `initial` state has them.

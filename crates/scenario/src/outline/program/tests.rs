@@ -221,7 +221,7 @@ fn a_delayed_broadcast_is_one_row() {
          &delay=leader:replicate:follower3+3ms\
          &delay=leader:replicate:follower4+3ms",
     );
-    assert!(steps.contains("Followers 2–4: replicate([command 1]) (delayed)"), "{steps}");
+    assert!(steps.contains("Followers 2–4: replicate([command 1]) (delayed on its way to Followers 2–4)"), "{steps}");
     assert!(!steps.contains("arrives"), "{steps}");
 }
 

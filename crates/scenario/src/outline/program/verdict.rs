@@ -26,8 +26,7 @@ impl Source<'_> {
     /// The sentences under it. `None` if nothing is known beyond what the property's monitor reports.
     pub fn program_reason(self) -> Option<Vec<Text>> {
         let sentence = self.reason_sentence(self.diagnosis.reason.as_ref()?);
-        let timers = self.invariant_violation().into_iter().flat_map(|event| self.slow_timers(event));
-        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).chain(timers).collect())
+        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).collect())
     }
 
     fn reason_sentence(self, reason: &Reason) -> Option<Text> {

@@ -101,6 +101,13 @@ impl Step<'_> {
         Some(say!("{name} starts over from step {step}.", "{name:#}从第 {step} 步重新开始。"))
     }
 
+    /// At the violation: the waits that a slow clock has prolonged beyond it.
+    pub(super) fn prolonged(self) -> Vec<Note> {
+        let violation = self.source.invariant_violation().filter(|event| self.part.is_at(self.source, *event));
+        let waits = violation.into_iter().flat_map(|event| self.source.slow_timers(event));
+        waits.map(|words| (Rank::Cause, say!("{words}.", "{words:#}。"))).collect()
+    }
+
     /// Where a clock that has jumped decides something, or else where it is read.
     pub(super) fn skewed(self) -> Option<Note> {
         let source = self.source;
