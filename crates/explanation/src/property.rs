@@ -72,7 +72,9 @@ impl Reason {
     pub fn is_evident(&self) -> bool {
         let is_evident = match &self.facts[..] {
             [Fact::Compared { left, right, .. }] => match left.name {
-                _ if !right.is_fixed() => left.place().map(|it| it.node) == right.place().map(|it| it.node),
+                _ if !right.is_fixed() => {
+                    left.place().zip(right.place()).is_some_and(|(one, other)| one.node == other.node)
+                }
                 Name::Count(_) => true,
                 Name::Total(_) => false,
                 _ => matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_)),

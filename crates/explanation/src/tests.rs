@@ -134,3 +134,10 @@ fn there_is_none_for_a_true_property_an_error_or_too_much_work() {
         None
     );
 }
+
+#[test]
+fn the_clause_that_fails_is_kept_and_a_bound_follows_a_count() {
+    let body = "return not (a.version == 1 and b.version == 2 and b.holding)";
+    assert_reason(body, "A has version 1, but B has version 2 and is holding");
+    assert_reason("return len(a.rows) >= 3", "A has 1 item in its rows (expected at least 3)");
+}

@@ -46,7 +46,9 @@ impl Words<'_> {
         if clauses.len() > 2 {
             let flags: Vec<Clause> =
                 reason.facts.iter().filter(|fact| fact.is_set_flag()).flat_map(|it| self.clauses(it)).collect();
-            if let [flag] = &flags[..] {
+            if let [flag] = &flags[..]
+                && clauses.last() != Some(flag)
+            {
                 clauses.retain(|clause| clause != flag);
             }
         }
@@ -91,6 +93,13 @@ impl Words<'_> {
         vec![match fact {
             Fact::Is(term) | Fact::Involves(term) => self.state(term),
             Fact::Member { item, collection, is_in } => self.membership(&self.item(item), collection, *is_in),
+            Fact::Compared { left: Term { name: Name::Count(all), .. }, right, .. }
+                if right.value == Recorded::Int(0)
+                    && right.is_fixed()
+                    && let Some([only]) = elements(&all.value).as_deref() =>
+            {
+                self.membership(&self.value(only), all, true)
+            }
             Fact::Compared { left, right, .. } if right.place().is_none() => self.state(left),
             Fact::Compared { left, right, .. } if left.place().is_none() => self.state(right),
             Fact::Compared { left, relation: Relation::Below, right, .. } => {
@@ -217,7 +226,6 @@ impl Words<'_> {
                 format!("有 {count} 项"),
             ),
             (_, [one, other]) if one == other => self.repetition(&self.value(one), count, collection),
-            (Some(_), [one @ Recorded::Text(_)]) => self.membership(&self.value(one), collection, true),
             (Some(place), [_, ..]) => {
                 let words = format!("has {} in {}", counted(count as u64, "item"), container(&self.path(place)));
                 self.about(place, Predicate::Does(words), true, format!("有 {count} 项"))

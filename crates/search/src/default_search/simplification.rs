@@ -9,7 +9,7 @@ use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Message, StepIndex, StepKind};
 
-/// For the runs of all variants together, each taken to be as long as the counterexample.
+/// For all variants together, each counted as one run as long as the counterexample.
 const EVENTS_BUDGET: usize = 50_000;
 /// How many of the messages that the faults hit are tried, and how many quiet moments on either side of a fault.
 const MESSAGES_MAX: usize = 6;
@@ -151,7 +151,7 @@ impl Faults<'_> {
         let gaps = self.run.trace.steps.windows(2).filter(|pair| pair[1].at.since(pair[0].at) > QUIET.times(3));
         let rounded = |at: Instant| Instant::from_micros((at + QUIET).as_micros().next_multiple_of(QUIET.as_micros()));
         let mut moments: Vec<Instant> = gaps.map(|pair| rounded(pair[0].at)).collect();
-        moments.retain(|at| *at <= self.to && others.iter().all(|other| (*other < own) == (other < at)));
+        moments.retain(|at| *at + QUIET <= self.to && others.iter().all(|other| (*other < own) == (other < at)));
 
         let first = moments.partition_point(|at| *at < own).saturating_sub(MOMENTS_MAX);
         moments.into_iter().skip(first).take(2 * MOMENTS_MAX).collect()

@@ -14,7 +14,7 @@ pub mod property {
     use faultline_protocol::prelude::*;
 
     pub const IN_ORDER: PropertySpec =
-        always("in-order", "An order's steps are applied in sequence", "同一订单的步骤不乱序")
+        always("in-order", "An order's writes are applied in sequence", "同一订单的写入不乱序")
             .so_far("Nothing is out of order so far", "目前没有乱序")
             .broken("An earlier write overwrote a later one", "旧写入覆盖了新写入")
             .held("Nothing was applied out of order", "没有出现乱序")
@@ -26,8 +26,8 @@ pub mod property {
             .held("No two threads raced on an order", "没有出现并发修改")
             .source("a read-modify-write must not interleave with another write");
     pub const ALL_APPLIED: PropertySpec =
-        eventually("all-applied", "Every accepted step is applied", "已受理的步骤都会执行")
-            .so_far("An accepted step is still pending", "还有已受理的步骤没执行")
+        eventually("all-applied", "Every accepted write is applied", "已受理的写入都会执行")
+            .so_far("An accepted write is still pending", "还有已受理的写入没执行")
             .broken("Not every accepted write was applied", "有已受理的写入没有执行")
             .held("Every accepted write is applied", "已受理的写入都已执行")
             .source("a client does not retry an accepted request");
@@ -108,7 +108,7 @@ struct Progress {
 }
 
 impl Progress {
-    /// The property stays pending while any accepted step is.
+    /// The property stays pending while any accepted write is.
     fn evaluate(
         &mut self,
         view: &View,

@@ -46,7 +46,7 @@ pub mod property {
     pub const EVEN: PropertySpec =
         always("even", "No shard holds over twice the average number of IDs", "各分片的数据量不超过平均值的两倍")
             .so_far("No data skew so far", "目前没有数据倾斜")
-            .broken("The shards are unevenly filled", "分片出现数据倾斜")
+            .broken("The data is skewed across the shards", "分片出现数据倾斜")
             .held("No shard exceeded twice the average", "没有数据倾斜")
             .source("the fullest shard sets the limit; checked once shards average 25 IDs");
     pub const EXACT: PropertySpec =

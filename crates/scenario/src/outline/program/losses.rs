@@ -49,7 +49,7 @@ pub(super) fn of(source: Source) -> Vec<Loss> {
             // A flag that the node sets again before it looks has lost nothing.
             let restored = source.writes_to(&changes[0].place).find(|event| *event > crash);
             let is_flag = matches!(changes[0].before, Some(Recorded::Bool(_)));
-            let first_use = first_use.filter(|used| !is_flag || restored.is_none_or(|restored| *used < restored));
+            let first_use = first_use.filter(|used| !is_flag || restored.is_none_or(|restored| *used <= restored));
             let loss = Loss { node, crash, noticed: restart.unwrap_or(crash), changes: changes.to_vec(), first_use };
 
             let is_pending = source.violation() != source.invariant_violation() && !changes[0].removed().is_empty();

@@ -84,11 +84,12 @@ impl Source<'_> {
 
     /// Whether it is a flag such as `busy`, which is set for a while, and which no task finds set.
     fn is_uncontended(self, Change { place, after, .. }: &Change) -> bool {
-        let is_set = |event| self.writes_to(place).take_while(|write| *write < event).count() % 2 == 1;
+        let writes: Vec<EventIndex> = self.writes_to(place).collect();
+        let is_set = |event| writes.partition_point(|write| *write < event) % 2 == 1;
         let mut activities = self.later_activities(NodeId(place.node), 0);
         matches!(after, Some(Recorded::Bool(_)))
             && place.keys.is_empty()
-            && self.writes_to(place).count() > 1
+            && writes.len() > 1
             && !activities.any(|(event, it)| it.consults.contains(&place.field) && is_set(event))
     }
 

@@ -135,8 +135,8 @@ fn a_resumed_node_has_a_note_on_what_it_missed() {
          &do=deployer@before:timer:sleep:release\
          &pause=deployer@before:timer:sleep.1+40s",
     );
-    assert!(steps.contains("7 Canary: Is no longer healthy"), "{steps}");
-    assert!(steps.contains("read in step 5, which has been stale since step 7"), "{steps}");
+    assert!(steps.contains("6 Canary: Is no longer healthy"), "{steps}");
+    assert!(steps.contains("read in step 4, which has been stale since step 6"), "{steps}");
     assert!(!steps.contains("halted"), "{steps}");
 }
 
@@ -388,4 +388,34 @@ fn a_traced_replay_prints_and_sends_what_its_run_does() {
             assert_eq!(traced, plain, "{program}, event {event}");
         }
     }
+}
+
+const TICKET_GATE: &str = "
+class Gate(Node):
+    used = False
+
+    def enter(self):
+        if self.used:
+            return False
+        self.used = True
+        return True
+
+class Fan(Node):
+    inside = durable(False)
+
+    def main(self):
+        sleep(seconds(self.number))
+        self.inside = gate.enter()
+
+gate, fans = Gate(), many(Fan, 2)
+
+@always
+def once():
+    return not all(fan.inside for fan in fans)
+";
+
+#[test]
+fn the_loss_of_a_test_and_set_flag_is_the_red_row() {
+    let steps = steps(TICKET_GATE, "crash=gate@1.2s&restart=gate@2s");
+    assert!(steps.contains("*3 Gate: Restarted\nGate kept “used” only in memory"), "{steps}");
 }

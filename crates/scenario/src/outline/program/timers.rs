@@ -3,6 +3,7 @@
 use crate::outline::Source;
 use crate::outline::names::proper;
 use faultline_explanation::{Component, Deed};
+use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, StepIndex, StepKind};
 use faultline_text::{Text, say};
@@ -55,12 +56,21 @@ impl Source<'_> {
     /// Whether a task sleeps for a named constant between two different calls, as if that made the second one safe.
     pub fn is_deliberate_wait(self, event: EventIndex) -> bool {
         let is_named = self.activity(event).and_then(|it| it.wakeup.as_ref()?.subject.as_ref()).is_some();
-        let previous = (is_named && !self.is_timeout(event) && self.run.scenario.schedule.is_none())
-            .then(|| self.handled(self.timer_set(event)?))
-            .flatten();
+        if !is_named || self.is_timeout(event) || !self.is_in_slice(event) {
+            return false;
+        }
+
+        // Its row names the time that has passed, which must be the one that the program asks for.
+        let scenario = &self.run.scenario;
+        let distorts = |fault: &Fault| match fault {
+            Fault::Pause { node, .. } | Fault::ClockRate { node, .. } => Some(*node) == self.node_of(event),
+            _ => matches!(fault, Fault::First { .. }),
+        };
+        let is_exact = scenario.schedule.is_none() && !scenario.faults.iter().any(distorts);
+
+        let previous = self.timer_set(event).and_then(|set| self.handled(set));
         let next = self.sent_in(event..event + 1).find(|it| self.is_request(*it));
-        previous.zip(next).is_some_and(|(previous, next)| self.method(previous) != self.method(next))
-            && self.is_in_slice(event)
+        is_exact && previous.zip(next).is_some_and(|(previous, next)| self.method(previous) != self.method(next))
     }
 
     /// "Sets its version to 2", if that is all that the end of a nameless sleep shows. It then needs no tag.

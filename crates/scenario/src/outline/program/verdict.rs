@@ -33,10 +33,14 @@ impl Source<'_> {
         let title = &self.run.failed()?.property.title.en;
         let words = self.words()?.reason(reason)?;
         let has_settled = self.violation().is_some() && !title.contains("in the end");
+        let is_written = |field: &str| {
+            reason.places.iter().any(|it| it.field == field && self.writes_to(it).any(|event| event <= self.last))
+        };
+        let has_tags = reason.places.iter().all(|place| is_written(&place.field));
 
         match self.invariant_violation() {
             _ if reason.message.is_some() => Some(words),
-            Some(_) if reason.is_evident() && negation(title).is_some() => None,
+            Some(_) if reason.is_evident() && has_tags && negation(title).is_some() => None,
             None if has_settled => Some(say!("In the end, {words}", "最终{words:#}")),
             _ => Some(capitalised(words)),
         }

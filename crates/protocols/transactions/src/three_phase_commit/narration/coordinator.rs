@@ -99,7 +99,7 @@ impl Event<'_> {
                 Some(Phase::Ending { .. } | Phase::Unsure { .. }),
                 Some(Phase::Decided { outcome: Outcome::Abort, .. }),
             ) => say!(
-                "From the responses that it has, the coordinator concludes that nobody can commit order {transaction:#}, and aborts it",
+                "From the responses that it has, the coordinator concludes that no participant can commit order {transaction:#}, and aborts it",
                 "协调者根据已收到的响应，认定没有参与者能提交订单 {transaction:#}，于是决定回滚"
             ),
             (

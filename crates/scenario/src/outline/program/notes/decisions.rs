@@ -49,9 +49,7 @@ impl Source<'_> {
     /// A handler that stores an argument accepts its request.
     pub fn action(self, event: EventIndex, deed: &Deed) -> Option<Text> {
         match deed {
-            Deed::Sets(place, value) if place.keys.iter().chain([value]).any(|it| self.carries(event, it)) => {
-                Some(Text::new("accepts it", "接受了请求"))
-            }
+            Deed::Sets(_, value) if self.carries(event, value) => Some(Text::new("accepts it", "接受了请求")),
             _ => Some(self.words()?.deed(deed)),
         }
     }

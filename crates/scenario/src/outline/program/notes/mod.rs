@@ -91,6 +91,7 @@ impl Step<'_> {
         }
 
         let name = self.source.name(self.source.node_of(*event)?);
+        let words = words.en.trim_end_matches('.');
         Some(Printed::LogLine(say!("{name} logs “{words}”.", "{name:#}输出日志“{words}”。")))
     }
 
