@@ -27,8 +27,9 @@ pub(super) fn waiting_point(grid: &Grid, arrow: &Arrow, to: usize) -> f64 {
         [from] if arrow.to.len() == 1 => (from + to + usize::from(from < to)) / 2,
         _ => to,
     };
-    // A partition's wall is at the column's edge, between the two lanes.
-    let offset = if arrow.lane == 0 { -2.0 * DOT_PX } else { 2.0 * DOT_PX };
+    // A partition's wall is at the column's edge, between the two lanes. The first is on the sender's side.
+    let distance = (grid.pitch / 8.0).round().max(2.0 * DOT_PX);
+    let offset = if arrow.lane == 0 { distance } else { -distance };
     grid.x(column) - direction * (grid.width(column) / 2.0 + offset)
 }
 

@@ -146,12 +146,21 @@ pub(super) fn hide_crossed_walls(rows: &mut [Row]) {
 
 /// See [`Arrow::lane`].
 pub(super) fn assign_lanes(rows: &mut [Row]) {
+    // What arrives during a partition has got past its wall before.
+    let walled = rows.iter().filter(|row| row.lifelines.iter().any(|lifeline| lifeline.has_wall));
+    let arrival = |row: &Row| match &row.kind {
+        RowKind::Messages(Arrow { leg: Leg::Arrival, messages, .. }) => messages.clone(),
+        _ => Vec::new(),
+    };
+    let past_wall: Vec<_> = walled.flat_map(arrival).collect();
+
     let mut flights: Vec<Arrow> = Vec::new();
     for row in rows {
         let RowKind::Messages(arrow) = &mut row.kind else { continue };
         if arrow.leg == Leg::Departure {
             let is_taken = |lane| flights.iter().any(|other| other.to == arrow.to && other.lane == lane);
-            arrow.lane = u8::from(is_taken(0) && !is_taken(1));
+            let own = u8::from(arrow.messages.iter().any(|message| past_wall.contains(message)));
+            arrow.lane = if is_taken(own) && !is_taken(1 - own) { 1 - own } else { own };
             flights.push(arrow.clone());
         } else if let Some(flight) = flights.iter_mut().find(|it| it.messages.contains(&arrow.messages[0])) {
             arrow.lane = flight.lane;

@@ -146,7 +146,7 @@ pub struct Arrow {
     /// The columns among `to` that get nothing, because their message is lost.
     pub lost: Vec<usize>,
     pub leg: Leg,
-    /// Tells apart the messages that are in flight between the same columns at the same time.
+    /// Tells apart the messages that are in flight between the same columns at the same time. 0 is on the sender's side.
     pub lane: u8,
     pub tone: Tone,
     pub messages: Vec<MessageIndex>,
