@@ -145,7 +145,7 @@ fn a_timeout_says_whether_its_request_arrived() {
     assert_tells(
         REFUNDS,
         "drop=shop:refund-reply:client",
-        &["refund() times out after 1 s", "Shop has already executed refund()"],
+        &["refund() times out after 1 s", "Shop has already processed refund()"],
     );
 }
 

@@ -26,6 +26,7 @@ pub enum Outcome {
     /// It skips a block that has no alternative, and that would have changed this field.
     Skips(Option<String>),
     FiltersOut(Recorded),
+    Selects(Recorded),
 }
 
 impl Decision {
@@ -35,8 +36,8 @@ impl Decision {
             Role::Branch(body) => of_branch(condition, body, node),
             Role::Value => of_value(condition, node)?,
             Role::Loop if !condition.is_true() => Outcome::GoesAhead,
-            Role::Filter(source) if !condition.is_true() => of_filter(condition, source)?,
-            Role::Loop | Role::Filter(_) => return None,
+            Role::Filter(source) => of_filter(condition, source)?,
+            Role::Loop => return None,
         };
 
         // A helper's result is part of its caller's condition.
@@ -45,8 +46,9 @@ impl Decision {
         }
 
         let mut facts = behind(condition);
-        let is_loop = matches!(condition.entry().code.role, Some(Role::Loop));
-        facts.retain(|fact| !matches!(fact, Fact::Involves(_)) && (!is_loop || fact.is_about_time()));
+        let is_routine =
+            matches!(condition.entry().code.role, Some(Role::Loop)) || matches!(outcome, Outcome::Selects(_));
+        facts.retain(|fact| !matches!(fact, Fact::Involves(_)) && (!is_routine || fact.is_about_time()));
         let is_known = !facts.is_empty() && facts.iter().all(Fact::is_known) && !condition.log.is_exhausted();
         is_known.then(|| Decision {
             site: Site::of(condition.expression),
@@ -95,7 +97,7 @@ fn of_value(condition: Evaluation, node: u8) -> Option<Outcome> {
     (!is_choice).then_some(Outcome::Does(deed))
 }
 
-/// Names the element of a field that a comprehension leaves out, or its key.
+/// Names the element of a field that a comprehension picks or leaves out, or its key.
 fn of_filter(test: Evaluation, source: &Expression) -> Option<Outcome> {
     let log = test.log;
     let (start, _) = log.before(test.index).find(|(_, entry)| entry.is_of(source))?;
@@ -108,5 +110,10 @@ fn of_filter(test: Evaluation, source: &Expression) -> Option<Outcome> {
     let item = elements(&field.value)?.into_iter().nth(position)?.clone();
 
     let is_rebuilt = updated_field(test.entry().code.statement) == Some(&place.field);
-    Some(if is_rebuilt { Outcome::Does(Deed::Removes(place, item)) } else { Outcome::FiltersOut(item) })
+    match (is_rebuilt, test.is_true()) {
+        (true, true) => None,
+        (true, false) => Some(Outcome::Does(Deed::Removes(place, item))),
+        (false, true) => Some(Outcome::Selects(item)),
+        (false, false) => Some(Outcome::FiltersOut(item)),
+    }
 }

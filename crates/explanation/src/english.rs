@@ -5,8 +5,8 @@ const PARTICIPLES: &str = "accepted acked acknowledged allocated applied archive
     committed confirmed counted decided deleted delivered evicted executed finished granted imported issued logged paid processed \
     promised published received refunded removed replayed reserved saved seen sent served shipped sold stored submitted voted written";
 /// "is active".
-const ADJECTIVES: &str = "active alive available busy closed dead dirty done enabled frozen healthy idle inside leader locked master \
-    offline online open primary ready running valid warm writable";
+const ADJECTIVES: &str = "active alive available busy closed dead dirty done enabled frozen healthy idle inside known leader live \
+    locked master offline online open primary ready running stale valid warm writable";
 /// "owns volume".
 const VERBS: &str = "has holds leads needs owns wants";
 /// "has version 2".

@@ -100,7 +100,7 @@ impl Fact {
         }
     }
 
-    pub(crate) fn is_set_flag(&self) -> bool {
+    pub fn is_set_flag(&self) -> bool {
         matches!(self, Fact::Is(term) if term.value == Recorded::Bool(true))
     }
 

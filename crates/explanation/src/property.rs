@@ -85,6 +85,9 @@ impl Reason {
             {
                 true
             }
+            [.., Fact::Member { collection, .. }] if collection.place().is_some_and(|it| !is_english(&it.field)) => {
+                true
+            }
             facts => !facts.iter().flat_map(Fact::places).any(|place| is_english(&place.field)),
         };
         is_evident && self.message.is_none()

@@ -135,7 +135,7 @@ pub fn constant(expression: &Expression) -> Option<&str> {
     expression.name().filter(|name| name.starts_with(char::is_uppercase) && !name.contains(char::is_lowercase))
 }
 
-/// The source of plain arithmetic, without `self`.
+/// The source of plain arithmetic, without `self`, and with only the column of a row.
 pub fn formula(expression: &Expression) -> Option<String> {
     let operand = |operand: &Expression| {
         let text = formula(operand)?;
@@ -145,6 +145,7 @@ pub fn formula(expression: &Expression) -> Option<String> {
         Form::Int(number) => Some(number.to_string()),
         Form::Name(name) => Some(name.clone()),
         Form::Attribute(..) => own_field(expression).map(str::to_owned),
+        Form::Index(parts) if let Form::Str(column) = &parts[1].form => Some(column.clone()),
         Form::Binary(operator, parts) => {
             Some(format!("{} {} {}", operand(&parts[0])?, operator.word(), operand(&parts[1])?))
         }

@@ -42,7 +42,9 @@ impl Words<'_> {
             (Recorded::Dict(_), [key]) if before.is_none() && self.is_table(place) => {
                 let table = &place.field;
                 let key = self.value(key);
-                say!("row {key} in {table}", "{table} 表有记录 {key}")
+                // A plain word would read as a part of the sentence.
+                let quoted = if key.chars().all(char::is_alphabetic) { format!("“{key}”") } else { key.clone() };
+                say!("row {quoted} in {table}", "{table} 表有记录 {key}")
             }
             (Recorded::None, _) => say!("{name}: none", "{path} 为空"),
             _ if is_empty(after) => say!("{name}: empty", "{path} 为空"),

@@ -86,6 +86,12 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
     }
     Some(match (before, after) {
         (_, ["never", rest @ ..]) | ([.., "is" | "are"], ["not", rest @ ..]) => spliced(before, "", rest),
+        ([start @ .., "do"], ["not", rest @ ..]) => spliced(start, "", rest),
+        ([start @ .., "does"], ["not", verb, rest @ ..])
+            if *verb != "have" && !verb.ends_with(['h', 'o', 's', 'x', 'y']) =>
+        {
+            spliced(start, &format!("{verb}s"), rest)
+        }
         ([start @ .., "at"], ["most", rest @ ..]) if !start.contains(&"with") => spliced(start, "more than", rest),
         ([start @ .., "has" | "contains" | "includes"], ["every", rest @ ..]) => {
             spliced(start, &format!("is missing {}", article(rest.first()?)), rest)
@@ -158,6 +164,7 @@ mod tests {
             ("A page shows every saved edit", "A page does not show every saved edit"),
             ("A product is never reported as not found", "A product is reported as not found"),
             ("A read returns the last write or a later one", "A read does not return the last write"),
+            ("A cancelled job does not run", "A cancelled job runs"),
             ("The user is never logged out", "The user is logged out"),
             ("A backup has every acknowledged key", "A backup is missing an acknowledged key"),
             ("An old token is refused after the reset", "An old token is not refused after the reset"),

@@ -130,6 +130,11 @@ impl<'a> Effects<'a> {
 
         let mut events = Vec::new();
         for &(node, Moment { event, phase }) in &part.moments {
+            let has_request = || moments().any(|(_, it)| *it == Moment { event, phase: Phase::Sending });
+            if phase == Phase::During && self.source.prepares_request(event) && has_request() {
+                continue;
+            }
+
             let synced =
                 self.source.synced(event).filter(|synced| phase == Phase::During && !has_row(node, event, *synced));
             let trigger = self.source.trigger_at_node(event);

@@ -276,7 +276,8 @@ impl<'a> Weights<'a> {
     /// Whether a program's wave, whose heaviest message has this weight, tells nothing.
     fn is_noise(&self, wave: &Wave, heaviest: u32) -> bool {
         let source = self.source;
-        (heaviest < ESSENTIAL && (source.is_idle(self.traffic, wave) || source.is_unrelated(wave)))
+        (heaviest < ESSENTIAL
+            && (source.is_idle(self.traffic, wave) || source.is_middle_round(wave) || source.is_unrelated(wave)))
             || (heaviest < CAUSE && (source.is_poll(self.traffic, wave) || self.is_warm_up(wave)))
     }
 
@@ -349,7 +350,9 @@ impl<'a> Weights<'a> {
             StepKind::Start => {
                 source.is_own_program()
                     && source.at(event) > Instant::START
-                    && source.writes(event)
+                    && (source.writes(event)
+                        || source.diagnosis.key_events().any(|own| own == event)
+                        || source.recovers_quoted(event))
                     && source.is_notable_timer(event)
             }
             StepKind::Disconnected(_) => true,

@@ -40,7 +40,10 @@ pub(super) fn of(source: Source) -> Vec<Loss> {
             (crash..=source.last).find(|it| source.node_of(*it) == Some(node) && source.restarted(*it).is_some());
 
         let mut changes = source.changes(crash);
-        changes.retain(|change| !source.is_durable(&change.place));
+        let start = restart.and_then(|restart| source.restarted(restart));
+        changes.retain(|change| {
+            !source.is_durable(&change.place) && !start.is_some_and(|it| recovers(source, it, change))
+        });
         for changes in changes.chunk_by(|one, other| one.place.field == other.place.field) {
             let field = &changes[0].place.field;
             let mut later = source.later_activities(node, crash).take_while(|(event, _)| *event <= source.last);
@@ -64,6 +67,12 @@ pub(super) fn of(source: Source) -> Vec<Loss> {
         }
     }
     all
+}
+
+/// Whether a node's startup code puts a lost value back. A counter that it goes on to use may only have reached it again.
+fn recovers(source: Source, start: EventIndex, lost: &Change) -> bool {
+    source.activity(start).is_some_and(|activity| !activity.uses.contains(&lost.place.field))
+        && source.changes(start).iter().any(|change| change.place == lost.place && change.after == lost.before)
 }
 
 impl<'a> Source<'a> {

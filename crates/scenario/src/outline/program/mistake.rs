@@ -5,7 +5,7 @@ use super::{causes, diagnosis};
 use crate::outline::Source;
 use crate::run::Run;
 use faultline_explanation::{Change, Component, Decision, Deed, Fact, Place, Recorded, TracedProgram};
-use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 #[derive(Debug)]
@@ -70,8 +70,14 @@ impl Difference<'_> {
     }
 
     fn described(&self) -> Option<Mistake> {
-        let kinds =
-            [Self::omitted_change, Self::omitted_call, Self::premature, Self::wrong_value, Self::wrong_argument];
+        let kinds = [
+            Self::omitted_change,
+            Self::omitted_call,
+            Self::premature,
+            Self::wrong_value,
+            Self::wrong_argument,
+            Self::reloaded,
+        ];
         kinds.iter().find_map(|kind| kind(self))
     }
 
@@ -123,6 +129,13 @@ impl Difference<'_> {
             None => matches!(Deed::of(change), Deed::Removes(..)).then_some(action)?,
         };
         self.mistake(words, places)
+    }
+
+    /// Its startup code adds an item that the fix leaves out.
+    fn reloaded(&self) -> Option<Mistake> {
+        let (action, places) = self.action().filter(|_| self.source.kind(self.event) == StepKind::Start)?;
+        let adds = self.own.changes_beyond(&self.fixed).any(|change| !change.added().is_empty());
+        adds.then(|| self.mistake(say!("{action} at startup", "在启动时{action:#}"), places))?
     }
 
     /// It gives a field another number or time than the fix does, or forgets what the fix keeps.

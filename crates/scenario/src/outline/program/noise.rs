@@ -3,7 +3,10 @@
 use crate::outline::Source;
 use crate::outline::exchanges::{Traffic, Wave, route};
 use crate::outline::order::is_late;
+use faultline_explanation::Fact;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
+
+const ROUNDS_MIN: usize = 5;
 
 impl Source<'_> {
     /// Whether a wave comes too late to matter, is a component's routine, or is the second response to a duplicated request.
@@ -43,6 +46,31 @@ impl Source<'_> {
                 && !self.ends(message).any(|end| self.assigns(end) || leads_on(end))
         };
         self.recurs(wave.exchanges[0].request, self.last + 1) && wave.messages().all(is_inert)
+    }
+
+    /// Whether a failure is about flags such as `leading`, and a wave is one of many renewals: it succeeds or fails like the
+    /// previous one, and is not the last.
+    pub fn is_middle_round(self, wave: &Wave) -> bool {
+        let is_of_flags =
+            self.diagnosis.reason.as_ref().is_some_and(|reason| reason.facts.iter().all(Fact::is_set_flag));
+        let is_plain = |message| {
+            let is_key = |end| self.diagnosis.key_events().any(|event| event == end);
+            !self.is_lost(message) && !is_late(self, message) && !self.ends(message).any(is_key)
+        };
+        if !is_of_flags || self.diagnosis.slice.is_empty() || !wave.messages().all(is_plain) {
+            return false;
+        }
+
+        let request = wave.exchanges[0].request;
+        let is_refused =
+            |it| self.response_to(it).map(|response| ["False", "None"].contains(&&*self.label(response).long.en));
+        let calls =
+            self.sent_in(0..self.last + 1).filter(|it| route(self.message(*it)) == route(self.message(request)));
+        let mut rounds = calls.filter(|it| self.ends(*it).any(|end| end <= self.last));
+        let previous = rounds.clone().rfind(|it| *it < request);
+        rounds.clone().count() >= ROUNDS_MIN
+            && rounds.next_back() > Some(request)
+            && previous.is_some_and(|it| is_refused(it) == is_refused(request))
     }
 
     /// Whether a failing program calls the same method of the same node again before an event.

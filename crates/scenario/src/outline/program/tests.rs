@@ -180,7 +180,7 @@ fn a_run_without_the_action_is_no_comparison() {
         "config-rollback-targets",
         "do=rollout@after:timer:timeout*2:roll-back&oneway=host1,host2,host3/rollout@2s+6ms",
     );
-    assert!(steps.contains("Host 2 has already executed apply()"), "{steps}");
+    assert!(steps.contains("Host 2 has already processed apply()"), "{steps}");
     assert!(!steps.contains("never sends"), "{steps}");
 }
 
@@ -347,7 +347,7 @@ fn a_stale_cache_hit_has_a_note() {
 #[test]
 fn a_wrong_clock_is_named_where_it_decides() {
     let steps = told("../held-out/session-magic-link", "until=6min&jump=redis@10.2s+3min&jump=auth@200ms-71s");
-    assert!(steps.contains("before the expiry time (1 min). Auth's clock is 1 min 11 s behind."), "{steps}");
+    assert!(steps.contains("before the expiry time (1 min). The clock of Auth is 1 min 11 s behind."), "{steps}");
     assert_eq!(steps.matches("has already expired").count(), 1, "{steps}");
 }
 
@@ -418,4 +418,33 @@ def once():
 fn the_loss_of_a_test_and_set_flag_is_the_red_row() {
     let steps = steps(TICKET_GATE, "crash=gate@1.2s&restart=gate@2s");
     assert!(steps.contains("*3 Gate: Restarted\nGate kept “used” only in memory"), "{steps}");
+}
+
+#[test]
+fn what_startup_restores_is_not_lost() {
+    let query = "cut=machine/client@5ms+20s&crash=machine@20.2s&restart=machine@20.3s";
+    let steps = told("../held-out/snapshot-state-machine-sessions", query);
+    assert!(steps.contains("kept its sessions only in memory"), "{steps}");
+    assert!(steps.contains("Runs its startup code [Machine: total = 2]"), "{steps}");
+    assert!(steps.contains("serial=2) [Client: issued = 2]"), "{steps}");
+}
+
+#[test]
+fn what_startup_should_not_reload_is_the_bug() {
+    let query = "until=4h&do=customer@5min:unsubscribe&crash=scheduler@300.2s&restart=scheduler@200min";
+    let steps = steps(&source("../held-out/scheduler-cancelled-renewal"), query);
+    assert!(steps.contains("The bug: Scheduler adds renew-1 to its timers at startup."), "{steps}");
+}
+
+#[test]
+fn an_item_that_is_picked_by_its_age_has_a_note() {
+    let steps = told("../held-out/gc-orphaned-blobs", "delay=uploader:commit:catalog+5s&jump=blobs@5.2s+1h");
+    assert!(steps.contains("Blobs picks part-1, because 1 h had passed on its clock"), "{steps}");
+}
+
+#[test]
+fn renewals_between_the_first_and_the_last_are_folded() {
+    let steps = told("../held-out/election-row-in-database", "rate=manager1@100ms-500000");
+    assert_eq!(steps.matches("SET owner = 'manager1'").count(), 2, "{steps}");
+    assert!(!steps.contains("no longer leading"), "{steps}");
 }

@@ -20,6 +20,12 @@ impl Source<'_> {
             Outcome::Does(Deed::Adds(_, added)) if looked_up == Some(added) => {
                 Text::new("treats it as new", "把它当作新的来处理")
             }
+            Outcome::Does(Deed::Removes(..))
+                if self.handled(event).is_none()
+                    && let Some(deed) = self.harmful_addition(event) =>
+            {
+                words.deed(&deed)
+            }
             Outcome::Does(Deed::Removes(place, item)) if decision.facts.iter().any(Fact::is_about_time) => {
                 words.expiry(place, item)
             }
@@ -33,6 +39,10 @@ impl Source<'_> {
             }
             Outcome::Skips(_) if is_handler => Text::new("ignores it", "忽略了它"),
             Outcome::Skips(_) => Text::new("changes nothing", "没有做任何修改"),
+            Outcome::Selects(item) => {
+                let item = words.value(item);
+                say!("picks {item}", "选中了 {item}")
+            }
             Outcome::FiltersOut(item) => {
                 let item = words.value(item);
                 say!("filters out entry {item}", "过滤掉了 {item}")
@@ -44,6 +54,13 @@ impl Source<'_> {
         let misled: Vec<Fact> = decision.facts.iter().filter(|fact| self.is_misled(event, fact)).cloned().collect();
         let grounds = words.grounds(if misled.is_empty() { &decision.facts } else { &misled });
         Some(say!("{name} {outcome}, because {grounds}.", "{name:#}{outcome:#}，因为当时{grounds:#}。"))
+    }
+
+    /// What an event adds to a field of the verdict. A job that is due is removed too, but that says less.
+    fn harmful_addition(self, event: EventIndex) -> Option<Deed> {
+        let changes = self.changes(event);
+        let mut deeds = changes.iter().filter(|change| self.diagnosis.quotes(&change.place.field)).map(Deed::of);
+        deeds.find(|deed| matches!(deed, Deed::Adds(..)))
     }
 
     /// A handler that stores an argument accepts its request.

@@ -126,7 +126,7 @@ impl Step<'_> {
         match check {
             Some(event) => self
                 .introduces(event)
-                .then(|| (Rank::Cause, say!("{name}'s clock is {by} {way}.", "{name:#}的时钟{way:#}了 {by}。"))),
+                .then(|| (Rank::Cause, say!("The clock of {name} is {by} {way}.", "{name:#}的时钟{way:#}了 {by}。"))),
             None => Some((
                 Rank::Context,
                 say!(

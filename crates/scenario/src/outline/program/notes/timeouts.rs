@@ -25,7 +25,7 @@ impl Step<'_> {
             (true, reaction) => {
                 let then = reaction.map_or(Text::NONE, |it| say!(", and {it}", "，于是{it:#}"));
                 let words = say!(
-                    "{callee} has already executed {call}, but {caller} sees only a timeout{then}.",
+                    "{callee} has already processed {call}, but {caller} sees only a timeout{then}.",
                     "{callee:#}已经执行了 {call}，但{caller:#}只看到超时{then:#}。"
                 );
                 Some((rank, words))
@@ -84,7 +84,7 @@ impl Step<'_> {
             (Some(deed @ Deed::FallsBack(..)), _) => Some(source.words()?.deed(deed)),
             _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
             (Some(Deed::Stops | Deed::Raises), _) => next.is_none().then_some(Text::new("gives up", "放弃")),
-            (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
+            (Some(Deed::Calls(_) | Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
             (Some(Deed::Returns(Recorded::None)), _) => {
                 Some(Text::new("treats the timeout as an empty result", "把超时当作结果为空"))
             }
