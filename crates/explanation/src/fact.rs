@@ -70,12 +70,13 @@ impl Fact {
         is_ordered || self.is_about_time() || self.places().next().is_some()
     }
 
-    /// False of a size that does not simply fall short, which would take the source to understand.
+    /// False of a nameless number, and of a size that does not simply fall short. They would take the source to understand.
     pub fn is_readable(&self) -> bool {
         let Fact::Compared { left, relation, right, is_strict } = self else { return true };
         match (&left.name, &right.name) {
             (Name::Count(_), Name::Count(_)) => *relation == Relation::Below && *is_strict,
             (Name::Count(_), _) | (_, Name::Count(_)) => *relation != Relation::Different,
+            (_, Name::None) => !matches!(right.value, Recorded::Int(_)),
             _ => true,
         }
     }

@@ -5,7 +5,7 @@ use crate::condition::behind;
 use crate::english::is_english;
 use crate::fact::Fact;
 use crate::log::{Evaluation, Log};
-use crate::term::{FIELDS_MAX, Name, Place, Term, elements, fields_in};
+use crate::term::{FIELDS_MAX, Name, Place, Term, elements, fields_in, is_empty};
 use faultline_lang::tracing::Recorded;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_sim::sorted::SortedMap;
@@ -40,6 +40,10 @@ impl Reason {
     pub fn names(&self, value: &Recorded) -> bool {
         let is_missing = |fact: &Fact| matches!(fact, Fact::Member { item, is_in: false, .. } if item.value == *value);
         matches!(value, Recorded::Text(_)) && self.facts.iter().any(is_missing)
+    }
+
+    pub fn finds_empty(&self, place: &Place) -> bool {
+        self.facts.iter().flat_map(Fact::terms).any(|term| term.place() == Some(place) && is_empty(&term.value))
     }
 
     /// From the log of its evaluation. `None` if it raises an error, or its values are too large.

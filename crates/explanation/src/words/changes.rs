@@ -123,6 +123,10 @@ impl Words<'_> {
                 say!("the crash loses “{items}”", "{items:#}已丢失")
             }
             None if lost.len() == 1 => say!("it has forgotten the entry for {items}", "{items:#}这一项已丢失"),
+            // A plain word would read as a part of the sentence.
+            _ if items.en.chars().all(char::is_alphabetic) && !lost.is_empty() => {
+                say!("the crash loses “{items}”", "{items:#}已丢失")
+            }
             _ if !lost.is_empty() => say!("it has forgotten {items}", "{items:#}已丢失"),
             _ if !place.keys.is_empty() => say!("{path} is back to {new}", "{path} 变回 {new}"),
             Some(Recorded::Bool(false)) => say!("the crash clears that flag", "它从 {old} 变回 {new}"),

@@ -275,7 +275,9 @@ impl Basis {
         match basis.annotations.last(source) {
             Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
             None if source.is_own_program() => {
-                basis.last = source.end_of_last_exchange();
+                let attempt = source.last_attempt();
+                basis.last = source.end_of_last_exchange().max(attempt.unwrap_or(0));
+                basis.decisive = attempt.unwrap_or(decisive);
                 basis.diagnosis = Diagnosis::of(basis.source(run, &[]));
             }
             None => basis.relevance = Relevance::of(run, last),
@@ -344,7 +346,7 @@ impl Outline {
         let of_subject =
             annotations.subject_at.filter(|_| annotations.show == Some(Show::Subject) && run.failed().is_none());
         let last = self.steps.last().copied().filter(|_| annotations.has_rows());
-        of_subject.or(last).unwrap_or(run.story().decisive)
+        of_subject.or(last).unwrap_or(run.story().decisive.max(self.basis.decisive))
     }
 
     /// The event at which a figure shows the subject.

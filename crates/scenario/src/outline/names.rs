@@ -7,7 +7,8 @@ use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
 
-const ACRONYMS: [&str; 10] = ["api", "atm", "cdn", "db", "dlq", "dns", "gc", "lb", "mq", "ttl"];
+const ACRONYMS: [&str; 14] =
+    ["api", "atm", "cdn", "crm", "db", "dlq", "dns", "erp", "gc", "lb", "mq", "sms", "ttl", "wal"];
 
 impl Source<'_> {
     /// "Client 1, Servers 2–4".

@@ -6,6 +6,8 @@ use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
 /// An earlier event may explain the violation by what it fails to do.
 const AFTERMATH_LATENCIES: u64 = 8;
+/// More requests after the last change are polls.
+const ATTEMPTS_MAX: usize = 3;
 
 /// Those from which no chain of messages leads to a node that the verdict names.
 pub(super) fn of(source: Source) -> Vec<EventIndex> {
@@ -41,6 +43,17 @@ impl Source<'_> {
         let request = self.handled(self.last).filter(|_| self.violation() != self.invariant_violation());
         let response = request.and_then(|request| self.response_to(request)).filter(|it| !is_late(self, *it));
         response.and_then(|response| self.ends(response).next()).unwrap_or(0).max(self.last)
+    }
+
+    /// The last arrival of a request at the node of that change, if only a few follow it. Ignoring them may be the cause.
+    pub fn last_attempt(self) -> Option<EventIndex> {
+        self.violation().filter(|_| self.invariant_violation().is_none())?;
+        let node = self.node_of(self.last).filter(|node| self.component(*node).is_none())?;
+        let requests: Vec<_> = self.sent_in(self.last..self.run.len()).filter(|it| self.is_request(*it)).collect();
+
+        let arrivals = requests.iter().filter(|it| !self.is_lost(**it)).flat_map(|it| self.ends(*it));
+        let ignored = arrivals.filter(|end| self.node_of(*end) == Some(node) && !self.assigns(*end));
+        ignored.max().filter(|_| requests.len() <= ATTEMPTS_MAX)
     }
 
     /// Whether an event comes too late to explain anything.

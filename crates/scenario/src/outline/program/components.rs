@@ -1,6 +1,7 @@
 //! The routine of a program's Redis, queue and database, whose code is not in the program.
 
 use crate::outline::Source;
+use crate::outline::names::proper;
 use crate::outline::order::is_late;
 use faultline_explanation::Component;
 use faultline_explanation::components::{self, Access, KEYS};
@@ -18,6 +19,10 @@ impl Source<'_> {
         match (self.component(node)?, variable) {
             (Component::Database, "db") => components::engine(self.system()?, node.0).map(Text::same),
             (Component::Queue, "dead") => Some(Text::new("DLQ", "死信队列")),
+            (Component::Queue, _) if variable.ends_with('s') && variable.len() > 3 => {
+                let name = proper(variable);
+                Some(say!("{name} queue", "{name} 队列"))
+            }
             (Component::Redis, _) if variable.len() == 1 => Some(literal(format!("Redis {}", variable.to_uppercase()))),
             _ => None,
         }

@@ -98,7 +98,13 @@ impl Difference<'_> {
     fn omitted_call(&self) -> Option<Mistake> {
         let source = self.source;
         let calls = self.fixed.calls_beyond(&self.own);
-        let &(to, method) = calls.first().filter(|(to, _)| source.component(*to).is_none())?;
+        let takes_part = |node| {
+            source.sent_in(0..source.run.len()).any(|it| {
+                let name = source.message(it).name;
+                [name.from, name.to].contains(&node) && !source.is_implied(it)
+            })
+        };
+        let &(to, method) = calls.first().filter(|(to, _)| source.component(*to).is_none() && takes_part(*to))?;
         let receivers: Vec<NodeId> = calls.iter().filter(|(_, own)| *own == method).map(|(to, _)| *to).collect();
 
         let callee = source.names(&receivers);

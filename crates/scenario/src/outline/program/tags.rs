@@ -43,6 +43,9 @@ impl Source<'_> {
 
         match (self.component(node), &self.diagnosis.reason) {
             (Some(Component::Queue), _) => is_quoted,
+            (Some(Component::Redis), _) if !is_quoted && self.handled(event).is_some_and(|it| self.is_implied(it)) => {
+                false
+            }
             (Some(Component::Redis), _) => place.field == KEYS && (is_quoted || !self.is_plain_command(event)),
             (Some(_), Some(_)) => is_quoted || self.handled(event).is_some_and(|it| self.method(it) == "add"),
             (_, None) => true,

@@ -448,3 +448,23 @@ fn renewals_between_the_first_and_the_last_are_folded() {
     assert_eq!(steps.matches("SET owner = 'manager1'").count(), 2, "{steps}");
     assert!(!steps.contains("no longer leading"), "{steps}");
 }
+
+#[test]
+fn requests_that_are_ignored_after_the_last_change_come_before_the_verdict() {
+    let steps = told("../held-out/lww-lamport-register", "drop=region1:merge:region2");
+    assert!(steps.contains("ignores it, because"), "{steps}");
+    assert!(steps.lines().last().unwrap().contains('✗'), "{steps}");
+}
+
+#[test]
+fn a_second_loss_of_the_same_data_is_brief_and_empty_fields_are_no_reason() {
+    let steps = told("../held-out/wal-background-flush", "crash=broker1@1.2s&crash=broker2@1.3s");
+    assert!(steps.contains("Broker 2 loses the same data"), "{steps}");
+    assert!(!steps.contains("nothing in"), "{steps}");
+}
+
+#[test]
+fn the_bug_names_no_node_that_takes_no_part() {
+    let steps = steps(&source("../held-out/fencing-tokens-from-redis"), "do=replica@1s:failover");
+    assert!(steps.contains("Fix: Claim the epoch") && !steps.contains("Device"), "{steps}");
+}

@@ -45,6 +45,9 @@ impl Source<'_> {
             _ if self.diagnosis.time_checks().any(|own| own == event) => {
                 return Some(Text::new("Checks the time", "检查时间"));
             }
+            _ if self.assigns(event) && self.drift(event).is_none() && self.component(node).is_none() => {
+                return Some(Text::new("Updates its state", "更新本地状态"));
+            }
             _ => return Some(Text::new("Timer fires", "定时器触发")),
         };
 

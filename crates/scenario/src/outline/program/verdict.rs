@@ -36,7 +36,7 @@ impl Source<'_> {
         let is_written = |field: &str| {
             reason.places.iter().any(|it| it.field == field && self.writes_to(it).any(|event| event <= self.last))
         };
-        let has_tags = reason.places.iter().all(|place| is_written(&place.field));
+        let has_tags = reason.places.iter().all(|place| is_written(&place.field) || reason.finds_empty(place));
 
         match self.invariant_violation() {
             _ if reason.message.is_some() => Some(words),
