@@ -451,3 +451,12 @@ fn a_reworded_message_keeps_its_response() {
     let run = run("1/redis-lock-calm").with_annotations(&LABEL);
     assert!(sentences(run.outline()).iter().any(|row| row.contains("acquire → OK")));
 }
+
+#[test]
+fn an_authors_heading_keeps_the_computed_verdict() {
+    static HEADING: [Annotation; 1] = [Annotation::Label("verdict", Text::new("Data is lost", "数据丢失"))];
+    let computed = plain("1/redis-lock-pause").outline().verdict().unwrap().label.clone();
+
+    let run = run("1/redis-lock-pause").with_annotations(&HEADING);
+    assert!(run.outline().verdict().unwrap().sentence.en.starts_with(&format!("✗ Data is lost. {computed}")));
+}

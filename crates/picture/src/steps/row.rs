@@ -190,7 +190,12 @@ impl Drawing<'_> {
         }
 
         // Its place does not show its nodes, so it names them.
-        let block = self.label(&titled(&self.row.subject, &self.row.label), style, INSET_PX);
+        let label = titled(&self.row.subject, &self.row.label);
+        if let Some((block, middle)) = self.between_neighbours(columns, &label, style) {
+            return self.boxed(&block, middle, classes);
+        }
+
+        let block = self.label(&label, style, INSET_PX);
         let middle = self.wall.filter(|_| columns.is_empty()).unwrap_or_else(|| self.grid.middle(columns));
         self.boxed(&block, middle, classes)
     }
@@ -199,6 +204,19 @@ impl Drawing<'_> {
     fn at_lifelines(&self, columns: &[usize], style: Style<'static>) -> Option<Vec<Block>> {
         let are_apart = !columns.is_empty() && columns.windows(2).all(|pair| pair[1] > pair[0] + 1);
         are_apart.then(|| columns.iter().map(|column| self.at_lifeline(*column, style)).collect())?
+    }
+
+    /// A label of adjacent columns that stays clear of the other lifelines, with its middle, if a few lines are enough.
+    fn between_neighbours(&self, columns: &[usize], label: &Text, style: Style<'static>) -> Option<(Block, f64)> {
+        let &[first, .., last] = columns else { return None };
+        let grid = self.grid;
+        let left = first.checked_sub(1).map_or(grid.left, |previous| grid.x(previous) + INSET_PX);
+        let right = if last + 1 < self.row.lifelines.len() { grid.x(last + 1) - INSET_PX } else { self.right() };
+
+        let block = Block::label(label.in_language(grid.language), style, right - left - 2.0 * INSET_PX);
+        let half = block.width / 2.0 + INSET_PX;
+        let fits = last - first + 1 == columns.len() && left + half <= right - half && block.height() <= 3.0 * LINE_PX;
+        fits.then(|| (block, grid.middle(columns).min(right - half).max(left + half)))
     }
 
     /// Returns the height of its middle.

@@ -8,6 +8,9 @@ use faultline_protocol::annotation::{Annotation, Show};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Text;
 
+/// The name of the closing row.
+const VERDICT: &str = "verdict";
+
 /// Texts by the row that they belong to.
 #[derive(Debug, Default)]
 pub(super) struct Texts(Vec<(Item, &'static Text)>);
@@ -38,6 +41,7 @@ pub struct Annotations {
     pub(super) notes: Texts,
     pub(super) folds: Texts,
     pub(super) labels: Texts,
+    pub(super) heading: Option<&'static Text>,
     pub(super) details: Texts,
     pub(super) reason: Option<&'static Text>,
     pub(super) columns: Vec<NodeId>,
@@ -70,6 +74,7 @@ impl Annotations {
                         }
                     }
                 }
+                Annotation::Label(VERDICT, text) => all.heading = Some(text),
                 Annotation::Note(name, text)
                 | Annotation::Fold(name, text)
                 | Annotation::Label(name, text)

@@ -22,7 +22,10 @@ impl Source<'_> {
         let written = self.annotations.labels.at(Item::Local(event)).cloned();
         let of_program = || match self.kind(event) {
             _ if !self.is_own_program() => None,
-            StepKind::Start => Some(Text::new("Runs its startup code", "执行启动逻辑")),
+            StepKind::Start => Some(match self.local_update(event) {
+                Some(update) => say!("{update} at startup", "启动时{update:#}"),
+                None => Text::new("Runs its startup code", "执行启动逻辑"),
+            }),
             _ => self.timer_label(event),
         };
         written.or_else(|| self.term_of(event)).or_else(of_program).unwrap_or_else(|| self.run.scene(event).narration)

@@ -223,10 +223,11 @@ impl Planner<'_> {
         let caller = source.message(request).name.from;
         let mut wait = source.sent(request)..source.ends(response).next().unwrap_or(sent);
         let is_orphan = wait.any(|event| source.is_crash(event) && source.node_of(event) == Some(caller));
+        let is_surplus = self.is_broadcast(request) && source.is_ignored(response) && is_late(source, request);
         let is_too_late = is_plain
             && source.invariant_violation().is_some()
             && source.ends(response).all(|end| source.is_aftermath(end));
-        is_empty || is_too_late || is_ignored || is_orphan || source.is_buffered(response)
+        is_empty || is_surplus || is_too_late || is_ignored || is_orphan || source.is_buffered(response)
     }
 
     /// Whether a message is a response that needs no row of its own.

@@ -16,7 +16,16 @@ pub(super) struct Summary {
 }
 
 impl Summary {
+    /// An author's heading goes above the computed one, which is never hidden.
     pub fn of(source: Source) -> Option<Summary> {
+        let mut summary = Summary::computed(source)?;
+        if let Some(heading) = source.annotations.heading {
+            summary.details.insert(0, std::mem::replace(&mut summary.label, heading.clone()));
+        }
+        Some(summary)
+    }
+
+    fn computed(source: Source) -> Option<Summary> {
         let run = source.run;
         let ending = source.ending()?;
         let label = source.verdict_label();
@@ -88,9 +97,11 @@ impl Source<'_> {
         ids.iter().filter_map(result).collect()
     }
 
-    /// Why the headline property fails.
+    /// Why the headline property fails, unless its author's heading says that.
     fn reason(self) -> Vec<Text> {
-        let Some(note) = &self.run.story().note else { return Vec::new() };
+        let Some(note) = self.run.story().note.as_ref().filter(|_| self.annotations.heading.is_none()) else {
+            return Vec::new();
+        };
         if self.is_own_program()
             && let Some(sentences) = self.program_reason()
         {

@@ -179,7 +179,10 @@ impl Difference<'_> {
         }
 
         let words = self.source.words()?;
-        let [own, fixed] = [own, fixed].map(|value| words.value(value));
+        let [own, fixed] = [own, fixed].map(|value| match value {
+            Recorded::Text(_) => format!("“{}”", words.value(value)),
+            _ => words.value(value),
+        });
         self.mistake(
             say!("uses {own} as the {name} instead of {fixed}", "使用的 {name} 是 {own}，而不是 {fixed}"),
             Vec::new(),

@@ -273,7 +273,7 @@ fn the_bug_is_what_the_fix_changes() {
         (
             "dead-letter-redrive",
             "pause=mailer@before:queue:consume+10s",
-            "Redriver uses redriver-1 as the id instead of shop-1",
+            "Redriver uses “redriver-1” as the id instead of “shop-1”",
         ),
         (
             "2pc-cooperative-termination",
@@ -425,7 +425,7 @@ fn what_startup_restores_is_not_lost() {
     let query = "cut=machine/client@5ms+20s&crash=machine@20.2s&restart=machine@20.3s";
     let steps = told("../held-out/snapshot-state-machine-sessions", query);
     assert!(steps.contains("kept its sessions only in memory"), "{steps}");
-    assert!(steps.contains("Runs its startup code [Machine: total = 2]"), "{steps}");
+    assert!(steps.contains("Machine: Sets its total to 2 at startup"), "{steps}");
     assert!(steps.contains("serial=2) [Client: issued = 2]"), "{steps}");
 }
 

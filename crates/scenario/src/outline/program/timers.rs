@@ -76,15 +76,19 @@ impl Source<'_> {
         is_exact && previous.zip(next).is_some_and(|(previous, next)| self.method(previous) != self.method(next))
     }
 
-    /// "Sets its version to 2", if that is all that the end of a nameless sleep shows. It then needs no tag.
+    /// "Sets its version to 2", if that is all that a start or the end of a nameless sleep shows. It then needs no tag.
     pub fn local_update(self, event: EventIndex) -> Option<Text> {
-        let wakeup = self.activity(event)?.wakeup.as_ref()?;
-        let is_nameless = wakeup.method.is_none() && wakeup.subject.is_none() && !self.is_timeout(event);
+        let is_nameless = match &self.activity(event)?.wakeup {
+            Some(wakeup) => wakeup.method.is_none() && wakeup.subject.is_none() && !self.is_timeout(event),
+            None => self.kind(event) == StepKind::Start,
+        };
+        let is_unexplained = self.diagnosis.mistake().is_some_and(|it| it.event == event && it.sentence.is_none());
+        let has_note = self.diagnosis.key_events().any(|it| it == event) && !is_unexplained;
         if !is_nameless
+            || has_note
             || !self.has_own_labels()
             || self.calls(event)
             || self.failed_attempts(event) > Some(1)
-            || self.diagnosis.key_events().any(|it| it == event)
         {
             return None;
         }
