@@ -60,8 +60,11 @@ impl Decision {
 
     /// The fields that it reads or changes.
     pub fn places(&self) -> impl Iterator<Item = &Place> {
-        let changed = if let Outcome::Does(deed) = &self.outcome { deed.place() } else { None };
-        self.facts.iter().flat_map(Fact::places).chain(changed)
+        self.facts.iter().flat_map(Fact::places).chain(self.changed_place())
+    }
+
+    pub fn changed_place(&self) -> Option<&Place> {
+        if let Outcome::Does(deed) = &self.outcome { deed.place() } else { None }
     }
 
     pub fn has_same_condition(&self, other: &Decision) -> bool {

@@ -63,7 +63,8 @@ fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
     let end = rows.iter().rev().find_map(|row| row.at).unwrap_or(Instant::START);
     let leap = Span::micros(end.as_micros() / LEAP_DIVISOR).clamp(LEAP_MIN, LEAP_MAX);
 
-    let is_about_time = rows.iter().any(involves_time);
+    let start = rows.iter().find_map(|row| row.at).unwrap_or(end);
+    let is_about_time = end.since(start) >= leap && rows.iter().any(involves_time);
 
     let mut previous = None;
     let time = |row: &Row| {

@@ -112,7 +112,8 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
     let is_harmful = harmful.any(|it| source.trigger_at_node(it) == event);
     let is_consequence = mistake.is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)));
     let is_handler = source.handles_request(event);
-    let changes_quoted = matches!(&decision.outcome, Outcome::Does(deed) if deed.place().is_some_and(|it| source.diagnosis.quotes(&it.field)));
+
+    let changes_quoted = decision.changed_place().is_some_and(|place| source.diagnosis.quotes(&place.field));
     let is_timed = facts.iter().any(Fact::is_about_time);
 
     if is_timed && matches!(decision.outcome, Outcome::Does(Deed::Removes(..))) {
@@ -140,7 +141,7 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
 
 impl Source<'_> {
     /// Whether an event sends the response that violates the property.
-    pub(super) fn responds_with_harm(self, event: EventIndex) -> bool {
+    fn responds_with_harm(self, event: EventIndex) -> bool {
         let response =
             self.violation().and_then(|violation| self.handled(violation)).filter(|it| !self.is_request(*it));
         response.is_some_and(|response| self.trigger_at_node(self.sent(response)) == event)

@@ -6,6 +6,7 @@ use crate::outline::order::is_late;
 use faultline_explanation::Fact;
 use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 
+/// Fewer renewals all have rows.
 const ROUNDS_MIN: usize = 5;
 
 impl Source<'_> {
@@ -51,8 +52,8 @@ impl Source<'_> {
     /// Whether a failure is about flags such as `leading`, and a wave is one of many renewals: it succeeds or fails like the
     /// previous one, and is not the last.
     pub fn is_middle_round(self, wave: &Wave) -> bool {
-        let is_of_flags =
-            self.diagnosis.reason.as_ref().is_some_and(|reason| reason.facts.iter().all(Fact::is_set_flag));
+        let facts = self.diagnosis.reason.as_ref().map_or(&[][..], |reason| &reason.facts);
+        let is_of_flags = facts.len() > 1 && facts.iter().all(Fact::is_set_flag);
         let is_plain = |message| {
             let is_key = |end| self.diagnosis.key_events().any(|event| event == end);
             !self.is_lost(message) && !is_late(self, message) && !self.ends(message).any(is_key)
