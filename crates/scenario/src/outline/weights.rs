@@ -349,10 +349,10 @@ impl<'a> Weights<'a> {
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
             StepKind::Start => {
                 source.is_own_program()
-                    && source.at(event) > Instant::START
+                    && (source.at(event) > Instant::START || source.sets_quoted(event))
                     && (source.writes(event)
                         || source.diagnosis.key_events().any(|own| own == event)
-                        || source.recovers_quoted(event))
+                        || source.sets_quoted(event))
                     && source.is_notable_timer(event)
             }
             StepKind::Disconnected(_) => true,

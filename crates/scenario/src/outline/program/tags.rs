@@ -95,12 +95,12 @@ impl Source<'_> {
         let later = self.later_activities(NodeId(place.node), event).take_while(|(start, _)| *start <= self.last);
         let mut starts =
             later.filter(|(start, it)| self.kind(*start) == StepKind::Start && it.uses.contains(&place.field));
-        self.is_durable(place) && starts.any(|(start, _)| self.recovers_quoted(start))
+        self.is_durable(place) && starts.any(|(start, _)| self.sets_quoted(start))
     }
 
-    /// Whether a node's startup code sets a field of the verdict.
-    pub fn recovers_quoted(self, start: EventIndex) -> bool {
-        self.changes(start).iter().any(|change| self.diagnosis.quotes(&change.place.field))
+    /// Whether an event sets a field of the verdict.
+    pub fn sets_quoted(self, event: EventIndex) -> bool {
+        self.changes(event).iter().any(|change| self.diagnosis.quotes(&change.place.field))
     }
 
     /// Whether a flag is cleared only for the moment that it takes to renew it.

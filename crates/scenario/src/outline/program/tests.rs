@@ -468,3 +468,12 @@ fn the_bug_names_no_node_that_takes_no_part() {
     let steps = steps(&source("../held-out/fencing-tokens-from-redis"), "do=replica@1s:failover");
     assert!(steps.contains("Fix: Claim the epoch") && !steps.contains("Device"), "{steps}");
 }
+
+#[test]
+fn a_first_start_that_sets_a_field_of_the_verdict_has_a_row() {
+    let steps = told(
+        "../held-out/inventory-offline-safety-stock",
+        "cut=store2,warehouse/store1@2s+3.1s&drop=store2:allocate:warehouse",
+    );
+    assert!(steps.contains("1 Warehouse: Marks web shop as allocated at startup"), "{steps}");
+}
