@@ -84,7 +84,9 @@ impl Step<'_> {
             (Some(deed @ Deed::FallsBack(..)), _) => Some(source.words()?.deed(deed)),
             _ if self.retries(timeout, request) => Some(Text::new("retries", "重试")),
             (Some(Deed::Stops | Deed::Raises), _) => next.is_none().then_some(Text::new("gives up", "放弃")),
-            (Some(Deed::Calls(_) | Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
+            // The next row has a component's command, which its method's name does not match.
+            (Some(Deed::Calls(_)), _) if next.is_some_and(|next| source.access(next).is_some()) => None,
+            (Some(Deed::Returns(Recorded::Bool(false) | Recorded::Int(_))), _) => None,
             (Some(Deed::Returns(Recorded::None)), _) => {
                 Some(Text::new("treats the timeout as an empty result", "把超时当作结果为空"))
             }
