@@ -33,7 +33,7 @@ pub const LEADER_COMPLETENESS: PropertySpec = always(
     "Leader 完整性：已提交的日志不会丢失",
 )
 .so_far("No committed entry lost so far", "目前没有已提交的日志丢失")
-.broken("A committed entry was lost or contradicted", "已提交的日志丢失或出现冲突")
+.broken("A committed entry is lost or differs", "已提交的日志丢失或冲突")
 .held("No committed entry was lost", "已提交的日志没有丢失")
 .source(PAPER);
 pub const STATE_MACHINE_SAFETY: PropertySpec = always(
