@@ -19,7 +19,7 @@ pub struct Drawing {
 /// Draws the panel of one run in one layout and language. It keeps the ring's placement between scenes.
 #[derive(Default)]
 pub struct Painter {
-    ring: ring::Cache,
+    pub(super) ring: ring::Cache,
 }
 
 impl Painter {

@@ -201,7 +201,7 @@ impl Drawing<'_> {
         self.boxed(&block, middle, classes)
     }
 
-    /// A label for each column, if no two are neighbours. One across them would lie on the nodes in between.
+    /// A label for each column, if a lifeline keeps them apart. One across them would lie on the nodes in between.
     fn at_lifelines(&self, columns: &[usize], style: Style<'static>) -> Option<Vec<Block>> {
         let are_apart = !columns.is_empty() && columns.windows(2).all(|pair| pair[1] > pair[0] + 1);
         are_apart.then(|| columns.iter().map(|column| self.at_lifeline(*column, style)).collect())?

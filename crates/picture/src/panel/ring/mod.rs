@@ -61,37 +61,41 @@ pub struct Placed<'a> {
 #[derive(Default)]
 pub(super) struct Cache {
     keys: Option<Keys>,
+    placed: Option<(HashRing, Placement)>,
     drawn: Option<Drawn>,
 }
 
 struct Drawn {
     ring: HashRing,
-    placement: Placement,
     svg: String,
     description: Vec<String>,
 }
 
 impl Cache {
+    pub fn place(&mut self, run: &Run, ring: &HashRing) -> Option<Placed<'_>> {
+        let hashing = run.scenario.protocol.hashing()?;
+        let values = &run.scenario.values;
+        let keys = self.keys.get_or_insert_with(|| (hashing.keys)(values));
+
+        self.placed.take_if(|(known, _)| known != ring);
+        let (ring, placement) = self.placed.get_or_insert_with(|| (ring.clone(), (hashing.place)(values, ring, keys)));
+        Some(Placed { ring, keys, placement })
+    }
+
     /// Draws what changes with the owners on the first canvas, and the lookup on the second.
     pub fn draw(&mut self, [background, canvas]: [&mut Canvas; 2], area: Area, ring: &HashRing, scene: &Scene) {
-        let scenario = &canvas.run.scenario;
-        let Some(hashing) = scenario.protocol.hashing() else { return };
-        let keys = &*self.keys.get_or_insert_with(|| (hashing.keys)(&scenario.values));
-        let drawn = self.drawn.take().filter(|drawn| drawn.ring == *ring).unwrap_or_else(|| {
-            let placement = (hashing.place)(&scenario.values, ring, keys);
-            let placed = Placed { ring, keys, placement: &placement };
-            Frame::of(area, placed).draw(background, placed);
-            Drawn {
-                ring: ring.clone(),
-                placement,
-                svg: background.svg.clone(),
-                description: background.description.clone(),
-            }
+        let known = self.drawn.take().filter(|drawn| drawn.ring == *ring);
+        let Some(placed) = self.place(canvas.run, ring) else { return };
+        let frame = Frame::of(area, placed);
+
+        let drawn = known.unwrap_or_else(|| {
+            frame.draw(background, placed);
+            Drawn { ring: ring.clone(), svg: background.svg.clone(), description: background.description.clone() }
         });
         background.svg = drawn.svg.clone();
         background.description = drawn.description.clone();
-        let placed = Placed { ring, keys, placement: &drawn.placement };
-        Frame::of(area, placed).lookup(canvas, placed, scene);
+
+        frame.lookup(canvas, placed, scene);
         self.drawn = Some(drawn);
     }
 }

@@ -11,13 +11,13 @@ use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shar
 use crate::flow::Area;
 use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::annotation::Show;
-use faultline_protocol::placement::Keys;
 use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{ConditionKind, Panel};
 use faultline_sim::trace::{NodeId, StretchKind};
 use faultline_text::{Language, Text};
 use notes::Note;
+use owners::Form;
 
 /// A subject is drawn about this wide, and then enlarged. The least scale brings its smallest text to 12 px.
 const PANEL_PX: f64 = 380.0;
@@ -126,8 +126,7 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
-    /// Those of a ring that is drawn as a table of their owners.
-    keys: Option<Keys>,
+    ring_form: Option<Form>,
     /// They are the same at every step. Empty if nothing shows them.
     notes: Vec<Note>,
     notes_place: NotesPlace,
@@ -160,12 +159,12 @@ impl Subject {
             _ => SCALES.0,
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
-        let keys = (topic == Topic::Panel(Kind::Ring)).then(|| owners::keys(run)).flatten();
-        let ring_px = if topic == Topic::Panel(Kind::Ring) && has_circle(run) { RING_PX.1 } else { RING_PX.0 };
+        let ring_form = (topic == Topic::Panel(Kind::Ring)).then(|| Form::of(run)).flatten();
+        let ring_px = if ring_form == Some(Form::Circle) { RING_PX.1 } else { RING_PX.0 };
 
         // Beside the steps, only charts mark the notes.
         let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };
-        Subject { topic, width, scale, ring_px, charts, keys, notes, notes_place: NotesPlace::InSteps }
+        Subject { topic, width, scale, ring_px, charts, ring_form, notes, notes_place: NotesPlace::InSteps }
     }
 
     /// With the faults and the notes, which the steps would otherwise show.
@@ -191,7 +190,7 @@ impl Subject {
         let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
         let height = match topic {
-            _ if let Some(keys) = &self.keys => owners::draw(&mut canvas, width, keys, scene),
+            _ if self.ring_form == Some(Form::Table) => owners::draw(&mut canvas, &mut painter.ring, width, scene),
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
             Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene),
@@ -220,17 +219,6 @@ fn is_about_load(run: &Run) -> bool {
         && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
     let has_rates = || charts::of(run).iter().any(|chart| chart.shape == Shape::Slopes);
     run.has_charts() && run.len() >= LOAD_EVENTS_MIN && !corrupts && has_rates()
-}
-
-/// Algorithms without a ring have a row of keys for each server, which takes less room.
-fn has_circle(run: &Run) -> bool {
-    let values = &run.scenario.values;
-    let has_arcs = |panel: &Panel| match (panel, run.scenario.protocol.hashing()) {
-        // The arcs do not depend on the keys, which are slow to place.
-        (Panel::Ring(ring), Some(hashing)) => !(hashing.place)(values, ring, &Keys::default()).arcs.is_empty(),
-        _ => false,
-    };
-    run.scene(run.story().decisive).panels.iter().any(has_arcs)
 }
 
 /// Draws a panel, and returns its height.

@@ -1,7 +1,7 @@
 //! Each server's keys before and after a membership change, side by side. A key keeps the colour of its previous owner.
 
 use super::super::canvas::{Canvas, MUTED, STRONG};
-use super::super::ring::{KEY_RADIUS_PX, KEYS_MAX, coloured_dot, holding};
+use super::super::ring::{Cache, KEY_RADIUS_PX, KEYS_MAX, Placed, coloured_dot, holding};
 use crate::path::Path;
 use crate::svg;
 use faultline_protocol::placement::{Keys, Placement};
@@ -14,25 +14,38 @@ const NAME_PX: f64 = 80.0;
 const LINE_PX: f64 = 2.0 * KEY_RADIUS_PX + 3.0;
 const PADDING_PX: f64 = 4.0;
 
-/// The keys of a run whose membership changes, if they are few, and there is no circle, or it would show neither
-/// the weights nor which moves are needless.
-pub(super) fn keys(run: &Run) -> Option<Keys> {
-    let hashing = run.scenario.protocol.hashing()?;
-    let values = &run.scenario.values;
-    let scene = run.scene(run.outline().subject_event(run));
-    let ring = ring(&scene)?;
+/// How a subject shows which server owns which key.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Form {
+    Circle,
+    /// A row of keys for each server, where the algorithm has no ring.
+    Rows,
+    /// For a membership change with few keys, if there is no circle, or it would show neither the weights nor which moves
+    /// are needless.
+    Table,
+}
 
-    let placement = (hashing.place)(values, ring, &Keys::default());
-    let is_suitable =
-        placement.before.is_some() && (placement.arcs.is_empty() || is_weighted(ring) || run.story().note.is_some());
-    is_suitable.then(|| (hashing.keys)(values)).filter(|keys| keys.names.len() <= KEYS_MAX)
+impl Form {
+    pub fn of(run: &Run) -> Option<Form> {
+        let hashing = run.scenario.protocol.hashing()?;
+        let values = &run.scenario.values;
+        let scene = run.scene(run.outline().subject_event(run));
+        let ring = ring(&scene)?;
+
+        // The arcs do not depend on the keys, which are slow to place.
+        let placement = (hashing.place)(values, ring, &Keys::default());
+        let usual = if placement.arcs.is_empty() { Form::Rows } else { Form::Circle };
+
+        let shows_less = usual == Form::Rows || is_weighted(ring) || run.story().note.is_some();
+        let is_table = placement.before.is_some() && shows_less && (hashing.keys)(values).names.len() <= KEYS_MAX;
+        Some(if is_table { Form::Table } else { usual })
+    }
 }
 
 /// Returns the height.
-pub(super) fn draw(canvas: &mut Canvas, width: f64, keys: &Keys, scene: &Scene) -> f64 {
-    let scenario = &canvas.run.scenario;
-    let Some((hashing, ring)) = scenario.protocol.hashing().zip(ring(scene)) else { return 0.0 };
-    let placement = &(hashing.place)(&scenario.values, ring, keys);
+pub(super) fn draw(canvas: &mut Canvas, cache: &mut Cache, width: f64, scene: &Scene) -> f64 {
+    let placed = ring(scene).and_then(|ring| cache.place(canvas.run, ring));
+    let Some(Placed { ring, placement, .. }) = placed else { return 0.0 };
 
     let column_px = (width - NAME_PX - 2.0 * MARGIN_PX) / 2.0;
     let mut table = Table { canvas, ring, placement, column_px, top: 0.0 };
