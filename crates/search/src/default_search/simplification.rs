@@ -21,9 +21,9 @@ const QUIET: Span = Span::millis(100);
 pub(super) fn simplified(trial: &Trial, space: &FaultSpace, to: Instant, mut found: Found) -> Found {
     let property = found.property;
     let mut events_left = EVENTS_BUDGET;
+    let mut run = Run::of(found.scenario.clone());
     loop {
-        let run = Run::of(found.scenario.clone());
-        let faults = Faults { added: &found.added, run: &run, to };
+        let faults = Faults { added: &found.added, run: &run, drops: drops(&run, &found.added), to };
         let movable = (0..found.added.len()).filter(|index| !space.is_postponement(&found.added[*index]));
         let mut variants: Vec<_> = movable.flat_map(|index| faults.variants(index)).collect();
         variants.retain(|other| space.contains(other) && space.count(other) <= space.count(&found.added));
@@ -33,17 +33,19 @@ pub(super) fn simplified(trial: &Trial, space: &FaultSpace, to: Instant, mut fou
 
         let valid =
             variants.into_iter().filter(|faults| trial.violates(faults, property) && trial.restarts_apply(faults));
-        let rated = valid.filter_map(|faults| trial.shown(faults, property)).map(|other| (complexity(&other), other));
-        match rated.min_by_key(|(complexity, _)| *complexity) {
-            Some((least, simpler)) if least < complexity(&found) => found = simpler,
+        let runs =
+            valid.filter_map(|faults| trial.shown(faults, property)).map(|it| (Run::of(it.scenario.clone()), it));
+        match runs.min_by_key(|(run, other)| complexity(run, other)) {
+            Some((its_run, other)) if complexity(&its_run, &other) < complexity(&run, &found) => {
+                (run, found) = (its_run, other)
+            }
             _ => return found,
         }
     }
 }
 
 /// About twice the number of rows that it takes to show.
-fn complexity(found: &Found) -> usize {
-    let run = Run::of(found.scenario.clone());
+fn complexity(run: &Run, found: &Found) -> usize {
     let trace = &run.trace;
     let of_kind = |fault: &Fault| match fault {
         Fault::Drop { .. } => 1,
@@ -74,10 +76,28 @@ fn complexity(found: &Found) -> usize {
     3 * interruptions + found.added.iter().map(of_kind).chain((0..found.at).map(of_event)).sum::<usize>()
 }
 
+/// Of the first messages that are late or lost, and of their responses. A connection drops nothing.
+fn drops(run: &Run, added: &[Fault]) -> Vec<Fault> {
+    let trace = &run.trace;
+    let is_prompt = |message: &Message| {
+        let due = trace.steps[message.sent as usize].at + run.topology.base_latency;
+        let end = message.ends.first().map(|end| trace.steps[*end as usize]);
+        end.is_some_and(|end| matches!(end.kind, StepKind::Deliver(_)) && end.at <= due)
+    };
+    let calls: Vec<_> = trace.messages.iter().filter(|it| !is_prompt(it)).filter_map(|it| it.payload.call()).collect();
+    let is_hit =
+        |message: &&Message| !is_prompt(message) || message.payload.call().is_some_and(|it| calls.contains(&it));
+
+    let hit = trace.messages.iter().filter(|message| !message.connected).filter(is_hit);
+    let drops = hit.map(|message| Fault::Drop { message: message.name });
+    drops.filter(|drop| !added.contains(drop)).take(MESSAGES_MAX).collect()
+}
+
 /// The added faults of a run.
 struct Faults<'a> {
     added: &'a [Fault],
     run: &'a Run,
+    drops: Vec<Fault>,
     to: Instant,
 }
 
@@ -99,35 +119,18 @@ impl Faults<'_> {
         match self.added[index] {
             Fault::PowerLoss { node, place, .. } => vec![Fault::Crash { node, place }],
             Fault::Partition { ref groups, one_way: true, at, lasting } => {
-                [self.drops(), vec![Fault::Partition { groups: groups.clone(), one_way: false, at, lasting }]].concat()
+                [self.drops.clone(), vec![Fault::Partition { groups: groups.clone(), one_way: false, at, lasting }]]
+                    .concat()
             }
             Fault::SlowLink { from, to, by, at, .. } => {
                 let trace = &self.run.trace;
                 let later = trace.messages.iter().filter(|it| trace.steps[it.sent as usize].at >= at);
                 let slowed = later.filter(|it| (it.name.from, it.name.to) == (from, to)).take(MESSAGES_MAX);
-                slowed.map(|it| Fault::Delay { message: it.name, by }).chain(self.drops()).collect()
+                slowed.map(|it| Fault::Delay { message: it.name, by }).chain(self.drops.clone()).collect()
             }
-            Fault::Partition { lasting: Some(_), .. } | Fault::Delay { .. } | Fault::Pause { .. } => self.drops(),
+            Fault::Partition { lasting: Some(_), .. } | Fault::Delay { .. } | Fault::Pause { .. } => self.drops.clone(),
             _ => Vec::new(),
         }
-    }
-
-    /// Of the first messages that are late or lost, and of their responses. A connection drops nothing.
-    fn drops(&self) -> Vec<Fault> {
-        let trace = &self.run.trace;
-        let is_prompt = |message: &Message| {
-            let due = trace.steps[message.sent as usize].at + self.run.topology.base_latency;
-            let end = message.ends.first().map(|end| trace.steps[*end as usize]);
-            end.is_some_and(|end| matches!(end.kind, StepKind::Deliver(_)) && end.at <= due)
-        };
-        let calls: Vec<_> =
-            trace.messages.iter().filter(|it| !is_prompt(it)).filter_map(|it| it.payload.call()).collect();
-        let is_hit =
-            |message: &&Message| !is_prompt(message) || message.payload.call().is_some_and(|it| calls.contains(&it));
-
-        let hit = trace.messages.iter().filter(|message| !message.connected).filter(is_hit);
-        let drops = hit.map(|message| Fault::Drop { message: message.name });
-        drops.filter(|drop| !self.added.contains(drop)).take(MESSAGES_MAX).collect()
     }
 
     fn injected_at(&self, index: usize) -> Option<Instant> {
@@ -175,7 +178,7 @@ impl Faults<'_> {
             ]
         };
 
-        let replacements = moments.iter().map(short).chain(self.drops().into_iter().map(|drop| vec![drop]));
+        let replacements = moments.iter().map(short).chain(self.drops.iter().map(|drop| vec![drop.clone()]));
         Some(replacements.map(|replacement| [&others[..], &replacement].concat()).collect())
     }
 }
