@@ -130,14 +130,6 @@ fn about_fields(condition: Evaluation) -> Option<(Vec<Fact>, Vec<Term>)> {
 fn remove_needless(facts: &mut Vec<Fact>) {
     let entries: Vec<Place> = facts.iter().flat_map(Fact::places).cloned().collect();
     facts.retain(|fact| !is_implied(fact, &entries));
-
-    // A first flag such as `seeded` only says that the property applies.
-    if let [Fact::Is(flag), _, _, ..] = &facts[..]
-        && flag.value == Recorded::Bool(true)
-        && flag.place().is_some_and(|place| !is_english(&place.field))
-    {
-        facts.remove(0);
-    }
 }
 
 /// Restates a fact about a column of a loop's row by the row of a field that has that value. Returns whether one does.

@@ -15,10 +15,9 @@ impl Words<'_> {
     pub fn deed(&self, deed: &Deed) -> Text {
         let path = deed.place().map_or(String::new(), |place| self.path(place));
         let value = match deed {
-            Deed::Returns(value) | Deed::Sets(_, value) | Deed::Adds(_, value) | Deed::Removes(_, value) => {
-                self.value(value)
-            }
-            _ => String::new(),
+            Deed::Returns(value) | Deed::Sets(_, value) => self.quoted(value),
+            Deed::Adds(_, value) | Deed::Removes(_, value) => same(&self.value(value)),
+            _ => same(""),
         };
         let noun = deed.place().map_or(String::new(), |place| self.possession(place, None));
         let collection = container(&path);
@@ -26,14 +25,12 @@ impl Words<'_> {
         match deed {
             Deed::Raises => Text::new("raises an error", "抛出异常"),
             Deed::Stops => Text::new("goes no further", "不再继续"),
-            Deed::Returns(Recorded::Text(_)) => say!("returns “{value}”", "返回 {value}"),
             Deed::Returns(_) => say!("returns {value}", "返回 {value}"),
             Deed::Sets(_, empty) if is_empty(empty) => say!("clears {noun}", "清空 {path}"),
             Deed::Sets(_, Recorded::Bool(flag)) if let Some(predicate) = Predicate::of(&path) => {
                 let words = predicate.becoming(*flag);
                 say!("{words}", "把 {path} 设为 {value}")
             }
-            Deed::Sets(_, Recorded::Text(_)) => say!("sets {noun} to “{value}”", "把 {path} 设为 {value}"),
             Deed::Sets(..) => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
             Deed::Adds(..) if is_participle(&path) => say!("marks {value} as {path}", "把 {value} 加入 {path}"),
             Deed::Adds(..) => say!("adds {value} to {collection}", "把 {value} 加入 {path}"),
@@ -141,7 +138,7 @@ impl Words<'_> {
 
     fn past_state(&self, term: &Term) -> Text {
         let name = self.own(term, None);
-        let value = self.value(&term.value);
+        let value = self.quoted(&term.value);
         match (&term.value, term.place().and_then(|place| Predicate::of(&self.path(place)))) {
             (Recorded::Bool(true), Some(Predicate::Is(state))) => say!("it was {state}", "{name:#}为 {value}"),
             (Recorded::Bool(false), Some(Predicate::Is(state))) => say!("it was not {state}", "{name:#}为 {value}"),
@@ -149,7 +146,6 @@ impl Words<'_> {
                 Some(noun) => say!("it had no {noun}", "{name:#}为空"),
                 None => say!("{name} was empty", "{name:#}为空"),
             },
-            (Recorded::Text(_), _) => say!("{name} was “{value}”", "{name:#}为 {value}"),
             _ => say!("{name} was {value}", "{name:#}为 {value}"),
         }
     }

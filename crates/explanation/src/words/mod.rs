@@ -33,6 +33,12 @@ impl<'a> Words<'a> {
         Words { system, names }
     }
 
+    /// A value in a sentence. Text is quoted in English, where it would read as part of the sentence.
+    pub fn quoted(&self, value: &Recorded) -> Text {
+        let words = self.value(value);
+        if matches!(value, Recorded::Text(_)) { say!("“{words}”", "{words}") } else { same(&words) }
+    }
+
     /// As in Python, but without quotation marks and with rounded times.
     pub fn value(&self, value: &Recorded) -> String {
         let all = |items: &[Recorded]| items.iter().map(|item| self.value(item)).collect::<Vec<_>>().join(", ");

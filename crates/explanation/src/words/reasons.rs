@@ -271,12 +271,9 @@ impl Words<'_> {
     /// A value beside the bound that it misses. A property's title says so if that is zero or one.
     fn against(&self, term: &Term, (relation, is_strict): (Relation, bool), bound: &Term) -> Text {
         let words = self.clause(&self.state(term), None);
-        let limit = self.value(&bound.value);
+        let limit = self.quoted(&bound.value);
         match relation {
             _ if is_empty(&term.value) => words,
-            Relation::Different if matches!(bound.value, Recorded::Text(_)) => {
-                say!("{words} instead of “{limit}”", "{words:#}，而不是 {limit}")
-            }
             Relation::Different => say!("{words} instead of {limit}", "{words:#}，而不是 {limit}"),
             _ if matches!((&bound.name, &bound.value), (Name::None, Recorded::Int(0 | 1))) => words,
             Relation::Equal => words,

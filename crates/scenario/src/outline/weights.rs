@@ -350,9 +350,7 @@ impl<'a> Weights<'a> {
             StepKind::Start => {
                 source.is_own_program()
                     && (source.at(event) > Instant::START || source.sets_quoted(event))
-                    && (source.writes(event)
-                        || source.diagnosis.key_events().any(|own| own == event)
-                        || source.sets_quoted(event))
+                    && (source.writes(event) || source.diagnosis.is_key(event) || source.sets_quoted(event))
                     && source.is_notable_timer(event)
             }
             StepKind::Disconnected(_) => true,

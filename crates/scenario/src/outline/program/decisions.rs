@@ -86,7 +86,7 @@ fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
             !is_flag && (is_idle || field.as_ref().is_some_and(|it| diagnosis.quotes(it) && leaves(source, event, it)))
         }
         // A program that checks its own property only repeats the verdict.
-        Outcome::Does(deed) if deed.place().is_some_and(|place| diagnosis.quotes(&place.field)) => {
+        _ if decision.changed_place().is_some_and(|place| diagnosis.quotes(&place.field)) => {
             !diagnosis.reason.as_ref().is_some_and(Reason::is_flag)
         }
         _ => true,

@@ -80,6 +80,10 @@ impl Diagnosis {
         printed.chain(self.decisions.iter().map(|(event, _)| *event)).chain(self.mistaken_event())
     }
 
+    pub fn is_key(&self, event: EventIndex) -> bool {
+        self.key_events().any(|own| own == event)
+    }
+
     /// The event that its author's fix changes.
     pub fn mistaken_event(&self) -> Option<EventIndex> {
         self.mistake().map(|mistake| mistake.event)

@@ -151,11 +151,11 @@ impl Difference<'_> {
             let is_same = |other: &&Change| (&other.place, &other.before) == (&own.place, &own.before);
             let fixed = self.fixed.changes.iter().find(is_same).filter(|fixed| fixed.after != own.after)?;
             let action = words.deed(&Deed::of(own));
-            let value = words.value(fixed.after.as_ref()?);
+            let value = words.quoted(fixed.after.as_ref()?);
 
             let predicate = match (own.after.as_ref()?, fixed.after.as_ref()?) {
                 (Recorded::None, Recorded::Text(_)) => {
-                    say!("{action} instead of keeping “{value}”", "{action:#}，而没有保留 {value}")
+                    say!("{action} instead of keeping {value}", "{action:#}，而没有保留 {value}")
                 }
                 (Recorded::Int(_), Recorded::Int(_)) | (Recorded::Time(_), Recorded::Time(_)) => {
                     say!("{action} instead of {value}", "{action:#}，而不是 {value}")
@@ -179,10 +179,7 @@ impl Difference<'_> {
         }
 
         let words = self.source.words()?;
-        let [own, fixed] = [own, fixed].map(|value| match value {
-            Recorded::Text(_) => format!("“{}”", words.value(value)),
-            _ => words.value(value),
-        });
+        let [own, fixed] = [own, fixed].map(|value| words.quoted(value));
         self.mistake(
             say!("uses {own} as the {name} instead of {fixed}", "使用的 {name} 是 {own}，而不是 {fixed}"),
             Vec::new(),

@@ -30,7 +30,7 @@ impl Source<'_> {
     /// Whether a program's failure does not depend on a wave, and no fault hits it.
     pub fn is_unrelated(self, wave: &Wave) -> bool {
         let sender = self.trigger_at_node(self.sent(wave.exchanges[0].request));
-        let is_key = self.handled(sender).is_none() && self.diagnosis.key_events().any(|event| event == sender);
+        let is_key = self.handled(sender).is_none() && self.diagnosis.is_key(sender);
         self.is_own_program()
             && !is_key
             && wave
@@ -55,7 +55,7 @@ impl Source<'_> {
         let facts = self.diagnosis.reason.as_ref().map_or(&[][..], |reason| &reason.facts);
         let is_of_flags = facts.len() > 1 && facts.iter().all(Fact::is_set_flag);
         let is_plain = |message| {
-            let is_key = |end| self.diagnosis.key_events().any(|event| event == end);
+            let is_key = |end| self.diagnosis.is_key(end);
             !self.is_lost(message) && !is_late(self, message) && !self.ends(message).any(is_key)
         };
         if !is_of_flags || self.diagnosis.slice.is_empty() || !wave.messages().all(is_plain) {
@@ -92,7 +92,7 @@ impl Source<'_> {
     pub fn is_notable_timer(self, event: EventIndex) -> bool {
         let sending = self.synced(event).unwrap_or(event);
         let sends = !self.sent_in(sending..sending + 1).is_empty();
-        let is_key = self.diagnosis.key_events().any(|own| own == event);
+        let is_key = self.diagnosis.is_key(event);
         let has_tag =
             || self.is_expiry(event) || (self.assigns(event) && self.tag(self.changes(event), event).is_some());
 

@@ -83,7 +83,7 @@ impl Source<'_> {
             None => self.kind(event) == StepKind::Start,
         };
         let is_unexplained = self.diagnosis.mistake().is_some_and(|it| it.event == event && it.sentence.is_none());
-        let has_note = self.diagnosis.key_events().any(|it| it == event) && !is_unexplained;
+        let has_note = self.diagnosis.is_key(event) && !is_unexplained;
         if !is_nameless
             || has_note
             || !self.has_own_labels()
