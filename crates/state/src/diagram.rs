@@ -132,7 +132,7 @@ impl PlayerState {
         match self.picture {
             Diagram::Live if self.is_sandbox() => self.plays_from(),
             Diagram::Timeline | Diagram::Live => self.run.story().decisive,
-            _ => self.run.outline().resting_event(&self.run),
+            picture => self.run.outline().opening_event(&self.run, picture),
         }
     }
 

@@ -28,6 +28,8 @@ words! {
     SKIP: "Skip to the run", "跳到时序图";
 
     PANELS: "Panels", "面板";
+    SIMULATED_TIME: "Simulated time", "模拟时长";
+    SOURCE: "Source", "源码";
     SETTINGS_USED: "Settings used", "所用参数";
     KEYS_HINT: "Arrow keys, Space and Enter work while the message flow has focus.",
         "时序图获得焦点后，可使用方向键、空格键和回车键操作。";

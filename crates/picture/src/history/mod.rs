@@ -67,9 +67,9 @@ pub struct Room {
     pub last: Option<u32>,
 }
 
-/// The limits of the lane spacing, in pixels.
+/// The limits of the lane spacing beside a run, whose labels its own must match in size.
 const PITCH_MIN: f64 = 42.0;
-const PITCH_MAX: f64 = 120.0;
+const PITCH_MAX: f64 = 60.0;
 /// The margins above the first lane and below the last.
 const TOP: f64 = 38.0;
 const FOOT: f64 = 48.0;
@@ -95,8 +95,7 @@ struct Size {
     half: f64,
 }
 
-const SIZES: [Size; 3] = [
-    Size { pitch: 96.0, step: 40.0, font_px: 24.0, class: "huge ", half: 9.0 },
+const SIZES: [Size; 2] = [
     Size { pitch: 64.0, step: 14.0, font_px: 18.0, class: "large ", half: 7.0 },
     Size { pitch: 0.0, step: 0.0, font_px: text_metrics::LABEL_PX, class: "", half: 4.5 },
 ];
@@ -144,7 +143,7 @@ impl Frame {
             step,
             first: last.saturating_sub(steps) + 1,
             last,
-            size: SIZES.into_iter().find(|size| room.pitch >= size.pitch && step >= size.step).unwrap_or(SIZES[2]),
+            size: SIZES.into_iter().find(|size| room.pitch >= size.pitch && step >= size.step).unwrap_or(SIZES[1]),
             violation: None,
         };
         frame.violation = wrong.filter(|wrong| (frame.first..=last).contains(wrong)).map(|wrong| frame.x(wrong) + 3.0);

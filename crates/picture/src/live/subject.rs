@@ -4,7 +4,7 @@ use super::ring::{Ring, Share};
 use super::{Key, Source, Sprite};
 use crate::flow::{Area, Point};
 use crate::panel::canvas::Canvas;
-use crate::panel::{Kind, Painter, lists, queue};
+use crate::panel::{Kind, Painter, Size, lists, queue};
 use crate::path::written;
 use crate::svg::{self, Style};
 use faultline_scenario::run::{Run, Scene};
@@ -60,7 +60,7 @@ impl Subject {
                 vec![backdrop(*area, &drawing.groups.concat(), &drawing.description)]
             }
             (Subject::Lists(area), _) => {
-                lists::draw(&mut canvas, inner(*area).width, scene);
+                lists::draw(&mut canvas, inner(*area).width, scene, Size::Compact);
                 vec![backdrop(*area, &svg::moved(&canvas.svg, 0.0, 4.0), &canvas.description.join(", "))]
             }
         }

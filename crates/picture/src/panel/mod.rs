@@ -23,6 +23,14 @@ use faultline_scenario::run::Run;
 use faultline_sim::show::{ConditionKind, LockState, Panel};
 use faultline_sim::trace::StretchKind;
 
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Size {
+    /// It shares its height with the messages.
+    Compact,
+    /// It is alone, or beside the steps.
+    Large,
+}
+
 /// What a run's panel shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

@@ -1,7 +1,7 @@
 //! Draws a run's panel in one scene.
 
 use super::canvas::{self, Canvas};
-use super::{Dock, Kind, queue, ring, shards, sum, tables, views};
+use super::{Dock, Kind, Size, queue, ring, shards, sum, tables, views};
 use crate::flow::{Area, FlowLayout, Layout, Orientation};
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::Panel;
@@ -47,7 +47,9 @@ impl Painter {
                     queue::draw(&mut canvas, (area, column), (queue, kind), scene);
                 }
                 (Panel::Ring(ring), Kind::Ring) => self.ring.draw([&mut background, &mut canvas], area, ring, scene),
-                (Panel::Shards(shards), Kind::Shards { .. }) => shards::draw(&mut canvas, area, shards),
+                (Panel::Shards(shards), Kind::Shards { .. }) => {
+                    shards::draw(&mut canvas, area.width, shards, Size::Compact);
+                }
                 (Panel::Ledger(ledger), Kind::Sum) => sum::draw(&mut canvas, area, ledger.sum.as_ref()?),
                 (Panel::Views(all), Kind::Views { .. }) => views::draw(&mut canvas, area, all, scene),
                 (Panel::Tables(all), Kind::Tables { lanes }) => {

@@ -1,5 +1,6 @@
-//! Shards as a strip: a line for each, with a tile for each of its rows, or a count for each state where that is too many.
+//! Shards: a line for each, with a tile for each of its rows, or a count for each state where that is too many.
 
+use super::Size;
 use super::canvas::{Canvas, MUTED, STRONG};
 use crate::flow::Area;
 use crate::svg::{self, Style};
@@ -8,6 +9,9 @@ use faultline_text::{Text, say};
 
 const LEGEND_PX: f64 = 24.0;
 const LINE_PX: f64 = 21.0;
+/// The greatest width of a large tile, and the height that the lines of a large picture aim to stay within.
+const TILE_PX_MAX: f64 = 60.0;
+const LINES_PX: f64 = 260.0;
 const COLUMN_PX_MIN: f64 = 340.0;
 const MARGIN_PX: f64 = 10.0;
 
@@ -46,20 +50,30 @@ fn counts(shard: &ShardRows) -> impl Iterator<Item = (&'static str, &'static Tex
     LOOKS.iter().map(move |(class, name)| (*class, name, count(class))).filter(|(.., count)| *count > 0)
 }
 
-pub(super) fn draw(canvas: &mut Canvas, area: Area, Shards { shards, .. }: &Shards) {
-    legend(canvas, area.width, shards);
-    let columns = columns(shards.len(), area.width);
-    let width = (area.width - MARGIN_PX) / columns as f64;
+/// Returns the height.
+pub(super) fn draw(canvas: &mut Canvas, width: f64, Shards { shards, .. }: &Shards, size: Size) -> f64 {
+    legend(canvas, width, shards);
+    let columns = if size == Size::Large { 1 } else { columns(shards.len(), width) };
+    let width = (width - MARGIN_PX) / columns as f64;
     let name_px = shards.iter().map(|shard| canvas.width(STRONG, &canvas.name(shard.node)) + 8.0).fold(0.0, f64::max);
     let room = width - name_px - MARGIN_PX;
     let greatest = shards.iter().flat_map(|shard| &shard.rows).map(|(key, _)| *key).max().unwrap_or(0);
-    let pitch = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
-    let is_counted = shards.iter().any(|shard| shard.rows.len() as f64 * pitch > room);
+    let needed = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
+    let available = room / shards.iter().map(|shard| shard.rows.len()).fold(1, usize::max) as f64;
+    let is_counted = available < needed;
+
+    let (pitch, line_px) = match size {
+        Size::Compact => (needed, LINE_PX),
+        Size::Large => (
+            available.min(TILE_PX_MAX).floor().max(needed),
+            (LINES_PX / shards.len() as f64).min(width / 12.0).floor().max(LINE_PX),
+        ),
+    };
     for (index, shard) in shards.iter().enumerate() {
         let x = MARGIN_PX + (index % columns) as f64 * width;
-        let y = LEGEND_PX + (index / columns) as f64 * LINE_PX;
-        canvas.say(STRONG, (x, y + 13.0), &canvas.name(shard.node), name_px);
-        let mut area = Area { x: x + name_px, y, width: pitch - 2.0, height: 18.0 };
+        let y = LEGEND_PX + (index / columns) as f64 * line_px;
+        canvas.say(STRONG, (x, y + line_px / 2.0 + 2.5), &canvas.name(shard.node), name_px);
+        let mut area = Area { x: x + name_px, y, width: pitch - 2.0, height: line_px - 3.0 };
         let states = counts(shard).count() as f64;
         for (class, Text { en, zh }, count) in counts(shard) {
             let wordings = [say!("{en}: {count}", "{zh}：{count} 行"), say!("×{count}", "×{count}")];
@@ -74,13 +88,19 @@ pub(super) fn draw(canvas: &mut Canvas, area: Area, Shards { shards, .. }: &Shar
             tile(canvas, look(*state).0, &mut area, &key.to_string());
         }
     }
+    LEGEND_PX + shards.len().div_ceil(columns) as f64 * line_px + 5.0
 }
 
 /// Draws a tile and moves the area on to the next.
 fn tile(canvas: &mut Canvas, class: &str, area: &mut Area, words: &str) {
     svg::rect(&mut canvas.svg, &format!("place {class}"), *area, 4.0);
     let style = Style { class: &format!("tiny middle {class}"), ..MUTED };
-    style.write(&mut canvas.svg, (area.x + area.width / 2.0, area.y + 13.0), words, area.width - 2.0);
+    style.write(
+        &mut canvas.svg,
+        (area.x + area.width / 2.0, area.y + area.height / 2.0 + 4.0),
+        words,
+        area.width - 2.0,
+    );
     area.x += area.width + 2.0;
 }
 

@@ -41,10 +41,10 @@ impl Stage {
         let width = width.max(WIDTH_PX_MIN);
         let useful = (GUTTER_PX + outline.columns.len() as f64 * PITCH_PX_MAX).max(STEPS_PX_MIN);
         let is_subject_beside = width >= BESIDE_PX;
-        let subject = Subject::of(
-            run,
-            if is_subject_beside { (width - useful).clamp(SUBJECT_PX.0, SUBJECT_PX.1) } else { width },
-        );
+        let subject = match is_subject_beside {
+            true => Subject::beside(run, (width - useful).clamp(SUBJECT_PX.0, SUBJECT_PX.1)),
+            false => Subject::of(run, width),
+        };
 
         let room = if is_subject_beside { width - subject.width } else { width };
         let subject = (is_subject_beside || subject.topic.adds_to(run)).then_some(subject);
@@ -54,8 +54,8 @@ impl Stage {
 
 /// The height that an embed of this width needs for the steps, or for the subject alone.
 pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f64 {
-    let height_of =
-        |subject: Subject| subject_strip(&subject, (run, run.outline().resting_event(run)), width, language).height;
+    let event = run.outline().opening_event(run, picture);
+    let height_of = |subject: Subject| subject_strip(&subject, (run, event), width, language).height;
     if picture == Diagram::Subject {
         return height_of(Subject::alone(run, width)) + SCROLL_MARGIN_PX;
     }
@@ -106,13 +106,14 @@ enum Scrolling {
 /// Like the page, it scrolls just far enough to show the row at the decisive event.
 fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
     let outline = run.outline();
-    let decisive = outline.resting_event(run);
-    if suited_to(run) == Diagram::Subject {
+    let picture = suited_to(run);
+    let decisive = outline.opening_event(run, picture);
+    if picture == Diagram::Subject {
         return subject_strip(&Subject::alone(run, width).within(height), (run, decisive), width, language).svg;
     }
 
     let Stage { steps, subject, is_subject_beside } = Stage::of(run, outline, width, language);
-    let beside = subject.filter(|_| is_subject_beside);
+    let beside = subject.filter(|_| is_subject_beside).map(|subject| subject.within(height));
     let left = ((width - steps.width - beside.as_ref().map_or(0.0, |subject| subject.width)) / 2.0).floor();
 
     let reached = outline.reached(decisive);

@@ -35,9 +35,10 @@ mod weights;
 pub use annotations::Annotations;
 pub use labels::titled;
 
+use crate::link::Diagram;
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
-use faultline_protocol::annotation::{Annotation, Show};
+use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::driver::Limits;
 use faultline_sim::payload::Tone;
@@ -339,14 +340,19 @@ impl Outline {
         &self.basis.annotations
     }
 
-    /// The event at which the page opens: the last of an author's rows, or else the decisive one. A run that is shown
-    /// by its subject opens where its figure is, unless a failure has to be in view.
+    /// The last of an author's rows, or else the decisive event.
     pub fn resting_event(&self, run: &Run) -> EventIndex {
-        let annotations = self.annotations();
-        let of_subject =
-            annotations.subject_at.filter(|_| annotations.show == Some(Show::Subject) && run.failed().is_none());
-        let last = self.steps.last().copied().filter(|_| annotations.has_rows());
-        of_subject.or(last).unwrap_or(run.story().decisive.max(self.basis.decisive))
+        let last = self.steps.last().copied().filter(|_| self.annotations().has_rows());
+        last.unwrap_or(run.story().decisive.max(self.basis.decisive))
+    }
+
+    /// The event at which the page opens. A subject alone opens where its figure is, unless a failure has to be in view.
+    pub fn opening_event(&self, run: &Run, picture: Diagram) -> EventIndex {
+        if picture == Diagram::Subject && run.failed().is_none() {
+            self.subject_event(run)
+        } else {
+            self.resting_event(run)
+        }
     }
 
     /// The event at which a figure shows the subject.

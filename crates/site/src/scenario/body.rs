@@ -10,6 +10,7 @@ use faultline_picture::steps::stage;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::settings::non_default;
 use faultline_scenario::window::left_open;
+use faultline_sim::trace::EventIndex;
 use faultline_state::figures::answering;
 use faultline_state::headline::{Headline, Line, further_failures};
 use faultline_state::verdict::decided_at;
@@ -46,7 +47,7 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
                             button.button.first data-for="play" { (edition.words(&words::PLAY)) }
                             span.quiet {}
                         }
-                        (caption(run, run.outline().resting_event(run), edition.language))
+                        (caption(run, opening_event(run), edition.language))
                         div.step-bar.brief {}
                         div.stage-body { (flow(run, edition.language, &SIZES)) }
                         div.time { div.rails { div.scrubber {} } }
@@ -60,6 +61,10 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
             }
         }
     }
+}
+
+fn opening_event(run: &Run) -> EventIndex {
+    run.outline().opening_event(run, stage::suited_to(run))
 }
 
 /// The question and its answer.
@@ -76,7 +81,9 @@ fn lead(page: &Page, run: &Run) -> Markup {
                     @if let Some(settings) = non_default(&run.scenario) {
                         details.small.settings { summary { (edition.words(&words::SETTINGS_USED)) } (edition.words(&settings)) }
                     }
-                    @if let Some(window) = left_open(run) { p.small { (edition.words(&window)) } }
+                    @if let Some(window) = left_open(run) {
+                        details.small.settings { summary { (edition.words(&words::SIMULATED_TIME)) } (edition.words(&window)) }
+                    }
                     @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
                     @if let Some(id) = chapter {
                         a.topic-link href={ (edition.up()) (CHAPTERS_FOLDER) "/" (id) "/" (edition.under) } {
@@ -103,7 +110,7 @@ fn chips(run: &Run, edition: Edition) -> Markup {
     html! {
         div.verdict-row {
             (chip("verdict-line", &asked, false))
-            @if let Some(also) = also { (chip("verdict-also", &also, run.outline().resting_event(run) < decided_at(run, also.judged))) }
+            @if let Some(also) = also { (chip("verdict-also", &also, opening_event(run) < decided_at(run, also.judged))) }
             @if more > 0 { span.quiet.verdict-more { (edition.words(&further_failures(more))) } }
         }
     }

@@ -10,6 +10,8 @@ use faultline_text::{Language, Text};
 /// The widths of a log's cells: usually, and the least on a narrow card.
 const CELL_PX: f64 = 33.0;
 const NARROW_CELL_PX: f64 = 20.0;
+/// The usual height of a value. A taller log has wider cells too.
+const VALUE_PX: f64 = 18.0;
 const INDEX_PX: f64 = 24.0;
 
 /// A field's value as text, for menus and screen readers.
@@ -51,7 +53,7 @@ impl Fields<'_> {
         for (index, field) in shown.iter().enumerate() {
             let column = if matches!(field.value, FieldValue::Log { .. }) { label_px(field) + 6.0 } else { column };
             Style::KEY.write(text, (row.x, row.y + 14.0), field.label.in_language(self.language), column - 6.0);
-            let area = Area { x: row.x + column, y: row.y + 1.0, width: row.width - column, height: 18.0 };
+            let area = Area { x: row.x + column, y: row.y + 1.0, width: row.width - column, height: VALUE_PX };
             self.value(text, index, area, Style::VALUE);
             row.y += row.height;
         }
@@ -121,12 +123,19 @@ impl Fields<'_> {
             }
         }
         let is_narrow = area.width < 3.0 * CELL_PX;
-        let pitch = if is_narrow { (widest / 1.3 + 4.0).max(NARROW_CELL_PX) } else { CELL_PX };
+        let growth = (area.height - VALUE_PX).max(0.0);
+        let available = (area.width / (f64::from(end) - 1.0).max(1.0)).floor();
+        let pitch = if is_narrow {
+            (widest / 1.3 + 4.0).max(NARROW_CELL_PX)
+        } else {
+            available.min(CELL_PX + 2.5 * growth).max(CELL_PX)
+        };
+
         let mut start = end.saturating_sub((area.width / pitch).max(1.0) as u32).max(1);
         // A log that does not show its beginning says at which index it starts.
         if start > 1 && !is_narrow {
             start = end.saturating_sub(((area.width - INDEX_PX) / pitch) as u32);
-            Style::ID.write(text, (area.x, area.y + 13.0), &format!("#{start}"), INDEX_PX - 3.0);
+            Style::ID.write(text, (area.x, area.y + growth / 2.0 + 13.0), &format!("#{start}"), INDEX_PX - 3.0);
             area.x += INDEX_PX;
         }
         if is_changed {
@@ -148,7 +157,7 @@ impl Fields<'_> {
             let class = format!("cell term{}{}", cell.term % 3, if cell.is_committed { " committed" } else { "" });
             svg::rect(text, &class, area, 3.0);
             let class = format!("{class} middle");
-            let point = (area.x + area.width / 2.0, area.y + 12.5);
+            let point = (area.x + area.width / 2.0, area.y + growth / 2.0 + 12.5);
             Style { class: &class, ..Style::ID }.write(text, point, &cell.text, area.width - 2.0);
         }
     }

@@ -11,7 +11,7 @@ use super::canvas::{Canvas, MUTED, STRONG};
 use crate::flow::Area;
 use crate::path::Path;
 use crate::svg::{self, Style};
-use crate::text_metrics::BOLD;
+use crate::text_metrics::{BOLD, wrapped};
 use faultline_protocol::placement::{Keys, Placement};
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{HashRing, Owner};
@@ -24,6 +24,8 @@ pub(crate) const KEY_RADIUS_PX: f64 = 9.5;
 const LINE_PX: f64 = 15.0;
 /// The width of a column of the legend.
 const LEGEND_PX: f64 = 128.0;
+/// From this height on, a ring leaves its legend only one column.
+const TALL_PX: f64 = 300.0;
 const COLOURS: usize = 8;
 
 /// The class that has the colour of an owner, or of a chart's line.
@@ -115,7 +117,8 @@ impl Frame {
         let Area { width, height, .. } = area;
         let lines = |x: f64, y: f64, width: f64| Area { x, y, width, height: 76.0 };
         let (figure, text, legend) = if width > 1.2 * height {
-            let side = if has_ring { height.min(0.46 * width) } else { 0.58 * width };
+            let widest = if height >= TALL_PX { width - LEGEND_PX - 32.0 } else { 0.46 * width };
+            let side = if has_ring { height.min(widest) } else { 0.58 * width };
             let text = lines(side + 2.0, 0.0, width - side - 6.0);
             (Area { width: side, ..area }, text, Area { y: text.height, height: height - text.height - 4.0, ..text })
         } else {
@@ -164,8 +167,18 @@ impl Frame {
         });
         let mut y = self.legend.y + if self.circle.is_some() { self.owners(canvas, placed) } else { 0.0 };
         for note in notes {
-            if y + LINE_PX <= self.legend.y + self.legend.height && canvas.width(MUTED, &note) <= self.legend.width {
-                MUTED.write(&mut canvas.svg, (self.legend.x, y + 11.0), note.in_language(canvas.language), f64::MAX);
+            let words = note.in_language(canvas.language);
+            let lines = match MUTED.width(words) <= self.legend.width {
+                true => vec![words.to_owned()],
+                false if self.figure.height < TALL_PX => continue,
+                false => words.split("   ").flat_map(|part| wrapped(part, self.legend.width, MUTED.size)).collect(),
+            };
+            if y + lines.len() as f64 * LINE_PX > self.legend.y + self.legend.height {
+                continue;
+            }
+
+            for line in lines {
+                MUTED.write(&mut canvas.svg, (self.legend.x, y + 11.0), &line, f64::MAX);
                 y += LINE_PX;
             }
         }

@@ -7,7 +7,7 @@ mod notes;
 mod owners;
 
 use super::canvas::Canvas;
-use super::{Drawing, Kind, LANE_PX, Painter, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, views_per_row};
+use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, tables, views_per_row};
 use crate::flow::Area;
 use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::annotation::Show;
@@ -121,6 +121,7 @@ impl Topic {
 pub struct Subject {
     pub topic: Topic,
     pub width: f64,
+    size: Size,
     scale: f64,
     /// The height of a ring with its legend.
     ring_px: f64,
@@ -140,6 +141,7 @@ enum NotesPlace {
 }
 
 impl Subject {
+    /// Below the steps.
     pub fn of(run: &Run, width: f64) -> Subject {
         let topic = Topic::of(run);
         let width = width.clamp(
@@ -153,10 +155,8 @@ impl Subject {
             },
         );
         let scale = match topic {
-            Topic::Panel(kind) if kind != Kind::Ring => {
-                ((width / PANEL_PX * 10.0).floor() / 10.0).clamp(SCALES.0, SCALES.1)
-            }
-            _ => SCALES.0,
+            Topic::Panel(Kind::Ring) | Topic::Charts | Topic::Nodes => SCALES.0,
+            _ => ((width / PANEL_PX * 10.0).floor() / 10.0).clamp(SCALES.0, SCALES.1),
         };
         let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
         let ring_form = (topic == Topic::Panel(Kind::Ring)).then(|| Form::of(run)).flatten();
@@ -164,17 +164,31 @@ impl Subject {
 
         // Beside the steps, only charts mark the notes.
         let notes = if topic == Topic::Charts { notes::of(run, false) } else { Vec::new() };
-        Subject { topic, width, scale, ring_px, charts, ring_form, notes, notes_place: NotesPlace::InSteps }
+        Subject {
+            topic,
+            width,
+            size: Size::Compact,
+            scale,
+            ring_px,
+            charts,
+            ring_form,
+            notes,
+            notes_place: NotesPlace::InSteps,
+        }
+    }
+
+    pub(crate) fn beside(run: &Run, width: f64) -> Subject {
+        Subject { size: Size::Large, ..Subject::of(run, width) }
     }
 
     /// With the faults and the notes, which the steps would otherwise show.
     pub fn alone(run: &Run, width: f64) -> Subject {
         let notes = notes::of(run, true);
         if width < NOTES_BESIDE_PX || notes.is_empty() {
-            return Subject { notes, notes_place: NotesPlace::Below, ..Subject::of(run, width) };
+            return Subject { notes, notes_place: NotesPlace::Below, ..Subject::beside(run, width) };
         }
 
-        let subject = Subject::of(run, width - NOTES_PX);
+        let subject = Subject::beside(run, width - NOTES_PX);
         Subject { width: subject.width + NOTES_PX, notes, notes_place: NotesPlace::Beside, ..subject }
     }
 
@@ -186,15 +200,21 @@ impl Subject {
 
     /// The picture of a scene, and its height.
     pub fn draw(&self, painter: &mut Painter, run: &Run, language: Language, scene: &Scene) -> (Drawing, f64) {
-        let Subject { topic, scale, .. } = *self;
+        let Subject { topic, size, scale, .. } = *self;
         let width = (self.width - if self.notes_place == NotesPlace::Beside { NOTES_PX } else { 0.0 }) / scale;
         let mut canvas = Canvas::new(run, language);
         let height = match topic {
             _ if self.ring_form == Some(Form::Table) => owners::draw(&mut canvas, &mut painter.ring, width, scene),
+            Topic::Panel(kind)
+                if size == Size::Large
+                    && let Some(height) = large_panel(&mut canvas, kind, width, scene) =>
+            {
+                height
+            }
             Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
             Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
-            Topic::Lists => lists::draw(&mut canvas, width, scene),
-            Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene),
+            Topic::Lists => lists::draw(&mut canvas, width, scene, size),
+            Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene, size),
         };
 
         // A run that follows a schedule has only an order.
@@ -219,6 +239,15 @@ fn is_about_load(run: &Run) -> bool {
         && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
     let has_rates = || charts::of(run).iter().any(|chart| chart.shape == Shape::Slopes);
     run.has_charts() && run.len() >= LOAD_EVENTS_MIN && !corrupts && has_rates()
+}
+
+/// Draws a panel that has a large form, and returns its height.
+fn large_panel(canvas: &mut Canvas, kind: Kind, width: f64, scene: &Scene) -> Option<f64> {
+    scene.panels.iter().find_map(|panel| match (panel, kind) {
+        (Panel::Shards(all), Kind::Shards { .. }) => Some(shards::draw(canvas, width, all, Size::Large)),
+        (Panel::Tables(all), Kind::Tables { lanes }) => Some(tables::draw_large(canvas, width, (all, lanes), scene)),
+        _ => None,
+    })
 }
 
 /// Draws a panel, and returns its height.

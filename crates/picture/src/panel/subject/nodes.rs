@@ -1,5 +1,6 @@
 //! The nodes' cards as a table. If some nodes replicate a log, it has only their logs, one below the other.
 
+use super::super::Size;
 use super::super::canvas::{Canvas, MUTED, STRONG};
 use crate::flow::Area;
 use crate::flow::cards::{Fields, status, value_text};
@@ -15,6 +16,7 @@ const MARGIN_PX: f64 = 12.0;
 const TITLE_PX: f64 = 24.0;
 const NAME_PX: f64 = 112.0;
 const ROW_PX: f64 = 20.0;
+const LARGE_LOG_PX: f64 = 38.0;
 const FIELDS_MAX: usize = 3;
 
 fn is_log(field: &Field) -> bool {
@@ -31,7 +33,7 @@ fn has_log(card: &Card) -> bool {
 }
 
 /// Returns the height.
-pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
+pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -> f64 {
     let has_logs = has_logs(scene);
     let room = width - 2.0 * MARGIN_PX;
     let title = if has_logs { Text::new("Logs", "日志") } else { Text::new("Node state", "节点状态") };
@@ -42,7 +44,8 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
     for (card, node) in scene.cards.iter().zip(0..=u8::MAX).filter(|(card, _)| has_log(card) || !has_logs) {
         let fields: Vec<Field> =
             card.fields.iter().filter(|field| is_log(field) || !has_logs).take(FIELDS_MAX).cloned().collect();
-        let height = (fields.len() as f64 * ROW_PX).max(32.0) + 8.0;
+        let is_large = has_logs && size == Size::Large;
+        let height = (fields.len() as f64 * ROW_PX).max(if is_large { LARGE_LOG_PX } else { 32.0 }) + 8.0;
         rules.stroke((MARGIN_PX, top), (width - MARGIN_PX, top));
 
         let style = if card.alert.is_some() { Style { class: "tiny wrong", ..MUTED } } else { MUTED };
@@ -51,7 +54,19 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene) -> f64 {
 
         let y = top + (height - fields.len() as f64 * ROW_PX) / 2.0;
         let row = Area { x: MARGIN_PX + NAME_PX, y, width: room - NAME_PX, height: ROW_PX };
-        Fields { scene, fields: &fields, changed: 0, language: canvas.language }.rows(&mut canvas.svg, row, FIELDS_MAX);
+        let painter = Fields { scene, fields: &fields, changed: 0, language: canvas.language };
+        match &fields[..] {
+            [Field { value: FieldValue::Log { first, cells }, .. }] if is_large && !cells.is_empty() => {
+                painter.log(
+                    &mut canvas.svg,
+                    (*first, cells),
+                    Area { y: top + 4.0, height: LARGE_LOG_PX, ..row },
+                    false,
+                );
+            }
+            _ => painter.rows(&mut canvas.svg, row, FIELDS_MAX),
+        }
+
         for field in &fields {
             let text = titled(&field.label, &value_text(&field.value, scene.at));
             canvas.description.push(text.in_language(canvas.language).to_owned());

@@ -11,7 +11,9 @@ const WIDEST_PX: f64 = 190.0;
 /// A gap that can be locked has room for a word.
 const GAP_PX: f64 = 32.0;
 /// One whose holder waits to insert into it has room for two.
-const WIDE_GAP_PX: f64 = 62.0;
+pub(super) const WIDE_GAP_PX: f64 = 62.0;
+/// One that nobody has locked, in an index that has the whole width.
+const FREE_GAP_PX: f64 = 22.0;
 const SPACE_PX: f64 = 4.0;
 const BETWEEN_INDEXES_PX: f64 = 14.0;
 /// The weight of a lock that a transaction waits for.
@@ -24,6 +26,7 @@ pub(super) struct Shown<'a> {
     pub x: f64,
     pub record_px: f64,
     pub gap_px: f64,
+    pub locked_gap_px: f64,
 }
 
 impl<'a> Shown<'a> {
@@ -34,12 +37,44 @@ impl<'a> Shown<'a> {
             Some(_) => GAP_PX,
             None => SPACE_PX,
         };
-        Shown { index, records: 0..index.records.len(), x: 0.0, record_px, gap_px }
+        Shown { index, records: 0..index.records.len(), x: 0.0, record_px, gap_px, locked_gap_px: gap_px }
+    }
+
+    /// An index that has the whole width. Its locked gaps take what the records leave.
+    pub fn alone(canvas: &Canvas, index: &'a TableIndex, x: f64, room: f64) -> Shown<'a> {
+        let mut shown = Shown { x, ..Shown::whole(index, record_width(canvas, index)) };
+        shown.gap_px = shown.gap_px.min(FREE_GAP_PX);
+        let reserved = (shown.locked_gap_px - shown.gap_px) * shown.locked_gaps() as f64;
+        shown.shrink(room - reserved.min(room / 2.0));
+
+        let spare = room - shown.width();
+        match shown.locked_gaps() {
+            0 => shown.record_px = (shown.record_px + spare / shown.records.len().max(1) as f64).min(WIDEST_PX).floor(),
+            count => shown.locked_gap_px += (spare / count as f64).floor(),
+        }
+        shown
+    }
+
+    /// Each lane's lock on the gap before this position.
+    pub fn gap_locks(&self, position: usize) -> Vec<Option<LockMark>> {
+        match self.index.records.get(position) {
+            Some(record) => record.claims.iter().map(|claim| claim.gap).collect(),
+            None => self.index.end.clone().unwrap_or_default(),
+        }
+    }
+
+    pub fn is_locked(&self, position: usize) -> bool {
+        self.gap_locks(position).iter().any(Option::is_some)
+    }
+
+    fn locked_gaps(&self) -> usize {
+        (self.records.start..=self.records.end).filter(|position| self.is_locked(*position)).count()
     }
 
     /// Each record follows its gap, and a last gap ends the row. An empty table has room for its name.
     pub fn width(&self) -> f64 {
-        (self.records.len() as f64 * (self.gap_px + self.record_px) + self.gap_px).max(2.0 * NARROWEST_PX)
+        let widened = self.locked_gaps() as f64 * (self.locked_gap_px - self.gap_px);
+        (self.records.len() as f64 * (self.gap_px + self.record_px) + self.gap_px + widened).max(2.0 * NARROWEST_PX)
     }
 
     /// Narrows the records, and then leaves out those that are furthest from the busiest.
@@ -77,27 +112,43 @@ pub(super) fn lanes(tables: &Tables, room: usize) -> Vec<usize> {
     lanes
 }
 
-pub(super) fn indexes<'a>(canvas: &Canvas, tables: &'a Tables, area: Area) -> Vec<Shown<'a>> {
-    let record_px = |record: &IndexRecord| {
+fn busyness(index: &TableIndex) -> Option<u8> {
+    index.records.iter().map(activity).chain(index.end.iter().flatten().map(|it| weight(*it))).max()
+}
+
+pub(super) fn has_wait(index: &TableIndex) -> bool {
+    busyness(index) == Some(WAITING)
+}
+
+/// At most so many indexes, in their order.
+pub(super) fn busiest(tables: &Tables, count: usize) -> Vec<&TableIndex> {
+    let mut all: Vec<_> = tables.indexes.iter().collect();
+    while let Some(idlest) = (0..all.len()).rev().min_by_key(|at| busyness(all[*at])).filter(|_| all.len() > count) {
+        all.remove(idlest);
+    }
+    all
+}
+
+fn record_width(canvas: &Canvas, index: &TableIndex) -> f64 {
+    let needed = |record: &IndexRecord| {
         let seen =
             record.claims.iter().filter_map(|claim| claim.sees.as_ref()).map(|text| canvas.width(MUTED, text) + 14.0);
         seen.chain([canvas.width(STRONG, &record.key), canvas.width(MUTED, &record.value)]).fold(0.0, f64::max) + 10.0
     };
-    let whole = |index: &'a TableIndex| {
-        Shown::whole(index, index.records.iter().map(record_px).fold(72.0, f64::max).min(WIDEST_PX).ceil())
-    };
-    let mut all: Vec<Shown> = tables.indexes.iter().map(whole).collect();
+    index.records.iter().map(needed).fold(72.0, f64::max).min(WIDEST_PX).ceil()
+}
+
+/// Side by side.
+pub(super) fn indexes<'a>(canvas: &Canvas, tables: &'a Tables, area: Area) -> Vec<Shown<'a>> {
+    let mut all: Vec<Shown> =
+        tables.indexes.iter().map(|index| Shown::whole(index, record_width(canvas, index))).collect();
     let total = |all: &[Shown], width: &dyn Fn(&Shown) -> f64| {
         all.iter().map(|it| width(it) + BETWEEN_INDEXES_PX).sum::<f64>() - BETWEEN_INDEXES_PX
-    };
-    let busyness = |index: &TableIndex| {
-        index.records.iter().map(activity).chain(index.end.iter().flatten().map(|it| weight(*it))).max()
     };
     let fits = |all: &[Shown]| total(all, &|it| Shown::whole(it.index, NARROWEST_PX + 8.0).width()) <= area.width;
     // A deadlock across indexes needs them all, if only with their busiest records.
     let are_needed = |all: &[Shown]| {
-        all.iter().all(|it| busyness(it.index) == Some(WAITING))
-            && total(all, &|it| it.record_px + 2.0 * it.gap_px) <= area.width
+        all.iter().all(|it| has_wait(it.index)) && total(all, &|it| it.record_px + 2.0 * it.gap_px) <= area.width
     };
     while all.len() > 1 && !fits(&all) && !are_needed(&all) {
         let idlest = (0..all.len()).rev().min_by_key(|at| busyness(all[*at].index).unwrap_or(0));

@@ -4,8 +4,8 @@
 mod fit;
 mod records;
 
-use super::LANE_PX;
 use super::canvas::{Canvas, MUTED, STRONG};
+use super::{LANE_PX, Size};
 use crate::flow::Area;
 use crate::flow::cards::status;
 use crate::path::Path;
@@ -24,6 +24,31 @@ const ARROWS_PX: f64 = 14.0;
 const TITLE_PX: f64 = 14.0;
 const RECORDS_PX: f64 = 19.0;
 const LANES_PX: f64 = 53.0;
+const LARGE_LANE_PX: f64 = 30.0;
+const HEADING_PX: f64 = 24.0;
+/// How many indexes a large picture has at most.
+const STACKED_MAX: usize = 3;
+
+/// Where an index and its lanes are, from top to bottom.
+#[derive(Clone, Copy)]
+struct Rows {
+    top: f64,
+    size: Size,
+}
+
+impl Rows {
+    fn lane_top(self, row: usize) -> f64 {
+        self.top + LANES_PX + row as f64 * (self.bar_px() + 2.0)
+    }
+
+    fn middle(self, row: usize) -> f64 {
+        self.lane_top(row) + self.bar_px() / 2.0
+    }
+
+    fn bar_px(self) -> f64 {
+        (if self.size == Size::Large { LARGE_LANE_PX } else { LANE_PX }) - 2.0
+    }
+}
 
 /// `column` is the width of the cards, if they are beside the flow. Not inlined, so that it is in the chunk `database`.
 #[inline(never)]
@@ -31,17 +56,56 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
     let names = column.max(NAMES_PX);
     engine(canvas, tables, names - MARGIN_PX);
     let body = Area { x: names, y: 0.0, width: area.width - names - MARGIN_PX, height: area.height };
-    if scene.nodes.get(tables.node.index()).is_some_and(|node| node.status == Status::Down) {
-        let name = canvas.name(tables.node);
-        let status = status(canvas.run, scene, tables.node);
-        return canvas.say(
-            MUTED,
-            (body.x, RECORDS_PX + 19.0),
-            &say!("{name}: {status}", "{name:#}：{status:#}"),
-            body.width,
-        );
+    if let Some(outage) = outage(canvas, tables, scene) {
+        return canvas.say(MUTED, (body.x, RECORDS_PX + 19.0), &outage, body.width);
     }
+
     let lanes = fit::lanes(tables, room);
+    let rows = Rows { top: 0.0, size: Size::Compact };
+    name_lanes(canvas, (tables, &lanes), rows, names);
+    draw_waits(canvas, (tables, &lanes), rows);
+    for shown in fit::indexes(canvas, tables, body) {
+        records::draw(canvas, &shown, (tables, &lanes), rows);
+    }
+    write_summary(canvas, (tables, &lanes), area);
+}
+
+/// The indexes one below the other, each across the whole width. Returns the height. Not inlined, like [`draw`].
+#[inline(never)]
+pub(super) fn draw_large(canvas: &mut Canvas, width: f64, (tables, room): (&Tables, usize), scene: &Scene) -> f64 {
+    let Tables { engine, isolation: [level, _], .. } = tables;
+    canvas.say(MUTED, (MARGIN_PX, TITLE_PX), &say!("{engine} · {level}", "{engine} · {level}"), width - MARGIN_PX);
+    if let Some(outage) = outage(canvas, tables, scene) {
+        canvas.say(STRONG, (MARGIN_PX, HEADING_PX + TITLE_PX), &outage, width - MARGIN_PX);
+        return 2.0 * HEADING_PX;
+    }
+
+    let lanes = fit::lanes(tables, room);
+    let mut rows = Rows { top: HEADING_PX, size: Size::Large };
+    for index in fit::busiest(tables, STACKED_MAX) {
+        let shown = fit::Shown::alone(canvas, index, NAMES_PX, width - NAMES_PX - MARGIN_PX);
+        name_lanes(canvas, (tables, &lanes), rows, NAMES_PX);
+        if fit::has_wait(index) {
+            draw_waits(canvas, (tables, &lanes), rows);
+        }
+        records::draw(canvas, &shown, (tables, &lanes), rows);
+        rows.top = rows.lane_top(room) + MARGIN_PX;
+    }
+
+    let height = rows.top + LANE_PX;
+    write_summary(canvas, (tables, &lanes), Area { x: 0.0, y: 0.0, width, height });
+    height
+}
+
+fn outage(canvas: &Canvas, tables: &Tables, scene: &Scene) -> Option<Text> {
+    scene.nodes.get(tables.node.index()).filter(|node| node.status == Status::Down)?;
+    let name = canvas.name(tables.node);
+    let status = status(canvas.run, scene, tables.node);
+    Some(say!("{name}: {status}", "{name:#}：{status:#}"))
+}
+
+/// The lanes' names, in a column of this width.
+fn name_lanes(canvas: &mut Canvas, (tables, lanes): (&Tables, &[usize]), rows: Rows, names: f64) {
     for (row, lane) in lanes.iter().enumerate() {
         let own = &tables.lanes[*lane];
         let name = canvas.name(tables.lanes[*lane].client);
@@ -50,14 +114,24 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
         let style = if own.is_open { STRONG } else { MUTED };
         let x = MARGIN_PX + ARROWS_PX;
         let name = canvas.fitting(style, &[long, name], names - x - 2.0).clone();
-        canvas.say(style, (x, lane_top(row) + 13.0), &name, names - x - 2.0);
-        for blocker in own.waits_for.iter().filter_map(|it| lanes.iter().position(|lane| *lane == usize::from(*it))) {
-            arrow(canvas, row, blocker, tables.deadlock.contains(&(*lane as u8)));
+        canvas.say(style, (x, rows.middle(row) + 4.0), &name, names - x - 2.0);
+    }
+}
+
+fn draw_waits(canvas: &mut Canvas, (tables, lanes): (&Tables, &[usize]), rows: Rows) {
+    for (row, lane) in lanes.iter().enumerate() {
+        for blocker in tables.lanes[*lane]
+            .waits_for
+            .iter()
+            .filter_map(|it| lanes.iter().position(|lane| *lane == usize::from(*it)))
+        {
+            arrow(canvas, rows.middle(row), rows.middle(blocker), tables.deadlock.contains(&(*lane as u8)));
         }
     }
-    for shown in fit::indexes(canvas, tables, body) {
-        records::draw(canvas, &shown, (tables, &lanes));
-    }
+}
+
+/// On the last line of the area.
+fn write_summary(canvas: &mut Canvas, (tables, lanes): (&Tables, &[usize]), area: Area) {
     let (wordings, class) = summary(canvas, tables, lanes.len());
     let style = Style { class: &format!("tiny {class}"), ..MUTED };
     let room = area.width - 2.0 * MARGIN_PX;
@@ -79,16 +153,12 @@ fn engine(canvas: &mut Canvas, tables: &Tables, room: f64) {
     }
 }
 
-fn lane_top(row: usize) -> f64 {
-    LANES_PX + row as f64 * LANE_PX
-}
-
 /// From a waiter to its blocker. One that goes down is outside one that goes up, so a deadlock is a loop.
-fn arrow(canvas: &mut Canvas, from: usize, to: usize, is_deadlocked: bool) {
+fn arrow(canvas: &mut Canvas, from: f64, to: f64, is_deadlocked: bool) {
     let (offset, left) = if from < to { (4.0, MARGIN_PX - 3.0) } else { (-3.0, MARGIN_PX + 2.0) };
     let side = if from < to { -offset } else { offset };
-    let start = lane_top(from) + 9.0 + side;
-    let end = lane_top(to) + 9.0 - side;
+    let start = from + side;
+    let end = to - side;
     let right = MARGIN_PX + ARROWS_PX - 3.0;
     let mut path = Path::default();
     path.to(right, start).line(left, start).line(left, end).line(right, end);

@@ -1,19 +1,21 @@
 //! One index: its records, and each lane's locks and versions under them.
 
-use super::fit::Shown;
-use super::{LANE_PX, RECORDS_PX, TITLE_PX, lane_top};
+use super::fit::{Shown, WIDE_GAP_PX};
+use super::{RECORDS_PX, Rows, TITLE_PX};
 use crate::flow::Area;
+use crate::panel::Size;
 use crate::panel::canvas::{Canvas, MUTED, STRONG};
+use crate::path::Path;
 use crate::svg::{self, Style};
 use faultline_sim::show::{IndexRecord, LockMark, RecordAccess, Tables};
 use faultline_text::{Text, say};
 
 const RECORD_HEIGHT_PX: f64 = 31.0;
-/// The width of a waiting insert beside a gap lock.
+/// The least width of a waiting insert beside a gap lock.
 const INSERT_PX: f64 = 36.0;
 const CENTRED: Style = Style { class: "key tiny middle", ..MUTED };
 
-pub(super) fn draw(canvas: &mut Canvas, shown: &Shown, (tables, lanes): (&Tables, &[usize])) {
+pub(super) fn draw(canvas: &mut Canvas, shown: &Shown, (tables, lanes): (&Tables, &[usize]), rows: Rows) {
     let Shown { index, record_px, gap_px, .. } = *shown;
     let name = &index.name;
     let count = shown.records.len();
@@ -23,40 +25,62 @@ pub(super) fn draw(canvas: &mut Canvas, shown: &Shown, (tables, lanes): (&Tables
     } else {
         name.clone()
     };
-    canvas.say(STRONG, (shown.x + if index.end.is_some() { 0.0 } else { gap_px }, TITLE_PX), &title, shown.width());
-    let cell = |row: usize, x: f64, width: f64| Area { x, y: lane_top(row), width, height: LANE_PX - 2.0 };
-    let rows = || lanes.iter().enumerate().map(|(row, lane)| (row, *lane, tables.deadlock.contains(&(*lane as u8))));
-    let mut x = shown.x;
-    for record in &index.records[shown.records.clone()] {
-        draw_record(canvas, Area { x: x + gap_px, y: RECORDS_PX, width: record_px, height: RECORD_HEIGHT_PX }, record);
-        for (row, lane, is_deadlocked) in rows() {
-            draw_gap(canvas, cell(row, x, gap_px), record.claims[lane].gap, is_deadlocked);
-            draw_claim(canvas, cell(row, x + gap_px, record_px), &record.claims[lane], is_deadlocked);
-        }
-        x += gap_px + record_px;
-    }
-    let baseline = RECORDS_PX + 20.0;
-    match (&index.end, index.records.get(shown.records.end)) {
-        (Some(end), next) => {
-            canvas.say(
-                CENTRED,
-                (x + gap_px / 2.0, baseline),
-                &Text::same(if next.is_some() { "→" } else { "+∞" }),
-                gap_px,
-            );
-            for (row, lane, is_deadlocked) in rows() {
-                draw_gap(
-                    canvas,
-                    cell(row, x, gap_px),
-                    next.map_or(end[lane], |next| next.claims[lane].gap),
-                    is_deadlocked,
-                );
+    canvas.say(
+        STRONG,
+        (shown.x + if index.end.is_some() { 0.0 } else { gap_px }, rows.top + TITLE_PX),
+        &title,
+        shown.width(),
+    );
+
+    let cells = |x: f64, width: f64| {
+        let cell = move |row| Area { x, y: rows.lane_top(row), width, height: rows.bar_px() };
+        lanes.iter().enumerate().map(move |(row, lane)| (cell(row), *lane, tables.deadlock.contains(&(*lane as u8))))
+    };
+    let mut area = Area { x: shown.x, y: rows.top + RECORDS_PX, width: 0.0, height: RECORD_HEIGHT_PX };
+    for position in shown.records.start..=shown.records.end {
+        area.width = if shown.is_locked(position) { shown.locked_gap_px } else { gap_px };
+        if index.end.is_some() {
+            label_gap(canvas, area, (shown, position), rows.size);
+            let locks = shown.gap_locks(position);
+            for (cell, lane, is_deadlocked) in cells(area.x, area.width) {
+                draw_gap(canvas, cell, locks[lane], is_deadlocked);
             }
         }
-        (None, _) if all == 0 => {
-            canvas.say(MUTED, (x + gap_px, baseline), &Text::new("no rows", "空表"), shown.width())
+        area.x += area.width;
+
+        let Some(record) = index.records[..shown.records.end].get(position) else { break };
+        draw_record(canvas, Area { width: record_px, ..area }, record);
+        for (cell, lane, is_deadlocked) in cells(area.x, record_px) {
+            draw_claim(canvas, cell, &record.claims[lane], is_deadlocked);
         }
-        (None, _) => {}
+        area.x += record_px;
+    }
+
+    if all == 0 && index.end.is_none() {
+        canvas.say(MUTED, (area.x, area.y + 20.0), &Text::new("no rows", "空表"), shown.width());
+    }
+}
+
+/// A large index draws a gap as a line, with its bounds if it is locked. Otherwise only the last gap has a sign.
+fn label_gap(canvas: &mut Canvas, area: Area, (shown, position): (&Shown, usize), size: Size) {
+    let key = |position: usize| shown.index.records.get(position).map(|record| record.key.clone());
+    let lower = position.checked_sub(1).and_then(key).unwrap_or(Text::same("−∞"));
+    let upper = key(position).unwrap_or(Text::same("+∞"));
+    let bounds = say!("gap ({lower}, {upper})", "间隙 ({lower}, {upper})");
+    let middle = area.x + area.width / 2.0;
+
+    if size == Size::Large && shown.is_locked(position) && canvas.width(MUTED, &bounds) + 4.0 <= area.width {
+        canvas.say(CENTRED, (middle, area.y + 10.0), &bounds, area.width);
+    } else if position == shown.records.end {
+        let sign = if key(position).is_some() { Text::same("→") } else { upper };
+        return canvas.say(CENTRED, (middle, area.y + 20.0), &sign, area.width);
+    }
+
+    if size == Size::Large {
+        let y = area.y + area.height / 2.0;
+        let mut line = Path::default();
+        line.stroke((area.x, y), (area.x + area.width, y));
+        svg::path(&mut canvas.svg, "stem", line);
     }
 }
 
@@ -83,7 +107,12 @@ fn draw_bar(canvas: &mut Canvas, area: Area, lock: LockMark, is_deadlocked: bool
 fn write(canvas: &mut Canvas, area: Area, class: &str, wordings: &[Text; 2]) {
     let style = Style { class: &format!("tiny middle {class}"), ..MUTED };
     let room = area.width - 1.0;
-    canvas.say(style, (area.x + area.width / 2.0, area.y + 13.0), canvas.fitting(style, wordings, room), room);
+    canvas.say(
+        style,
+        (area.x + area.width / 2.0, area.y + area.height / 2.0 + 4.0),
+        canvas.fitting(style, wordings, room),
+        room,
+    );
 }
 
 fn draw_gap(canvas: &mut Canvas, area: Area, lock: Option<LockMark>, is_deadlocked: bool) {
@@ -93,7 +122,7 @@ fn draw_gap(canvas: &mut Canvas, area: Area, lock: Option<LockMark>, is_deadlock
         Some(LockMark::ExclusiveAndWantsToInsert) => LockMark::Exclusive,
         Some(lock) => return draw_gap_lock(canvas, area, lock, is_deadlocked),
     };
-    let width = area.width - INSERT_PX;
+    let width = area.width - INSERT_PX.max(area.width / 2.0);
     draw_gap_lock(canvas, Area { width, ..area }, held, is_deadlocked);
     let rest = Area { x: area.x + width, width: area.width - width, ..area };
     draw_gap_lock(canvas, rest, LockMark::WantsToInsert, is_deadlocked);
@@ -101,8 +130,11 @@ fn draw_gap(canvas: &mut Canvas, area: Area, lock: Option<LockMark>, is_deadlock
 
 fn draw_gap_lock(canvas: &mut Canvas, area: Area, lock: LockMark, is_deadlocked: bool) {
     let class = draw_bar(canvas, area, lock, is_deadlocked);
-    let word = if lock == LockMark::WantsToInsert { Text::new("insert", "插入") } else { Text::new("gap", "间隙") };
-    write(canvas, area, class, &[word.clone(), word]);
+    let [long, short] = match lock {
+        LockMark::WantsToInsert => [Text::new("insert waits", "插入被阻塞"), Text::new("insert", "插入")],
+        _ => [Text::new("gap lock", "间隙锁"), Text::new("gap", "间隙")],
+    };
+    write(canvas, area, class, &[if area.width > WIDE_GAP_PX { long } else { short.clone() }, short]);
 }
 
 fn draw_claim(
