@@ -171,7 +171,7 @@ pub(super) fn check(
         result.write_statistics(out)?;
         writeln!(out)?;
         verdicts::write_rows(&verdicts, out)?;
-        result.write_findings(&|finding| refuted.contains(&finding.id), out)?;
+        result.write_findings(&|finding| refuted.contains(&finding.id), catalogue, out)?;
         later().try_for_each(|row| verdicts::write_counterexample(row, catalogue, out))?;
         verdicts::write_scope(&verdicts, &scenario, out)?;
     }

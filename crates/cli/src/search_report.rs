@@ -3,9 +3,10 @@
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
 use super::verdicts::Requirement;
-use super::{Failure, host, search_exit_code};
+use super::{Failure, host, search_exit_code, steps};
 use clap::{Arg, ArgMatches};
 use faultline_check::search::{End, Finding, Identity, Options, Outcome, Path, Report, Watch};
+use faultline_scenario::catalogue::Catalogue;
 use serde_json::{Map, Value, json};
 use std::io::Write;
 use std::time::Duration;
@@ -147,10 +148,10 @@ impl SearchResult {
         self.replays.get(index)?.as_ref()
     }
 
-    /// Writes the text report.
+    /// Writes the text report of a model, which has no runs to replay.
     pub fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
         self.write_statistics(out)?;
-        self.write_findings(&|_| true, out)?;
+        self.write_findings(&|_| true, Catalogue(&[]), out)?;
         if hit_limit(self.report.end) && !has_violation(&self.report) {
             let states = self.report.distinct;
             writeln!(out, "\nThe search is incomplete: no violation in {states} states, which is not a proof.")?;
@@ -187,7 +188,12 @@ impl SearchResult {
         Ok(())
     }
 
-    pub fn write_findings(&self, is_shown: &dyn Fn(&Finding<()>) -> bool, out: &mut dyn Write) -> Result<(), Failure> {
+    pub fn write_findings(
+        &self,
+        is_shown: &dyn Fn(&Finding<()>) -> bool,
+        catalogue: Catalogue,
+        out: &mut dyn Write,
+    ) -> Result<(), Failure> {
         let report = &self.report;
         let width = report.findings.iter().map(|finding| finding.id.len()).max().unwrap_or(0);
         for (index, finding) in report.findings.iter().enumerate().filter(|(_, finding)| is_shown(finding)) {
@@ -202,7 +208,9 @@ impl SearchResult {
             if let Some(why) = &finding.why {
                 writeln!(out, "{:<width$}  {why}", "")?;
             }
-            if let Some(path) = finding.outcome.path() {
+            if let Some(replay) = self.replay(index) {
+                steps::write(&steps::run(&replay.link, Some(finding.id), catalogue)?, out)?;
+            } else if let Some(path) = finding.outcome.path() {
                 let earlier = path.steps.len().saturating_sub(STEPS_PRINTED);
                 if earlier > 0 {
                     writeln!(out, "        ({earlier} earlier steps)")?;

@@ -3,6 +3,8 @@
 use crate::fault_injection::{Counterexample, in_words};
 use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdicts};
 use faultline_scenario::Scenario;
+use faultline_scenario::outline::RowKind;
+use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::words::Words;
 use faultline_text::{Language, Text, say};
@@ -37,6 +39,12 @@ impl Review<'_> {
         blocks.extend(self.list(&BEYOND, beyond));
         blocks.extend(self.list(&NOT_MODELLED, self.limits.iter().map(|limit| self.text(limit))));
         blocks.join("\n\n") + "\n"
+    }
+
+    /// The block that follows the verdicts: the steps of their first counterexample.
+    pub fn steps(&self, counterexample: &Run) -> String {
+        let rows = counterexample.outline().rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)));
+        step_list(rows.map(|row| (row.number, self.text(&row.sentence))), self.language) + "\n"
     }
 
     fn own_faults(&self) -> Option<Text> {
@@ -83,6 +91,17 @@ impl Review<'_> {
         }
         escaped
     }
+}
+
+/// Escaped sentences under a heading. A fold has no number and continues the item above it, so that the list keeps the
+/// picture's numbers.
+pub fn step_list(steps: impl Iterator<Item = (Option<u32>, String)>, language: Language) -> String {
+    let heading = Text::new("The first counterexample:", "第一个反例：");
+    let items = steps.map(|(number, sentence)| match number {
+        Some(number) => format!("\n{number}. {sentence}"),
+        None => format!("\n*… {sentence}*"),
+    });
+    format!("\n{}\n{}", heading.in_language(language), items.collect::<String>())
 }
 
 fn join(all: Text, next: Text) -> Text {

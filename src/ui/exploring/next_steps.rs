@@ -142,5 +142,7 @@ fn markdown(app: &AppContext) -> Option<String> {
         counterexample_url: &counterexample_url,
         language: app.language(),
     };
-    Some(review.to_markdown())
+
+    let first = verdicts.rows.iter().find_map(|row| inquiry.opening_of(row.counterexample.as_ref()?));
+    Some(review.to_markdown() + &first.map_or_else(String::new, |opening| review.steps(&opening.run())))
 }

@@ -4,7 +4,9 @@ use super::check::{Checked, Outcome};
 use super::find::{Reason, Skipped};
 use crate::FINE;
 use faultline_search::Verdict;
+use faultline_search::markdown::step_list;
 use faultline_search::verdicts::{BEYOND, NOT_CHECKED, Row};
+use faultline_text::Language;
 use faultline_text::counted;
 use maud::{PreEscaped, html};
 
@@ -193,14 +195,9 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, steps, t
         ));
     }
 
-    // A fold continues the item above it, so that the list keeps the picture's numbers.
     if !steps.is_empty() {
-        lines.push("\nThe first counterexample:\n".to_owned());
+        lines.push(step_list(steps.iter().map(|(number, sentence)| (*number, escaped(sentence))), Language::English));
     }
-    lines.extend(steps.iter().map(|(number, sentence)| match number {
-        Some(number) => format!("{number}. {}", escaped(sentence)),
-        None => format!("*… {}*", escaped(sentence)),
-    }));
 
     let beyond = verdicts.beyond.iter().map(|beyond| {
         format!(
