@@ -3,7 +3,7 @@
 
 use super::{Export, too_long};
 use faultline_picture::table::Table;
-use faultline_scenario::outline::{Leg, RowKind, titled};
+use faultline_scenario::outline::{Arrow, Leg, RowKind, titled};
 use faultline_scenario::words::exactly;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
@@ -81,18 +81,13 @@ pub(super) fn write_steps(export: &Export) -> String {
         let number = row.number.map_or_else(String::new, |number| format!("{number}. "));
         let label = words(&row.label);
         match &row.kind {
-            RowKind::Messages(arrow) => {
-                // Mermaid's arrows have two ends, so only the first of a row has the label.
-                let mut label = format!("{number}{label}");
-                for (from, to) in arrow.from.iter().flat_map(|from| arrow.to.iter().map(move |to| (from, to))) {
-                    let line = match arrow.tone {
-                        _ if arrow.lost.contains(to) => "-x",
-                        _ if arrow.leg == Leg::Departure => "--)",
-                        Tone::Reply => "-->>",
-                        _ => "->>",
-                    };
-                    put(&mut text, format_args!("{}{line}{}: {label}", id(from), id(to)));
-                    label = "#8203;".to_owned();
+            RowKind::Messages(arrow) if row.itemised.is_empty() => {
+                write_arrow(&mut text, arrow, &(number + &label), &id)
+            }
+            RowKind::Messages(_) => {
+                for (index, (label, arrow)) in row.itemised.iter().enumerate() {
+                    let number = if index == 0 { &number } else { "" };
+                    write_arrow(&mut text, arrow, &format!("{number}{}", words(label)), &id);
                 }
             }
             RowKind::Fault(columns) | RowKind::Local(columns) => {
@@ -111,6 +106,23 @@ pub(super) fn write_steps(export: &Export) -> String {
         }
     }
     text
+}
+
+/// Mermaid's arrows have two ends, so only the first has the label. Those that arrive come first.
+fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, id: &dyn Fn(&usize) -> String) {
+    let reached = arrow.to.iter().filter(|to| !arrow.lost.contains(to));
+    for to in reached.chain(&arrow.lost) {
+        let line = match arrow.tone {
+            _ if arrow.lost.contains(to) => "-x",
+            _ if arrow.leg == Leg::Departure => "--)",
+            Tone::Reply => "-->>",
+            _ => "->>",
+        };
+        for from in &arrow.from {
+            put(text, format_args!("{}{line}{}: {label}", id(from), id(to)));
+            label = "#8203;";
+        }
+    }
 }
 
 fn opening(export: &Export) -> String {

@@ -74,7 +74,12 @@ impl Source<'_> {
         let kinds = self.response_kinds(arrow);
         let responses = joined(kinds.iter().map(|kind| self.response_label(kind, self.is_divided(arrow))), "; ");
         let en = without_topic(&label.en, &responses.en, ": ");
-        say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："))
+        let whole = say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："));
+
+        // A picture itemises such a row, and has crosses for this.
+        let lost: Vec<MessageIndex> = arrow.messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
+        let is_unsaid = self.is_divided(arrow) && !lost.is_empty() && self.dropped(&lost).is_none();
+        joined([whole].into_iter().chain(is_unsaid.then(|| self.unreached(&lost))), "; ")
     }
 
     /// Whether it is a broadcast to which not every receiver gives the same response.
@@ -139,11 +144,13 @@ impl Source<'_> {
             }
             // The crosses show who misses a broadcast, and the responses name the others.
             _ if !responses.is_empty() => self.dropped(&lost),
-            _ => {
-                let receivers = self.names(&lost.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
-                Some(say!("does not reach {receivers}", "未送达{receivers:#}"))
-            }
+            _ => Some(self.unreached(&lost)),
         }
+    }
+
+    fn unreached(self, lost: &[MessageIndex]) -> Text {
+        let receivers = self.names(&lost.iter().map(|it| self.message(*it).name.to).collect::<Vec<_>>());
+        say!("does not reach {receivers}", "未送达{receivers:#}")
     }
 
     /// A drop is a fault, and has no other row that would name it.
