@@ -144,9 +144,11 @@ impl Annotations {
 }
 
 impl Source<'_> {
-    /// The author's red row. It may come long before the failure, and would then give away a host page's guess.
+    /// The author's red row. It may come long before the failure, and would give away a guess that a host page asks for
+    /// before it narrates the failure.
     pub fn named_culprit(self) -> Option<Item> {
-        self.annotations.culprit.filter(|_| self.narrated.is_empty())
+        let failure = self.violation().unwrap_or(self.decisive);
+        self.annotations.culprit.filter(|_| self.narrated.iter().max().is_none_or(|latest| *latest >= failure))
     }
 
     /// Either end of a message stands for the whole. A host page may narrate anything, so it gets every row.

@@ -7,7 +7,8 @@ use faultline_sim::trace::EventIndex;
 
 /// If a write violates the property when it is synced, and other rows come before that, it is the row of the fsync.
 pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
-    if let Some(item) = source.named_culprit() {
+    if source.annotations.culprit.is_some() {
+        let item = source.named_culprit()?;
         return parts.iter().position(|part| part.items.contains(&item));
     }
 
