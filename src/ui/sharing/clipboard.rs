@@ -1,12 +1,17 @@
 //! Clipboard access, with a fallback for plain HTTP, where browsers only copy a selection.
 
-use super::export::blob;
+use super::export::{RENDER_FAILED, blob, save};
 use crate::ui::environment::window;
+use faultline::text::Text;
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::Callback;
+
+pub const COPY_IMAGE: Text = Text::new("Copy image", "复制图片");
+const SAVED: Text = Text::new("Could not copy the image, so it was downloaded.", "无法复制图片，已改为下载。");
+const MEDIA_TYPE: &str = "image/png";
 
 /// Copies the text and reports whether that succeeded.
 pub fn copy(text: String, then: Callback<bool>) {
@@ -26,9 +31,16 @@ pub fn copy(text: String, then: Callback<bool>) {
     refused.forget();
 }
 
-/// Copies an image. Returns `None` if the browser cannot, or refuses.
-pub async fn copy_png(file: &Uint8Array) -> Option<()> {
-    const MEDIA_TYPE: &str = "image/png";
+/// Copies a PNG, or else downloads it under this name. Returns what to tell the user.
+pub async fn copy_image(file: &Uint8Array, name: &str) -> Text {
+    match write_png(file).await {
+        Some(()) => Text::new("Copied.", "已复制。"),
+        None => save(file, MEDIA_TYPE, name).map_or(RENDER_FAILED, |()| SAVED),
+    }
+}
+
+/// Returns `None` if the browser cannot, or refuses.
+async fn write_png(file: &Uint8Array) -> Option<()> {
     let function = |owner: &JsValue, name: &str| Reflect::get(owner, &name.into()).ok()?.dyn_into::<Function>().ok();
     let formats = Object::new();
     Reflect::set(&formats, &MEDIA_TYPE.into(), &blob(file, MEDIA_TYPE)?.into()).ok()?;

@@ -49,7 +49,7 @@ pub struct Export {
 /// A file to download.
 pub struct File {
     pub name: String,
-    pub bytes: u32,
+    pub contents: Uint8Array,
     /// The object URL, revoked on drop.
     pub address: String,
 }
@@ -161,8 +161,8 @@ const NO_PAGE: Text = Text::new(
     "无法加载离线版：网络连接失败，或者当前页面已是离线版",
 );
 const NOT_HOSTED: Text = Text::new(
-    "This is a custom run, so its image is not hosted. Save it next to your document.",
-    "本次运行是自定义的，没有现成的在线图片。请保存图片，并与文档放在同一目录下。",
+    "This image is not hosted. Save it next to your document.",
+    "这张图没有在线地址。请保存图片，并与文档放在同一目录下。",
 );
 const BESIDE_POST: Text =
     Text::new("Save the image too, and host it with your post.", "请一并保存图片，并与文档放在同一目录下。");
@@ -184,7 +184,7 @@ fn export(request: &ExportRequest, language: Language, made: &Uint8Array, size: 
     let file = format.file().and_then(|(ending, media_type)| {
         let name = request.name.clone() + ending;
         let address = object_url(made, media_type)?;
-        Some(File { name, bytes, address })
+        Some(File { name, contents: made.clone(), address })
     });
     let note = match format {
         Format::Markdown => Some(NOT_HOSTED),

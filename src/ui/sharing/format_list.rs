@@ -223,7 +223,7 @@ impl FormatList {
             Some(ExportStatus::Refused(message) | ExportStatus::Failed(message)) => app.text(message),
             Some(ExportStatus::Made(export)) => {
                 let size = export.size.map(|(width, height)| format!("{width} × {height} px"));
-                let weight = export.file.as_ref().map(|file| format!("{} KB", file.bytes.div_ceil(1_000)));
+                let weight = export.file.as_ref().map(|file| format!("{} KB", file.contents.length().div_ceil(1_000)));
                 size.into_iter().chain(weight).collect::<Vec<_>>().join(" · ")
             }
         }

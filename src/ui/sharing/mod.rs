@@ -9,6 +9,7 @@ pub mod import;
 mod job;
 mod options;
 mod preview;
+mod primary;
 pub mod raster;
 mod settings;
 pub mod snippet;
@@ -19,13 +20,12 @@ use super::context::{AppContext, AppProps};
 use super::environment;
 use super::icon::{self, icon};
 use crate::ui::style_sheet::style_sheet;
-use export::ExportStatus;
 use faultline::say;
 use faultline::scenario::words::instant;
 use faultline::state::{Action, words};
 use faultline::text::Text;
 use format_list::{FormatList, use_format_list};
-use job::{ExportJob, use_export};
+use job::use_export;
 use settings::{ExportRequest, Settings};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -62,10 +62,10 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
     let plain = Settings { from_here: handle.from_here, ..Settings::new(&app.state) };
     let link = plain.request(&app.state);
     let picture = use_export(Some(link.clone()), app.language());
-    let copied = use_state_eq(|| None);
+    let feedback = use_state_eq(|| None);
     {
-        let copied = copied.clone();
-        use_effect_with(handle.from_here, move |_| copied.set(None));
+        let feedback = feedback.clone();
+        use_effect_with(handle.from_here, move |_| feedback.set(None));
     }
     // The export worker runs one job at a time, and the preview image goes first.
     let format_list = use_format_list(app, &handle, picture.is_idle());
@@ -87,63 +87,10 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
                 <h2 id="sharing-title">{ app.text(&words::SHARE) }</h2>
                 <button class="quiet" id="close-sharing" aria-label={name.clone()} title={name} onclick={close}>{ icon(icon::CLOSE) }</button>
             </div>
-            if let Ok(link) = &link { { sent(app, link, &picture, &copied) } }
+            if let Ok(link) = &link { { primary::draw(app, link, &picture, &feedback) } }
             { from_here(app, &handle) }
             { others(app, &format_list, talk) }
         </dialog>
-    }
-}
-
-/// The preview image, and the buttons to copy, save and send.
-fn sent(app: &AppContext, link: &ExportRequest, picture: &ExportJob, copied: &Copied) -> Html {
-    let translate = |en, zh| app.text(&Text::new(en, zh));
-    let title = link.title_in(app.language()).to_owned();
-    let address = link.share_url();
-    let copy = copy_handler(address.clone(), copied);
-    // On a phone, the native share sheet is the primary action.
-    let sends_first = web_share::can_send() && environment::matches("(pointer: coarse)");
-    let rank = |is_first: bool| classes!("button", is_first.then_some("first"));
-    let send = {
-        let title = title.clone();
-        let address = address.clone();
-        Callback::from(move |_: MouseEvent| web_share::send(&title, &address))
-    };
-    let send =
-        html! { <button class={rank(sends_first)} id="send" onclick={send}>{ translate("Send…", "发给…") }</button> };
-    let now = picture.now();
-    let file = match &now {
-        Some(ExportStatus::Made(export)) => export.file.as_ref(),
-        _ => None,
-    };
-    let why_not = match &now {
-        Some(ExportStatus::Refused(message) | ExportStatus::Failed(message)) => app.text(message),
-        Some(ExportStatus::Made(export)) => export.note.as_ref().map_or_else(String::new, |note| app.text(note)),
-        _ => String::new(),
-    };
-    html! {
-        <>
-            <div class="sent" aria-busy={(!picture.is_idle()).to_string()}>
-                if let Some(file) = file {
-                    <img src={file.address.clone()} alt={title} />
-                } else {
-                    <p class="small muted">{ why_not }</p>
-                }
-            </div>
-            <p class="acts">
-                if sends_first { { send.clone() } }
-                <button class={rank(!sends_first)} id={COPY_ID} onclick={copy}>{ translate("Copy link", "复制链接") }</button>
-                if let Some(file) = file {
-                    <a class="button" id="save" href={file.address.clone()} download={file.name.clone()}>
-                        { translate("Save image", "保存图片") }
-                    </a>
-                } else {
-                    <button class="button" disabled=true>{ translate("Save image", "保存图片") }</button>
-                }
-                if web_share::can_send() && !sends_first { { send } }
-            </p>
-            <p class="small muted" role="status">{ copy_status(app, **copied) }</p>
-            if **copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
-        </>
     }
 }
 

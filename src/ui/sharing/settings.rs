@@ -4,6 +4,7 @@ use super::format::Format;
 use crate::ui::draft::time;
 use crate::ui::embedding::height;
 use crate::ui::environment;
+use faultline::picture::steps::stage::suited_to;
 use faultline::say;
 use faultline::scenario::link::{self, Diagram, Link, Range};
 use faultline::sim::time::Instant;
@@ -113,6 +114,7 @@ impl Settings {
             link,
             drawn,
             page,
+            suited_picture: suited_to(&state.bench.run),
             height_px,
             frame_height_px,
             title: state.bench.title(),
@@ -164,6 +166,7 @@ pub struct ExportRequest {
     /// The scenario's static page, which has a link preview. `None` if the site has no such pages or the run has been
     /// edited.
     page: Option<String>,
+    suited_picture: Diagram,
     /// The height that the user chose for an embed.
     pub height_px: Option<u32>,
     /// The height of the iframe, in a format that has one.
@@ -189,10 +192,14 @@ impl ExportRequest {
         self.page.clone().unwrap_or_else(environment::base_url) + &self.link.fragment()
     }
 
-    /// The public URL of this run's image. The build renders one for every unedited scenario, but not of Live.
+    /// The public URL of this run's image. The build renders two for every unedited scenario.
     pub fn hosted_image(&self) -> Option<String> {
-        let is_hosted = self.link.play.is_none() && self.link.picture != Some(Diagram::Live);
-        self.page.as_ref().filter(|_| is_hosted).map(|page| format!("{page}run.svg"))
+        let name = match self.link.picture? {
+            Diagram::Timeline => "run.svg",
+            picture if picture == self.suited_picture => "figure.svg",
+            _ => return None,
+        };
+        self.page.as_ref().filter(|_| self.link.play.is_none()).map(|page| format!("{page}{name}"))
     }
 
     /// The title in the export's language.

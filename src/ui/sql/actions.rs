@@ -3,8 +3,8 @@
 use super::workspace::{Shown, View};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use crate::ui::sharing::clipboard::{copy, copy_png};
-use crate::ui::sharing::export::{RENDER_FAILED, save};
+use crate::ui::sharing::clipboard::{self, COPY_IMAGE, copy};
+use crate::ui::sharing::export::RENDER_FAILED;
 use crate::ui::sharing::{raster, snippet};
 use faultline::picture::sql::{Headline, figure};
 use faultline::picture::svg::ColourScheme;
@@ -18,7 +18,6 @@ const FRAME_HEIGHT_PX: u32 = 760;
 const REPLAY: Text = Text::new("Replay on my server", "在我的数据库上复现");
 const COPIED: Text = Text::new("Copied.", "已复制。");
 const NOT_COPIED: Text = Text::new("Could not copy. Select the text and copy it.", "复制失败，请选中文本后手动复制。");
-const SAVED: Text = Text::new("Could not copy the image, so it was downloaded.", "无法复制图片，已改为下载。");
 
 pub(super) fn actions(view: &View, shown: &Shown) -> Html {
     // The recipient sees the same property under the same settings.
@@ -89,7 +88,7 @@ fn Actions(props: &ActionsProps) -> Html {
     html! {
         <div class="sql-actions">
             { toggle(Panel::Replay, &REPLAY) }
-            <button class="button" {onclick}>{ app.text(&Text::new("Copy image", "复制图片")) }</button>
+            <button class="button" {onclick}>{ app.text(&COPY_IMAGE) }</button>
             { toggle(Panel::Share, &words::SHARE) }
             if let Some(panel) = *open {
                 <div id="sql-panel" tabindex="-1">
@@ -106,10 +105,7 @@ fn Actions(props: &ActionsProps) -> Html {
 /// Returns what to tell the user, or `None` if the image could not be made.
 async fn copy_image(svg: Option<String>) -> Option<Text> {
     let png = raster::png(&svg?).await?;
-    match copy_png(&png).await {
-        Some(()) => Some(COPIED),
-        None => save(&png, "image/png", "sessions.png").map(|()| SAVED),
-    }
+    Some(clipboard::copy_image(&png, "sessions.png").await)
 }
 
 fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html {

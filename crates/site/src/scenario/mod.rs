@@ -12,6 +12,7 @@ use crate::failure::Failure;
 use crate::files::SCENARIOS;
 use crate::shell::Shell;
 use crate::svg;
+use faultline_picture::steps::stage::suited_to;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
@@ -37,9 +38,12 @@ pub(crate) fn files(
         let html = shell.scenario_page(edition, &metadata::head(&page), &body::frame(&page, run))?;
         files.push((format!("{own}index.html"), html));
 
-        let link = Link { language: Some(edition.language), ..Link::of_scenario(listed) };
-        let picture = svg::picture(run, &link).map_err(|reason| Failure::Input(format!("{id}: {}", reason.en)))?;
-        files.push((format!("{own}run.svg"), picture));
+        // Published posts link to `run.svg`, so it stays the timeline.
+        for (name, picture) in [("run.svg", None), ("figure.svg", Some(suited_to(run)))] {
+            let link = Link { language: Some(edition.language), picture, ..Link::of_scenario(listed) };
+            let image = svg::picture(run, &link).map_err(|reason| Failure::Input(format!("{id}: {}", reason.en)))?;
+            files.push((format!("{own}{name}"), image));
+        }
         if let Some(base) = base {
             files.push((format!("{own}oembed.json"), format!("{}\n", metadata::oembed(&page, base))));
         }
