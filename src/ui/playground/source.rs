@@ -12,17 +12,18 @@ use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
 use faultline::scenario::program::copy;
 use faultline::state::program::{marks, text_of};
+use faultline::state::words;
 use faultline::text::Text;
 use yew::prelude::*;
 
-const SOURCE: Text = Text::new("Source", "源码");
+pub const SOURCE_ID: &str = "source";
 
 #[component]
 pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
     let scenario = &app.state.bench.run.scenario;
     let text = text_of(scenario);
     let area = use_node_ref();
-    let label = app.text(&SOURCE);
+    let label = app.text(&words::SOURCE);
     use_effect_with((text, area.clone()), |(text, area)| {
         if let Some(area) = area.cast() {
             editor::write(&area, text);
@@ -32,7 +33,7 @@ pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
     let dispatcher = app.dispatcher.clone();
     let onclick = move |_| edit_copy(&dispatcher.state().bench.run.scenario);
     html! {
-        <section class="source-pane" aria-label={label.clone()}>
+        <section class="source-pane" id={SOURCE_ID} tabindex="-1" aria-label={label.clone()}>
             { style_sheet("playground") }
             if let Some(incident) = scenario.protocol.source().and_then(|source| source.incident()) { { story(app, incident) } }
             <div class="program-pane">

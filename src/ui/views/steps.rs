@@ -8,7 +8,7 @@ pub use subject::SubjectAlone;
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
-use crate::ui::faults::targets::anchor_of;
+use crate::ui::faults::targets::{FLOW_ID, anchor_of};
 use crate::ui::resize::ResizeListener;
 use faultline::picture::panel::Subject;
 use faultline::picture::path::written;
@@ -16,10 +16,12 @@ use faultline::picture::steps::Strip;
 use faultline::picture::steps::stage::{SCROLL_MARGIN_PX, Stage};
 use faultline::say;
 use faultline::scenario::outline::Column;
+use faultline::sim::trace::EventIndex;
 use faultline::state::selection::Target;
 use faultline::state::shared::Shared;
 use faultline::state::{Action, Pointing};
 use faultline::text::Text;
+use std::ops::Range;
 use subject::SubjectView;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -45,14 +47,16 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
 
-    let key = (player.run.clone(), player.unfolded.clone(), size.map(|(width, _)| width), app.language());
-    let drawn = use_memo(key, |(run, _, width, language)| {
-        let mut stage = Stage::of(run, player.outline(), f64::from((*width)?), *language);
+    let key = (player.run.clone(), player.unfolded.clone(), size, app.language());
+    let drawn = use_memo(key, |(run, _, size, language)| {
+        let (width, height) = (*size)?;
+        let mut stage = Stage::of(run, player.outline(), width.into(), *language);
+        let room = if stage.is_subject_beside { height.into() } else { f64::INFINITY };
         let picture = |strip: &Strip| svg(stage.steps.width, strip.height, &strip.svg);
         Some(Drawn {
             header: picture(&stage.steps.header),
             rows: stage.steps.rows.iter().map(picture).collect(),
-            subject: stage.subject.take().map(Shared::new),
+            subject: stage.subject.take().map(|subject| Shared::new(subject.within(room))),
             stage,
         })
     });
@@ -111,11 +115,20 @@ fn nodes(app: &AppContext, edges: &[f64]) -> Html {
         <>
             if !player.outline().opened.is_empty() {
                 <button class="button" id="close-folds" aria-label={close.clone()} title={close}
-                    onclick={app.dispatcher.on(|_: MouseEvent| Action::OpenFold(None))}>{ "−" }</button>
+                    onclick={on_fold(app, None)}>{ "−" }</button>
             }
             if !app.state.frame.read_only { <div class="sequence-nodes">{ for player.outline().columns.iter().zip(edges.windows(2)).map(button) }</div> }
         </>
     }
+}
+
+/// Opens a fold, or closes all. Its button disappears, so the picture takes the focus and the arrow keys.
+fn on_fold(app: &AppContext, events: Option<Range<EventIndex>>) -> Callback<MouseEvent> {
+    app.dispatcher.on(move |event: MouseEvent| {
+        event.stop_propagation();
+        environment::focus(FLOW_ID);
+        Action::OpenFold(events.clone())
+    })
 }
 
 /// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.

@@ -8,7 +8,9 @@ use crate::ui::exploring::counterexample::CounterexampleActions;
 use crate::ui::exploring::default_search::ShowResult;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
+use crate::ui::playground::source::SOURCE_ID;
 use faultline::say;
+use faultline::scenario::link::Diagram;
 use faultline::scenario::words::Words;
 use faultline::sim::fault::Fault;
 use faultline::state::exploring::command::Command;
@@ -39,9 +41,22 @@ pub fn actions(app: &AppContext) -> Html {
                 // A search places faults in time, which an interleaving does not have.
                 { default_search(app) }
             }
+            { source_button(app) }
             { for [Drawer::Actions, Drawer::Settings, Drawer::Legend].map(|drawer| drawer.button(app)) }
         </div>
     }
+}
+
+/// Scrolls to a catalogue program's source. A phone has no room for it, and the source directly follows this row.
+fn source_button(app: &AppContext) -> Option<Html> {
+    let scenario = &app.state.bench.run.scenario;
+    scenario.protocol.source().filter(|_| scenario.own_source().is_none() && !app.breakpoint.is_phone())?;
+
+    let name = app.text(&words::SOURCE);
+    let onclick = |_| environment::go_to(SOURCE_ID);
+    Some(
+        html! { <button class="button" id="show-source" aria-label={name.clone()} title={name} {onclick}>{ icon(icon::CODE) }</button> },
+    )
 }
 
 fn fault_chips(app: &AppContext) -> Html {
@@ -72,7 +87,7 @@ fn fault_chips(app: &AppContext) -> Html {
             if more > 0 {
                 <button class="quiet" onclick={list_all}>{ app.text(&say!("+{more} more", "另有 {more} 个")) }</button>
             }
-            if may_edit && faults.len() < CHIPS_MAX { <small>{ app.text(&HINT) }</small> }
+            if may_edit && faults.len() < CHIPS_MAX && app.state.diagram() != Diagram::Subject { <small>{ app.text(&HINT) }</small> }
         </div>
     }
 }

@@ -1,7 +1,9 @@
 //! The top of a scenario's page: the question, its answer and the verdicts of the whole run.
 
-use super::summary::{figures, summary, untriggered_faults};
+use super::SECTION_ID;
+use super::summary::{figures, folded, summary, untriggered_faults};
 use crate::ui::context::{AppContext, AppProps};
+use crate::ui::environment;
 use crate::ui::exploring::counterexample::Cause;
 use crate::ui::icon::{self, icon};
 use crate::ui::page::subjects::chapter;
@@ -15,10 +17,11 @@ use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
 use faultline::sim::time::Span;
 use faultline::state::variation::{heading, variation};
-use faultline::state::{PlayerState, partial_run, words};
+use faultline::state::{Action, PlayerState, partial_run, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
+const PREVIOUS_RUN: Text = Text::new("Compare with the previous run", "与上次运行对比");
 const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案");
 
 /// An embed has only the question and the verdicts: the post around it gives the answer. A subject alone tells no story,
@@ -74,17 +77,26 @@ fn answer(app: &AppContext) -> Html {
             let text = say!("With the original settings: {answer}", "原参数下的答案：{answer:#}");
             html! { <p class="original-answer">{ app.text(&text) }</p> }
         });
-        return html! { <>{ summary(app) }{ original }</> };
+        return html! { <>{ summary(app) }{ original }{ compare_button(app) }</> };
     };
     html! {
         <>
             <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
-            if let Some(settings) = non_default(&player.run.scenario) {
-                <details class="small settings"><summary>{ app.text(&words::SETTINGS_USED) }</summary>{ app.text(&settings) }</details>
-            }
-            if let Some(window) = left_open(&player.run) { <p class="small">{ app.text(&window) }</p> }
+            { non_default(&player.run.scenario).map(|settings| folded(&words::SETTINGS_USED, &settings, app.language())) }
+            { left_open(&player.run).map(|window| folded(&words::SIMULATED_TIME, &window, app.language())) }
         </>
     }
+}
+
+/// Opens the run before the last edit beside this one.
+fn compare_button(app: &AppContext) -> Option<Html> {
+    let player = &app.state.bench;
+    let before = player.before.clone().filter(|_| player.run.scenario.own_source().is_none() && !player.is_live())?;
+    let onclick = app.dispatcher.on(move |_: MouseEvent| {
+        environment::focus_when_rendered(SECTION_ID);
+        Action::CompareEarlier(before.clone())
+    });
+    Some(html! { <button class="topic-link" id="previous-run" {onclick}>{ app.text(&PREVIOUS_RUN) }</button> })
 }
 
 /// Warnings that qualify the verdicts.

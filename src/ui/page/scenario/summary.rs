@@ -12,6 +12,7 @@ use faultline::state::figures::answering;
 use faultline::state::partial_run::is_begun;
 use faultline::state::shared::Shared;
 use faultline::state::verdict::{changes, fails};
+use faultline::state::words;
 use faultline::text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -54,7 +55,6 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     }
     let window = (*cycle).as_ref().or((*told).as_ref());
     let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
-    // What comes after the run matters only to a verdict that is still open.
     let is_settled =
         !run.ending.is_limit() && !run.verdicts.iter().any(|it| matches!(it.verdict, Verdict::NotYet { .. }));
     let cause = run.asked().and_then(|asked| match &asked.verdict {
@@ -76,16 +76,17 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
         <div class="standing">
             { for cause.iter().map(line) }
             { for changed.iter().map(line) }
-            if let Some(window) = window.filter(|_| is_settled) {
-                <details class="small settings">
-                    <summary>{ Text::new("Simulated time", "模拟时长").in_language(*language).to_owned() }</summary>
-                    { line(window) }
-                </details>
-            } else {
-                { for window.map(line) }
+            if let Some(window) = window {
+                { if run.ending.is_limit() { line(window) } else { folded(&words::SIMULATED_TIME, window, *language) } }
             }
         </div>
     }
+}
+
+/// A detail that a click on its title reveals.
+pub fn folded(title: &Text, detail: &Text, language: Language) -> Html {
+    let [title, detail] = [title, detail].map(|text| text.in_language(language).to_owned());
+    html! { <details class="small settings"><summary>{ title }</summary>{ detail }</details> }
 }
 
 /// The measures that answer the run's question, if any.

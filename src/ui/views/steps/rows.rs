@@ -1,6 +1,6 @@
 //! The list of steps, and what a click on one does.
 
-use super::CURRENT_ID;
+use super::{CURRENT_ID, on_fold};
 use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::environment;
 use crate::ui::faults::targets::anchor_of;
@@ -64,11 +64,7 @@ fn fold_button(app: &AppContext, row: &Row) -> Option<Html> {
     let count = grouped(fold.messages.into());
     let label = app.text(&say!("Show {messages} one by one", "逐条显示 {count} 条消息"));
 
-    let events = fold.events.clone();
-    let onclick = app.dispatcher.on(move |event: MouseEvent| {
-        event.stop_propagation();
-        Action::OpenFold(Some(events.clone()))
-    });
+    let onclick = on_fold(app, Some(fold.events.clone()));
     Some(
         html! { <button class="open-fold" aria-label={label.clone()} title={label} {onclick}><span>{ "+" }</span></button> },
     )
