@@ -56,9 +56,11 @@ test("a fold opens in place, and closes again", () =>
     await fold.click();
     await page.locator("#close-folds").waitFor();
     assert.ok((await rows(page).count()) > before + 10);
+    assert.equal(await page.evaluate(() => document.activeElement.id), "flow");
 
-    await page.locator("#close-folds").click();
+    await page.locator("#close-folds").press("Enter");
     await fold.waitFor();
+    assert.equal(await page.evaluate(() => document.activeElement.id), "flow");
     assert.equal(await rows(page).count(), before);
   }));
 
@@ -118,6 +120,62 @@ test("the nodes' state is beside the steps, and follows the playhead", () =>
     await press(page, "Home", "ArrowDown");
     await crashed.waitFor({ state: "detached" });
   }));
+
+test("a locked gap, a shard's rows and a log's entries are large, and a ring fits beside the steps", () =>
+  visiting(
+    "1/database-gap-locks-deadlock",
+    async (page) => {
+      const box = (selector) => page.locator(`.sequence-subject ${selector}`).first().boundingBox();
+      await page.locator(".sequence-subject").getByText("gap (10, 20)").waitFor();
+      assert.ok((await box("rect.place.wrong")).width > 90);
+
+      await follow(page, "1/resharding-fifth-shard");
+      assert.ok((await box("[data-panel=shards]")).height > 300);
+      await follow(page, "1/raft-figure-8");
+      assert.ok((await box("rect.cell")).height > 36);
+
+      await follow(page, "1/load-balancer-health-flapping");
+      const ring = await box("[data-panel=ring]");
+      const picture = await page.locator("#flow").boundingBox();
+      assert.ok(ring.height > 300 && ring.y + ring.height <= picture.y + picture.height);
+    },
+    { viewport: { width: 1366, height: 768 } },
+  ));
+
+test("the next timer, the previous run and the source are one click away", () =>
+  visiting("1/2pc-coordinator-dies", async (page) => {
+    const answer = page.locator(".answer-text");
+    assert.doesNotMatch(await answer.innerText(), /Next:/);
+    await answer.getByText("Simulated time").click();
+    assert.match(await answer.innerText(), /Next:/);
+
+    await page.getByRole("button", { name: "Restart the coordinator" }).click();
+    await page.locator("#previous-run").click();
+    await address(page, /beside=/);
+
+    await follow(page, "1/database-gap-locks-deadlock");
+    await page.locator("#source").waitFor();
+    await page.locator("#show-source").click();
+    assert.ok((await page.locator("#source").boundingBox()).y < page.viewportSize().height / 2);
+  }));
+
+test("Share copies the figure as an image, and its Markdown has the same figure", () =>
+  visiting(
+    "1/redis-lock-pause",
+    async (page) => {
+      await panel(page);
+      await page.locator("#copy-image").click();
+      await page.locator(".sharing > [role=status]", { hasText: "Copied" }).waitFor();
+      assert.deepEqual(await page.evaluate(async () => (await navigator.clipboard.read())[0].types), ["image/png"]);
+
+      await page.getByText("More formats").click();
+      await page.locator("#hand-markdown").click();
+      await page.locator("#hand-markdown", { hasText: "Copied" }).waitFor();
+      const [, image] = /\]\((.+?)\)/.exec(await page.evaluate(() => navigator.clipboard.readText()));
+      assert.match(await (await page.request.get(image)).text(), /picture=steps[^]+A stale write/);
+    },
+    { permissions: ["clipboard-read", "clipboard-write"] },
+  ));
 
 test("a phone's one button leads through all four pictures", () =>
   visiting(

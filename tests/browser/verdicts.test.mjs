@@ -73,8 +73,26 @@ test("the verdicts are copied as Markdown whose links open the design and its co
     await page.getByText("Copied the verdicts").first().waitFor({ state: "attached" });
     const markdown = await page.evaluate(() => navigator.clipboard.readText());
     assert.match(markdown, /^### \[.+\]\(http.+view=search.+\)\n\n\| Property \| Verdict \|[^]+\nAssumes [^]+Not modelled/);
+    assert.match(markdown, /The first counterexample:\n[^]*\n1\. .+ to /);
     await page.goto(/^\| ✗ .+?\]\((http.+?)\)/m.exec(markdown)[1]);
     await page.locator("#result").waitFor({ state: "detached" });
     await page.locator(".verdict-line.is-violated").waitFor();
+  }, { permissions: ["clipboard-read", "clipboard-write"] });
+});
+
+test("a counterexample can be shared with all the verdicts of its search", async () => {
+  await visiting(await exampleLink("oversell.py"), async (page) => {
+    await page.locator("#default-search").click();
+    await concluded(page);
+    const sent = await verdicts(page);
+    await page.locator("#share").click();
+    await page.locator("#copy-search").click();
+    await page.locator(".sharing > [role=status]", { hasText: "Copied" }).waitFor();
+
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    await page.goto("about:blank");
+    await page.goto(link);
+    await concluded(page);
+    assert.deepEqual(await verdicts(page), sent);
   }, { permissions: ["clipboard-read", "clipboard-write"] });
 });

@@ -460,3 +460,37 @@ fn an_authors_heading_keeps_the_computed_verdict() {
     let run = run("1/redis-lock-pause").with_annotations(&HEADING);
     assert!(run.outline().verdict().unwrap().sentence.en.starts_with(&format!("✗ Data is lost. {computed}")));
 }
+
+#[test]
+fn a_chapter_marks_the_mistake_once_it_has_told_the_failure() {
+    let red = |outline: &Outline| outline.rows.iter().find(|row| row.is_culprit).map(|row| row.label.to_string());
+    let guess = &CHAPTERS.iter().find(|chapter| chapter.id == "mq-transactions").unwrap().guess.story;
+    let run = run(guess.run);
+
+    let mut outline = run.outline().clone();
+    for step in guess.steps {
+        outline = outline.narrating(&run, step.event).unwrap_or(outline);
+    }
+    assert!(red(&outline).is_some_and(|label| label.contains("ROLLBACK")), "{:?}", red(&outline));
+}
+
+#[test]
+fn text_and_mermaid_say_which_part_of_a_broadcast_is_lost() {
+    let rows = sentences(run("1/raft-lease-read").outline());
+    assert!(rows.iter().any(|row| row.contains("granted (from Server 3); does not reach Server 1")), "{rows:#?}");
+
+    let mermaid = export("1/raft-lease-read?picture=steps", Form::Mermaid);
+    for line in ["s2->>s3: 6. RequestVote term 2\n", "s2-xs1: #8203;\n", "s3-->>s2: granted\n"] {
+        assert!(mermaid.contains(line), "{line} in {mermaid}");
+    }
+}
+
+#[test]
+fn a_queue_alone_opens_while_its_clients_wait() {
+    let run = run("1/zookeeper-lock-calm");
+    let [subject, steps] = [Diagram::Subject, Diagram::Steps].map(|picture| run.outline().opening_event(&run, picture));
+    assert!(subject < steps);
+
+    let picture = export("1/zookeeper-lock-calm?picture=subject", Form::Picture);
+    assert!([">Client 1<", ">Client 2<", ">Client 3<"].iter().all(|name| picture.contains(name)));
+}
