@@ -104,10 +104,10 @@ impl<'a> Effects<'a> {
         })
     }
 
-    /// The latest event at which a node that a tag names as the leader became it.
-    pub fn latest_election(&self) -> Option<EventIndex> {
+    /// The latest event at which a node got into a state of these kinds that a tag names.
+    pub fn latest(&self, is_wanted: fn(BandKind) -> bool) -> Option<EventIndex> {
         let is_named = |span: &BandSpan| self.named.get(&key(span)).is_some_and(|named| std::ptr::eq(*named, span));
-        let span = self.source.story.bands.iter().rfind(|span| span.band.kind == BandKind::Leader && is_named(span));
+        let span = self.source.story.bands.iter().rfind(|span| is_wanted(span.band.kind) && is_named(span));
         span.map(|span| span.event)
     }
 

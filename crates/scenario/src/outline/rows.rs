@@ -9,6 +9,7 @@ use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
 use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, culprit};
+use faultline_protocol::card::BandKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
@@ -151,7 +152,8 @@ impl Writer<'_> {
         let effects = self.effects.of_part(part, after);
 
         // A tag may name the winner of an election whose votes have no row. The bars must then be as far on as the tag.
-        let election = self.effects.latest_election().filter(|event| !after.has_row && after.unshared.contains(event));
+        let election = self.effects.latest(|kind| kind == BandKind::Leader);
+        let election = election.filter(|event| !after.has_row && after.unshared.contains(event));
         (election.map_or(lifelines, |event| self.lifelines.after_fold(position + 1, event)), effects)
     }
 
@@ -165,9 +167,17 @@ impl Writer<'_> {
     /// Ends with the verdict, unless that has a row at the failure.
     fn close(&mut self) {
         let has_verdict = self.rows.iter().any(|row| matches!(row.kind, RowKind::Verdict(_)));
-        if let Some(last) = self.rows.last().filter(|_| !has_verdict) {
-            self.verdict(last.event.max(self.source.violation().unwrap_or(0)), last.lifelines.clone());
+        let Some(last) = self.rows.last_mut().filter(|_| !has_verdict) else { return };
+
+        // The page opens on an author's last row, so the subject must have the state that its tags name, even if that
+        // waits for an fsync.
+        if self.source.annotations.has_rows() && self.source.narrated.is_empty() && !last.effects.is_empty() {
+            last.event = last.event.max(self.effects.latest(|_| true).unwrap_or(0));
         }
+
+        let event = last.event.max(self.source.violation().unwrap_or(0));
+        let lifelines = last.lifelines.clone();
+        self.verdict(event, lifelines);
     }
 
     fn verdict(&mut self, event: EventIndex, lifelines: Vec<Lifeline>) {
