@@ -22,7 +22,7 @@ static LOOKS: [(&str, Text); 6] = [
     ("value", Text::new("copied", "已复制")),
     ("held", Text::new("moved", "已迁入")),
     ("wrong", Text::new("stale", "旧值")),
-    ("belief", Text::new("deleted", "应已删除")),
+    ("belief", Text::new("should be deleted", "应已删除")),
 ];
 
 fn look(state: RowState) -> &'static (&'static str, Text) {
@@ -44,6 +44,10 @@ pub(super) fn height(count: usize, width: f64) -> f64 {
     LEGEND_PX + count.div_ceil(columns(count, width)) as f64 * LINE_PX + 5.0
 }
 
+fn migrates(shards: &[ShardRows]) -> bool {
+    shards.iter().flat_map(|shard| &shard.rows).any(|(_, state)| *state != RowState::Stays)
+}
+
 /// How many rows of a shard are in each state that it has.
 fn counts(shard: &ShardRows) -> impl Iterator<Item = (&'static str, &'static Text, usize)> {
     let count = |class: &str| shard.rows.iter().filter(|(_, state)| look(*state).0 == class).count();
@@ -60,6 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, Shards { shards, .. }: &Shar
     let greatest = shards.iter().flat_map(|shard| &shard.rows).map(|(key, _)| *key).max().unwrap_or(0);
     let needed = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
     let available = room / shards.iter().map(|shard| shard.rows.len()).fold(1, usize::max) as f64;
+    let is_migrating = migrates(shards);
     let is_counted = available < needed;
 
     let (pitch, line_px) = match size {
@@ -76,7 +81,12 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, Shards { shards, .. }: &Shar
         let mut area = Area { x: x + name_px, y, width: pitch - 2.0, height: line_px - 3.0 };
         let states = counts(shard).count() as f64;
         for (class, Text { en, zh }, count) in counts(shard) {
-            let wordings = [say!("{en}: {count}", "{zh}：{count} 行"), say!("×{count}", "×{count}")];
+            let named = if is_migrating {
+                say!("{en}: {count}", "{zh}：{count} 行")
+            } else {
+                say!("rows: {count}", "{count} 行")
+            };
+            let wordings = [named, say!("×{count}", "×{count}")];
             canvas.description.push(wordings[0].in_language(canvas.language).to_owned());
             if is_counted {
                 let words = canvas.fitting(MUTED, &wordings, room / states - 12.0);
@@ -107,8 +117,7 @@ fn tile(canvas: &mut Canvas, class: &str, area: &mut Area, words: &str) {
 /// The title, if there is room for it, and the states that occur in a migration.
 fn legend(canvas: &mut Canvas, width: f64, shards: &[ShardRows]) {
     let occurs = |class: &str| shards.iter().flat_map(|shard| &shard.rows).any(|(_, state)| look(*state).0 == class);
-    let migrates = LOOKS[1..].iter().any(|(class, _)| occurs(class));
-    let looks: Vec<_> = LOOKS.iter().filter(|(class, _)| migrates && occurs(class)).collect();
+    let looks: Vec<_> = LOOKS.iter().filter(|(class, _)| occurs(class) && migrates(shards)).collect();
     let title = Text::new("Rows by shard", "各分片的数据行");
     let title_px = canvas.width(MUTED, &title) + 16.0;
     let needed: f64 = looks.iter().map(|(_, name)| canvas.width(MUTED, name) + 22.0).sum();

@@ -6,6 +6,7 @@ use crate::flow::Area;
 use crate::svg::{self, Style};
 use faultline_protocol::card::literal;
 use faultline_scenario::run::Scene;
+use faultline_sim::recorder::Status;
 use faultline_sim::show::{Mailbox, Mailboxes, Panel, StatusKind};
 use faultline_text::{Text, say};
 
@@ -31,24 +32,27 @@ pub(crate) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
     let longest = boxes.iter().map(|own| own.letters.len().min(TILES_MAX)).fold(1, usize::max);
     let available = if size == Size::Large { (width - 2.0 * MARGIN_PX) / longest as f64 - GAP_PX } else { 0.0 };
     let tile_px = available.floor().clamp(TILE_WIDTH_PX_MIN, TILE_WIDTH_PX_MAX);
-    boxes.iter().fold(22.0, |top, own| list(canvas, own, (top, width - MARGIN_PX), tile_px))
+    boxes.iter().fold(22.0, |top, own| list(canvas, (own, scene), (top, width - MARGIN_PX), tile_px))
 }
 
 /// Returns its lower edge.
 fn list(
     canvas: &mut Canvas,
-    Mailbox { node, name, letters: items }: &Mailbox,
+    (Mailbox { node, name, letters: items }, scene): (&Mailbox, &Scene),
     (top, right): (f64, f64),
     tile_px: f64,
 ) -> f64 {
     let room = right - MARGIN_PX;
+    let is_down = scene.nodes.get(node.index()).is_some_and(|own| own.status == Status::Down);
     let node = canvas.name(*node);
+    let name = if name.en == node.en { Text::NONE } else { say!(" · {name}", " · {}", name.zh) };
+    let node = if is_down { say!("{node} (down)", "{}（已宕机）", node.zh) } else { node };
     let count = match items.len() {
         0 => Text::new(": none", "：无"),
         count if count > TILES_MAX => say!(": {TILES_MAX} of {count}", "：共 {count} 项，显示 {TILES_MAX} 项"),
         _ => Text::NONE,
     };
-    let title = say!("{node} · {name}{count}", "{} · {}{}", node.zh, name.zh, count.zh);
+    let title = say!("{node}{name}{count}", "{}{}{}", node.zh, name.zh, count.zh);
     canvas.say(MUTED, (MARGIN_PX, top + 13.0), &title, room);
 
     let mut area = Area { x: MARGIN_PX, y: top + 19.0, width: 0.0, height: 0.0 };

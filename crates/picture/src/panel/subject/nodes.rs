@@ -76,7 +76,7 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
     svg::path(&mut canvas.svg, "hatch", rules);
 
     if has_logs {
-        let key = Text::new("Filled: committed. Dashed: awaiting commit.", "实心：已提交；虚线：尚未确认提交");
+        let key = Text::new("Filled: entries that the node knows are committed.", "实心：该节点已确认提交的日志");
         canvas.say(MUTED, (MARGIN_PX, top + 12.0), &key, room);
         top += ROW_PX;
     }

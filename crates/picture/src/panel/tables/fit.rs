@@ -120,10 +120,12 @@ pub(super) fn has_wait(index: &TableIndex) -> bool {
     busyness(index) == Some(WAITING)
 }
 
-/// At most so many indexes, in their order.
+/// At most so many indexes, in their order. One that is empty and unlocked is left out, unless it is the only one.
 pub(super) fn busiest(tables: &Tables, count: usize) -> Vec<&TableIndex> {
     let mut all: Vec<_> = tables.indexes.iter().collect();
-    while let Some(idlest) = (0..all.len()).rev().min_by_key(|at| busyness(all[*at])).filter(|_| all.len() > count) {
+    let interest = |index: &TableIndex| (busyness(index).unwrap_or(0), !index.records.is_empty());
+    let count = all.iter().filter(|index| interest(index) > (0, false)).count().clamp(1, count);
+    while let Some(idlest) = (0..all.len()).rev().min_by_key(|at| interest(all[*at])).filter(|_| all.len() > count) {
         all.remove(idlest);
     }
     all

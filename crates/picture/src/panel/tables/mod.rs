@@ -74,7 +74,14 @@ pub(super) fn draw(canvas: &mut Canvas, (area, column): (Area, f64), (tables, ro
 #[inline(never)]
 pub(super) fn draw_large(canvas: &mut Canvas, width: f64, (tables, room): (&Tables, usize), scene: &Scene) -> f64 {
     let Tables { engine, isolation: [level, _], .. } = tables;
-    canvas.say(MUTED, (MARGIN_PX, TITLE_PX), &say!("{engine} · {level}", "{engine} · {level}"), width - MARGIN_PX);
+    let moment =
+        if tables.deadlock.is_empty() { Text::NONE } else { Text::new(" · before the rollback", " · 回滚前") };
+    canvas.say(
+        MUTED,
+        (MARGIN_PX, TITLE_PX),
+        &say!("{engine} · {level}{moment}", "{engine} · {level}{}", moment.zh),
+        width - MARGIN_PX,
+    );
     if let Some(outage) = outage(canvas, tables, scene) {
         canvas.say(STRONG, (MARGIN_PX, HEADING_PX + TITLE_PX), &outage, width - MARGIN_PX);
         return 2.0 * HEADING_PX;

@@ -19,7 +19,7 @@ pub(super) fn panels(context: &EventContext, settings: &Settings) -> Vec<Panel> 
     let mut boxes: Vec<Mailbox> = view.all().map(cached).collect();
     let node = settings.database();
     let letters = view.node::<Database>(node).and_then(|(database, _)| database).map(queries).unwrap_or_default();
-    boxes.push(Mailbox { node, name: Text::new("Queries", "查询"), letters });
+    boxes.push(Mailbox { node, name: Text::new("Pending queries", "未完成的查询"), letters });
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Cache and database", "缓存与数据库"), boxes })]
 }
 

@@ -145,7 +145,7 @@ fn database_card(database: Option<&OrderDatabase>, disk: &Tables, settings: &Set
     let stock = is_stocked.then(|| listed(&mut disk.rows.iter().copied(), "+"));
     let sold = disk.sold;
     let closed = disk.orders.len() as u32 - disk.sold;
-    let orders = if closed == 0 { literal(sold) } else { say!("{sold}, {closed} closed", "{sold}，关闭 {closed}") };
+    let orders = if closed == 0 { literal(sold) } else { say!("{sold} + {closed} closed", "{sold}，关闭 {closed}") };
     let mut card = Card::new(Icon::Database)
         .with(STOCK, checked(stock, disk.anomaly == Some(Anomaly::Oversold)))
         .with(Text::new("orders", "订单"), checked(Some(orders), alert.is_some()));

@@ -147,7 +147,7 @@ impl Role for Receiver {
         match (self.volatile.is_ahead_of(disk), disk.table.rows().next()) {
             (true, _) => NodeStatus { word: Text::new("working", "执行中"), mood: StatusKind::Busy },
             (false, None) => NodeStatus { word: Text::new("not notified", "未收到通知"), mood: StatusKind::Idle },
-            (false, Some(_)) => NodeStatus { word: Text::new("notified", "已收到通知"), mood: StatusKind::Idle },
+            (false, Some(_)) => NodeStatus { word: Text::new("processed", "已处理"), mood: StatusKind::Idle },
         }
     }
 }

@@ -155,6 +155,13 @@ impl Event<'_> {
                 let Levels { available, frozen, pending } = after;
                 let row = change.row + 1;
                 match (operation, after.lowest() < 0) {
+                    (_, true) if after.available >= 0 => {
+                        let reserved = frozen.min(pending);
+                        say!(
+                            "{here} is left with {reserved} reserved: more was consumed or released than reserved",
+                            "{here:#}的预留量变为 {reserved}：使用或释放的数量超过了预留量"
+                        )
+                    }
                     (_, true) => say!(
                         "Row {row} at {here} goes negative ({available} available, {frozen} frozen, {pending} \
                          pending): more was consumed or released than reserved",
