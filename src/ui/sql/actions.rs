@@ -4,7 +4,7 @@ use super::workspace::{Shown, View};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::sharing::clipboard::{self, COPY_IMAGE, copy};
-use crate::ui::sharing::export::RENDER_FAILED;
+use crate::ui::sharing::export::{RENDER_FAILED, save};
 use crate::ui::sharing::{raster, snippet};
 use faultline::picture::sql::{Headline, figure};
 use faultline::picture::svg::ColourScheme;
