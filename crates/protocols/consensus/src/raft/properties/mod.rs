@@ -33,7 +33,7 @@ pub const LEADER_COMPLETENESS: PropertySpec = always(
     "Leader 完整性：已提交的日志不会丢失",
 )
 .so_far("No committed entry lost so far", "目前没有已提交的日志丢失")
-.broken("A committed entry is lost or differs", "已提交的日志丢失或冲突")
+.broken("A committed entry was not preserved", "已提交的日志没有保留下来")
 .held("No committed entry was lost", "已提交的日志没有丢失")
 .source(PAPER);
 pub const STATE_MACHINE_SAFETY: PropertySpec = always(
@@ -72,7 +72,7 @@ pub const ELECTION_PROGRESS: PropertySpec =
 pub const REPLICATION_PROGRESS: PropertySpec =
     always("replication-goes-on", "Replication makes progress", "日志复制能正常推进")
         .so_far("Replication has made progress so far", "目前日志复制正常推进")
-        .broken("Replication stalled or went backwards", "日志复制停滞或倒退")
+        .broken("Replication did not move forward", "日志复制没有正常推进")
         .held("Replication made progress", "日志复制正常推进")
         .source("Ongaro, Ousterhout 2014: Raft, extended version, §5.3");
 pub const LEASE_REVOCATION: PropertySpec =

@@ -30,7 +30,7 @@ pub const MONOTONIC_READS: PropertySpec =
 pub const AVAILABLE: PropertySpec =
     always("available", "Availability: every request succeeds in time", "可用性：每个请求都及时得到正常响应")
         .so_far("No request has failed so far", "目前没有请求失败")
-        .broken("A request failed or timed out", "有请求失败或超时")
+        .broken("A request was not served in time", "有请求未能及时完成")
         .held("No request failed", "没有请求失败")
         .source("Gilbert, Lynch 2002, §2.2; bounded by the client timeout");
 

@@ -148,7 +148,7 @@ pub mod property {
         "所有数据库都将提交结果落盘后，协调者才能清除提交记录",
     )
     .so_far("No commit forgotten too early so far", "目前没有过早清除提交记录")
-    .broken("A commit was left incomplete", "提交未完成就结束了")
+    .broken("A commit was forgotten too early", "提交记录被过早清除")
     .held("No commit was forgotten too early", "没有过早清除提交记录")
     .source("Mohan, Lindsay, Obermarck 1986, §2");
     pub const NOBODY_IN_DOUBT: PropertySpec = eventually(
