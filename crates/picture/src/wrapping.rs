@@ -32,7 +32,8 @@ fn belong_together(word: &str, next: &str) -> bool {
         && (word.starts_with(char::is_uppercase) || word.len() > 2);
     let has_operator = OPERATORS.contains(&word) || OPERATORS.contains(&next);
     let is_key = word.ends_with(':') && (word.starts_with('{') || next.starts_with('{'));
-    has_operator || is_key || (is_name && next.starts_with(is_digit)) || is_time(word, next)
+    let is_quoted = word.starts_with('“') && !word.contains('”') && next.contains('”');
+    has_operator || is_key || is_quoted || (is_name && next.starts_with(is_digit)) || is_time(word, next)
 }
 
 /// Whether it has a number with a unit of time.
@@ -52,8 +53,9 @@ mod tests {
     #[test]
     fn a_number_stays_with_its_name_and_its_unit() {
         for room in 90..300 {
-            let lines = wrapped_by_phrase("The lease of Client 2 ends after 30 s, with x = 1", room.into(), 13.0);
-            for phrase in ["Client 2", "30 s", "x = 1"] {
+            let lines =
+                wrapped_by_phrase("The lease of Client 2 ends after 30 s, with x = 1 at “Elm St”", room.into(), 13.0);
+            for phrase in ["Client 2", "30 s", "x = 1", "“Elm St”"] {
                 assert!(lines.iter().any(|line| line.contains(phrase)), "{lines:?}");
             }
         }

@@ -160,6 +160,7 @@ impl Drawing<'_> {
     fn arrow(&mut self, label: &Text, arrow: &Arrow) -> f64 {
         let is_culprit = self.row.is_culprit && (self.row.itemised.is_empty() || arrow.tone != Tone::Reply);
         let tone = match arrow.tone {
+            Tone::Reply if is_culprit => "culprit response",
             _ if is_culprit => "culprit",
             Tone::Reply => "reply",
             Tone::Request | Tone::Decision(_) => "request",
