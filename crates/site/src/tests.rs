@@ -85,7 +85,7 @@ fn the_front_page_links_to_the_source_only_if_its_url_is_known() {
 fn a_scenario_is_written_alone_and_without_the_front_page() {
     let built = Built::new("scenario");
     write_page(ALL, &built.0, "index").unwrap();
-    assert_eq!(write_page(ALL, &built.0, "s/2pc-all-yes").unwrap(), "5 files for s/2pc-all-yes");
+    assert_eq!(write_page(ALL, &built.0, "s/2pc-all-yes").unwrap(), "7 files for s/2pc-all-yes");
     assert_eq!((built.count("s"), built.count("learn")), (1, 0));
     for (under, tag, up) in [("", "en", "../../"), ("zh/", "zh-Hans", "../../../")] {
         let page = built.read(&format!("s/2pc-all-yes/{under}index.html"));
