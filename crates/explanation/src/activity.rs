@@ -11,6 +11,8 @@ use faultline_lang::tracing::{Kind, Recorded, Site, walk};
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
 
+const TUPLES_MAX: usize = 4;
+
 /// Empty if the event runs no code. A component has only a report.
 #[derive(Debug, Default)]
 #[non_exhaustive]
@@ -36,6 +38,8 @@ pub struct Activity {
     pub is_default: bool,
     /// The methods that it starts in the background.
     pub started: Vec<String>,
+    /// The items of the first tuples that it builds.
+    pub tuples: Vec<Vec<Term>>,
     /// What `unique()` returns.
     pub ids: Vec<String>,
     /// What `now()` returns, in microseconds.
@@ -72,11 +76,7 @@ impl Activity {
         self.recovery = Deed::fallback(log).or_else(|| clause.find_map(|(index, _)| Deed::at(log, index, node)));
 
         if let Some(result) = log.evaluations().next_back().filter(|last| is_result(*last)) {
-            let items = result.expression.form.children().into_iter().map(|item| result.operand(item).map(Term::of));
-            self.result = match result.expression.form {
-                Form::Collection(Kind::Tuple, _) => items.collect::<Option<_>>().unwrap_or_default(),
-                _ => vec![Term::of(result)],
-            };
+            self.result = items(result);
             self.result_sources = fields_in(result).iter().filter_map(Term::place).cloned().collect();
             self.is_default = is_default(result.resolved());
         }
@@ -105,6 +105,10 @@ impl Activity {
             self.consults.extend(fields_in(evaluation).iter().filter_map(Term::place).map(|place| place.field.clone()));
         }
 
+        if matches!(expression.form, Form::Collection(Kind::Tuple, _)) && self.tuples.len() < TUPLES_MAX {
+            self.tuples.push(items(evaluation));
+        }
+
         let is_own = receiver(expression).is_some_and(|receiver| receiver.name() == Some("self"));
         match (expression.call(), evaluation.value()) {
             (Some(("now", [])), Recorded::Time(micros)) => self.clock = Some(*micros),
@@ -114,6 +118,15 @@ impl Activity {
             }
             _ => {}
         }
+    }
+}
+
+/// Those of a tuple, or else the value itself.
+fn items(value: Evaluation) -> Vec<Term> {
+    let items = value.expression.form.children().into_iter().map(|item| value.operand(item).map(Term::of));
+    match value.expression.form {
+        Form::Collection(Kind::Tuple, _) => items.collect::<Option<_>>().unwrap_or_default(),
+        _ => vec![Term::of(value)],
     }
 }
 

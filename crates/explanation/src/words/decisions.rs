@@ -204,6 +204,10 @@ impl Words<'_> {
                 say!("{other} had just passed", "刚过了{other:#}")
             }
             Name::Clock => say!("its clock read {value}, {words} {other}", "它的时钟为 {value}，{words:#}{other:#}"),
+            Name::Age(since) if since.place().is_some() => say!(
+                "the stored timestamp was {value} old by its clock, {words} {other}",
+                "按它的时钟，距记录的时间戳已过去 {value}，{words:#}{other:#}"
+            ),
             Name::Age(_) => {
                 say!("{value} had passed on its clock, {words} {other}", "按它的时钟已过去 {value}，{words:#}{other:#}")
             }

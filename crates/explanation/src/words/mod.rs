@@ -93,7 +93,21 @@ impl<'a> Words<'a> {
 
     /// A handler's result, with names for the values that mean nothing by themselves. `None` if it has none.
     pub fn result(&self, items: &[Term]) -> Option<Text> {
-        let name = |item: &Term| match (&item.name, &item.value) {
+        let named =
+            |item: &Term| self.name_of(item).map_or(String::new(), |name| name + " = ") + &self.value(&item.value);
+        items
+            .iter()
+            .any(|item| self.name_of(item).is_some())
+            .then(|| same(&items.iter().map(named).collect::<Vec<_>>().join(", ")))
+    }
+
+    /// "version=2", or a value that means something by itself.
+    pub fn argument(&self, item: &Term) -> String {
+        self.name_of(item).map_or(String::new(), |name| name + "=") + &self.value(&item.value)
+    }
+
+    fn name_of(&self, item: &Term) -> Option<String> {
+        match (&item.name, &item.value) {
             (_, Recorded::None | Recorded::Text(_) | Recorded::Dict(_) | Recorded::Unknown) => None,
             (Name::Field(place), _) if place.keys.is_empty() => Some(place.field.clone()),
             (Name::Field(place), Recorded::Int(_)) if let [_, Recorded::Text(column)] = &place.keys[..] => {
@@ -104,12 +118,7 @@ impl<'a> Words<'a> {
                 Some(name.clone())
             }
             _ => None,
-        };
-        let named = |item: &Term| name(item).map_or(String::new(), |name| name + " = ") + &self.value(&item.value);
-        items
-            .iter()
-            .any(|item| name(item).is_some())
-            .then(|| same(&items.iter().map(named).collect::<Vec<_>>().join(", ")))
+        }
     }
 
     fn node(&self, node: u8) -> &Text {

@@ -2,7 +2,7 @@
 
 use crate::outline::Source;
 use faultline_explanation::components::{argument, arguments};
-use faultline_explanation::{Component, Recorded};
+use faultline_explanation::{Component, Recorded, Term};
 use faultline_protocol::card::literal;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{MessageIndex, NodeId};
@@ -12,7 +12,7 @@ const UPSERT: &str = "upsert";
 /// A shorter statement fits one line on a phone.
 const STATEMENT_BYTES_MIN: usize = 40;
 
-impl Source<'_> {
+impl<'a> Source<'a> {
     /// A message without what goes without saying.
     pub fn brief_label(self, message: MessageIndex, label: Text) -> Text {
         if label.en.starts_with("Failed: Timeout: ") {
@@ -45,6 +45,9 @@ impl Source<'_> {
 
         let words = self.words()?;
         let parts: Vec<String> = match content {
+            Recorded::Tuple(items) if let Some(terms) = self.origin_of(items) => {
+                terms.iter().map(|term| words.argument(term)).collect()
+            }
             Recorded::Tuple(items) => items.iter().map(|item| words.value(item)).collect(),
             Recorded::Dict(entries) => {
                 entries.iter().map(|(key, it)| format!("{}={}", words.value(key), words.value(it))).collect()
@@ -52,6 +55,12 @@ impl Source<'_> {
             _ => return None,
         };
         (parts.len() <= 4).then(|| format!("{}({})", self.method(request), parts.join(", ")))
+    }
+
+    /// The expressions from which the program first builds this tuple.
+    fn origin_of(self, items: &[Recorded]) -> Option<&'a Vec<Term>> {
+        let mut tuples = self.diagnosis.activities.iter().flat_map(|activity| &activity.tuples);
+        tuples.find(|terms| terms.iter().map(|term| &term.value).eq(items))
     }
 
     /// A response with the names that its handler has for its values.
@@ -63,17 +72,21 @@ impl Source<'_> {
         (is_only && !is_ack).then(|| self.words()?.result(&activity.result))?
     }
 
-    /// "Job 2 keeps sending acquire() for 8 s", if that is all that a fold has.
+    /// "Job 2 keeps sending acquire() for 8 s", if a fold only repeats one or two calls.
     pub fn repeated_call(self, requests: &[MessageIndex], lasts: Option<Span>) -> Option<Text> {
         let [first, _, ..] = *requests else { return None };
-        if requests.iter().any(|it| !self.is_request(*it) || self.method(*it) != self.method(first)) {
+        let second = requests.iter().copied().find(|it| self.method(*it) != self.method(first));
+        let kinds = || [first].into_iter().chain(second);
+        let counts = kinds().map(|kind| requests.iter().filter(|it| self.method(**it) == self.method(kind)).count());
+        let repeated: usize = counts.filter(|count| *count > 1).sum();
+        if repeated < requests.len() || requests.iter().any(|it| !self.is_request(*it)) {
             return None;
         }
 
         let senders: Vec<NodeId> = requests.iter().map(|it| self.message(*it).name.from).collect();
         let verb = if senders.iter().all(|it| *it == senders[0]) { "keeps" } else { "keep" };
         let names = self.names(&senders);
-        let call = self.call_noun(first);
+        let call = Text::list(kinds().map(|kind| literal(self.call_noun(kind))));
 
         let rounded = |span: Span| {
             if span > Span::seconds(5) { Span::seconds((span.as_micros() + 500_000) / 1_000_000) } else { span }
@@ -86,7 +99,7 @@ impl Source<'_> {
             false if requests.iter().all(is_refused) => Text::new(", without success", "，均未成功"),
             false => Text::NONE,
         };
-        Some(say!("{names} {verb} sending {call}{time}{fate}", "{names:#}{time:#}反复发送 {call}{fate:#}"))
+        Some(say!("{names} {verb} sending {call}{time}{fate}", "{names:#}{time:#}反复发送{call:#}{fate:#}"))
     }
 
     /// The beginning of a long statement that an earlier row has in full.

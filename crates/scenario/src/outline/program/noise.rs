@@ -30,7 +30,12 @@ impl Source<'_> {
     /// Whether a program's failure does not depend on a wave, and no fault hits it.
     pub fn is_unrelated(self, wave: &Wave) -> bool {
         let sender = self.trigger_at_node(self.sent(wave.exchanges[0].request));
-        let is_key = self.handled(sender).is_none() && self.diagnosis.is_key(sender);
+
+        // A timer that sends a request has no other row for what it assigns.
+        let reason = self.diagnosis.reason.as_ref();
+        let is_quoted =
+            || reason.is_some_and(|reason| self.changes(sender).iter().any(|change| reason.concerns(change)));
+        let is_key = self.handled(sender).is_none() && (self.diagnosis.is_key(sender) || is_quoted());
         self.is_own_program()
             && !is_key
             && wave

@@ -347,7 +347,7 @@ fn a_stale_cache_hit_has_a_note() {
 #[test]
 fn a_wrong_clock_is_named_where_it_decides() {
     let steps = told("../held-out/session-magic-link", "until=6min&jump=redis@10.2s+3min&jump=auth@200ms-71s");
-    assert!(steps.contains("before the expiry time (1 min). The clock of Auth is 1 min 11 s behind."), "{steps}");
+    assert!(steps.contains("before the expiry time (1 min). Auth's clock is 1 min 11 s behind."), "{steps}");
     assert_eq!(steps.matches("has already expired").count(), 1, "{steps}");
 }
 
@@ -476,4 +476,38 @@ fn a_first_start_that_sets_a_field_of_the_verdict_has_a_row() {
         "cut=store2,warehouse/store1@2s+3.1s&drop=store2:allocate:warehouse",
     );
     assert!(steps.contains("1 Warehouse: Marks web shop as allocated at startup"), "{steps}");
+}
+
+#[test]
+fn a_request_is_shown_if_its_timer_assigns_what_the_verdict_names() {
+    let steps = told("../held-out/crdt-observed-remove-tags", "do=phone@20s:untick&crash=phone@1.2s&restart=phone@10s");
+    assert!(steps.lines().next().is_some_and(|row| row.contains("Phone: adds: (milk, phone:1)")), "{steps}");
+}
+
+#[test]
+fn a_number_in_a_queued_tuple_has_its_name() {
+    let steps = told("../held-out/dead-letter-replay-order", "delay=changes:consume:crm+5.1s");
+    assert!(steps.contains("consume(version=1, Oak Avenue)"), "{steps}");
+}
+
+#[test]
+fn a_timer_that_outlasts_a_clock_jump_says_so() {
+    let steps = told(
+        "../held-out/payment-webhook-replay",
+        "until=22min&twice=provider:webhook:shop+11min&jump=shop@200ms-361s",
+    );
+    assert!(steps.contains("This timer fires after 10 min: timers are monotonic"), "{steps}");
+}
+
+#[test]
+fn a_persistent_redis_says_where_its_keys_come_from() {
+    let query = "crash=redis@100ms&restart=redis@4s&crash=api@2.2s&restart=api@8s";
+    let steps = told("../held-out/cache-background-invalidation", query);
+    assert!(steps.contains("Redis reloads its keys from disk."), "{steps}");
+}
+
+#[test]
+fn a_fold_names_two_repeated_calls() {
+    let steps = told("../held-out/election-row-in-database", "rate=manager1@100ms-500000");
+    assert!(steps.contains("keep sending SELECT and UPDATE"), "{steps}");
 }

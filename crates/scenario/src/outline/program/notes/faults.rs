@@ -3,7 +3,7 @@
 use super::{Note, Rank, Step, followed};
 use crate::outline::order::Item;
 use crate::outline::program::execution::{compare, state_before};
-use faultline_explanation::Change;
+use faultline_explanation::{Change, Component};
 use faultline_program::ProgramNode;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
@@ -15,9 +15,21 @@ impl Step<'_> {
         let notes = self.part.items.iter().filter_map(|item| {
             let Item::Local(event) = *item else { return None };
             let cause = self.source.loss_note(event).or_else(|| self.of_crash(event));
-            cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.started_over(event)?)))
+            let context = || self.restored_keys(event).or_else(|| self.started_over(event));
+            cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, context()?)))
         });
         notes.take(2).reduce(|(rank, one), (_, other)| (rank, followed(&one, &other)))
+    }
+
+    /// A reader expects a cache to restart empty.
+    fn restored_keys(self, restart: EventIndex) -> Option<Text> {
+        let source = self.source;
+        source.restarted(restart)?;
+        let node = source.node_of(restart).filter(|node| source.is(*node, Component::Redis))?;
+        source.diagnosis.verdict_places().find(|place| place.node == node.0 && source.is_durable(place))?;
+
+        let name = source.name(node);
+        Some(say!("{name} reloads its keys from disk.", "{name:#}从磁盘重新加载数据。"))
     }
 
     fn of_crash(self, crash: EventIndex) -> Option<Text> {
@@ -126,7 +138,7 @@ impl Step<'_> {
         match check {
             Some(event) => self
                 .introduces(event)
-                .then(|| (Rank::Cause, say!("The clock of {name} is {by} {way}.", "{name:#}的时钟{way:#}了 {by}。"))),
+                .then(|| (Rank::Cause, say!("{name}'s clock is {by} {way}.", "{name:#}的时钟{way:#}了 {by}。"))),
             None => Some((
                 Rank::Context,
                 say!(
