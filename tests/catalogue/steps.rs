@@ -494,3 +494,14 @@ fn a_queue_alone_opens_while_its_clients_wait() {
     let picture = export("1/zookeeper-lock-calm?picture=subject", Form::Picture);
     assert!([">Client 1<", ">Client 2<", ">Client 3<"].iter().all(|name| picture.contains(name)));
 }
+
+#[test]
+fn a_scenario_opens_once_its_last_tag_is_true_unless_it_fails() {
+    for (id, caption) in
+        [("redis-lock-holder-dies", "Client 2 now holds the lock"), ("paxos-mistake-forget", "safety is violated")]
+    {
+        let run = run(&format!("1/{id}"));
+        let narration = run.scene(run.outline().resting_event(&run)).narration;
+        assert!(narration.en.contains(caption), "{narration}");
+    }
+}

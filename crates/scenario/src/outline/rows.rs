@@ -9,6 +9,7 @@ use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
 use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, culprit};
+use faultline_protocol::annotation::Show;
 use faultline_protocol::card::BandKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
@@ -170,8 +171,10 @@ impl Writer<'_> {
         let Some(last) = self.rows.last_mut().filter(|_| !has_verdict) else { return };
 
         // The page opens on an author's last row, so the subject must have the state that its tags name, even if that
-        // waits for an fsync.
-        if self.source.annotations.has_rows() && self.source.narrated.is_empty() && !last.effects.is_empty() {
+        // waits for an fsync. A failure keeps the playhead, because its narration is the caption.
+        let Source { run, annotations, narrated, .. } = self.source;
+        let opens_here = annotations.has_rows() && annotations.show != Some(Show::Subject) && narrated.is_empty();
+        if opens_here && run.failed().is_none() && !last.effects.is_empty() {
             last.event = last.event.max(self.effects.latest(|_| true).unwrap_or(0));
         }
 
