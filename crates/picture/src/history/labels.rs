@@ -53,7 +53,7 @@ fn place<'a>(bar: &Bar, words: &str, frame: &Frame, taken: impl Iterator<Item = 
     let end = behind.fold(marker, f64::min);
     // An emphasized label may start before its bar. Others must end before the client's next operation.
     let (x, end) = match bar.weight > Weight::Plain {
-        true => (bar.from.min(end - width), end),
+        true => (bar.from.min((end - width).floor()), end),
         false => (bar.from, end.min(bar.next.unwrap_or(bar.to + frame.step) - APART / 2.0)),
     };
     let is_free = taken.clone().all(|other| x >= other.x + other.width + APART || x + width <= other.x - APART);

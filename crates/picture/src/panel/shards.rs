@@ -61,6 +61,7 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, Shards { shards, .. }: &Shar
     let width = (width - MARGIN_PX) / columns as f64;
     let name_px = shards.iter().map(|shard| canvas.width(STRONG, &canvas.name(shard.node)) + 8.0).fold(0.0, f64::max);
     let room = width - name_px - MARGIN_PX;
+
     let greatest = shards.iter().flat_map(|shard| &shard.rows).map(|(key, _)| *key).max().unwrap_or(0);
     let needed = MUTED.width(&greatest.to_string()).max(12.0) + 8.0;
     let available = room / shards.iter().map(|shard| shard.rows.len()).fold(1, usize::max) as f64;
@@ -105,12 +106,8 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, Shards { shards, .. }: &Shar
 fn tile(canvas: &mut Canvas, class: &str, area: &mut Area, words: &str) {
     svg::rect(&mut canvas.svg, &format!("place {class}"), *area, 4.0);
     let style = Style { class: &format!("tiny middle {class}"), ..MUTED };
-    style.write(
-        &mut canvas.svg,
-        (area.x + area.width / 2.0, area.y + area.height / 2.0 + 4.0),
-        words,
-        area.width - 2.0,
-    );
+    let point = (area.x + area.width / 2.0, area.y + area.height / 2.0 + 4.0);
+    style.write(&mut canvas.svg, point, words, area.width - 2.0);
     area.x += area.width + 2.0;
 }
 

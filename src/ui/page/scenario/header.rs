@@ -19,6 +19,7 @@ use faultline::sim::time::Span;
 use faultline::state::variation::{heading, variation};
 use faultline::state::{Action, PlayerState, partial_run, words};
 use faultline::text::Text;
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 const PREVIOUS_RUN: Text = Text::new("Compare with the previous run", "与上次运行对比");
@@ -93,7 +94,8 @@ fn compare_button(app: &AppContext) -> Option<Html> {
     let player = &app.state.bench;
     let before = player.before.clone().filter(|_| player.run.scenario.own_source().is_none() && !player.is_live())?;
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
-        environment::focus_when_rendered(SECTION_ID);
+        // The section exists only after this action has been rendered.
+        Timeout::new(0, || environment::go_to(SECTION_ID)).forget();
         Action::CompareEarlier(before.clone())
     });
     Some(html! { <button class="topic-link" id="previous-run" {onclick}>{ app.text(&PREVIOUS_RUN) }</button> })

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 /// The widths of a record.
 const NARROWEST_PX: f64 = 46.0;
+const USUAL_PX: f64 = 72.0;
 const WIDEST_PX: f64 = 190.0;
 /// A gap that can be locked has room for a word.
 const GAP_PX: f64 = 32.0;
@@ -137,13 +138,13 @@ fn record_width(canvas: &Canvas, index: &TableIndex) -> f64 {
             record.claims.iter().filter_map(|claim| claim.sees.as_ref()).map(|text| canvas.width(MUTED, text) + 14.0);
         seen.chain([canvas.width(STRONG, &record.key), canvas.width(MUTED, &record.value)]).fold(0.0, f64::max) + 10.0
     };
-    index.records.iter().map(needed).fold(72.0, f64::max).min(WIDEST_PX).ceil()
+    index.records.iter().map(needed).fold(NARROWEST_PX, f64::max).min(WIDEST_PX).ceil()
 }
 
 /// Side by side.
 pub(super) fn indexes<'a>(canvas: &Canvas, tables: &'a Tables, area: Area) -> Vec<Shown<'a>> {
     let mut all: Vec<Shown> =
-        tables.indexes.iter().map(|index| Shown::whole(index, record_width(canvas, index))).collect();
+        tables.indexes.iter().map(|index| Shown::whole(index, record_width(canvas, index).max(USUAL_PX))).collect();
     let total = |all: &[Shown], width: &dyn Fn(&Shown) -> f64| {
         all.iter().map(|it| width(it) + BETWEEN_INDEXES_PX).sum::<f64>() - BETWEEN_INDEXES_PX
     };

@@ -76,12 +76,9 @@ pub(super) fn draw_large(canvas: &mut Canvas, width: f64, (tables, room): (&Tabl
     let Tables { engine, isolation: [level, _], .. } = tables;
     let moment =
         if tables.deadlock.is_empty() { Text::NONE } else { Text::new(" · before the rollback", " · 回滚前") };
-    canvas.say(
-        MUTED,
-        (MARGIN_PX, TITLE_PX),
-        &say!("{engine} · {level}{moment}", "{engine} · {level}{}", moment.zh),
-        width - MARGIN_PX,
-    );
+    let heading = say!("{engine} · {level}{moment}", "{engine} · {level}{}", moment.zh);
+    canvas.say(MUTED, (MARGIN_PX, TITLE_PX), &heading, width - MARGIN_PX);
+
     if let Some(outage) = outage(canvas, tables, scene) {
         canvas.say(STRONG, (MARGIN_PX, HEADING_PX + TITLE_PX), &outage, width - MARGIN_PX);
         return 2.0 * HEADING_PX;
@@ -126,12 +123,9 @@ fn name_lanes(canvas: &mut Canvas, (tables, lanes): (&Tables, &[usize]), rows: R
 }
 
 fn draw_waits(canvas: &mut Canvas, (tables, lanes): (&Tables, &[usize]), rows: Rows) {
+    let row_of = |lane: &u8| lanes.iter().position(|own| *own == usize::from(*lane));
     for (row, lane) in lanes.iter().enumerate() {
-        for blocker in tables.lanes[*lane]
-            .waits_for
-            .iter()
-            .filter_map(|it| lanes.iter().position(|lane| *lane == usize::from(*it)))
-        {
+        for blocker in tables.lanes[*lane].waits_for.iter().filter_map(row_of) {
             arrow(canvas, rows.middle(row), rows.middle(blocker), tables.deadlock.contains(&(*lane as u8)));
         }
     }
