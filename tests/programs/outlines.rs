@@ -85,7 +85,7 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
         "refund(key=1) → paid = 10 [Shop: paid = 10; seen: [1]]",
         "Shop kept “seen” only in memory, so it has forgotten 1.",
         "paid = 20",
-        "applies it a second time. Shop accepts it, because key 1 was not marked as seen.",
+        "applies it a second time. Shop accepts it, because key 1 had not been marked as seen.",
         "✗ Violates",
     ];
     assert_tells(REFUNDS, CRASH, &phrases);
@@ -100,7 +100,7 @@ fn the_cause_has_only_the_faults_that_the_failure_needs() {
 #[test]
 fn a_condition_has_the_values_at_the_moment_of_its_comparison() {
     let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
-    assert_tells(&source, CRASH, &["because key 2 was not marked as seen."]);
+    assert_tells(&source, CRASH, &["because key 2 had not been marked as seen."]);
 }
 
 #[test]

@@ -130,7 +130,7 @@ impl Words<'_> {
         let name = self.own(collection, None);
         match collection.place().map(|place| self.path(place)).filter(|path| is_participle(path)) {
             Some(done) if is_in => say!("{item} was already marked as {done}", "{name:#}中已有 {item}"),
-            Some(done) => say!("{item} was not marked as {done}", "{name:#}中没有 {item}"),
+            Some(done) => say!("{item} had not been marked as {done}", "{name:#}中没有 {item}"),
             None if is_in => say!("{item} was already in {name}", "{name:#}中已有 {item}"),
             None => say!("{item} was not in {name}", "{name:#}中没有 {item}"),
         }

@@ -7,6 +7,7 @@ mod reasons;
 
 pub use negation::negation;
 
+use crate::change::Change;
 use crate::components::KEYS;
 use crate::english;
 use crate::term::{Name, Place, Term};
@@ -99,6 +100,18 @@ impl<'a> Words<'a> {
             .iter()
             .any(|item| self.name_of(item).is_some())
             .then(|| same(&items.iter().map(named).collect::<Vec<_>>().join(", ")))
+    }
+
+    /// "Updates its snapshot and its log", or only "its state" for more than two fields.
+    pub fn update(&self, changes: &[Change]) -> Text {
+        let mut fields: Vec<&str> = changes.iter().map(|change| change.place.field.as_str()).collect();
+        fields.dedup();
+        if !(1..=2).contains(&fields.len()) {
+            return Text::new("Updates its state", "更新本地状态");
+        }
+
+        let names = Text::list(fields.iter().map(|field| Text { en: english::container(field).into(), ..same(field) }));
+        say!("Updates {names}", "更新{names:#}")
     }
 
     /// "version=2", or a value that means something by itself.

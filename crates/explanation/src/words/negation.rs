@@ -41,7 +41,7 @@ pub fn negation(title: &str) -> Option<String> {
             spliced(&[], article(rest.first()?), rest) + " more than once"
         }
         ["All" | "Every" | "Each", ref rest @ ..] if has_any(rest, "never no not") => return None,
-        ["Every" | "Each", ref rest @ ..] => spliced(&[], "not every", rest),
+        ["Every" | "Each", ref rest @ ..] => exception(rest).unwrap_or_else(|| spliced(&[], "not every", rest)),
         ["A" | "An" | "The", ..] if let Some(sentence) = with_negated_universal(&words) => sentence,
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
         ["The" | "Both", plural, verb, "the", "same", ..]
@@ -53,6 +53,19 @@ pub fn negation(title: &str) -> Option<String> {
     };
     sentence.get_mut(..1)?.make_ascii_uppercase();
     Some(sentence)
+}
+
+/// "A job is not finished" for what follows "every", if that is a short subject and one plain predicate.
+fn exception(words: &[&str]) -> Option<String> {
+    let verb = words.iter().position(|word| *word == "is").filter(|verb| (1..=2).contains(verb))?;
+    let subject = &words[..verb];
+    let predicate: Vec<&str> =
+        words[verb + 1..].iter().map(|word| if *word == "some" { "any" } else { word }).collect();
+
+    let is_plain = [RELATIVES, QUANTIFIERS, "is eventually"]
+        .iter()
+        .all(|among| !has_any(subject, among) && !has_any(&predicate, among));
+    is_plain.then(|| spliced(&[article(subject[0]), &subject.join(" ")], "is not", &predicate))
 }
 
 /// "A page does not show every edit that …", if the verb follows a plain subject.
@@ -160,7 +173,10 @@ mod tests {
             ("At most one worker holds the lock", "More than one worker holds the lock"),
             ("The card is charged at most once", "The card is charged more than once"),
             ("Each order is paid at most once", "An order is paid more than once"),
-            ("Every job is finished", "Not every job is finished"),
+            ("Every job is finished", "A job is not finished"),
+            ("Every acknowledged record is on some broker", "An acknowledged record is not on any broker"),
+            ("Every job that is queued runs", "Not every job that is queued runs"),
+            ("Every chunk is on at least two nodes", "Not every chunk is on at least two nodes"),
             ("A page shows every saved edit", "A page does not show every saved edit"),
             ("A product is never reported as not found", "A product is reported as not found"),
             ("A read returns the last write or a later one", "A read does not return the last write"),

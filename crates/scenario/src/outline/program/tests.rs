@@ -511,3 +511,10 @@ fn a_fold_names_two_repeated_calls() {
     let steps = told("../held-out/election-row-in-database", "rate=manager1@100ms-500000");
     assert!(steps.contains("keep sending SELECT and UPDATE"), "{steps}");
 }
+
+#[test]
+fn a_timer_names_the_two_fields_that_it_updates() {
+    let query = "cut=machine/client@5ms+20s&crash=machine@20.2s&restart=machine@20.3s";
+    let steps = steps(&source("../held-out/snapshot-state-machine-sessions"), query);
+    assert!(steps.contains("Updates its snapshot and its log"), "{steps}");
+}

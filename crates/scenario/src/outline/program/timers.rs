@@ -2,7 +2,7 @@
 
 use crate::outline::Source;
 use crate::outline::names::proper;
-use faultline_explanation::{Component, Deed};
+use faultline_explanation::{Change, Component, Deed};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, StepIndex, StepKind};
@@ -46,7 +46,7 @@ impl Source<'_> {
                 return Some(Text::new("Checks the time", "检查时间"));
             }
             _ if self.assigns(event) && self.drift(event).is_none() && self.component(node).is_none() => {
-                return Some(Text::new("Updates its state", "更新本地状态"));
+                return Some(self.words()?.update(&self.shown_changes(event)));
             }
             _ => return Some(Text::new("Timer fires", "定时器触发")),
         };
@@ -93,13 +93,18 @@ impl Source<'_> {
             return None;
         }
 
-        let mut changes = self.changes(event);
-        changes.retain(|change| self.is_shown(change, event));
+        let changes = self.shown_changes(event);
         let [change] = &changes[..] else { return None };
 
         let mut label = self.words()?.deed(&Deed::of(change));
         label.en.to_mut().get_mut(..1)?.make_ascii_uppercase();
         Some(label)
+    }
+
+    fn shown_changes(self, event: EventIndex) -> Vec<Change> {
+        let mut changes = self.changes(event);
+        changes.retain(|change| self.is_shown(change, event));
+        changes
     }
 
     /// The event that set the timer which fires at this one.

@@ -6,7 +6,7 @@ use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
 
 impl Source<'_> {
-    /// "Shop accepts it, because key 1 was not marked as seen."
+    /// "Shop accepts it, because key 1 had not been marked as seen."
     pub(super) fn decision_note(self, event: EventIndex, decision: &Decision) -> Option<Text> {
         let words = self.words()?;
         let is_handler = self.handles_request(event);
