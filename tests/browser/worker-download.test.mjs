@@ -45,6 +45,13 @@ async function search(page, kind = "default") {
   return answered(page);
 }
 
+/** Runs in the page: records when the default search shows its result. */
+function noteConclusion() {
+  new MutationObserver(() => {
+    if (document.querySelector("#result[aria-busy=false] .outcome")) window.concludedAt ??= Date.now();
+  }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["aria-busy"] });
+}
+
 // The front page's protocol, the largest one in Rust, a link that names no scenario, the largest program and a user's own.
 const SEARCHES = [
   ["1/redis-lock-calm", "default"],
@@ -59,11 +66,16 @@ const SEARCHES = [
 for (const [link, kind, most = BROTLI_KB_MAX] of SEARCHES) {
   test(`the first search (${kind}) in ${link} downloads at most ${most} KB for the worker`, (context) =>
     onOwnSite(link, async (visit, site) => {
+      await visit.page.evaluate(noteConclusion);
       assert.doesNotMatch(await search(visit.page, kind), /without a result/);
       visit.assertQuiet();
-      const paths = site.requests.map(({ path }) => path);
+
+      // The page goes on to search the possible fixes, which may load further chunks before this test looks.
+      const end = await visit.page.evaluate(() => window.concludedAt ?? Infinity);
+      const paths = site.requests.filter(({ at }) => at <= end).map(({ path }) => path);
       assert.ok(paths.some(isChunk), "the search ran in the worker");
-      const { brotli } = await site.weigh({ without: paths.filter((path) => !isOfWorker(path)) });
+      const without = site.requests.map(({ path }) => path).filter((path) => !isOfWorker(path) || !paths.includes(path));
+      const { brotli } = await site.weigh({ without });
       context.diagnostic(`${link}: ${brotli} bytes`);
       assert.ok(brotli <= most * 1000, `${brotli} bytes in ${paths.filter(isOfWorker).join(" ")}`);
     }));

@@ -116,7 +116,7 @@ export async function serve({
       body = ready.get(name)[encoding];
       response.setHeader("Content-Encoding", encoding);
     }
-    requests.push({ path, status, bytes: body.length, encoding });
+    requests.push({ at: Date.now(), path, status, bytes: body.length, encoding });
     response.writeHead(status, { "Content-Length": body.length });
     response.end(body);
   });
