@@ -46,17 +46,16 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let container = use_node_ref();
     let size = use_size(&container);
+    let (width, height) = size.unzip();
 
-    let key = (player.run.clone(), player.unfolded.clone(), size, app.language());
-    let drawn = use_memo(key, |(run, _, size, language)| {
-        let (width, height) = (*size)?;
-        let mut stage = Stage::of(run, player.outline(), width.into(), *language);
-        let room = if stage.is_subject_beside { height.into() } else { f64::INFINITY };
+    let key = (player.run.clone(), player.unfolded.clone(), width, app.language());
+    let drawn = use_memo(key, |(run, _, width, language)| {
+        let mut stage = Stage::of(run, player.outline(), (*width)?.into(), *language);
         let picture = |strip: &Strip| svg(stage.steps.width, strip.height, &strip.svg);
         Some(Drawn {
             header: picture(&stage.steps.header),
             rows: stage.steps.rows.iter().map(picture).collect(),
-            subject: stage.subject.take().map(|subject| Shared::new(subject.within(room))),
+            subject: stage.subject.take().map(Shared::new),
             stage,
         })
     });
@@ -70,14 +69,16 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
 
     let contents = (*drawn).as_ref().map(|drawn| {
         let stage = &drawn.stage;
-        let docks_up_to = size.filter(|_| app.state.frame.only.is_some() && !stage.is_subject_beside).map(|(_, height)| f64::from(height) * DOCKED_SHARE);
+        let room = height.filter(|_| stage.is_subject_beside);
+        let may_dock = app.state.frame.only.is_some() && !stage.is_subject_beside;
+        let docks_up_to = height.filter(|_| may_dock).map(|height| f64::from(height) * DOCKED_SHARE);
         html! {
             <div class={classes!("sequence-stage", stage.is_subject_beside.then_some("has-subject-beside"))}>
                 <div class="sequence-diagram">
                     <div class="sequence-header">{ drawn.header.clone() }{ nodes(app, &stage.steps.edges) }</div>
                     { rows::list(app, &drawn.rows) }
                 </div>
-                if let Some(subject) = drawn.subject.clone() { <SubjectView app={app.clone()} {subject} {docks_up_to} /> }
+                if let Some(subject) = drawn.subject.clone() { <SubjectView app={app.clone()} {subject} {room} {docks_up_to} /> }
             </div>
         }
     });

@@ -11,14 +11,21 @@ use yew::prelude::*;
 pub(super) struct SubjectProps {
     pub app: AppContext,
     pub subject: Shared<Subject>,
+    /// The height to fit into, if it is limited.
+    pub room: Option<i32>,
     /// The greatest height at which it stays at the lower edge while the steps scroll.
     #[prop_or_default]
     pub docks_up_to: Option<f64>,
 }
 
 #[component]
-pub(super) fn SubjectView(SubjectProps { app, subject, docks_up_to }: &SubjectProps) -> Html {
+pub(super) fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectProps) -> Html {
     let player = &app.state.bench;
+    let fitted = use_memo((subject.clone(), *room), |(subject, room)| {
+        Shared::new(Subject::clone(subject).within(room.map_or(f64::INFINITY, f64::from)))
+    });
+    let subject = &*fitted;
+
     let painter = use_memo((player.run.clone(), subject.clone(), app.language()), |_| RefCell::new(Painter::default()));
     let drawn = use_memo((player.scene.clone(), subject.clone(), app.language()), |(scene, subject, language)| {
         let (drawing, height) = subject.draw(&mut painter.borrow_mut(), &player.run, *language, scene);
@@ -35,15 +42,15 @@ pub(super) fn SubjectView(SubjectProps { app, subject, docks_up_to }: &SubjectPr
 pub fn SubjectAlone(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let container = use_node_ref();
-    let size = use_size(&container);
-    let subject = use_memo((player.run.clone(), size), |(run, size)| {
-        size.map(|(width, height)| Shared::new(Subject::alone(run, width.into()).within(height.into())))
+    let (width, room) = use_size(&container).unzip();
+    let subject = use_memo((player.run.clone(), width), |(run, width)| {
+        width.map(|width| Shared::new(Subject::alone(run, width.into())))
     });
 
     html! {
         <div ref={container} class="sequence" data-event={player.cursor.to_string()}>
             <div class="sequence-stage">
-                if let Some(subject) = (*subject).clone() { <SubjectView app={app.clone()} {subject} /> }
+                if let Some(subject) = (*subject).clone() { <SubjectView app={app.clone()} {subject} {room} /> }
             </div>
         </div>
     }
