@@ -7,9 +7,10 @@ use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
-use yew::Callback;
+use yew::{Callback, MouseEvent};
 
 pub const COPY_IMAGE: Text = Text::new("Copy image", "复制图片");
+pub const COPIED: Text = Text::new("Copied", "已复制");
 const SAVED: Text = Text::new("Could not copy the image, so it was downloaded.", "无法复制图片，已改为下载。");
 const MEDIA_TYPE: &str = "image/png";
 
@@ -31,10 +32,15 @@ pub fn copy(text: String, then: Callback<bool>) {
     refused.forget();
 }
 
+/// A click handler that calls [`copy`].
+pub fn on_click(text: String, then: Callback<bool>) -> Callback<MouseEvent> {
+    Callback::from(move |_| copy(text.clone(), then.clone()))
+}
+
 /// Copies a PNG, or else downloads it under this name. Returns what to tell the user.
 pub async fn copy_image(file: &Uint8Array, name: &str) -> Text {
     match write_png(file).await {
-        Some(()) => Text::new("Copied.", "已复制。"),
+        Some(()) => COPIED,
         None => save(file, MEDIA_TYPE, name).map_or(RENDER_FAILED, |()| SAVED),
     }
 }

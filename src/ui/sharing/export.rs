@@ -90,7 +90,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
     let format = request.format();
     match format {
         Format::Frame => return Some(text_export(format, snippet::frame(request, language))),
-        Format::Markdown if request.hosted_image().is_some() => {
+        Format::Markdown if request.hosted_image.is_some() => {
             return Some(text_export(format, snippet::markdown(request, language)));
         }
         Format::Page => return Some(single_file(request, language).await),

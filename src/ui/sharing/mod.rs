@@ -20,6 +20,7 @@ use super::context::{AppContext, AppProps};
 use super::environment;
 use super::icon::{self, icon};
 use crate::ui::style_sheet::style_sheet;
+use clipboard::COPIED;
 use faultline::say;
 use faultline::scenario::words::instant;
 use faultline::state::{Action, words};
@@ -97,17 +98,13 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
 /// A click handler that copies the text and records the result.
 fn copy_handler(text: String, copied: &Copied) -> Callback<MouseEvent> {
     let copied = copied.clone();
-    Callback::from(move |_: MouseEvent| {
-        let copied = copied.clone();
-        clipboard::copy(text.clone(), Callback::from(move |done| copied.set(Some(done))));
-    })
+    clipboard::on_click(text, Callback::from(move |is_copied| copied.set(Some(is_copied))))
 }
 
 fn copy_status(app: &AppContext, copied: Option<bool>) -> String {
     copied.map_or_else(String::new, |copied| app.text(&if copied { COPIED } else { NOT_COPIED }))
 }
 
-const COPIED: Text = Text::new("Copied", "已复制");
 const NOT_COPIED: Text = Text::new(
     "The browser blocked copying. Select the text and copy it:",
     "浏览器阻止了复制操作。请选中文本后手动复制：",

@@ -1,10 +1,10 @@
 //! The top of the share dialog: the run's image, and the buttons that copy, save and send.
 
-use super::clipboard::{self, COPY_IMAGE};
+use super::clipboard::{self, COPIED, COPY_IMAGE};
 use super::export::{ExportStatus, File};
 use super::job::ExportJob;
 use super::settings::ExportRequest;
-use super::{COPIED, COPY_ID, NOT_COPIED, web_share};
+use super::{COPY_ID, NOT_COPIED, web_share};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use faultline::text::Text;
@@ -98,11 +98,7 @@ fn verdicts_button(app: &AppContext, feedback: &FeedbackHandle) -> Option<Html> 
 
 fn on_copy(address: String, feedback: &FeedbackHandle) -> Callback<MouseEvent> {
     let feedback = feedback.clone();
-    let report = Callback::from({
-        let address = address.clone();
-        move |is_copied| {
-            feedback.set(Some(if is_copied { Feedback::Done(COPIED) } else { Feedback::Blocked(address.clone()) }))
-        }
-    });
-    Callback::from(move |_| clipboard::copy(address.clone(), report.clone()))
+    let text = address.clone();
+    let result = move |is_copied| if is_copied { Feedback::Done(COPIED) } else { Feedback::Blocked(address.clone()) };
+    clipboard::on_click(text, Callback::from(move |is_copied| feedback.set(Some(result(is_copied)))))
 }

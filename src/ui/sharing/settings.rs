@@ -7,6 +7,7 @@ use crate::ui::environment;
 use faultline::picture::steps::stage::suited_to;
 use faultline::say;
 use faultline::scenario::link::{self, Diagram, Link, Range};
+use faultline::scenario::run::Run;
 use faultline::sim::time::Instant;
 use faultline::state::player::PlaybackState;
 use faultline::state::{Section, State, Theme, address};
@@ -109,12 +110,14 @@ impl Settings {
             link = drawn.clone();
         }
         let page = scenario_page(&link, language).filter(|_| link.is_as_written(address::CATALOGUE));
+        let host = page.as_ref().filter(|_| self.format == Format::Markdown);
+        let hosted_image = host.and_then(|page| hosted_image(page, &link, &state.bench.run));
         Ok(ExportRequest {
             settings: self.clone(),
             link,
             drawn,
             page,
-            suited_picture: suited_to(&state.bench.run),
+            hosted_image,
             height_px,
             frame_height_px,
             title: state.bench.title(),
@@ -166,7 +169,8 @@ pub struct ExportRequest {
     /// The scenario's static page, which has a link preview. `None` if the site has no such pages or the run has been
     /// edited.
     page: Option<String>,
-    suited_picture: Diagram,
+    /// The public URL of the image that Markdown refers to, if the site has it.
+    pub hosted_image: Option<String>,
     /// The height that the user chose for an embed.
     pub height_px: Option<u32>,
     /// The height of the iframe, in a format that has one.
@@ -192,16 +196,6 @@ impl ExportRequest {
         self.page.clone().unwrap_or_else(environment::base_url) + &self.link.fragment()
     }
 
-    /// The public URL of this run's image. The build renders two for every unedited scenario.
-    pub fn hosted_image(&self) -> Option<String> {
-        let name = match self.link.picture? {
-            Diagram::Timeline => "run.svg",
-            picture if picture == self.suited_picture => "figure.svg",
-            _ => return None,
-        };
-        self.page.as_ref().filter(|_| self.link.play.is_none()).map(|page| format!("{page}{name}"))
-    }
-
     /// The title in the export's language.
     pub fn title_in(&self, language: Language) -> &str {
         self.title.in_language(self.link.language.unwrap_or(language))
@@ -221,6 +215,16 @@ fn name(state: &State) -> String {
 /// The static page of a link's scenario, if it has one.
 fn scenario_page(link: &Link, language: Language) -> Option<String> {
     environment::page_of(&format!("s/{}", link.entry?.id), language)
+}
+
+/// The build renders two images of the whole run beside each scenario's page.
+fn hosted_image(page: &str, link: &Link, run: &Run) -> Option<String> {
+    let name = match link.picture.filter(|_| link.play.is_none())? {
+        Diagram::Timeline => "run.svg",
+        picture if picture == suited_to(run) => "figure.svg",
+        _ => return None,
+    };
+    Some(format!("{page}{name}"))
 }
 
 fn theme_on_screen(theme: Theme) -> link::Theme {

@@ -12,7 +12,7 @@ pub fn markdown(request: &ExportRequest, language: Language) -> String {
         .iter()
         .fold(request.title_in(language).to_owned(), |text, mark| text.replace(*mark, &format!("\\{mark}")));
     // An image that is not hosted is expected next to the document, under its download name.
-    let picture = request.hosted_image().unwrap_or_else(|| format!("{}.svg", request.name));
+    let picture = request.hosted_image.clone().unwrap_or_else(|| format!("{}.svg", request.name));
     format!("[![{text}]({picture})]({})\n", request.share_url())
 }
 

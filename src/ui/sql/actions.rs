@@ -3,7 +3,7 @@
 use super::workspace::{Shown, View};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use crate::ui::sharing::clipboard::{self, COPY_IMAGE, copy};
+use crate::ui::sharing::clipboard::{self, COPIED, COPY_IMAGE};
 use crate::ui::sharing::export::{RENDER_FAILED, save};
 use crate::ui::sharing::{raster, snippet};
 use faultline::picture::sql::{Headline, figure};
@@ -16,7 +16,6 @@ use yew::prelude::*;
 
 const FRAME_HEIGHT_PX: u32 = 760;
 const REPLAY: Text = Text::new("Replay on my server", "在我的数据库上复现");
-const COPIED: Text = Text::new("Copied.", "已复制。");
 const NOT_COPIED: Text = Text::new("Could not copy. Select the text and copy it.", "复制失败，请选中文本后手动复制。");
 
 pub(super) fn actions(view: &View, shown: &Shown) -> Html {
@@ -138,8 +137,7 @@ fn copyable(app: &AppContext, title: Text, text: String) -> Html {
     let title = app.text(&title);
     let action = app.text(&Text::new("Copy", "复制"));
     let then = app.dispatcher.on(|is_copied| Action::Say(if is_copied { COPIED } else { NOT_COPIED }));
-    let copied = text.clone();
-    let onclick = move |_| copy(copied.clone(), then.clone());
+    let onclick = clipboard::on_click(text.clone(), then);
     html! {
         <div class="sql-copyable">
             <h3>{ title.as_str() }</h3>
