@@ -20,14 +20,9 @@ pub(super) fn run(link: &str, property: Option<&str>, catalogue: Catalogue) -> R
     Ok(Run::of(scenario))
 }
 
-/// The rows without the verdict, which every report states in its own way.
-pub(super) fn rows(run: &Run) -> impl Iterator<Item = &Row> {
-    run.outline().rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)))
-}
-
 /// Prints each row, and below it the last line of a program that it ran.
 pub(super) fn write(run: &Run, out: &mut dyn Write) -> Result<(), Failure> {
-    for row in rows(run) {
+    for row in run.outline().rows_without_verdict() {
         let number = row.number.map_or_else(|| "…".to_owned(), |number| format!("{number}."));
         let at = row.at.map(instant).unwrap_or_default();
         writeln!(out, "    {number:>3} {at:>8}  {}", row.sentence.en.replace(char::is_control, " "))?;

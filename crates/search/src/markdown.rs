@@ -3,7 +3,6 @@
 use crate::fault_injection::{Counterexample, in_words};
 use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdicts};
 use faultline_scenario::Scenario;
-use faultline_scenario::outline::RowKind;
 use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
 use faultline_scenario::words::Words;
@@ -43,7 +42,7 @@ impl Review<'_> {
 
     /// The block that follows the verdicts: the steps of their first counterexample.
     pub fn steps(&self, counterexample: &Run) -> String {
-        let rows = counterexample.outline().rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)));
+        let rows = counterexample.outline().rows_without_verdict();
         step_list(rows.map(|row| (row.number, self.text(&row.sentence))), self.language) + "\n"
     }
 

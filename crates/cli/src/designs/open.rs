@@ -177,7 +177,11 @@ impl Compiled {
             meets_requirement: options.requirement.is_met(verdicts, &self.link.scenario),
             lines: verdicts.rows.iter().map(|row| self.line_of(row)).collect(),
             shift: self.shift,
-            steps: run.iter().flat_map(steps::rows).map(|row| (row.number, row.sentence.to_string())).collect(),
+            steps: run
+                .iter()
+                .flat_map(|run| run.outline().rows_without_verdict())
+                .map(|row| (row.number, row.sentence.to_string()))
+                .collect(),
             text: self.unpadded(&String::from_utf8_lossy(&text)),
             json: serde_json::from_str(&self.unpadded(&searched.to_json().to_string()))
                 .expect("only a code has changed"),

@@ -77,7 +77,7 @@ impl Source<'_> {
         let whole = say!("{label} → {en}", "{} → {}", label.zh, without_topic(&label.zh, &responses.zh, "："));
 
         // A picture itemises such a row, and has crosses for this.
-        let lost: Vec<MessageIndex> = arrow.messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
+        let lost = self.lost(arrow);
         let is_unsaid = self.is_divided(arrow) && !lost.is_empty() && self.dropped(&lost).is_none();
         joined([whole].into_iter().chain(is_unsaid.then(|| self.unreached(&lost))), "; ")
     }
@@ -126,9 +126,13 @@ impl Source<'_> {
         }
     }
 
+    fn lost(self, arrow: &Arrow) -> Vec<MessageIndex> {
+        arrow.messages.iter().copied().filter(|it| self.is_lost(*it)).collect()
+    }
+
     fn remark(self, arrow: &Arrow) -> Option<Text> {
         let Arrow { messages, responses, leg, .. } = arrow;
-        let lost: Vec<MessageIndex> = messages.iter().copied().filter(|it| self.is_lost(*it)).collect();
+        let lost = self.lost(arrow);
         match (leg, &lost[..]) {
             (Leg::Departure, _) => Some(self.departure(arrow)),
             (Leg::Arrival, []) => Some(self.arrival(messages[0])),

@@ -6,7 +6,7 @@
 //! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit. In a catalogue scenario, it
 //!    keeps those that the [`annotations`] name.
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
-//! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them.
+//! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
 //! A user's [`program`] has further rules in each stage. `docs/page.md` has the rules as a reader sees them.
 
@@ -24,6 +24,7 @@ mod names;
 mod notes;
 mod novelty;
 mod order;
+mod playhead;
 mod program;
 mod relevance;
 mod restarts;
@@ -362,6 +363,11 @@ impl Outline {
 
     pub fn verdict(&self) -> Option<&Row> {
         self.rows.iter().find(|row| matches!(row.kind, RowKind::Verdict(_)))
+    }
+
+    /// For a report that states the verdict in its own way.
+    pub fn rows_without_verdict(&self) -> impl Iterator<Item = &Row> {
+        self.rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)))
     }
 
     /// How many rows have happened when the playhead is at this event.

@@ -1,4 +1,4 @@
-//! Turns a plan into rows: their words, their numbers, and where the playhead rests on each.
+//! Turns a plan into rows: their words and their numbers.
 
 use super::arrangement::Plan;
 use super::effects::Effects;
@@ -8,8 +8,7 @@ use super::labels::{joined, result, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
-use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, culprit};
-use faultline_protocol::annotation::Show;
+use super::{Arrow, Column, Effect, Fold, Leg, Lifeline, Row, RowKind, Source, culprit, playhead};
 use faultline_protocol::card::BandKind;
 use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
@@ -47,7 +46,7 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
         writer.rows.push(writer.row(RowKind::Fold, 0, label, Text::NONE, state));
     }
 
-    let events = playhead_events(source, parts);
+    let events = playhead::of_parts(source, parts);
     for (position, gap) in gaps.iter().enumerate() {
         writer.gap(position, gap, events.get(position).copied());
         let is_above_all = writer.rows.is_empty();
@@ -66,30 +65,6 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     let numbered = writer.rows.iter_mut().filter(|row| !matches!(row.kind, RowKind::Fold | RowKind::Verdict(_)));
     numbered.zip(1..).for_each(|(row, number)| row.number = Some(number));
     writer.rows
-}
-
-/// For each part, the latest of its events that comes before the next part's.
-fn playhead_events(source: Source, parts: &[Part]) -> Vec<EventIndex> {
-    // The page opens at the decisive event, which must show the row that has it. So must a narrated one.
-    let showing = |event: EventIndex| {
-        let own = parts.iter().rposition(|part| part.start().event <= event && part.is_at(source, event));
-        own.or_else(|| parts.iter().position(|part| part.start().event == event))
-    };
-    let pinned: Vec<_> =
-        source.narrated.iter().chain([&source.decisive]).map(|event| (showing(*event), *event)).collect();
-
-    let mut events = vec![0; parts.len()];
-    let mut limit = source.run.len() - 1;
-    for (position, part) in parts.iter().enumerate().rev() {
-        limit =
-            pinned.iter().filter(|(own, _)| *own == Some(position)).fold(limit, |limit, (_, event)| limit.min(*event));
-        let own = part.moments.iter().map(|(_, moment)| moment.event);
-        events[position] = own.filter(|event| *event <= limit).max().unwrap_or(limit);
-
-        // The verdict appears together with its cause.
-        limit = if part.is_verdict() { events[position] } else { events[position].saturating_sub(1) };
-    }
-    events
 }
 
 impl Writer<'_> {
@@ -169,14 +144,7 @@ impl Writer<'_> {
     fn close(&mut self) {
         let has_verdict = self.rows.iter().any(|row| matches!(row.kind, RowKind::Verdict(_)));
         let Some(last) = self.rows.last_mut().filter(|_| !has_verdict) else { return };
-
-        // The page opens on an author's last row, so the subject must have the state that its tags name, even if that
-        // waits for an fsync. A failure keeps the playhead, because its narration is the caption.
-        let Source { run, annotations, narrated, .. } = self.source;
-        let opens_here = annotations.has_rows() && annotations.show != Some(Show::Subject) && narrated.is_empty();
-        if opens_here && run.failed().is_none() && !last.effects.is_empty() {
-            last.event = last.event.max(self.effects.latest(|_| true).unwrap_or(0));
-        }
+        last.event = playhead::of_last_row(self.source, last, &self.effects);
 
         let event = last.event.max(self.source.violation().unwrap_or(0));
         let lifelines = last.lifelines.clone();
