@@ -263,10 +263,15 @@ impl Protocol for Program {
 
     fn cards(&self, context: &EventContext, _world: &World, _values: &Values) -> Vec<Card> {
         let nodes = nodes(context);
-        match nodes.first().and_then(|node| self.labels(&node.instance)) {
-            Some(presentation) => presentation.cards(&nodes),
-            None => nodes.into_iter().map(picture::card).collect(),
+        let Some(presentation) = nodes.first().and_then(|node| self.labels(&node.instance)) else {
+            return nodes.into_iter().map(picture::card).collect();
+        };
+
+        let mut cards = presentation.cards(&nodes);
+        if self.compiled().has_database {
+            database::panel::mark_lock_waits(&nodes, &mut cards);
         }
+        cards
     }
 
     fn label(&self, message: &Message, context: &EventContext, _values: &Values) -> Option<MessageLabel> {

@@ -111,6 +111,11 @@ impl Database {
         self.connections.iter().filter(|(_, connection)| connection.has_begun).map(|(session, _)| session)
     }
 
+    /// The sessions whose statement waits for a lock.
+    pub fn blocked(&self) -> impl Iterator<Item = Session> {
+        self.connections.iter().map(|(session, _)| session).filter(|session| !self.blockers(*session).is_empty())
+    }
+
     /// Every version of every row of a table, committed or not.
     pub fn versions(&self, table: usize) -> Vec<Row> {
         self.storage.versions(table)

@@ -2,9 +2,9 @@
 
 use crate::node::ProgramNode;
 use faultline_database::overview::{IndexOverview, Lock, LockKind, Overview, RecordOverview, TransactionOverview};
-use faultline_database::{Datum, Engine, Isolation, Mode, Schema, Session};
+use faultline_database::{Database, Datum, Engine, Isolation, Mode, Schema, Session};
 use faultline_lang::{client, excerpt};
-use faultline_protocol::card::literal;
+use faultline_protocol::card::{Band, BandKind, Card, literal};
 use faultline_sim::show::{IndexRecord, LockMark, RecordAccess, TableIndex, Tables, TransactionLane};
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
@@ -57,6 +57,23 @@ pub(crate) fn tables(nodes: &[&ProgramNode]) -> Option<Tables> {
         clients: clients.len() as u8,
         deadlock: deadlock.map(|deadlock| positions(&deadlock.cycle)).unwrap_or_default(),
     })
+}
+
+/// Gives each client whose statement is blocked a band, unless it has one that says more than a value.
+#[inline(never)]
+pub(crate) fn mark_lock_waits(nodes: &[&ProgramNode], cards: &mut [Card]) {
+    let blocked = nodes.iter().filter_map(|node| node.process.database()).flat_map(Database::blocked);
+    for node in blocked.map(|session| usize::from(client(session))) {
+        let band = &mut cards[node].band;
+        let is_up = nodes[node].process.memory().is_some();
+        if is_up && band.as_ref().is_none_or(|band| band.kind == BandKind::Value) {
+            *band = Some(Band::new(
+                BandKind::Waiting,
+                Text::new("Waits for a lock", "等待锁"),
+                Text::new("Waiting", "等锁"),
+            ));
+        }
+    }
 }
 
 /// In full and in short.
