@@ -28,6 +28,7 @@ mod resting_frame;
 mod run_length;
 mod side_by_side;
 mod steps;
+mod subject_state;
 mod subjects;
 mod table_of_events;
 mod windows;

@@ -9,7 +9,7 @@ use crate::svg::{self, Style};
 use faultline_protocol::card::FieldValue;
 use faultline_scenario::run::Scene;
 use faultline_sim::recorder::Status;
-use faultline_sim::show::{Holder, Lease, LockState, Queue, Waiter, WaitsOn};
+use faultline_sim::show::{Holder, Lease, LockState, Queue, StatusKind, Waiter, WaitsOn};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
@@ -62,13 +62,16 @@ impl Tile {
         Tile { class, node: Some(node), ..Tile::plain(canvas.name(node), state) }
     }
 
-    fn holder(canvas: &Canvas, holder: &Holder, is_down: bool) -> Tile {
+    fn holder(canvas: &Canvas, holder: &Holder, is_down: bool, is_waiting: bool) -> Tile {
+        let owner = Text::new("owner", "已获锁");
         let (class, state) = match (is_down, holder.believes) {
             (true, _) => ("lost", [Text::new("crashed, holds the lock", "已宕机，仍持有锁"), CRASHED]),
             (false, true) => ("held", [Text::new("holds the lock", "持有锁"), Text::new("holder", "持有锁")]),
-            (false, false) => {
-                ("held", [Text::new("owner, not yet notified", "已获锁，未收到通知"), Text::new("owner", "已获锁")])
+            (false, false) if is_waiting => {
+                ("held", [Text::new("owner, not yet notified", "已获锁，未收到通知"), owner])
             }
+            // Its grant or its release is in flight, or it has restarted.
+            (false, false) => ("held", [Text::new("owner on the server", "服务端记为持有者"), owner]),
         };
         let tag = holder.entry.clone().or_else(|| token(holder.fencing_token));
         Tile { tag, lease: holder.lease, ..Tile::of(canvas, holder.node, class, state) }
@@ -133,6 +136,11 @@ impl Tile {
 
 fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
     let is_down = |node: NodeId| scene.nodes.get(node.index()).is_some_and(|node| node.status == Status::Down);
+    let is_waiting = |node: NodeId| {
+        let status = scene.nodes.get(node.index()).and_then(|node| node.face.as_ref());
+        status.is_some_and(|status| status.mood == StatusKind::Waiting)
+    };
+
     let mut tiles = Vec::new();
     for stale_holder in &queue.believers {
         let state = [Text::new("thinks it holds the lock", "误以为持有锁"), Text::new("stale", "已失效")];
@@ -142,7 +150,9 @@ fn tiles(canvas: &Canvas, queue: &Queue, scene: &Scene) -> Vec<Tile> {
         });
     }
     let (holder, tile) = match &queue.lock {
-        LockState::Held(holder) => (Some(holder.node), Tile::holder(canvas, holder, is_down(holder.node))),
+        LockState::Held(holder) => {
+            (Some(holder.node), Tile::holder(canvas, holder, is_down(holder.node), is_waiting(holder.node)))
+        }
         LockState::Free => (None, Tile::plain(Text::new("Free", "空闲"), both(Text::new("no holder", "无人持有")))),
         LockState::Unknown => {
             let state = [Text::new("the lock service is down", "锁服务已宕机"), Text::new("service down", "服务宕机")];

@@ -143,35 +143,44 @@ impl Frame {
 
     fn draw(&self, canvas: &mut Canvas, placed: Placed) {
         let all = placed.keys.names.len();
+        let total = say!("{all} keys", "{all} 个 key");
+        let is_any_full = placed.ring.owners.iter().any(|owner| owner.full);
         let (number, words) = match placed.placement.moved(placed.ring).map(|moved| moved.keys) {
             Some(moved) => (say!("{moved} of {all}", "{moved} / {all}"), Text::new("keys moved", "个 key 迁移")),
-            None => (say!("{all} keys", "{all} 个 key"), Text::new("none remapped", "尚无迁移")),
+            None if is_any_full => (total, Text::new("full nodes are skipped", "跳过已满的节点")),
+            None => (total, Text::new("none remapped", "尚无迁移")),
         };
         self.line(canvas, Style { class: "tally", size: 22.0 * BOLD }, 23.0, &number);
         self.line(canvas, Style::KEY, 39.0, &words);
-        let mut notes = Vec::new();
+
         match self.circle {
-            Some(circle) => {
-                canvas.svg += &circle.draw(canvas.run, placed);
-                notes.push(Text::new(
-                    "A key belongs to the next virtual node clockwise",
-                    "key 映射到顺时针方向的第一个虚拟节点",
-                ));
-            }
+            Some(circle) => canvas.svg += &circle.draw(canvas.run, placed),
             None => rows::draw(canvas, self.figure, placed),
         }
-        notes.push(match (all > KEYS_MAX, self.circle) {
-            (false, _) => Text::new("○ client’s key   ● remapped key", "○ 客户端的 key   ● 迁移的 key"),
-            (true, Some(_)) => Text::new("Long ticks: remapped keys", "长刻度表示迁移的 key"),
-            (true, None) => Text::new("Solid: remapped keys", "实心部分是迁移的 key"),
+        self.legend(canvas, placed);
+    }
+
+    /// The owners of a ring, and the notes that fit below them. A note has one line, or else each of its parts begins one.
+    fn legend(&self, canvas: &mut Canvas, placed: Placed) {
+        let rule = self.circle.map(|_| {
+            vec![Text::new("A key belongs to the next virtual node clockwise", "key 映射到顺时针方向的第一个虚拟节点")]
         });
+        let marks = match (placed.keys.names.len() > KEYS_MAX, self.circle) {
+            (false, _) => {
+                vec![Text::new("○ client’s key", "○ 客户端的 key"), Text::new("● remapped key", "● 迁移的 key")]
+            }
+            (true, Some(_)) => vec![Text::new("Long ticks: remapped keys", "长刻度表示迁移的 key")],
+            (true, None) => vec![Text::new("Solid: remapped keys", "实心部分是迁移的 key")],
+        };
+
         let mut y = self.legend.y + if self.circle.is_some() { self.owners(canvas, placed) } else { 0.0 };
-        for note in notes {
-            let words = note.in_language(canvas.language);
-            let lines = match MUTED.width(words) <= self.legend.width {
-                true => vec![words.to_owned()],
+        for note in rule.into_iter().chain([marks]) {
+            let parts: Vec<&str> = note.iter().map(|part| part.in_language(canvas.language)).collect();
+            let whole = parts.join("   ");
+            let lines = match MUTED.width(&whole) <= self.legend.width {
+                true => vec![whole],
                 false if self.figure.height < TALL_PX => continue,
-                false => words.split("   ").flat_map(|part| wrapped(part, self.legend.width, MUTED.size)).collect(),
+                false => parts.iter().flat_map(|part| wrapped(part, self.legend.width, MUTED.size)).collect(),
             };
             if y + lines.len() as f64 * LINE_PX > self.legend.y + self.legend.height {
                 continue;

@@ -17,6 +17,7 @@ const TITLE_PX: f64 = 24.0;
 const NAME_PX: f64 = 112.0;
 const ROW_PX: f64 = 20.0;
 const LARGE_LOG_PX: f64 = 38.0;
+const EMPTY_LOG_PX: f64 = 64.0;
 const FIELDS_MAX: usize = 3;
 
 fn is_log(field: &Field) -> bool {
@@ -54,22 +55,11 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
 
         let y = top + (height - fields.len() as f64 * ROW_PX) / 2.0;
         let row = Area { x: MARGIN_PX + NAME_PX, y, width: room - NAME_PX, height: ROW_PX };
-        let painter = Fields { scene, fields: &fields, changed: 0, language: canvas.language };
         match &fields[..] {
-            [Field { value: FieldValue::Log { first, cells }, .. }] if is_large && !cells.is_empty() => {
-                painter.log(
-                    &mut canvas.svg,
-                    (*first, cells),
-                    Area { y: top + 4.0, height: LARGE_LOG_PX, ..row },
-                    false,
-                );
+            [log] if is_large => {
+                large_log(canvas, scene, card, log, Area { y: top + 4.0, height: LARGE_LOG_PX, ..row })
             }
-            _ => painter.rows(&mut canvas.svg, row, FIELDS_MAX),
-        }
-
-        for field in &fields {
-            let text = titled(&field.label, &value_text(&field.value, scene.at));
-            canvas.description.push(text.in_language(canvas.language).to_owned());
+            _ => list(canvas, scene, &fields, row),
         }
         top += height;
     }
@@ -81,4 +71,43 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
         top += ROW_PX;
     }
     top
+}
+
+/// An empty log leaves room for the card's other fields, such as the term and the vote during the first election.
+fn large_log(canvas: &mut Canvas, scene: &Scene, card: &Card, log: &Field, area: Area) {
+    let fields = std::slice::from_ref(log);
+    if let FieldValue::Log { first, cells } = &log.value
+        && !cells.is_empty()
+    {
+        Fields { scene, fields, changed: 0, language: canvas.language }.log(
+            &mut canvas.svg,
+            (*first, cells),
+            area,
+            false,
+        );
+        return describe(canvas, scene, fields);
+    }
+
+    let others: Vec<Field> = card.fields.iter().filter(|field| !is_log(field)).take(2).cloned().collect();
+    canvas.say(MUTED, (area.x, area.y + area.height / 2.0 + 4.0), &value_text(&log.value, scene.at), EMPTY_LOG_PX);
+    let y = area.y + (area.height - others.len() as f64 * ROW_PX) / 2.0;
+    list(
+        canvas,
+        scene,
+        &others,
+        Area { x: area.x + EMPTY_LOG_PX, y, width: area.width - EMPTY_LOG_PX, height: ROW_PX },
+    );
+}
+
+/// One field to a row, from this row down.
+fn list(canvas: &mut Canvas, scene: &Scene, fields: &[Field], row: Area) {
+    Fields { scene, fields, changed: 0, language: canvas.language }.rows(&mut canvas.svg, row, FIELDS_MAX);
+    describe(canvas, scene, fields);
+}
+
+fn describe(canvas: &mut Canvas, scene: &Scene, fields: &[Field]) {
+    for field in fields {
+        let text = titled(&field.label, &value_text(&field.value, scene.at));
+        canvas.description.push(text.in_language(canvas.language).to_owned());
+    }
 }

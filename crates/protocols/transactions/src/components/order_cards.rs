@@ -113,9 +113,14 @@ impl Business {
     /// An order's change to database `number`: "stock -1".
     pub fn request(number: u8, order: Order) -> Text {
         let [change] = Business::changes(number, order);
+        Business::difference(number, change.by)
+    }
+
+    /// "stock -1". Unlike a level, it is the same for a row and for the total that a card shows.
+    pub(crate) fn difference(number: u8, by: i64) -> Text {
         let column = Business::column(number);
-        let amount = Business::amount(number, change.by);
-        let sign = if change.by > 0 { "+" } else { "" };
+        let amount = Business::amount(number, by);
+        let sign = if by > 0 { "+" } else { "" };
         say!("{column} {sign}{amount}", "{} {sign}{amount}", column.zh)
     }
 

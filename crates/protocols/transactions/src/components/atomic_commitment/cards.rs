@@ -127,18 +127,17 @@ fn vote_band(business: &Business, database: &Database, stored: &Stored, vote: Vo
     business.band(kind, Some(transaction), joined(&state, &detail), state)
 }
 
-/// An outcome at this site that contradicts the coordinator's decision or, if there is none, a commit that another site
-/// has aborted.
+/// An outcome at this site that contradicts the coordinator's decision or, if there is none, another site's outcome.
 fn deviation(sites: &[Site], site: &Site, decision: &dyn Fn(Transaction) -> Option<Outcome>) -> Option<Outcome> {
-    let is_aborted_at = |other: &Site, transaction| {
+    let outcome_at = |other: &Site, transaction| {
         let unsynced = other.database.and_then(|database| database.outcome(other.stored, transaction));
-        other.stored.outcome(transaction).or(unsynced) == Some(Outcome::Abort)
+        other.stored.outcome(transaction).or(unsynced)
     };
     let outcomes = site.stored.outcomes().take(COMPARED_MAX);
     let mut outcomes = outcomes.chain(site.database.and_then(|database| database.last_decided(site.stored)));
     let deviating = outcomes.find(|(transaction, outcome)| match decision(*transaction) {
         Some(decided) => decided != *outcome,
-        None => *outcome == Outcome::Commit && sites.iter().any(|other| is_aborted_at(other, *transaction)),
+        None => sites.iter().filter_map(|other| outcome_at(other, *transaction)).any(|other| other != *outcome),
     });
     deviating.map(|(_, outcome)| outcome)
 }

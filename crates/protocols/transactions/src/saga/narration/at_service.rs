@@ -99,18 +99,23 @@ impl Event<'_> {
                 let row = change.row + 1;
                 let now = after.available;
                 let lost = before.after(*operation, change.by).available - now;
+                let (service, _) = self.context.ran::<Service>()?;
+                let difference = Business::difference(service.number(), now - before.available);
+
                 match (operation.undoes(), lost != 0) {
                     (true, true) => say!(
                         "{here} restores the value saved before order {transaction:#} ran ({now} in row {row}), overwriting other orders’ updates",
                         "{here:#}把数据恢复为订单 {transaction:#} 执行前的旧值（第 {row} 行恢复为 {now}），覆盖了其他订单的更新"
                     ),
                     (true, _) => say!(
-                        "{here} has compensated order {transaction:#}: row {row} is now {now}",
-                        "{here:#}已补偿订单 {transaction:#}：第 {row} 行的值为 {now}"
+                        "{here} has compensated order {transaction:#}: {difference}",
+                        "{here:#}已补偿订单 {transaction:#}：{}",
+                        difference.zh
                     ),
                     (false, _) => say!(
-                        "{here} has committed its step for order {transaction:#}: the value in row {row} is now {now}, and only a compensation can undo that",
-                        "{here:#}已提交订单 {transaction:#} 的步骤：第 {row} 行的值为 {now}，只能靠补偿撤销"
+                        "{here} has committed its step for order {transaction:#} ({difference}), and only a compensation can undo that",
+                        "{here:#}已提交订单 {transaction:#} 的步骤（{}），只能靠补偿撤销",
+                        difference.zh
                     ),
                 }
             }

@@ -154,6 +154,10 @@ impl Event<'_> {
                 let Written { change, after, .. } = written;
                 let Levels { available, frozen, pending } = after;
                 let row = change.row + 1;
+                let number = participant_number(self.node).unwrap_or(1);
+                let difference = Business::difference(number, change.by);
+                let amount = Business::amount(number, change.by.abs());
+
                 match (operation, after.lowest() < 0) {
                     (_, true) if after.available >= 0 => {
                         let reserved = frozen.min(pending);
@@ -168,17 +172,18 @@ impl Event<'_> {
                         "{here:#}的第 {row} 行出现负数（可用 {available}，冻结 {frozen}，待入账 {pending}）：使用或释放的数量超过了预留量"
                     ),
                     (Operation::Try, _) => say!(
-                        "{here} commits the reservation and holds no lock: row {row} has {available} available, \
-                         {frozen} frozen, {pending} pending",
-                        "{here:#}已预留资源，不持有锁：第 {row} 行可用 {available}，冻结 {frozen}，待入账 {pending}"
+                        "{here} commits the reservation for order {transaction:#} ({difference}) and holds no lock",
+                        "{here:#}已为订单 {transaction:#} 预留资源（{}），不持有锁",
+                        difference.zh
                     ),
                     (Operation::Confirm, _) => say!(
-                        "{here} has confirmed order {transaction:#}: the available amount in row {row} is now {available}",
-                        "{here:#}已确认订单 {transaction:#}：第 {row} 行可用 {available}"
+                        "{here} has confirmed order {transaction:#}: the change ({difference}) is final",
+                        "{here:#}已确认订单 {transaction:#}：变更（{}）正式生效",
+                        difference.zh
                     ),
                     _ => say!(
-                        "{here} has cancelled order {transaction:#}: the available amount in row {row} is now {available}",
-                        "{here:#}已取消订单 {transaction:#}：第 {row} 行的可用量为 {available}"
+                        "{here} has cancelled order {transaction:#} and released a reservation of {amount}",
+                        "{here:#}已取消订单 {transaction:#}，释放的预留量为 {amount}"
                     ),
                 }
             }
