@@ -141,13 +141,15 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       const [base, own = "1/"] = this.address().split("#");
       const link = this.link ?? own;
       const begins = /[?&]play=([^&-]+)/.exec(`${link}&play=${given("play")}`)?.[1];
-      const wants = ["embed=1"];
+      // A loaded link keeps these keys of the first, as it does in a frame that is already open.
+      const kept = this.hasPoster() ? own.split(/[?&]/).filter((part) => /^(picture|only|readonly|lang|theme)\b/.test(part)) : [];
+      const wants = ["embed=1", ...kept];
       if (this.hasPoster()) wants.push(`t=${/^\d/.test(begins) ? begins : "0us"}`);
       if (given("lang")) wants.push(`lang=${/^zh/i.test(given("lang")) ? "zh" : "en"}`);
       for (const key of ["view", "play"]) if (given(key)) wants.push(`${key}=${given(key)}`);
       if (this.hasAttribute("readonly")) wants.push("readonly=1");
       // What the link says itself it may not be told twice.
-      const fresh = wants.filter((want) => !new RegExp(`[?&]${want.split("=")[0]}\\b`).test(link));
+      const fresh = wants.filter((want, at) => !new RegExp(`[?&]${want.split("=")[0]}\\b`).test([link, ...wants.slice(0, at)].join("&")));
       this.origin = new URL(base, document.baseURI).origin;
       this.waiting = [];
       this.frame = Object.assign(document.createElement("iframe"), {

@@ -159,6 +159,15 @@ test("autoplay plays once where most of it is in view, and pauses outside", asyn
   });
 });
 
+test("a link that is loaded before the frame exists keeps the picture and language of the first", async () => {
+  await posted(gap + gap + named("run", `${dies}?picture=steps&readonly=1&lang=zh`, 'readonly lang="en"'), {}, async ({ page, run, frame }) => {
+    assert.equal(await lives(page), 0);
+    await run("run").evaluate((element) => element.load("#1/redis-lock-pause"));
+    await run("run").scrollIntoViewIfNeeded();
+    await frame("run").locator(".sequence-header", { hasText: "客户端 2" }).waitFor();
+  });
+});
+
 test("of twenty at most four live; the others are pictures that return to their instant and faults", async () => {
   const ids = Array.from({ length: 20 }, (_, at) => `run${at}`);
   await posted(ids.map((id) => named(id)).join("<p>And then:</p>"), {}, async ({ page, run, frame }) => {
