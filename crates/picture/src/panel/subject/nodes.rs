@@ -76,27 +76,22 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
 /// An empty log leaves room for the card's other fields, such as the term and the vote during the first election.
 fn large_log(canvas: &mut Canvas, scene: &Scene, card: &Card, log: &Field, area: Area) {
     let fields = std::slice::from_ref(log);
+    describe(canvas, scene, fields);
+
     if let FieldValue::Log { first, cells } = &log.value
         && !cells.is_empty()
     {
-        Fields { scene, fields, changed: 0, language: canvas.language }.log(
-            &mut canvas.svg,
-            (*first, cells),
-            area,
-            false,
-        );
-        return describe(canvas, scene, fields);
+        let painter = Fields { scene, fields, changed: 0, language: canvas.language };
+        painter.log(&mut canvas.svg, (*first, cells), area, false);
+        return;
     }
 
-    let others: Vec<Field> = card.fields.iter().filter(|field| !is_log(field)).take(2).cloned().collect();
     canvas.say(MUTED, (area.x, area.y + area.height / 2.0 + 4.0), &value_text(&log.value, scene.at), EMPTY_LOG_PX);
+
+    let others: Vec<Field> = card.fields.iter().filter(|field| !is_log(field)).take(2).cloned().collect();
     let y = area.y + (area.height - others.len() as f64 * ROW_PX) / 2.0;
-    list(
-        canvas,
-        scene,
-        &others,
-        Area { x: area.x + EMPTY_LOG_PX, y, width: area.width - EMPTY_LOG_PX, height: ROW_PX },
-    );
+    let row = Area { x: area.x + EMPTY_LOG_PX, y, width: area.width - EMPTY_LOG_PX, height: ROW_PX };
+    list(canvas, scene, &others, row);
 }
 
 /// One field to a row, from this row down.
