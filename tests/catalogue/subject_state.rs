@@ -34,11 +34,6 @@ fn a_first_election_shows_the_votes_beside_the_empty_logs() {
 }
 
 #[test]
-fn without_a_coordinators_decision_neither_outcome_is_shown_as_the_right_one() {
-    assert_eq!(opening_description("1/3pc-ready-decides-alone").matches("Inconsistent").count(), 3);
-}
-
-#[test]
 fn an_evicted_provider_is_not_shown_as_registered() {
     assert!(opening_description("1/service-registry-false-eviction").contains("Provider P1, Evicted"));
 }

@@ -130,7 +130,6 @@ fn cards_raise_no_alert_in_correct_runs() {
 fn cards_raise_an_alert_at_the_offending_node() {
     for (link, alert) in [
         ("2pc-promise-lost", "Payments: No record"),
-        ("3pc-between-two-pre-commits", "Stock: Inconsistent"),
         ("3pc-quorum-blocks-minority", "Stock: Blocked"),
         ("tcc-suspension", "Stock: Late Try"),
         ("tcc-mistake-act-outside", "Payments: Leaked"),
@@ -140,5 +139,12 @@ fn cards_raise_an_alert_at_the_offending_node() {
         ("notify-gives-up", "Notifier: Gave up"),
     ] {
         assert_eq!(alerts(link), [alert], "{link}");
+    }
+}
+
+#[test]
+fn without_a_coordinators_decision_neither_outcome_is_shown_as_the_right_one() {
+    for link in ["3pc-between-two-pre-commits", "3pc-ready-decides-alone"] {
+        assert_eq!(alerts(link), ["Stock: Inconsistent", "Payments: Inconsistent", "Orders: Inconsistent"], "{link}");
     }
 }
