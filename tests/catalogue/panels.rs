@@ -8,6 +8,7 @@ use faultline::picture::{Axis, Scale};
 use faultline::scenario::run::Run;
 use faultline::sim::show::Panel;
 use faultline::text::Language;
+use roxmltree::{Document, Node};
 
 const DESKTOP: (Orientation, (f64, f64)) = (Orientation::Right, (1_390.0, 620.0));
 const PHONE: (Orientation, (f64, f64)) = (Orientation::Down, (366.0, 430.0));
@@ -38,22 +39,33 @@ fn descriptions(id: &str) -> Vec<String> {
 }
 
 /// Each text of a panel, with its bounding box.
-fn texts(svg: &str) -> Vec<(&str, Area)> {
-    let texts = svg.split("<text").skip(1).map(|element| {
-        let (tag, rest) = element.split_once('>').unwrap();
-        let attribute = |name: &str| tag.split(&format!(" {name}=\"")).nth(1)?.split('"').next();
-        let number = |name: &str| attribute(name).map(|value| value.parse::<f64>().unwrap());
-        let has = |class: &str| attribute("class").unwrap().split(' ').any(|own| own == class);
-        let sizes = [("tally", 22.0), ("tiny", 11.0), ("status", 11.0), ("small", 12.0)];
-        let size = sizes.into_iter().find(|(class, _)| has(class)).map_or(13.0, |(_, size)| size);
-        let weight = if has("name") || has("status") || has("tally") { text_metrics::BOLD } else { 1.0 };
-        let words = rest.split('<').next().unwrap();
-        let width = number("textLength").unwrap_or(text_metrics::width(words) * weight * size / text_metrics::LABEL_PX);
-        let before = [("middle", 0.5), ("end", 1.0)].into_iter().find(|(class, _)| has(class));
-        let x = number("x").unwrap() - before.map_or(0.0, |(_, share)| share * width);
-        (words, Area { x, y: number("y").unwrap() - 0.8 * size, width, height: size })
-    });
-    texts.collect()
+fn texts(svg: &str) -> Vec<(String, Area)> {
+    let svg = format!("<svg>{svg}</svg>");
+    let document = Document::parse(&svg).unwrap();
+    let texts = document.descendants().filter(|element| element.has_tag_name("text"));
+    texts.map(|text| (text.text().unwrap_or_default().to_owned(), bounding_box(text))).collect()
+}
+
+fn bounding_box(text: Node) -> Area {
+    let number = |name: &str| text.attribute(name).map(|value| value.parse::<f64>().unwrap());
+    let has = |class: &str| text.attribute("class").unwrap().split(' ').any(|own| own == class);
+
+    let sizes = [("tally", 22.0), ("tiny", 11.0), ("status", 11.0), ("small", 12.0)];
+    let size = sizes.into_iter().find(|(class, _)| has(class)).map_or(13.0, |(_, size)| size);
+    let weight = if has("name") || has("status") || has("tally") { text_metrics::BOLD } else { 1.0 };
+    let words = text.text().unwrap_or_default();
+    let width = number("textLength").unwrap_or(text_metrics::width(words) * weight * size / text_metrics::LABEL_PX);
+
+    let before = [("middle", 0.5), ("end", 1.0)].into_iter().find(|(class, _)| has(class));
+    let x = number("x").unwrap() - before.map_or(0.0, |(_, share)| share * width);
+    let own = Area { x, y: number("y").unwrap() - 0.8 * size, width, height: size };
+    text.ancestors().filter_map(|group| group.attribute("transform")).fold(own, translated)
+}
+
+fn translated(area: Area, transform: &str) -> Area {
+    let offsets = transform.strip_prefix("translate(").and_then(|rest| rest.strip_suffix(')')?.split_once(' '));
+    let (x, y) = offsets.unwrap_or_else(|| panic!("{transform} is not a translation"));
+    Area { x: area.x + x.parse::<f64>().unwrap(), y: area.y + y.parse::<f64>().unwrap(), ..area }
 }
 
 /// The panel's layout defects in a run's resting frame.
