@@ -64,9 +64,9 @@ test("the front page leads to the manual in the reader's language and theme, and
   assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme), "light");
   await page.getByRole("link", { name: "目录" }).tap();
   await page.locator("nav a[href$='/tour/']").tap();
-  await page.locator("main a", { hasText: "1/2pc-all-yes" }).first().tap();
+  await page.locator("main a", { hasText: "1/2pc-coordinator-dies" }).first().tap();
   await page.locator("#scrubber").waitFor();
-  await address(page, /^#1\/2pc-all-yes/);
+  await address(page, /^#1\/2pc-coordinator-dies/);
   visit.assertQuiet();
   await visit.close();
 });
