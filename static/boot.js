@@ -122,7 +122,7 @@
   const wasm = document.querySelector("meta[name=faultline-module]")?.content;
   const keeper = new URL("sw.js", document.currentScript.src || location);
 
-  // The build has divided the page (docs/decisions/0004-code-splitting.md), and named the parts here in the order of their numbers,
+  // The build has divided the page (docs/internals/decisions/0004-code-splitting.md), and named the parts here in the order of their numbers,
   // each with the numbers of those that it needs: "linked later+0 redis-lock+0". Their files are named after the module's.
   const list = (document.querySelector("meta[name=faultline-parts]")?.content ?? "").split(" ").filter(Boolean);
   const parts = list.map((part, number) => {

@@ -1,4 +1,4 @@
-// Faultline's <fault-line> element: see docs/embedding.md.
+// Faultline's <fault-line> element: see docs/guide/embedding.md.
 (() => {
   // A page may bring this file twice.
   if (customElements.get("fault-line")) return;

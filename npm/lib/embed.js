@@ -1,4 +1,4 @@
-// What every plugin does: make the embed of a block or a link (docs/npm.md).
+// What every plugin does: make the embed of a block or a link (docs/guide/npm.md).
 
 import { capture } from "./command.js";
 import { unescaped } from "./html.js";

@@ -1,4 +1,4 @@
-// The language reference. Completion, hover help, the reference panel and docs/language.md all come from reference.json.
+// The language reference. Completion, hover help, the reference panel and docs/reference/language.md all come from reference.json.
 
 /** @typedef {{ en: string, zh: string }} Text */
 /**

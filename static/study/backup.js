@@ -1,4 +1,4 @@
-// The backup's format (docs/course.md#backup): course progress, the chapters' guesses and the playground's drafts.
+// The backup's format (docs/guide/course.md#backup): course progress, the chapters' guesses and the playground's drafts.
 
 import { withStorage } from "../chapter/page.js";
 import { KINDS, VERSION, guessIn, ids, mergeRecord, recall, rememberGuess, storedIds } from "./progress.js";

@@ -1,4 +1,4 @@
-// The reader's progress in this browser (docs/course.md#progress). A frame stores nothing.
+// The reader's progress in this browser (docs/guide/course.md#progress). A frame stores nothing.
 
 import * as chapters from "../chapter/memory.js";
 import { withStorage } from "../chapter/page.js";

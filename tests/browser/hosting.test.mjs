@@ -12,7 +12,7 @@ import { until } from "./lib/wait.mjs";
 const spaced = (text) => text.replace(/\s+/g, " ").trim();
 
 test("the documented header is the policy that the page carries, and changes nothing", async () => {
-  const manual = await readFile(join(dist, "../docs/building.md"), "utf8");
+  const manual = await readFile(join(dist, "../docs/internals/building.md"), "utf8");
   const documented = spaced(/^Content-Security-Policy: ([^`]+)/m.exec(manual)[1]);
   const index = await readFile(join(dist, "index.html"), "utf8");
   assert.equal(documented, spaced(/http-equiv="Content-Security-Policy"\s+content="([^"]+)"/.exec(index)[1]));

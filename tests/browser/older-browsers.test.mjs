@@ -1,4 +1,4 @@
-// The oldest supported browsers get both themes, and older ones get a notice (docs/page.md).
+// The oldest supported browsers get both themes, and older ones get a notice (docs/internals/page.md).
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

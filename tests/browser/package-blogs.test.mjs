@@ -1,4 +1,4 @@
-// The blog set-ups of docs/npm.md, as they are written there: built twice under a base path, and visited in a browser.
+// The blog set-ups of docs/guide/npm.md, as they are written there: built twice under a base path, and visited in a browser.
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
@@ -8,7 +8,7 @@ import { launch, open } from "./lib/browser.mjs";
 import { TITLE, block, post, project, repository } from "./lib/package.mjs";
 import { serve } from "./lib/server.mjs";
 
-const manual = await readFile(join(repository, "docs/npm.md"), "utf8");
+const manual = await readFile(join(repository, "docs/guide/npm.md"), "utf8");
 const INDEX = '<!doctype html><meta charset="utf-8"><a href="/blog/post/">Payments</a>';
 
 /** A generator's section of the manual: its text, its blocks by language, and those that name their file. */

@@ -75,7 +75,7 @@ test("the action annotates the failing line, and writes a summary and a JUnit re
 });
 
 test("with the documented configuration, Pyright knows every name of the examples, and their signatures", async () => {
-  const [, configuration] = /```json\n(\{\s+"stubPath"[^]*?)```/.exec(await inRepository("docs/npm.md"));
+  const [, configuration] = /```json\n(\{\s+"stubPath"[^]*?)```/.exec(await inRepository("docs/guide/npm.md"));
   await own.write("pyrightconfig.json", configuration);
   const examples = await readdir(join(repository, "crates/program/src/examples"));
   for (const name of examples) await own.write(`designs/${name}`, `from faultline import *\n${await inRepository(`crates/program/src/examples/${name}`)}`);

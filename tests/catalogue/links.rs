@@ -1,5 +1,5 @@
 //! Link tests on the real catalogue: round trips of random scenarios, the corpus of released links, and the examples in
-//! `docs/links.md`.
+//! `docs/reference/links.md`.
 
 use crate::KNOWN;
 use crate::lease;
@@ -221,10 +221,10 @@ fn every_link_of_the_corpus_opens_and_replays() {
     assert!(missing.is_empty(), "FAULTLINE_BLESS=1 adds {}", missing.join(", "));
 }
 
-/// Every code span in `docs/links.md` that looks like a link, or part of one, must parse.
+/// Every code span in `docs/reference/links.md` that looks like a link, or part of one, must parse.
 #[test]
 fn the_examples_in_the_reference_parse() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/links.md");
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/reference/links.md");
     let reference = fs::read_to_string(path).unwrap();
     let mut read = 0;
     for quoted in reference.split('`').skip(1).step_by(2) {

@@ -1,4 +1,4 @@
-//! The simulator's semantics, with one test per rule. `docs/architecture.md` gives the rationale.
+//! The simulator's semantics, with one test per rule. `docs/internals/architecture.md` gives the rationale.
 
 #[path = "../support/lease.rs"]
 mod lease;

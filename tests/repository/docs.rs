@@ -15,7 +15,7 @@ const KNOWN: Catalogue = Catalogue(CATALOGUE);
 
 /// Every Markdown file, with its text.
 fn pages() -> Vec<(PathBuf, String)> {
-    let folders = ["", "docs", "docs/decisions", "tests/vectors"];
+    let folders = ["", "docs/guide", "docs/reference", "docs/internals", "docs/internals/decisions", "tests/vectors"];
     let entries = folders.into_iter().flat_map(|folder| fs::read_dir(Path::new(ROOT).join(folder)).unwrap());
     let paths = entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension().is_some_and(|it| it == "md"));
     paths.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
@@ -84,7 +84,7 @@ fn resolve(page: &Path, target: &str) -> Result<(), String> {
 fn relative_links_and_anchors_resolve() {
     check_all(100, relative_links, resolve);
     let readme = Path::new(ROOT).join("README.md");
-    assert!(resolve(&readme, "docs/absent.md").is_err() && resolve(&readme, "docs/links.md#absent").is_err());
+    assert!(resolve(&readme, "docs/absent.md").is_err() && resolve(&readme, "docs/reference/links.md#absent").is_err());
 }
 
 /// Every `1/…` in code, except for patterns with a placeholder.
@@ -126,7 +126,7 @@ fn scenario_links_parse() {
 }
 
 /// The arguments of every `faultline …` in code, without comments and redirections. Patterns with a placeholder are
-/// skipped, and so is `docs/cli.md`, whose examples `crates/cli` runs.
+/// skipped, and so is `docs/reference/cli.md`, whose examples `crates/cli` runs.
 fn commands(text: &str) -> Vec<String> {
     if text.contains("<!-- Generated from crates/cli") {
         return Vec::new();
@@ -195,11 +195,15 @@ fn protocol_index() -> String {
 
 #[test]
 fn the_protocol_index_is_current() {
-    let path = Path::new(ROOT).join("docs/protocols.md");
+    let path = Path::new(ROOT).join("docs/reference/protocols.md");
     if faultline_testkit::is_blessing() {
         fs::write(&path, protocol_index()).unwrap();
     }
-    assert_eq!(fs::read_to_string(path).unwrap(), protocol_index(), "FAULTLINE_BLESS=1 regenerates docs/protocols.md");
+    assert_eq!(
+        fs::read_to_string(path).unwrap(),
+        protocol_index(),
+        "FAULTLINE_BLESS=1 regenerates docs/reference/protocols.md"
+    );
 }
 
 /// One of the tables in the editor's reference, in Markdown.
@@ -214,18 +218,23 @@ fn reference_table(section: &serde_json::Value) -> String {
 fn the_tables_of_the_language_reference_are_those_of_the_editor() {
     let read = |path: &str| fs::read_to_string(Path::new(ROOT).join(path)).unwrap();
     let sections: Vec<serde_json::Value> = serde_json::from_str(&read("static/editor/reference.json")).unwrap();
-    let mut page = read("docs/language.md");
+    let mut page = read("docs/reference/language.md");
     for section in &sections {
         let marker = format!("<!-- static/editor/reference.json: {} -->\n", section["id"].as_str().unwrap());
-        let start = page.find(&marker).unwrap_or_else(|| panic!("docs/language.md lacks {marker}")) + marker.len();
+        let start =
+            page.find(&marker).unwrap_or_else(|| panic!("docs/reference/language.md lacks {marker}")) + marker.len();
         let length: usize =
             page[start..].split_inclusive('\n').take_while(|line| line.starts_with('|')).map(str::len).sum();
         page.replace_range(start..start + length, &reference_table(section));
     }
     if faultline_testkit::is_blessing() {
-        fs::write(Path::new(ROOT).join("docs/language.md"), &page).unwrap();
+        fs::write(Path::new(ROOT).join("docs/reference/language.md"), &page).unwrap();
     }
-    assert_eq!(read("docs/language.md"), page, "FAULTLINE_BLESS=1 regenerates the tables of docs/language.md");
+    assert_eq!(
+        read("docs/reference/language.md"),
+        page,
+        "FAULTLINE_BLESS=1 regenerates the tables of docs/reference/language.md"
+    );
 }
 
 #[test]
@@ -236,5 +245,5 @@ fn both_tutorials_have_the_same_program_and_steps() {
         let lines = programs.flat_map(str::lines).filter(|line| !line.contains("\"\"\""));
         (anchors(&text).len(), lines.map(|line| line.split("  #").next().unwrap().to_owned()).collect::<Vec<_>>())
     };
-    assert_eq!(outline("docs/playground.zh.md"), outline("docs/playground.md"));
+    assert_eq!(outline("docs/guide/playground.zh.md"), outline("docs/guide/playground.md"));
 }

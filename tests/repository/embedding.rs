@@ -1,4 +1,4 @@
-//! Checks that `docs/embedding.md` documents exactly the API that the sources implement.
+//! Checks that `docs/guide/embedding.md` documents exactly the API that the sources implement.
 
 use faultline::protocols;
 use faultline::scenario::catalogue::Catalogue;
@@ -15,7 +15,7 @@ fn source(path: &str) -> String {
 
 /// The cells of the table that follows this heading in the reference.
 fn table(after: &str) -> Vec<Vec<String>> {
-    let reference = source("docs/embedding.md");
+    let reference = source("docs/guide/embedding.md");
     let (_, rest) = reference.split_once(after).unwrap_or_else(|| panic!("the reference has no {after}"));
     let lines = rest.lines().skip_while(|line| !line.starts_with('|')).take_while(|line| line.starts_with('|'));
     let cells = |line: &str| line.trim_matches('|').split('|').map(|cell| cell.trim().to_owned()).collect();

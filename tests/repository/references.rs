@@ -81,7 +81,7 @@ fn the_longest_reference_name_matches() {
 /// `FAULTLINE_BLESS=1` regenerates the list in docs/.
 #[test]
 fn the_list_in_the_docs_is_up_to_date() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/references.md");
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/reference/references.md");
     let mut list = "# References\n\nThe sources that defaults, properties and verdicts cite. The app lists them under \
                     each protocol.\n\n"
         .to_owned();

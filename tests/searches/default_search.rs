@@ -190,7 +190,7 @@ mod slow {
 mod release {
     use super::*;
 
-    /// The scenarios whose violation the search does not rediscover. `docs/search-algorithms.md` lists them.
+    /// The scenarios whose violation the search does not rediscover. `docs/internals/search-algorithms.md` lists them.
     const MISSES: &[&str] = &[
         "tcc-mistake-delete-on-duplicate",
         "redis-lock-flush-all",
@@ -260,7 +260,7 @@ mod release {
         }
         assert!(count > 50);
         assert_eq!(missed, MISSED_MISTAKES);
-        assert!(missed.iter().all(|key| include_str!("../../docs/search-algorithms.md").contains(key)));
+        assert!(missed.iter().all(|key| include_str!("../../docs/internals/search-algorithms.md").contains(key)));
     }
 
     #[test]
@@ -271,8 +271,8 @@ mod release {
         let missed = scenarios.iter().filter(|(listed, known)| !is_rediscovered(*listed, known));
         let missed: Vec<&str> = missed.map(|(listed, _)| listed.entry.id).collect();
         assert_eq!(missed, MISSES);
-        let documented = include_str!("../../docs/search-algorithms.md");
-        assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/search-algorithms.md lacks a miss");
+        let documented = include_str!("../../docs/internals/search-algorithms.md");
+        assert!(MISSES.iter().all(|id| documented.contains(id)), "docs/internals/search-algorithms.md lacks a miss");
     }
 
     #[test]

@@ -42,7 +42,7 @@ cargo xtask test --slow [--no-run]
     Runs the rest of the merge gate: long searches, conformance tests, and the user journeys on the release site.
     It installs missing system packages where it can. With --no-run it only installs and compiles.
 cargo xtask test --release [<area>…] [--no-run]
-    Runs the release tier, or some of its areas (docs/testing.md).
+    Runs the release tier, or some of its areas (docs/internals/testing.md).
 cargo xtask test --full [--no-run]
     Runs all three tiers.
 cargo xtask test <protocol folder>
@@ -56,7 +56,7 @@ cargo xtask bench [<file>…]
 cargo xtask new-protocol <family>/<name>
     Writes a small working protocol to start from (CONTRIBUTING.md).
 cargo xtask record
-    Checks the list of lazily loaded modules against initial loads in a browser (docs/decisions/0004-code-splitting.md).
+    Checks the list of lazily loaded modules against initial loads in a browser (docs/internals/decisions/0004-code-splitting.md).
 cargo xtask install
     Installs the WebAssembly target, wasm-opt, esbuild and the browser tests' npm packages. It installs no system package.";
 

@@ -1,4 +1,4 @@
-//! `cargo xtask test` and `cargo xtask bench`. `docs/testing.md` describes the tiers.
+//! `cargo xtask test` and `cargo xtask bench`. `docs/internals/testing.md` describes the tiers.
 
 use crate::bundle::{self, Edition};
 use crate::process::{Outcome, both, cargo, find, processors, root, run, run_observed, say, target};

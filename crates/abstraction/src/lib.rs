@@ -1,4 +1,4 @@
-//! Proves a program's invariants for any number of faults (`docs/search-algorithms.md`).
+//! Proves a program's invariants for any number of faults (`docs/internals/search-algorithms.md`).
 //!
 //! The abstraction runs the program's real handlers in a network without time. A datagram stays deliverable once it is sent,
 //! which covers loss, duplication, delay and partitions. Timeouts, expiries, crashes and broken connections happen at any

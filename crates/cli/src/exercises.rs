@@ -56,7 +56,7 @@ pub(super) fn command() -> Command {
         .arg(options::json().help("Print the list as JSON").conflicts_with("exercise"))
         .after_help(help::notes(
             "Save a starter as a `.py` file, edit it, and pass it to `faultline grade`. `--show file` prints the whole \
-             exercise, as a model for your own, and `--show link` a link that carries it, to append to the site's URL. docs/course.md describes the format.",
+             exercise, as a model for your own, and `--show link` a link that carries it, to append to the site's URL. docs/guide/course.md describes the format.",
             &[("List the exercises", "exercises"), ("Print a task with its starter", "exercises charge-once")],
         ))
 }

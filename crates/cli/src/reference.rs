@@ -1,4 +1,4 @@
-//! The generator of `docs/cli.md`, and a test that runs every example in it and in the help.
+//! The generator of `docs/reference/cli.md`, and a test that runs every example in it and in the help.
 
 use super::tests::cli_with_catalogue;
 use super::{BAD_INPUT, FINE, UNEXPECTED, help, program};
@@ -19,8 +19,8 @@ const INTRODUCTION: &str = "\
 
 An option's value follows a space or `=`. If an option is repeated, the last value wins, unless it is marked repeatable.
 Every command takes `-h` or `--help`; `-V` or `--version` prints the version.
-See also [link syntax](links.md), [searches](searches.md), [export formats](exports.md), [histories](histories.md) and
-[the shop](shop.md).
+See also [link syntax](links.md), [searches](../guide/searches.md), [export formats](../guide/exports.md), [histories](../guide/histories.md) and
+[the shop](../guide/shop.md).
 ";
 
 fn reference() -> String {
@@ -81,11 +81,11 @@ fn unquoted(word: &str) -> &str {
 
 #[test]
 fn the_reference_is_current() {
-    let path = Path::new(ROOT).join("docs/cli.md");
+    let path = Path::new(ROOT).join("docs/reference/cli.md");
     if env::var("FAULTLINE_BLESS").is_ok_and(|value| value == "1") {
         fs::write(&path, reference()).unwrap();
     }
-    assert_eq!(fs::read_to_string(path).unwrap(), reference(), "FAULTLINE_BLESS=1 regenerates docs/cli.md");
+    assert_eq!(fs::read_to_string(path).unwrap(), reference(), "FAULTLINE_BLESS=1 regenerates docs/reference/cli.md");
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! The build step for content: it validates the TOML files beside each protocol and compiles them to Rust constants.
-//! `docs/content.md` describes the formats.
+//! `docs/internals/content.md` describes the formats.
 //!
 //! A family's build script compiles its own scenarios. Subjects, search words, references and chapters span families, so
 //! the crates that hold them need every family's folder. Cargo's `links` metadata passes these folders up, which also

@@ -1,4 +1,4 @@
-//! Compiles `program.toml` (`docs/catalogue-programs.md`).
+//! Compiles `program.toml` (`docs/internals/catalogue-programs.md`).
 
 use crate::document::{Document, Node, Result, list, option};
 

@@ -9,7 +9,7 @@ const VERSION: u32 = 1;
 pub(crate) const BYTES_MAX: usize = 64 * 1024;
 const DEADLINE_MS_DEFAULT: u32 = 15_000;
 
-/// `docs/course.md` describes each key.
+/// `docs/guide/course.md` describes each key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Exercise {

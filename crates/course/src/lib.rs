@@ -1,4 +1,4 @@
-//! Exercises, a grader that runs the default search on their answers, and puzzles (`docs/course.md`).
+//! Exercises, a grader that runs the default search on their answers, and puzzles (`docs/guide/course.md`).
 
 mod exercise;
 mod grader;

@@ -1,4 +1,4 @@
-//! Transaction isolation in PostgreSQL and in MySQL's InnoDB (`docs/databases.md`).
+//! Transaction isolation in PostgreSQL and in MySQL's InnoDB (`docs/reference/databases.md`).
 //!
 //! A [`Database`] executes the [`Statement`]s of concurrent sessions, and reports as [`Event`]s which of them wait and what
 //! they return. It has no I/O and no clock. Apart from generated keys, its state has no counter that only grows, so that a

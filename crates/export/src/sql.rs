@@ -1,4 +1,4 @@
-//! SQL export: the schema, the rows and each connection's statements (`docs/databases.md`). The first line is the run's link.
+//! SQL export: the schema, the rows and each connection's statements (`docs/reference/databases.md`). The first line is the run's link.
 
 use super::Export;
 use faultline_scenario::program::PREEMPT;

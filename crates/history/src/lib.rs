@@ -1,4 +1,4 @@
-//! Histories that other tools recorded (docs/histories.md): reading them, checking them for linearizability, and
+//! Histories that other tools recorded (docs/guide/histories.md): reading them, checking them for linearizability, and
 //! explaining a violation.
 //!
 //! [`History::read`] parses a text, [`History::check`] gives a verdict for each [`Object`], and [`Object::explain`]

@@ -3,7 +3,7 @@
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
-/// The data type of a history. `docs/histories.md` lists each one's operations.
+/// The data type of a history. `docs/guide/histories.md` lists each one's operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Specification {
     Register,

@@ -1,4 +1,4 @@
-//! A Python subset for writing protocols (`docs/language.md`).
+//! A Python subset for writing protocols (`docs/reference/language.md`).
 //!
 //! [`Module::compile`] turns source text into bytecode. [`System::new`] runs the top level, which creates the nodes.
 //! A [`Process`] is one node's state, and handles one event at a time. Nothing here does I/O or knows the simulator.

@@ -1,4 +1,4 @@
-//! The entry of a link that makes statements race inside a `Database` (`docs/databases.md`).
+//! The entry of a link that makes statements race inside a `Database` (`docs/reference/databases.md`).
 
 use crate::node::ProgramNode;
 use faultline_protocol::{Argument, CustomFault};

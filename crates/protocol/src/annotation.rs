@@ -7,7 +7,7 @@ use faultline_text::Text;
 /// The annotations of a protocol's scenarios, by scenario ID.
 pub type AnnotationTable = &'static [(&'static str, &'static [Annotation])];
 
-/// A row is named by its event: `c1 sends set to m #2`. `docs/content.md` has the names.
+/// A row is named by its event: `c1 sends set to m #2`. `docs/internals/content.md` has the names.
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum Annotation {

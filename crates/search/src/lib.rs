@@ -1,4 +1,4 @@
-//! Searches over the runs of a scenario (`docs/searches.md`).
+//! Searches over the runs of a scenario (`docs/guide/searches.md`).
 //!
 //! [`default_search`] needs no choices: it injects faults into timed runs, and then tries to prove the properties with the
 //! [`checker`]. [`fault_injection`], [`random_walk`] and [`model_check`] search within options that an expert chooses. All

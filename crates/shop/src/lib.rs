@@ -1,4 +1,4 @@
-//! A capacity model of an online shop, with seven scaling techniques (docs/shop.md).
+//! A capacity model of an online shop, with seven scaling techniques (docs/guide/shop.md).
 //!
 //! A [`Design`] is a set of techniques and a load. Its [`Layout`] gives the tiers ([`TierKind`]) and each request's route through
 //! them. A [`Simulation`] runs it as a queueing network, in which every tier is a worker pool behind a queue. A [`Study`] is all

@@ -1,4 +1,4 @@
-//! Reads a SQL file (`docs/sql-syntax.md`). It is a crate of its own, so that the page does not compile the parser.
+//! Reads a SQL file (`docs/reference/sql-syntax.md`). It is a crate of its own, so that the page does not compile the parser.
 //!
 //! `script` splits the text into statements, `syntax` tokenises and parses them, `schema` collects the DDL, and `resolve`
 //! turns queries into the engines' types. Whatever could change locks or results and is not modelled is an error.

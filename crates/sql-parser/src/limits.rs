@@ -1,4 +1,4 @@
-//! The limits on a SQL file, which `docs/sql-syntax.md` states. Others are in `faultline_sql`.
+//! The limits on a SQL file, which `docs/reference/sql-syntax.md` states. Others are in `faultline_sql`.
 
 use faultline_sql::Error;
 use faultline_text::{Text, say};

@@ -1,4 +1,4 @@
-//! Checks every interleaving of concurrent SQL sessions (`docs/sql.md`).
+//! Checks every interleaving of concurrent SQL sessions (`docs/guide/sql.md`).
 
 pub mod answer;
 mod check;

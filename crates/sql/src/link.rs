@@ -1,4 +1,4 @@
-//! A SQL file and its options as a link: `1/sql?engine=mysql&code=…` (`docs/links.md`).
+//! A SQL file and its options as a link: `1/sql?engine=mysql&code=…` (`docs/reference/links.md`).
 
 use crate::SOURCE_BYTES_MAX;
 use crate::error::Error;

@@ -1,4 +1,4 @@
-//! The schedule of one run, and its text in the option `order` (`docs/links.md`).
+//! The schedule of one run, and its text in the option `order` (`docs/reference/links.md`).
 
 use crate::SESSIONS_MAX;
 use serde::{Deserialize, Serialize};

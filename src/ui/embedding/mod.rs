@@ -1,4 +1,4 @@
-//! The iframe's side of the embedding API (`docs/embedding.md`): commands from the host page, and events sent to it.
+//! The iframe's side of the embedding API (`docs/guide/embedding.md`): commands from the host page, and events sent to it.
 //!
 //! Only well-formed messages from the parent window are accepted. Events go only to that window, after its `hello`.
 

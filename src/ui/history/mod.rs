@@ -1,4 +1,4 @@
-//! The history checker's page (docs/histories.md). The checking itself is in `crates/history`.
+//! The history checker's page (docs/guide/histories.md). The checking itself is in `crates/history`.
 
 mod check;
 mod export;

@@ -1,4 +1,4 @@
-//! HTML and Markdown snippets for posts. `docs/embedding.md` describes the attributes.
+//! HTML and Markdown snippets for posts. `docs/guide/embedding.md` describes the attributes.
 
 use super::settings::ExportRequest;
 use crate::ui::environment;

@@ -1,4 +1,4 @@
-//! The shop's page (docs/shop.md): a load, seven scaling techniques, and the simulated results. The model and its text
+//! The shop's page (docs/guide/shop.md): a load, seven scaling techniques, and the simulated results. The model and its text
 //! are in `crates/scenario/src/shop`, the picture in `crates/picture/src/shop`.
 
 mod answer;

@@ -1,4 +1,4 @@
-//! The SQL page (docs/sql.md). The worker parses and checks the text; the page shows its answer.
+//! The SQL page (docs/guide/sql.md). The worker parses and checks the text; the page shows its answer.
 //!
 //! SQL may come from anyone, so it is only ever rendered as text.
 

@@ -2,6 +2,7 @@
 
 pub const README: &str = "README.md";
 pub const README_CHINESE: &str = "README.zh-CN.md";
+const SECTIONS: [&str; 3] = ["guide/", "reference/", "internals/"];
 
 /// A Markdown file, and its place in the manual.
 pub struct Page<'a> {
@@ -32,9 +33,10 @@ impl<'a> Page<'a> {
     }
 }
 
-/// Where a file that is copied as it is goes in the manual.
+/// A file's path in the manual. It omits the section, so that a page keeps its URL when it moves to another.
 pub fn asset(file: &str) -> &str {
-    file.strip_prefix("docs/").unwrap_or(file)
+    let Some(inner) = file.strip_prefix("docs/") else { return file };
+    SECTIONS.iter().find_map(|section| inner.strip_prefix(section)).unwrap_or(inner)
 }
 
 /// The links of one page.

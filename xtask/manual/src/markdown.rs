@@ -103,30 +103,31 @@ mod tests {
     use crate::links::Page;
 
     fn rendered(file: &str, markdown: &str, source: Option<&str>) -> String {
-        let files = ["README.md", "docs/tour.md", "docs/tour.zh.md", "docs/pictures/a.png"].map(str::to_owned);
+        let files =
+            ["README.md", "docs/guide/tour.md", "docs/guide/tour.zh.md", "docs/pictures/a.png"].map(str::to_owned);
         render(markdown, &Links { page: &Page::of(file).unwrap(), files: &files, source }).html
     }
 
     #[test]
     fn links_lead_to_pages_pictures_and_scenarios() {
         for (file, markdown, expected) in [
-            ("README.md", "[a](docs/tour.md#b)", "href=\"../manual/tour/#b\""),
+            ("README.md", "[a](docs/guide/tour.md#b)", "href=\"../manual/tour/#b\""),
             (
                 "README.md",
                 "<img alt=\"docs\" src=\"docs/pictures/a.png\">",
                 "alt=\"docs\" src=\"../manual/pictures/a.png\"",
             ),
-            ("docs/tour.md", "[a](tour.zh.md)", "href=\"../../manual/tour/zh/\""),
+            ("docs/guide/tour.md", "[a](tour.zh.md)", "href=\"../../manual/tour/zh/\""),
             (
-                "docs/tour.md",
+                "docs/guide/tour.md",
                 "[a](#b) [c](https://example.org/d)",
                 "href=\"#b\">a</a> <a href=\"https://example.org/d\"",
             ),
-            ("docs/tour.zh.md", "[a](../README.md)", "href=\"../../../manual/\""),
-            ("docs/tour.md", "![a](pictures/a.png)", "src=\"../../manual/pictures/a.png\""),
-            ("docs/tour.md", "`1/2pc?a=1&b=2`", "<a href=\"../../#1/2pc?a=1&amp;b=2\"><code>"),
-            ("docs/tour.md", "`1/<id>`", "<p><code>"),
-            ("docs/tour.md", "[`1/2pc`](#b)", "<a href=\"#b\"><code>"),
+            ("docs/guide/tour.zh.md", "[a](../../README.md)", "href=\"../../../manual/\""),
+            ("docs/guide/tour.md", "![a](../pictures/a.png)", "src=\"../../manual/pictures/a.png\""),
+            ("docs/guide/tour.md", "`1/2pc?a=1&b=2`", "<a href=\"../../#1/2pc?a=1&amp;b=2\"><code>"),
+            ("docs/guide/tour.md", "`1/<id>`", "<p><code>"),
+            ("docs/guide/tour.md", "[`1/2pc`](#b)", "<a href=\"#b\"><code>"),
         ] {
             let html = rendered(file, markdown, None);
             assert!(html.contains(expected), "{markdown}: {html}");
@@ -135,7 +136,7 @@ mod tests {
 
     #[test]
     fn a_source_file_is_linked_only_if_the_source_has_a_url() {
-        let link = |source| rendered("docs/tour.md", "[a](../src/lib.rs)", source);
+        let link = |source| rendered("docs/guide/tour.md", "[a](../../src/lib.rs)", source);
         assert_eq!(link(None), "<p>a</p>\n");
         assert_eq!(link(Some("https://example.org/b")), "<p><a href=\"https://example.org/b/src/lib.rs\">a</a></p>\n");
     }

@@ -2,8 +2,14 @@
 
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
-pub const PAGES: [&str; 6] =
-    ["docs/language.md", "docs/playground.md", "docs/databases.md", "docs/sql.md", "docs/sql-syntax.md", "docs/ci.md"];
+pub const PAGES: [&str; 6] = [
+    "docs/reference/language.md",
+    "docs/guide/playground.md",
+    "docs/reference/databases.md",
+    "docs/guide/sql.md",
+    "docs/reference/sql-syntax.md",
+    "docs/guide/ci.md",
+];
 
 const INTRODUCTION: &str = "\
 # Faultline

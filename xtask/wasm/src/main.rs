@@ -1,4 +1,4 @@
-//! Post-processes WebAssembly modules for `cargo xtask`. See docs/decisions/0004-code-splitting.md.
+//! Post-processes WebAssembly modules for `cargo xtask`. See docs/internals/decisions/0004-code-splitting.md.
 //!
 //! - `bindgen <module> <folder> <name> [--no-demangle]` generates the JavaScript bindings.
 //! - `split <module> <script> <linked> <modules.txt> <folder> [--speed]` rewrites the module and its script in place, and

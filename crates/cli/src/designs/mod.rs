@@ -1,4 +1,4 @@
-//! `faultline explore` on design documents, folders and several files, and `faultline link` on a document (`docs/ci.md`).
+//! `faultline explore` on design documents, folders and several files, and `faultline link` on a document (`docs/guide/ci.md`).
 
 mod check;
 mod document;

@@ -1,4 +1,4 @@
-//! The JSON Lines format of schedules and their results (`docs/databases.md`).
+//! The JSON Lines format of schedules and their results (`docs/reference/databases.md`).
 
 use faultline_database::{
     Action, Assignment, Begin, Cause, Column, Datum, Engine, Error, Expression, Index, Isolation, Locking, Mode,

@@ -15,7 +15,7 @@ pub(super) fn command() -> Command {
         .about("Run interleaved transactions on the models of PostgreSQL and MySQL, at each isolation level")
         .arg(Arg::new("file").value_name("FILE").required(true).help("Schedules as JSON Lines, or - for standard input"))
         .after_help(help::notes(
-            "Prints each schedule with the model's `results` in place of any that it had. docs/databases.md describes the format.",
+            "Prints each schedule with the model's `results` in place of any that it had. docs/reference/databases.md describes the format.",
             &[("Compare the engines and levels", "schedule schedules.jsonl")],
         ))
 }

@@ -1,4 +1,4 @@
-//! The commands for SQL files and SQL links (`docs/sql.md`).
+//! The commands for SQL files and SQL links (`docs/guide/sql.md`).
 
 mod design;
 mod json;

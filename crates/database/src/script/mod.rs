@@ -1,4 +1,4 @@
-//! What a database has executed, as a script that replays it on a real server (`docs/databases.md`).
+//! What a database has executed, as a script that replays it on a real server (`docs/reference/databases.md`).
 
 mod layout;
 mod races;

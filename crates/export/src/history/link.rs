@@ -1,4 +1,4 @@
-//! A short history encoded in a link (docs/histories.md): a line with its specification and initial value, then its
+//! A short history encoded in a link (docs/guide/histories.md): a line with its specification and initial value, then its
 //! operations and faults. It is compressed with zlib, whose checksum detects truncation, and encoded as
 //! URL-safe Base64.
 

@@ -1,4 +1,4 @@
-//! The presentation of a catalogue program, compiled from its `program.toml` (`docs/catalogue-programs.md`).
+//! The presentation of a catalogue program, compiled from its `program.toml` (`docs/internals/catalogue-programs.md`).
 
 mod check;
 mod declarations;

@@ -1,5 +1,5 @@
 //! The protocols that are written in the playground's language: products, and models of public post-mortems
-//! (`docs/catalogue-programs.md`).
+//! (`docs/internals/catalogue-programs.md`).
 
 #[macro_use]
 mod declare;

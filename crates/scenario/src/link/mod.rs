@@ -1,5 +1,5 @@
 //! Links: a scenario and its display options as short, editable text that lists only what differs from the defaults.
-//! `docs/links.md` is the reference.
+//! `docs/reference/links.md` is the reference.
 
 mod beside;
 mod read;

@@ -8,7 +8,7 @@
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
-//! A user's [`program`] has further rules in each stage. `docs/page.md` has the rules as a reader sees them.
+//! A user's [`program`] has further rules in each stage. `docs/internals/page.md` has the rules as a reader sees them.
 
 mod annotations;
 mod arrangement;

@@ -1,4 +1,4 @@
-//! Scenarios of programs that users write (`docs/language.md`).
+//! Scenarios of programs that users write (`docs/reference/language.md`).
 
 pub mod marks;
 

@@ -1,4 +1,4 @@
-//! The limits that `docs/sql-syntax.md` states.
+//! The limits that `docs/reference/sql-syntax.md` states.
 
 use std::thread;
 
