@@ -86,7 +86,7 @@ fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
 
 /// The rasteriser premultiplies colours by their alpha, whereas the encoder takes them as a browser's canvas gives them.
 fn demultiply(pixels: &mut [u8]) {
-    for pixel in pixels.chunks_exact_mut(4).filter(|pixel| pixel[3] > 0) {
+    for pixel in pixels.as_chunks_mut::<4>().0.iter_mut().filter(|pixel| pixel[3] > 0) {
         let alpha = u32::from(pixel[3]);
         for channel in &mut pixel[..3] {
             *channel = (u32::from(*channel) * 255 / alpha) as u8;

@@ -57,8 +57,10 @@ impl Reason {
         };
         let condition = log.result(start, condition).filter(|condition| !condition.is_true())?;
         let message = match message {
-            Some(message) if let Recorded::Text(text) = log.result(start, message)?.value() => Some(text.clone()),
-            Some(_) => return None,
+            Some(message) => {
+                let Recorded::Text(text) = log.result(start, message)?.value() else { return None };
+                Some(text.clone())
+            }
             None => None,
         };
 

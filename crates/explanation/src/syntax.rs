@@ -145,7 +145,10 @@ pub fn formula(expression: &Expression) -> Option<String> {
         Form::Int(number) => Some(number.to_string()),
         Form::Name(name) => Some(name.clone()),
         Form::Attribute(..) => own_field(expression).map(str::to_owned),
-        Form::Index(parts) if let Form::Str(column) = &parts[1].form => Some(column.clone()),
+        Form::Index(parts) => match &parts[1].form {
+            Form::Str(column) => Some(column.clone()),
+            _ => None,
+        },
         Form::Binary(operator, parts) => {
             Some(format!("{} {} {}", operand(&parts[0])?, operator.word(), operand(&parts[1])?))
         }

@@ -149,7 +149,7 @@ fn written(expression: &Expression) -> Option<Name> {
     let is_variable = |part: &&Expression| part.name().is_some() && constant(part).is_none();
     match &expression.form {
         Form::Int(_) => None,
-        Form::Index(parts) if let Form::Str(column) = &parts[1].form => Some(Name::Variable(column.clone())),
+        Form::Index(parts) if matches!(parts[1].form, Form::Str(_)) => formula(expression).map(Name::Variable),
         _ if expression.all().iter().any(is_variable) => formula(expression).map(Name::Variable),
         _ => formula(expression).map(Name::Constant),
     }

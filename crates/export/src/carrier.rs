@@ -20,7 +20,7 @@ pub fn write(width: u32, height: u32, pixels: &[u8], address: &str) -> Option<Ve
     if !is_picture(width, height, pixels) {
         return None;
     }
-    let opaque: Vec<u8> = pixels.chunks_exact(4).flat_map(|pixel| &pixel[..3]).copied().collect();
+    let opaque: Vec<u8> = pixels.as_chunks::<4>().0.iter().flat_map(|pixel| &pixel[..3]).copied().collect();
     let mut file = Vec::new();
     let mut encoder = Encoder::new(&mut file, width, height);
     encoder.set_color(ColorType::Rgb);

@@ -54,7 +54,7 @@ impl Palette {
 
 /// The colours of RGBA pixels, ignoring alpha.
 fn colours(pixels: &[u8]) -> impl Iterator<Item = Colour> {
-    pixels.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]])
+    pixels.as_chunks::<4>().0.iter().map(|pixel| [pixel[0], pixel[1], pixel[2]])
 }
 
 #[cfg(test)]

@@ -106,7 +106,7 @@ impl Observed {
             (Value::Node(node), _) => Observed::Node(node),
             (Value::Str(slice), _) => Observed::Text(heap.text(slice).to_owned()),
             (_, Some((Kind::Dict, items))) => {
-                Observed::Entries(items.chunks_exact(2).map(|pair| (of(&pair[0]), of(&pair[1]))).collect())
+                Observed::Entries(items.as_chunks::<2>().0.iter().map(|pair| (of(&pair[0]), of(&pair[1]))).collect())
             }
             (_, Some((Kind::List | Kind::Tuple | Kind::Set | Kind::Group, items))) => {
                 Observed::Items(items.iter().map(of).collect())

@@ -243,9 +243,11 @@ impl<'a> Table<'a> {
                     Loss::ReceiverDown => ("receiver down", "接收方已宕机"),
                     Loss::ConnectionBroken => ("connection broken", "连接已断开"),
                 };
-                let en = format_args!("{word} from {from} is lost: {en}");
-                let zh = format_args!("来自{from}的{word}丢失：{zh}");
-                self.put(row, en, zh);
+                self.put(
+                    row,
+                    format_args!("{word} from {from} is lost: {en}"),
+                    format_args!("来自{from}的{word}丢失：{zh}"),
+                );
             }
             StepKind::Strike(index) => match self.run.scenario.faults.get(usize::from(index)) {
                 Some(fault) => self.write_fault(row, fault),

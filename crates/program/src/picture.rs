@@ -130,26 +130,27 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
     let to = sent.name.to.0;
     let method = system.module.name(content.method);
 
+    let call =
+        || (!is_statement(system, sent)).then(|| format!("{method}({})", system.content_naming(content, to, true)));
+
     let label = match (&content.body, system.component(sent.name.from.0), system.component(to)) {
-        (Body::Request { .. }, _, Some(Component::Redis))
-            if let Some(command) = redis::command(method, &system.named_arguments(content, to)) =>
-        {
-            command
+        (Body::Request { .. }, _, Some(Component::Redis)) => {
+            redis::command(method, &system.named_arguments(content, to)).or_else(call)
         }
-        (Body::Request { .. }, ..) if !is_statement(system, sent) => {
-            format!("{method}({})", system.content_naming(content, to, true))
+        (Body::Request { .. }, ..) if !is_statement(system, sent) => call(),
+        (Body::Response { .. }, Some(Component::Redis), _) => {
+            redis::reply(method, &system.content(content, to)).map(str::to_owned)
         }
-        (Body::Response { .. }, Some(Component::Redis), _)
-            if let Some(reply) = redis::reply(method, &system.content(content, to)) =>
-        {
-            reply.to_owned()
+        (Body::Response { .. }, None, Some(Component::Queue)) => Some("ack".to_owned()),
+        (_, Some(Component::Database), _) => {
+            if let Some(label) = database::response_label(system, content) {
+                return Some(label);
+            }
+            None
         }
-        (Body::Response { .. }, None, Some(Component::Queue)) => "ack".to_owned(),
-        (_, Some(Component::Database), _) if let Some(label) = database::response_label(system, content) => {
-            return Some(label);
-        }
-        _ => message(system, sent)?.0,
+        _ => None,
     };
+    let label = label.or_else(|| Some(message(system, sent)?.0))?;
     Some(literal(excerpt(&label, STATEMENT_MAX)))
 }
 

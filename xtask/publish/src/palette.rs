@@ -62,7 +62,7 @@ impl Palette {
         for row in pixmap.data().chunks_exact(4 * pixmap.width() as usize) {
             // Filter type 0, none: differences between palette indices mean nothing.
             rows.push(0);
-            rows.extend(row.chunks_exact(8).map(|pair| self.index(pair) << 4 | self.index(&pair[4..])));
+            rows.extend(row.as_chunks::<8>().0.iter().map(|pair| self.index(pair) << 4 | self.index(&pair[4..])));
         }
         let mut png = Vec::new();
         let mut encoder = Encoder::new(&mut png, pixmap.width(), pixmap.height());

@@ -20,23 +20,23 @@ impl Words<'_> {
         let value = self.value(after);
         let name = if place.keys.is_empty() { spelled(&path) } else { path.clone() };
 
+        if let (Recorded::Bool(is_true), []) = (after, &place.keys[..])
+            && let Some(predicate) = Predicate::of(&path)
+        {
+            let words = predicate.brief();
+            let negation = if *is_true {
+                ""
+            } else if *before == Some(Recorded::Bool(true)) {
+                "no longer "
+            } else {
+                "not "
+            };
+            return say!("{negation}{words}", "{path} = {value}");
+        }
+
         match (after, &place.keys[..]) {
-            (Recorded::Bool(is_true), []) if let Some(predicate) = Predicate::of(&path) => {
-                let words = predicate.brief();
-                let negation = if *is_true {
-                    ""
-                } else if *before == Some(Recorded::Bool(true)) {
-                    "no longer "
-                } else {
-                    "not "
-                };
-                say!("{negation}{words}", "{path} = {value}")
-            }
-            (Recorded::Dict(cells), [_])
-                if let [(column, cell)] = &cells[..]
-                    && self.is_table(place)
-                    && has_cells =>
-            {
+            (Recorded::Dict(cells), [_]) if cells.len() == 1 && self.is_table(place) && has_cells => {
+                let (column, cell) = &cells[0];
                 same(&format!("{} = {}", self.path(&place.entry(column)), self.value(cell)))
             }
             (Recorded::Dict(_), [key]) if before.is_none() && self.is_table(place) => {

@@ -27,17 +27,19 @@ impl Words<'_> {
             Deed::Stops => Text::new("goes no further", "不再继续"),
             Deed::Returns(_) => say!("returns {value}", "返回 {value}"),
             Deed::Sets(_, empty) if is_empty(empty) => say!("clears {noun}", "清空 {path}"),
-            Deed::Sets(_, Recorded::Bool(flag)) if let Some(predicate) = Predicate::of(&path) => {
-                let words = predicate.becoming(*flag);
-                say!("{words}", "把 {path} 设为 {value}")
-            }
-            Deed::Sets(..) => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
+            Deed::Sets(_, new) => match (new, Predicate::of(&path)) {
+                (Recorded::Bool(flag), Some(predicate)) => {
+                    let words = predicate.becoming(*flag);
+                    say!("{words}", "把 {path} 设为 {value}")
+                }
+                _ => say!("sets {noun} to {value}", "把 {path} 设为 {value}"),
+            },
             Deed::Adds(..) if is_participle(&path) => say!("marks {value} as {path}", "把 {value} 加入 {path}"),
             Deed::Adds(..) => say!("adds {value} to {collection}", "把 {value} 加入 {path}"),
-            Deed::Removes(_, Recorded::Int(_)) if let Some(one) = english::singular(&path) => {
-                say!("removes {one} {value}", "从 {path} 中删除 {value}")
-            }
-            Deed::Removes(..) => say!("removes {value} from {collection}", "从 {path} 中删除 {value}"),
+            Deed::Removes(_, item) => match (item, english::singular(&path)) {
+                (Recorded::Int(_), Some(one)) => say!("removes {one} {value}", "从 {path} 中删除 {value}"),
+                _ => say!("removes {value} from {collection}", "从 {path} 中删除 {value}"),
+            },
             Deed::Calls(method) => say!("calls {method}()", "调用 {method}()"),
             Deed::FallsBack(constant, default) => {
                 let default =
@@ -76,13 +78,13 @@ impl Words<'_> {
         let field = &place.field;
         match (&place.keys[..], noun) {
             ([Recorded::Int(-1)], _) => format!("the last {} in {}", noun.unwrap_or("one"), container(field)),
-            ([key], _) if let Some(one) = noun.map(str::to_owned).or_else(|| english::singular(field)) => {
-                format!("the stored {one} for {}", self.value(key))
-            }
+            ([key], _) => match noun.map(str::to_owned).or_else(|| english::singular(field)) {
+                Some(one) => format!("the stored {one} for {}", self.value(key)),
+                None => self.path(place),
+            },
             ([], Some(noun)) if noun == field => format!("its current {noun}"),
             ([], Some(noun)) if english::is_modifier(field) => format!("its {field} {noun}"),
-            ([], _) if let Some(phrase) = english::phrase(field) => format!("its {phrase}"),
-            ([], _) => format!("“{field}”"),
+            ([], _) => english::phrase(field).map_or_else(|| format!("“{field}”"), |phrase| format!("its {phrase}")),
             _ => self.path(place),
         }
     }
@@ -101,13 +103,14 @@ impl Words<'_> {
     }
 
     fn ground(&self, fact: &Fact) -> Text {
+        if let Fact::Compared { left, relation: Relation::Below, right, is_strict } = fact
+            && let Some(words) = self.shortfall(left, right, *is_strict)
+        {
+            return words;
+        }
+
         match fact {
             Fact::Is(term) | Fact::Involves(term) => self.past_state(term),
-            Fact::Compared { left, relation: Relation::Below, right, is_strict }
-                if let Some(words) = self.shortfall(left, right, *is_strict) =>
-            {
-                words
-            }
             Fact::Member { item, collection, is_in } => self.past_membership(&self.item(item), collection, *is_in),
             Fact::Compared { left, relation, right, .. }
                 if left.place().is_some() && noun(right).is_some() && !matches!(left.name, Name::Count(_)) =>
@@ -240,20 +243,24 @@ impl Words<'_> {
 
     /// From the point of view of the node that has evaluated it.
     fn own(&self, term: &Term, compared: Option<&str>) -> Text {
-        let time =
-            |name: &str| english::phrase(&format!("{name}_at")).filter(|_| matches!(term.value, Recorded::Time(_)));
+        if let Name::Variable(name) | Name::Field(Place { field: name, .. }) = &term.name
+            && matches!(term.value, Recorded::Time(_))
+            && let Some(phrase) = english::phrase(&format!("{name}_at"))
+        {
+            return say!("the {phrase}", "{name}");
+        }
+        if let Name::Variable(name) | Name::Constant(name) = &term.name
+            && let Some(phrase) = english::phrase(name)
+        {
+            return say!("the {phrase}", "{name}");
+        }
+
         match &term.name {
-            Name::Variable(name) | Name::Field(Place { field: name, .. }) if let Some(phrase) = time(name) => {
-                say!("the {phrase}", "{name}")
-            }
             Name::Field(place) => {
                 let path = self.path(place);
                 let words =
                     if elements(&term.value).is_some() { container(&path) } else { self.possession(place, compared) };
                 say!("{words}", "它的 {path}")
-            }
-            Name::Variable(name) | Name::Constant(name) if let Some(phrase) = english::phrase(name) => {
-                say!("the {phrase}", "{name}")
             }
             Name::Variable(name) if !name.contains(' ') => say!("“{name}”", "{name}"),
             Name::Constant(name) if name.contains(' ') => Text::new("the limit", "阈值"),

@@ -123,9 +123,10 @@ impl<'a> Words<'a> {
         match (&item.name, &item.value) {
             (_, Recorded::None | Recorded::Text(_) | Recorded::Dict(_) | Recorded::Unknown) => None,
             (Name::Field(place), _) if place.keys.is_empty() => Some(place.field.clone()),
-            (Name::Field(place), Recorded::Int(_)) if let [_, Recorded::Text(column)] = &place.keys[..] => {
-                Some(column.clone())
-            }
+            (Name::Field(place), Recorded::Int(_)) => match &place.keys[..] {
+                [_, Recorded::Text(column)] => Some(column.clone()),
+                _ => None,
+            },
             (Name::Count(inner), _) => inner.place().map(|place| format!("{} length", self.path(place))),
             (Name::Variable(name), Recorded::Int(_) | Recorded::Time(_)) if english::is_noun(name) => {
                 Some(name.clone())

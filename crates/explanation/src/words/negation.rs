@@ -42,7 +42,7 @@ pub fn negation(title: &str) -> Option<String> {
         }
         ["All" | "Every" | "Each", ref rest @ ..] if has_any(rest, "never no not") => return None,
         ["Every" | "Each", ref rest @ ..] => exception(rest).unwrap_or_else(|| spliced(&[], "not every", rest)),
-        ["A" | "An" | "The", ..] if let Some(sentence) = with_negated_universal(&words) => sentence,
+        ["A" | "An" | "The", ..] if with_negated_universal(&words).is_some() => with_negated_universal(&words)?,
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
         ["The" | "Both", plural, verb, "the", "same", ..]
             if plural.ends_with('s') && !verb.ends_with('s') && verb != "are" =>

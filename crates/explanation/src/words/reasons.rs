@@ -90,16 +90,17 @@ impl Words<'_> {
     }
 
     fn clauses(&self, fact: &Fact) -> Vec<Clause> {
+        if let Fact::Compared { left: Term { name: Name::Count(all), .. }, right, .. } = fact
+            && right.value == Recorded::Int(0)
+            && right.is_fixed()
+            && let Some([only]) = elements(&all.value).as_deref()
+        {
+            return vec![self.membership(&self.value(only), all, true)];
+        }
+
         vec![match fact {
             Fact::Is(term) | Fact::Involves(term) => self.state(term),
             Fact::Member { item, collection, is_in } => self.membership(&self.item(item), collection, *is_in),
-            Fact::Compared { left: Term { name: Name::Count(all), .. }, right, .. }
-                if right.value == Recorded::Int(0)
-                    && right.is_fixed()
-                    && let Some([only]) = elements(&all.value).as_deref() =>
-            {
-                self.membership(&self.value(only), all, true)
-            }
             Fact::Compared { left, right, .. } if right.place().is_none() => self.state(left),
             Fact::Compared { left, right, .. } if left.place().is_none() => self.state(right),
             Fact::Compared { left, relation: Relation::Below, right, .. } => {
@@ -178,10 +179,13 @@ impl Words<'_> {
         let value = self.value(&term.value);
         let zh = if is_empty(&term.value) { "为空".to_owned() } else { format!("为 {value}") };
 
+        if let Recorded::Bool(is_true) = &term.value
+            && let Some(predicate) = Predicate::of(&path)
+        {
+            return self.about(place, predicate, *is_true, zh);
+        }
+
         let object = match &term.value {
-            Recorded::Bool(is_true) if let Some(predicate) = Predicate::of(&path) => {
-                return self.about(place, predicate, *is_true, zh);
-            }
             empty if is_empty(empty) => Some("nothing".to_owned()),
             Recorded::List(items) | Recorded::Set(items) => {
                 Some(self.list(&items.iter().collect::<Vec<_>>()).to_string())

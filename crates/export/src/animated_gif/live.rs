@@ -10,7 +10,7 @@ const UNCHANGED: (u8, Colour) = (1, [255, 0, 255]);
 
 /// The colours of a sheet's pixels on the background.
 pub(super) fn palette(pixels: &[u8], background: Colour) -> Palette {
-    let painted = pixels.chunks_exact(4).filter(|pixel| pixel[3] > 0);
+    let painted = pixels.as_chunks::<4>().0.iter().filter(|pixel| pixel[3] > 0);
     let blended: Vec<u8> = painted.flat_map(|pixel| blend(pixel, &background)).collect();
     Palette::of(&blended, &[background, UNCHANGED.1])
 }
@@ -34,7 +34,7 @@ fn draw(canvas: &mut [u8], sheet: &Sheet, pixels: &[u8], placement: &Placement, 
 
     for (row, line) in pixels.chunks_exact(4 * sheet.size.0).skip(cell.corner.1).take(cell.size.1).enumerate() {
         let Some(y) = row.checked_add_signed(top).filter(|y| *y < height) else { continue };
-        let line = line.chunks_exact(4).skip(cell.corner.0).take(cell.size.0);
+        let line = line.as_chunks::<4>().0.iter().skip(cell.corner.0).take(cell.size.0);
         for (column, pixel) in line.enumerate().filter(|(_, pixel)| pixel[3] > 0) {
             let Some(x) = column.checked_add_signed(left).filter(|x| *x < width) else { continue };
             if placement.reveals(cell.offset + Point { x: column as f64, y: row as f64 }) {

@@ -58,7 +58,9 @@ pub fn schema(
             "foreign_keys 是从列到父表的字典。请写成 foreign_keys={{\"items.order\": \"orders on delete cascade\"}}。"
         );
     }
-    strings(heap, foreign_keys)?.chunks_exact(2).try_for_each(|pair| keys.add_foreign_key(&pair[0], &pair[1]))?;
+    for [column, parent] in strings(heap, foreign_keys)?.as_chunks().0 {
+        keys.add_foreign_key(column, parent)?;
+    }
     Ok(Arc::new(keys.schema))
 }
 

@@ -65,7 +65,7 @@ impl Heap<'_> {
                 opaque([MEMBER, class, index], &self.shown(value), parts, plain.transpose()?)
             }
             (_, Some(Kind::Dict)) => {
-                Datum::Columns(parts.chunks_exact(2).map(|pair| (pair[0].clone(), pair[1].clone())).collect())
+                Datum::Columns(parts.as_chunks::<2>().0.iter().map(|pair| (pair[0].clone(), pair[1].clone())).collect())
             }
             (_, Some(kind)) => opaque(
                 [OBJECT, 0, kind.tag()],
@@ -106,7 +106,7 @@ impl Heap<'_> {
 
     /// The rows of a table's dict.
     pub(crate) fn rows_of(&self, table: Value) -> Outcome<Vec<Row>> {
-        let row = |pair: &[Value]| Ok(Row { key: self.datum_of(pair[0])?, value: self.datum_of(pair[1])? });
-        self.contents(table).chunks_exact(2).map(row).collect()
+        let row = |&[key, value]: &[Value; 2]| Ok(Row { key: self.datum_of(key)?, value: self.datum_of(value)? });
+        self.contents(table).as_chunks::<2>().0.iter().map(row).collect()
     }
 }

@@ -123,9 +123,8 @@ impl Heap<'_> {
     /// `dict.update`, which also takes keywords.
     pub(super) fn update(&mut self, module: &Module, dict: Value, arguments: &mut Arguments) -> Outcome<()> {
         let keywords = std::mem::take(&mut arguments.keywords);
-        if let [source, ..] = arguments.between(module, "dict", 0, 1)?
-            && source != Value::Unset
-        {
+        let [source, ..] = arguments.between(module, "dict", 0, 1)?;
+        if source != Value::Unset {
             self.extend(dict, source)?;
         }
         for (keyword, value) in keywords {

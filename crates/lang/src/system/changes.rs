@@ -30,7 +30,7 @@ impl System {
 /// The entries of a dict or the fields of a dataclass.
 fn entries(heap: &Heap, value: Value) -> Option<Vec<(String, Value)>> {
     Some(match heap.items(value)? {
-        (Kind::Dict, items) => items.chunks_exact(2).map(|pair| (heap.shown(pair[0]), pair[1])).collect(),
+        (Kind::Dict, items) => items.as_chunks::<2>().0.iter().map(|pair| (heap.shown(pair[0]), pair[1])).collect(),
         (Kind::Record { class, .. }, items) => heap.class(class).names.iter().cloned().zip(items.to_vec()).collect(),
         _ => return None,
     })

@@ -85,7 +85,7 @@ impl Copier<'_> {
         let (kind, items) = self.heap.items(value)?;
         let items = if kind.is_view() { self.heap.contents(*items.first()?) } else { items };
         let items: Vec<Recorded> = items.iter().map(|item| self.value(*item)).collect::<Option<_>>()?;
-        let pairs = items.chunks_exact(2);
+        let pairs = items.as_chunks::<2>().0.iter();
 
         Some(match kind {
             Kind::List | Kind::Group => Recorded::List(items),

@@ -57,15 +57,13 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
     let is_settled =
         !run.ending.is_limit() && !run.verdicts.iter().any(|it| matches!(it.verdict, Verdict::NotYet { .. }));
+    let explained = || reason(run).map(|why| say!("{why}.", "{why:#}。"));
     let cause = run.asked().and_then(|asked| match &asked.verdict {
-        Verdict::Violated { .. } | Verdict::NotYet { .. } if let Some(why) = reason(run) => {
-            Some(say!("{why}.", "{why:#}。"))
-        }
         Verdict::Violated { at, why } => {
             let at = instant(run.trace.event(*at).at);
-            Some(say!("At {at}: {why}.", "{at} 时：{why:#}。"))
+            explained().or_else(|| Some(say!("At {at}: {why}.", "{at} 时：{why:#}。")))
         }
-        Verdict::NotYet { why } => Some(say!("At the end: {why}.", "运行结束时：{why:#}。")),
+        Verdict::NotYet { why } => explained().or_else(|| Some(say!("At the end: {why}.", "运行结束时：{why:#}。"))),
         Verdict::Holds if is_settled && changed.is_none() && !is_begun(run) && untriggered(run).next().is_none() => {
             let holds = run.verdict_text(asked, run.len().saturating_sub(1));
             Some(say!("In this run: {holds}.", "本次运行：{}。", holds.zh))

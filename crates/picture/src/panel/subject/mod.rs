@@ -205,13 +205,10 @@ impl Subject {
         let mut canvas = Canvas::new(run, language);
         let height = match topic {
             _ if self.ring_form == Some(Form::Table) => owners::draw(&mut canvas, &mut painter.ring, width, scene),
-            Topic::Panel(kind)
-                if size == Size::Large
-                    && let Some(height) = large_panel(&mut canvas, kind, width, scene) =>
-            {
-                height
+            Topic::Panel(kind) => {
+                let large = if size == Size::Large { large_panel(&mut canvas, kind, width, scene) } else { None };
+                large.unwrap_or_else(|| panel(&mut canvas, painter, kind, (width, self.ring_px), scene))
             }
-            Topic::Panel(kind) => panel(&mut canvas, painter, kind, (width, self.ring_px), scene),
             Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene, size),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene, size),

@@ -45,10 +45,10 @@ impl<'a> Source<'a> {
 
         let words = self.words()?;
         let parts: Vec<String> = match content {
-            Recorded::Tuple(items) if let Some(terms) = self.origin_of(items) => {
-                terms.iter().map(|term| words.argument(term)).collect()
-            }
-            Recorded::Tuple(items) => items.iter().map(|item| words.value(item)).collect(),
+            Recorded::Tuple(items) => match self.origin_of(items) {
+                Some(terms) => terms.iter().map(|term| words.argument(term)).collect(),
+                None => items.iter().map(|item| words.value(item)).collect(),
+            },
             Recorded::Dict(entries) => {
                 entries.iter().map(|(key, it)| format!("{}={}", words.value(key), words.value(it))).collect()
             }

@@ -5,7 +5,7 @@ use crate::outline::names::proper;
 use faultline_explanation::{Change, Component, Deed};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
-use faultline_sim::trace::{EventIndex, StepIndex, StepKind};
+use faultline_sim::trace::{EventIndex, NodeId, StepIndex, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
@@ -38,22 +38,29 @@ impl Source<'_> {
                 say!("{name} timer fires", "{constant} 定时器触发")
             }
             (_, Some((Some(method), None))) => return Some(say!("Runs {method}()", "执行 {method}()")),
-            _ if let Some(attempts @ 2..) = self.failed_attempts(event) => {
-                return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
-            }
-            _ if let Some(update) = self.local_update(event) => return Some(update),
-            _ if self.diagnosis.time_checks().any(|own| own == event) => {
-                return Some(Text::new("Checks the time", "检查时间"));
-            }
-            _ if self.assigns(event) && self.drift(event).is_none() && self.component(node).is_none() => {
-                return Some(self.words()?.update(&self.shown_changes(event)));
-            }
-            _ => return Some(Text::new("Timer fires", "定时器触发")),
+            _ => return self.unnamed_timer(event, node),
         };
 
         let is_timed = self.run.scenario.schedule.is_none() && wait != Span::ZERO;
         let wait = wait.short();
         Some(if is_timed { say!("{label} after {wait}", "{}（{wait}）", label.zh) } else { label })
+    }
+
+    /// A timer that the program does not name is labelled by what follows it.
+    fn unnamed_timer(self, event: EventIndex, node: NodeId) -> Option<Text> {
+        if let Some(attempts @ 2..) = self.failed_attempts(event) {
+            return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
+        }
+        if let Some(update) = self.local_update(event) {
+            return Some(update);
+        }
+        if self.diagnosis.time_checks().any(|own| own == event) {
+            return Some(Text::new("Checks the time", "检查时间"));
+        }
+        if self.assigns(event) && self.drift(event).is_none() && self.component(node).is_none() {
+            return Some(self.words()?.update(&self.shown_changes(event)));
+        }
+        Some(Text::new("Timer fires", "定时器触发"))
     }
 
     /// Whether a task sleeps for a named constant between two different calls, as if that made the second one safe.

@@ -20,14 +20,13 @@ impl Source<'_> {
             Outcome::Does(Deed::Adds(_, added)) if looked_up == Some(added) => {
                 Text::new("treats it as new", "把它当作新的来处理")
             }
-            Outcome::Does(Deed::Removes(..))
-                if self.handled(event).is_none()
-                    && let Some(deed) = self.harmful_addition(event) =>
-            {
-                words.deed(&deed)
-            }
-            Outcome::Does(Deed::Removes(place, item)) if decision.facts.iter().any(Fact::is_about_time) => {
-                words.expiry(place, item)
+            Outcome::Does(removal @ Deed::Removes(place, item)) => {
+                let addition = if self.handled(event).is_none() { self.harmful_addition(event) } else { None };
+                match addition {
+                    Some(addition) => words.deed(&addition),
+                    None if decision.facts.iter().any(Fact::is_about_time) => words.expiry(place, item),
+                    None => self.action(event, removal)?,
+                }
             }
             Outcome::Does(deed) => self.action(event, deed)?,
             Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),
