@@ -24,19 +24,20 @@ jobs:
   build:
     needs: test
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     permissions:
       contents: read
       pages: read
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/rust
       - uses: actions/cache@v5
         with:
           path: |
             ~/.cargo/registry
             .tools
             target
-          key: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}
+          key: pages-${{ runner.os }}-${{ hashFiles('.github/actions/rust/action.yml', 'Cargo.lock') }}
       # With a font for Chinese, links to the Chinese pages show a Chinese picture.
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends fonts-noto-cjk
       - id: pages

@@ -34,6 +34,7 @@ jobs:
       # Content files are compiled in, and their line endings are part of links.
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/rust
       - run: cargo build --profile dist --locked --package faultline
       - name: Check that the tag names this version, and that a search works
         run: |
@@ -54,6 +55,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/rust
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends fonts-noto-cjk
       - run: cargo xtask package
         env:

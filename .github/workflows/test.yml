@@ -21,17 +21,18 @@ jobs:
   test:
     # A fixed image, because it decides the versions of the servers that the models are compared with.
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.release-tier && 240 || 120 }}
+    timeout-minutes: ${{ inputs.release-tier && 240 || 60 }}
     env:
       # As in `.ci/run`, so that the release tier reuses its build.
       CARGO_INCREMENTAL: 0
-      CARGO_PROFILE_TEST_CODEGEN_UNITS: 1
+      CARGO_PROFILE_OPTIMISED_CODEGEN_UNITS: 1
       # These read Jepsen histories that are not part of this repository. Any other skipped test is a failure.
       FAULTLINE_ALLOWED_SKIPS: >-
         external_histories_get_their_published_verdicts
         the_first_non_linearizable_operation_is_reported_in_external_histories
     steps:
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/rust
       # Compiled dependencies and installed tools. Pull requests restore what the run on `main` has saved.
       - uses: Swatinem/rust-cache@v2
         with:
@@ -41,7 +42,7 @@ jobs:
             .tools
             ~/.npm
       - run: sudo apt-get update --quiet=2 && sudo apt-get install --yes --quiet=2 --no-install-recommends redis-server memcached zookeeper postgresql
-      # `.ci/run` installs actionlint and MySQL with it.
+      # `.ci/run` installs actionlint and MySQL with it, and the release tier Trunk and the minimum Rust version.
       - uses: mamba-org/setup-micromamba@v3
       - run: bash .ci/run
       - if: inputs.release-tier

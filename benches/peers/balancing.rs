@@ -1,7 +1,7 @@
 //! Picks a second of every algorithm, over ten providers and a hundred, with keys that are all different; beside them, where
 //! there is one, the crate that people use for the same thing.
 //!
-//! `cargo bench --bench balancing` runs all; `-- maglev jump` runs these. The first pick, which builds a table, is not counted.
+//! `cargo bench -p peers --bench balancing` runs all; `-- maglev jump` runs these. The first pick, which builds a table, is not counted.
 //! Crates hash as they are made to, mostly faster than what a product's ring is defined by (MD5), so that a line compares
 //! algorithms together with their hash.
 

@@ -1,7 +1,7 @@
 //! The model checker against Stateright 0.31: the same models and properties, one thread each, all states, no reductions.
 //! Prints states per second, wall time and peak memory, and their ratios.
 //!
-//! `cargo bench --bench stateright` runs all models, and `-- two-phase-7` only that one. `-- threads` compares one thread with
+//! `cargo bench -p peers --bench stateright` runs all models, and `-- two-phase-7` only that one. `-- threads` compares one thread with
 //! two on Paxos with 3 clients, in turns, because other work on the machine slows both down. Each search has its own process,
 //! so that its peak memory can be measured.
 

@@ -1,4 +1,5 @@
-//! Tests of the library's public API. A released name that no longer resolves is a compile error in this program.
+//! Tests of the library's public API. A released name that no longer resolves is a compile error in this program, and so
+//! is a new field or variant of a supported type.
 
 mod errors;
 
@@ -30,6 +31,8 @@ macro_rules! members {
     };
 }
 
+#[allow(dead_code, unused_imports, reason = "the patterns only have to compile")]
+mod exhaustive;
 #[allow(dead_code, deprecated, unused_imports, reason = "the names only have to resolve")]
 mod released;
 

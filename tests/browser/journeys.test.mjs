@@ -123,6 +123,12 @@ test("the interview path leads to the course, which grades a starter", () =>
     await page.locator("#result .headline.broken").waitFor();
   }));
 
+test("the manual leads from its first page to the tour", () =>
+  visiting("manual/", async (page) => {
+    await page.locator("main a[href$='manual/tour/']").first().click();
+    await page.getByRole("heading", { level: 1, name: /tour/i }).waitFor();
+  }));
+
 test("a scenario's own page hands over to the app", () =>
   visiting("s/3pc-all-yes/", async (page) => {
     await started(page);

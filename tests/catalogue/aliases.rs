@@ -1,6 +1,6 @@
 //! Aliases of link keys, for every protocol and scenario.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::alias::{parameter, standard};
 use faultline::scenario::link::Link;

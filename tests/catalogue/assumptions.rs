@@ -1,6 +1,6 @@
 //! Changes to the assumptions of a protocol that excludes some of its faults.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::scenario::assumptions::statement;
 use faultline::scenario::link::Link;
 

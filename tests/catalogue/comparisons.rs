@@ -1,7 +1,7 @@
 //! Snapshot tests of the comparison tables: every strategy under the same loads, faults and seeds. `FAULTLINE_BLESS=1`
 //! updates the snapshots.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use crate::command::streams;
 use faultline::command::FINE;
 use faultline::protocols::COMPARISONS;

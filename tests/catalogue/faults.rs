@@ -1,6 +1,6 @@
 //! Faults in the catalogue's protocols: their descriptions, why one never triggers, and partitions of a resized cluster.
 
-use crate::{KNOWN, run, scenario};
+use crate::catalogue::{KNOWN, run, scenario};
 use faultline::protocols::Value;
 use faultline::scenario::link::Link;
 use faultline::scenario::untriggered::{reason, untriggered};

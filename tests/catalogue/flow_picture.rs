@@ -1,6 +1,6 @@
 //! The picture of every catalogue scenario at phone and desktop size: cards, labels, folding and the resting frame.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::picture::flow::camera::{Camera, TILE_PX, tile_start};
 use faultline::picture::flow::flow_layout::LEAD_PX;
 use faultline::picture::flow::lanes::Area;
@@ -28,7 +28,7 @@ const VIEWPORTS: [(Orientation, f64, f64); 2] = [PHONE, DESKTOP];
 const LANGUAGES: [Language; 2] = [Language::English, Language::SimplifiedChinese];
 
 static PICTURES: LazyLock<Vec<(Listed, Picture)>> =
-    LazyLock::new(|| crate::runs().iter().map(|(listed, run)| (*listed, Picture::of_run(run))).collect());
+    LazyLock::new(|| crate::catalogue::runs().iter().map(|(listed, run)| (*listed, Picture::of_run(run))).collect());
 
 struct Picture {
     run: &'static Run,

@@ -1,7 +1,7 @@
 //! Link tests on the real catalogue: round trips of random scenarios, the corpus of released links, and the examples in
 //! `docs/reference/links.md`.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use crate::lease;
 use crate::wild::{LIMITS, Picks, any_picks, any_scenario, cases, with_faults};
 use faultline::protocols::{CATALOGUE, Protocol};
@@ -186,7 +186,7 @@ impl Released {
 fn every_link_of_the_corpus_opens_and_replays() {
     let is_blessing = faultline_testkit::is_blessing();
     let mut corpus: Vec<Released> = fs::read_to_string(corpus_path()).unwrap().lines().map(Released::parse).collect();
-    for (listed, run) in crate::runs().iter().filter(|_| is_blessing) {
+    for (listed, run) in crate::catalogue::runs().iter().filter(|_| is_blessing) {
         for link in [Link::of_scenario(*listed), Link::of(listed.scenario())] {
             let link = link.sharing(run, None).to_string();
             if corpus.iter().all(|released| released.link != link) {
@@ -196,7 +196,8 @@ fn every_link_of_the_corpus_opens_and_replays() {
     }
     // Most links are the catalogue's own scenarios, which have been simulated already.
     let key = |scenario: &Scenario| Link::of(scenario.clone()).to_string();
-    let mut digests: HashMap<_, _> = crate::runs().iter().map(|(_, run)| (key(&run.scenario), run.digest)).collect();
+    let mut digests: HashMap<_, _> =
+        crate::catalogue::runs().iter().map(|(_, run)| (key(&run.scenario), run.digest)).collect();
     let mut failures = Vec::new();
     for Released { link: text, digest, current_digest } in &mut corpus {
         let link = Link::read(text, KNOWN).unwrap_or_else(|error| panic!("{text}: {}", error.sentence()));

@@ -1,6 +1,6 @@
 //! Live's pace and picture, for every sandbox and scenario.
 
-use crate::{KNOWN, run};
+use crate::catalogue::{KNOWN, run};
 use faultline::picture::flow::Area;
 use faultline::picture::live::{Key, Sprite, Stage, target_at};
 use faultline::scenario::live::{Input, Observer, Pace};
@@ -135,7 +135,7 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn every_scenario_is_legible_in_live() {
-        for (listed, run) in crate::runs() {
+        for (listed, run) in crate::catalogue::runs() {
             for size in SIZES {
                 assert_legible(run, run.trace.event(run.story().decisive).at, size, listed.entry.id);
             }

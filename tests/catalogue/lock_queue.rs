@@ -1,6 +1,6 @@
 //! The lock queue panel, checked against the traces and verdicts of the same runs.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::check::Verdict;
 use faultline::protocols::Protocol;
 use faultline::protocols::locks::components::locking::property;

@@ -1,15 +1,10 @@
-//! Tests over the whole catalogue. They are one program, so that each scenario is simulated once for all of them.
-
-#[path = "../support/command.rs"]
-mod command;
-#[path = "../support/lease.rs"]
-mod lease;
-#[path = "../support/wild.rs"]
-mod wild;
+//! Tests over the whole catalogue. Each scenario is simulated once for all of them.
 
 mod aliases;
 mod assumptions;
+mod chapters;
 mod comparisons;
+mod exports;
 mod faults;
 mod flow_picture;
 mod links;
@@ -21,11 +16,13 @@ mod next_event;
 mod panels;
 mod playback;
 mod product_values;
+mod queueing;
 mod registry;
 mod replica_cards;
 mod resting;
 mod resting_frame;
 mod run_length;
+mod shop;
 mod side_by_side;
 mod steps;
 mod subject_state;

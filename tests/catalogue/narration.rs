@@ -1,6 +1,6 @@
 //! Narration describes what really happens, even when a node is wrong about it.
 
-use crate::run;
+use crate::catalogue::run;
 use faultline::check::measure::Extent;
 
 #[test]

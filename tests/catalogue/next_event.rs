@@ -1,6 +1,6 @@
 //! Choosing the next event, in runs of the catalogue's protocols.
 
-use crate::scenario;
+use crate::catalogue::scenario;
 use faultline::scenario::link::Link;
 use faultline::scenario::next::{Endings, Next, PossibleEvent};
 use faultline::scenario::run::Run;
@@ -14,7 +14,7 @@ fn chosen(run: &Run, fault: &Fault) -> Run {
     scenario.faults.push(fault.clone());
     let link = Link::of(scenario.clone()).to_string();
     let direct = Run::of(scenario);
-    let opened = Run::of(crate::scenario(&link));
+    let opened = Run::of(crate::catalogue::scenario(&link));
     assert_eq!(direct.digest, opened.digest, "{link}");
     opened
 }

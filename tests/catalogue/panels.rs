@@ -1,6 +1,6 @@
 //! The panels that are drawn together with the messages, over the whole catalogue, at desktop and phone size.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::picture::flow::{Area, Flow, FlowLayout, Layout, Orientation};
 use faultline::picture::panel::{Drawing, Painter};
 use faultline::picture::text_metrics;
@@ -150,7 +150,7 @@ mod release {
     #[ignore = "release"]
     fn queues_rings_and_shards_are_whole_and_legible_in_the_resting_frame() {
         let mut found = Vec::new();
-        for (listed, run) in crate::runs() {
+        for (listed, run) in crate::catalogue::runs() {
             let defects = defects(run);
             found.extend(defects.into_iter().map(|defect| format!("{}: {defect}", listed.entry.id)));
         }

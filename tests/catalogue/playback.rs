@@ -1,6 +1,6 @@
 //! How long scenarios take to play, and how their periodic intervals are shortened.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::picture::pace::{next_rest, px_per_second, rest_ms};
 use faultline::picture::{Axis, Repeat, Scale};
 use faultline::scenario::run::Run;
@@ -30,7 +30,7 @@ fn seconds(run: &Run) -> f64 {
 
 #[test]
 fn a_typical_scenario_plays_in_under_forty_seconds() {
-    let runs = crate::runs();
+    let runs = crate::catalogue::runs();
     let mut lasting: Vec<f64> = runs.iter().map(|(_, run)| seconds(run)).collect();
     lasting.sort_by(f64::total_cmp);
     let [median, ninetieth] = [5, 9].map(|tenths| lasting[lasting.len() * tenths / 10]);
@@ -50,7 +50,7 @@ fn periodic_events_are_narrated_with_their_period() {
 /// A participant polls for the decision every second, until the coordinator's 60 s timeout.
 #[test]
 fn a_periodic_interval_in_the_middle_of_a_run_folds() {
-    let run = crate::run("1/2pc-all-yes?crash=p1@2.5ms&until=61s");
+    let run = crate::catalogue::run("1/2pc-all-yes?crash=p1@2.5ms&until=61s");
     assert_eq!(Repeat::of(&run.trace, run.ending), None);
     let repeat = Repeat::between(&run).expect("a minute of polling");
     assert_eq!(repeat.period, Span::seconds(1));

@@ -1,6 +1,6 @@
 //! The checks that need the whole catalogue. Those of single protocols run in their family's crate.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::protocols::entry::Change;
 use faultline::protocols::{CATALOGUE, ParameterKind, Value};
 use faultline::scenario::catalogue::Catalogue;
@@ -9,13 +9,23 @@ use faultline::scenario::run::Run;
 use faultline::sim::trace::StepKind;
 use faultline::text::Text;
 use faultline_testkit::is_blessing;
-use faultline_testkit::registry::{declarations, golden};
+use faultline_testkit::registry::{declarations, golden, timing};
 use std::collections::BTreeMap;
 use std::fs;
 
 #[test]
 fn ids_are_unique_across_families() {
     declarations::ids_are_unique_and_can_be_typed(KNOWN);
+}
+
+#[test]
+fn parameters_run_at_both_ends_of_their_ranges() {
+    declarations::parameters_run_at_both_ends_of_their_ranges(KNOWN);
+}
+
+#[test]
+fn a_late_crash_gets_the_same_reaction_as_an_early_one() {
+    timing::a_late_crash_gets_the_same_reaction_as_an_early_one(KNOWN);
 }
 
 /// Two protocols with one question means that it does not say which system it is about.
@@ -69,37 +79,31 @@ fn narration_mentions_no_disk_for_diskless_nodes() {
     assert!(without > 0);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_setting_that_does_not_apply_changes_nothing() {
-        let mut checked = 0;
-        let mut wrong = Vec::new();
-        for (listed, run) in crate::runs() {
-            let protocol = listed.protocol;
-            let scenario = listed.scenario();
-            let mut changed = scenario.clone();
-            for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key))
-            {
-                let others = match parameter.kind {
-                    ParameterKind::Number { minimum, maximum, .. } => {
-                        vec![Value::Number(minimum), Value::Number(maximum)]
-                    }
-                    ParameterKind::Time { minimum, maximum, .. } => vec![Value::Time(minimum), Value::Time(maximum)],
-                    ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
-                };
-                let other = others.into_iter().find(|other| Some(*other) != scenario.values.get(parameter.key));
-                changed.set(parameter.key, other.expect("a parameter has two values"));
-            }
-            if changed != scenario {
-                checked += 1;
-                if Run::of(changed.clone()).digest != run.digest {
-                    wrong.push(format!("{}: {}", listed.entry.id, Link::of(changed)));
+#[test]
+fn a_setting_that_does_not_apply_changes_nothing() {
+    let mut checked = 0;
+    let mut wrong = Vec::new();
+    for (listed, run) in crate::catalogue::runs() {
+        let protocol = listed.protocol;
+        let scenario = listed.scenario();
+        let mut changed = scenario.clone();
+        for parameter in protocol.parameters().iter().filter(|known| !protocol.applies(&scenario.values, known.key)) {
+            let others = match parameter.kind {
+                ParameterKind::Number { minimum, maximum, .. } => {
+                    vec![Value::Number(minimum), Value::Number(maximum)]
                 }
+                ParameterKind::Time { minimum, maximum, .. } => vec![Value::Time(minimum), Value::Time(maximum)],
+                ParameterKind::Choice(choices) => choices.iter().map(|choice| Value::Choice(choice.key)).collect(),
+            };
+            let other = others.into_iter().find(|other| Some(*other) != scenario.values.get(parameter.key));
+            changed.set(parameter.key, other.expect("a parameter has two values"));
+        }
+        if changed != scenario {
+            checked += 1;
+            if Run::of(changed.clone()).digest != run.digest {
+                wrong.push(format!("{}: {}", listed.entry.id, Link::of(changed)));
             }
         }
-        assert!(checked > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
     }
+    assert!(checked > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -1,6 +1,6 @@
 //! The cards of consensus and replication protocols blame the right node, and only for a real anomaly.
 
-use crate::run;
+use crate::catalogue::run;
 
 /// Every alert that is ever raised in a scenario, as "node: alert", in order.
 fn alerts(id: &str) -> Vec<String> {

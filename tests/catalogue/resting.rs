@@ -1,6 +1,6 @@
 //! The event on which a run opens.
 
-use crate::run;
+use crate::catalogue::run;
 use faultline::sim::trace::StepKind;
 
 #[track_caller]

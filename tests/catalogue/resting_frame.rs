@@ -1,6 +1,6 @@
 //! The resting frame of a failed run has its faults and its violation in one picture, and an embed is tall enough for it.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::picture::flow::marks::Shape;
 use faultline::picture::flow::recap::Recap;
 use faultline::picture::flow::{Flow, FlowLayout, Layout, Orientation};
@@ -41,7 +41,7 @@ fn fails_after_a_fault(run: &Run) -> bool {
 }
 
 static FAILURES: LazyLock<Vec<(&str, &Run)>> = LazyLock::new(|| {
-    let runs = crate::runs().iter().map(|(listed, run)| (listed.entry.id, run));
+    let runs = crate::catalogue::runs().iter().map(|(listed, run)| (listed.entry.id, run));
     runs.filter(|(_, run)| fails_after_a_fault(run)).collect()
 });
 

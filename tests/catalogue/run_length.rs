@@ -1,6 +1,6 @@
 //! How far the runs of the commit protocols are extended.
 
-use crate::{KNOWN, scenario};
+use crate::catalogue::{KNOWN, scenario};
 use faultline::check::Verdict;
 use faultline::scenario::run::Run;
 use faultline::scenario::side_by_side::carry;

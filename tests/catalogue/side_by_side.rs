@@ -96,7 +96,7 @@ fn runs_first_differ_after_the_dropped_message() {
 
 #[test]
 fn mapping_a_scenario_to_its_own_protocol_keeps_nodes_and_times() {
-    for &(listed, ref run) in crate::runs() {
+    for &(listed, ref run) in crate::catalogue::runs() {
         if run.len() > EVENTS_MAX {
             continue;
         }
@@ -175,15 +175,15 @@ mod release {
     #[test]
     #[ignore = "release"]
     fn mapped_faults_keep_node_positions_and_unmapped_ones_are_listed() {
-        for (number, (from, run)) in crate::runs().iter().enumerate() {
+        for (number, (from, run)) in crate::catalogue::runs().iter().enumerate() {
             if run.len() > EVENTS_MAX {
                 continue;
             }
             // Its pairs, plus one other protocol in rotation: all pairs would be quadratic.
             let rotating = CATALOGUE[number % CATALOGUE.len()].id();
             let others = CATALOGUE.iter().filter(|protocol| protocol.id() != from.protocol.id());
-            for protocol in
-                others.filter(|protocol| crate::are_paired(from.protocol, **protocol) || protocol.id() == rotating)
+            for protocol in others
+                .filter(|protocol| crate::catalogue::are_paired(from.protocol, **protocol) || protocol.id() == rotating)
             {
                 let carried = carry(run, *protocol);
                 let other = Run::of(carried.scenario.clone());

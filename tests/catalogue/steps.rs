@@ -1,6 +1,6 @@
 //! The outline of a run, and its sequence diagram.
 
-use crate::{KNOWN, run, runs};
+use crate::catalogue::{KNOWN, run, runs};
 use faultline::chapters::CHAPTERS;
 use faultline::export::{Export, Form};
 use faultline::picture::flow::Area;

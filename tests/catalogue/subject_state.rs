@@ -1,6 +1,6 @@
 //! The state that the page shows beside the steps agrees with them.
 
-use crate::run;
+use crate::catalogue::run;
 use faultline::picture::panel::{Painter, Subject};
 use faultline::scenario::run::{Run, Scene};
 use faultline::text::Language;

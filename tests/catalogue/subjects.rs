@@ -1,6 +1,6 @@
 //! The front page's subjects cover the whole catalogue, and each question leads to a scenario that answers it.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
 use faultline::scenario::front::INVITED_SANDBOX;

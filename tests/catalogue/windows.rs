@@ -2,7 +2,7 @@
 //! under each other protocol of its family, and every comparison cell is rerun for much longer. No verdict may change
 //! unless the note beside the verdicts says what was still pending.
 
-use crate::KNOWN;
+use crate::catalogue::KNOWN;
 use faultline::check::Verdict;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::comparison::{Column, Trial};
@@ -135,7 +135,7 @@ fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> 
 }
 
 fn short_runs() -> impl Iterator<Item = &'static (Listed, Run)> {
-    crate::runs().iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
+    crate::catalogue::runs().iter().filter(|(_, run)| run.len() <= EVENTS_MAX)
 }
 
 /// `tried_min` is the number of cases in the catalogue, which only grows. Fewer means that a filter drops some.
@@ -152,7 +152,7 @@ mod release {
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
         let mut wrong = Vec::new();
         let mut tried = 0;
-        let suggestions = crate::runs().iter().flat_map(|(listed, run)| {
+        let suggestions = crate::catalogue::runs().iter().flat_map(|(listed, run)| {
             listed.entry.suggestions.iter().filter_map(move |it| Some((listed, run, it, suggested(run, &it.change)?)))
         });
         for (listed, run, suggestion, scenario) in suggestions {
@@ -185,7 +185,7 @@ mod release {
         let mut wrong = Vec::new();
         let mut tried = 0;
         let pairs = short_runs().flat_map(|(listed, run)| {
-            let others = KNOWN.protocols().filter(|other| crate::are_paired(listed.protocol, *other));
+            let others = KNOWN.protocols().filter(|other| crate::catalogue::are_paired(listed.protocol, *other));
             others.map(move |other| (listed, run, other))
         });
         for (listed, run, other) in pairs {

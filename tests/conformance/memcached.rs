@@ -237,7 +237,6 @@ fn start() -> Option<Server> {
 }
 
 #[test]
-#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_nothing_expires_later() {
     let Some(server) = start() else { return };
     // Never, in a month, immediately, at a past Unix time, at a distant one.
@@ -246,7 +245,6 @@ fn replies_agree_over_random_sequences_in_which_nothing_expires_later() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_items_expire() {
     let Some(server) = start() else { return };
     sequences(&server, 100..132, 30, &[0, 3, 4, RUN_START_UNIX_SECONDS + 9], 500);
@@ -254,14 +252,13 @@ fn replies_agree_over_random_sequences_in_which_items_expire() {
 
 /// The unit tests check the model against the same table.
 #[test]
-#[ignore = "slow"]
 fn the_real_server_matches_the_lease_vectors() {
     let Some(server) = start() else { return };
     let mut real = Connection::new(&server);
     let mut tokens = BTreeMap::new();
     // Maps the table's CAS tokens to real ones. Versions differ in how many they skip.
     let mut numbers: BTreeMap<(String, String), u64> = BTreeMap::new();
-    let table = csv::Reader::from_reader(include_str!("../../vectors/data/memcached_leases.csv").as_bytes());
+    let table = csv::Reader::from_reader(include_str!("../vectors/data/memcached_leases.csv").as_bytes());
     for line in table.into_deserialize() {
         let [case, who, command, expected, _]: [String; 5] = line.expect("five fields");
         let token = tokens.get(&who).map(u64::to_string).unwrap_or_default();
@@ -304,7 +301,6 @@ fn meta_command(choices: &mut Choices, prefix: &str, seen_tokens: &[u64], may_em
 }
 
 #[test]
-#[ignore = "slow"]
 fn leases_agree_over_random_sequences_among_classic_commands() {
     let Some(server) = start() else { return };
     let mut real = Connection::new(&server);

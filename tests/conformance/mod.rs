@@ -9,20 +9,12 @@
 //! The database models are compared with PostgreSQL and MySQL, which listen on Unix sockets in temporary folders.
 //! `mysqld` and `mysql` come from the PATH.
 
-#[path = "../support/command.rs"]
-mod command;
 #[cfg(unix)]
-#[path = "../support/recording.rs"]
-mod recording;
-
-mod slow {
-    #[cfg(unix)]
-    mod database;
-    mod jute;
-    mod memcached;
-    mod process;
-    mod program;
-    mod redis;
-    mod sequence;
-    mod zookeeper;
-}
+mod database;
+mod jute;
+mod memcached;
+mod process;
+mod program;
+mod redis;
+mod sequence;
+mod zookeeper;

@@ -206,7 +206,6 @@ fn code(response: Result<Response, Error>) -> Result<Response, i32> {
 }
 
 #[test]
-#[ignore = "slow"]
 fn replies_agree_over_random_requests_from_three_sessions() {
     const CLIENTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
     let Some(java) = java() else { return };
@@ -264,7 +263,6 @@ fn replies_agree_over_random_requests_from_three_sessions() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn session_timeouts_are_clamped_to_the_same_bounds() {
     let Some(java) = java() else { return };
     let folder = Folder::new();

@@ -3,7 +3,7 @@
 //! The runs with and without the fault are compared node by node, up to the earliest time at which the fault can affect
 //! that node. Its influence spreads from the injection point along every message and disconnect in either trace.
 
-use crate::random::protocol;
+use crate::engine::random::protocol;
 use crate::wild::{LIMITS, any_fault, any_picks, any_scenario, cases, with_faults};
 use faultline::scenario::Scenario;
 use faultline::scenario::notation::Notation;
@@ -189,8 +189,8 @@ proptest! {
 /// The test above would pass if the future were always everything.
 #[test]
 fn most_of_a_run_lies_outside_the_causal_future_of_a_fault_near_its_end() {
+    use crate::engine::runs::scenario;
     use crate::lease::Lease;
-    use crate::runs::scenario;
     let without = Run::of(scenario(&Lease, &[], &[]));
     let last = without.trace.messages.iter().rev().find(|message| message.name.kind == "heartbeat").expect("some");
     let name = last.name;

@@ -1,7 +1,7 @@
 //! Replay to any event, and the internal consistency of traces.
 
+use crate::engine::runs::scenario;
 use crate::lease::Lease;
-use crate::runs::scenario;
 use faultline::protocols::Protocol;
 use faultline::scenario::Scenario;
 use faultline::scenario::run::Run;
@@ -61,7 +61,7 @@ fn scenarios() -> Vec<Scenario> {
         ..scenario(&Lease, &[("turns", "60"), ("clients", "5")], faults)
     };
     let mut all: Vec<Scenario> =
-        Lease.entries().iter().filter_map(|entry| crate::runs::CATALOGUE.scenario_of(entry)).collect();
+        Lease.entries().iter().filter_map(|entry| crate::engine::runs::CATALOGUE.scenario_of(entry)).collect();
     all.push(long(&[]));
     all.push(long(&[
         "crash=s@100ms",

@@ -1,7 +1,7 @@
 //! Integration of a protocol outside the catalogue: links, diagrams, worker transfer and comparisons.
 
+use crate::engine::runs::{CATALOGUE as KNOWN, scenario};
 use crate::lease::Lease;
-use crate::runs::{CATALOGUE as KNOWN, scenario};
 use crate::wild::{LIMITS, any_picks, any_scenario, cases, with_faults};
 use faultline::picture::axis::{Axis, Scale};
 use faultline::picture::flow::Flow;

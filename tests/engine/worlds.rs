@@ -1,8 +1,8 @@
 //! State identity and enabled actions.
 
+use crate::engine::runs::scenario;
 use crate::lease::Lease;
 use crate::puppet::{A, B, C, Do::*, Memory, On::*, Script, Stage, at, first, instant, stage};
-use crate::runs::scenario;
 use faultline::scenario::Scenario;
 use faultline::sim::driver::{Driver, Limits};
 use faultline::sim::fault::Fault;

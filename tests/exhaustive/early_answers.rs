@@ -15,21 +15,16 @@ fn a_dead_end_violates_liveness_before_the_search_completes() {
     assert!(early.distinct * 100 < complete.distinct);
 }
 
-mod slow {
-    use super::*;
-
-    /// A breadth-first search alone is undecided after 300,000 states.
-    #[test]
-    #[ignore = "slow"]
-    fn a_random_walk_finds_a_stale_cache_on_any_number_of_threads() {
-        let link = "1/cache-beside-database?way=delete-twice&writers=2&cached=off";
-        let (scenario, space) = state_space_of(link, &["cache-agrees"], TimerRule::Any, NO_FAULTS);
-        let [one, two] = [1, 2].map(|threads| {
-            let options = Options { threads, states_max: 200_000, ..Options::default() };
-            Search::new(&space, options).with_random_walks().run()
-        });
-        assert_eq!((one.end, one.distinct, &one.findings), (End::Decided, two.distinct, &two.findings));
-        assert!(one.findings[0].by_random_walk && one.findings[0].outcome.is_broken());
-        assert!(model_check::shown(&scenario, &space, &one.findings[0]).is_some());
-    }
+/// A breadth-first search alone is undecided after 300,000 states.
+#[test]
+fn a_random_walk_finds_a_stale_cache_on_any_number_of_threads() {
+    let link = "1/cache-beside-database?way=delete-twice&writers=2&cached=off";
+    let (scenario, space) = state_space_of(link, &["cache-agrees"], TimerRule::Any, NO_FAULTS);
+    let [one, two] = [1, 2].map(|threads| {
+        let options = Options { threads, states_max: 200_000, ..Options::default() };
+        Search::new(&space, options).with_random_walks().run()
+    });
+    assert_eq!((one.end, one.distinct, &one.findings), (End::Decided, two.distinct, &two.findings));
+    assert!(one.findings[0].by_random_walk && one.findings[0].outcome.is_broken());
+    assert!(model_check::shown(&scenario, &space, &one.findings[0]).is_some());
 }

@@ -70,40 +70,33 @@ fn components_that_no_longer_recur_are_freed() {
     assert!(shared.shared_bytes() < 2_000_000, "{} bytes", shared.shared_bytes());
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_memo_changes_no_transition_of_any_protocol() {
-        for protocol in CATALOGUE {
-            assert_same_walks(&format!("1/{}", protocol.id()), TimerRule::Patient, 2, 30);
-        }
+#[test]
+fn the_memo_changes_no_transition_of_any_protocol() {
+    for protocol in CATALOGUE {
+        assert_same_walks(&format!("1/{}", protocol.id()), TimerRule::Patient, 2, 30);
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn sharing_changes_no_search_of_any_protocol() {
-        let budgets = [[FaultKind::PowerLoss, FaultKind::Restart], [FaultKind::Partition, FaultKind::Pause]];
-        for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
-            let link = format!("1/{}", protocol.id());
-            let faults = kinds.map(|kind| (kind, 1));
-            let [shared, whole] =
-                [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
-            let [one, other] = [shared, whole.without_sharing()].map(|space| {
-                let report = Search::new(&space, Options { states_max: 1_200, ..Options::default() }).run();
-                (report.generated, report.depth, report.findings)
-            });
-            assert_eq!(one, other, "{link}, {faults:?}");
-        }
+#[test]
+fn sharing_changes_no_search_of_any_protocol() {
+    let budgets = [[FaultKind::PowerLoss, FaultKind::Restart], [FaultKind::Partition, FaultKind::Pause]];
+    for (protocol, kinds) in CATALOGUE.iter().flat_map(|protocol| budgets.map(|kinds| (protocol, kinds))) {
+        let link = format!("1/{}", protocol.id());
+        let faults = kinds.map(|kind| (kind, 1));
+        let [shared, whole] =
+            [(); 2].map(|()| state_space_of(&link, &non_liveness_properties(&link), TimerRule::Patient, &faults).1);
+        let [one, other] = [shared, whole.without_sharing()].map(|space| {
+            let report = Search::new(&space, Options { states_max: 1_200, ..Options::default() }).run();
+            (report.generated, report.depth, report.findings)
+        });
+        assert_eq!(one, other, "{link}, {faults:?}");
     }
+}
 
-    /// Their monitors keep cursors into the nodes' recent history.
-    #[test]
-    #[ignore = "slow"]
-    fn monitors_keep_their_bookkeeping_in_long_runs() {
-        for link in ["1/2pc", "1/3pc", "1/tcc", "1/saga"] {
-            assert_same_walks(link, TimerRule::Patient, 30, 70);
-        }
+/// Their monitors keep cursors into the nodes' recent history.
+#[test]
+fn monitors_keep_their_bookkeeping_in_long_runs() {
+    for link in ["1/2pc", "1/3pc", "1/tcc", "1/saga"] {
+        assert_same_walks(link, TimerRule::Patient, 30, 70);
     }
 }

@@ -1,12 +1,11 @@
 //! Model checking of protocols over all interleavings, against results from the literature.
 
 mod atomic_commitment;
-#[path = "../support/command.rs"]
-mod command;
 mod early_answers;
 mod eventual;
 mod memo;
 mod partial_order;
+mod reference_models;
 mod symmetry;
 mod timers;
 

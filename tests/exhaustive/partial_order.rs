@@ -44,40 +44,35 @@ fn independent_actions_are_explored_in_one_order() {
     assert!(reduced.generated * 2 < all.generated, "{} of {}", reduced.generated, all.generated);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_protocol_has_the_same_states_verdicts_and_counterexamples() {
-        let budgets = [
-            NO_FAULTS,
-            &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Drop, 1)],
-            &[(FaultKind::Partition, 1)],
-        ];
-        let mut pruned = 0;
-        for protocol in CATALOGUE {
-            let link = format!("1/{}", protocol.id());
-            let non_liveness_properties = non_liveness_properties(&link);
-            for (rule, faults) in
-                [TimerRule::Patient, TimerRule::Any].into_iter().flat_map(|rule| budgets.map(|faults| (rule, faults)))
-            {
-                // With no properties, the reduction is largest.
-                for properties in [&non_liveness_properties[..], &[]] {
-                    let options = Options { states_max: 2_000, ..Options::default() };
-                    let [all, reduced] = both(&link, properties, rule, faults, options);
-                    let what = format!("{link} {rule:?} {faults:?} {properties:?}");
-                    assert!(reduced.generated <= all.generated, "{what}");
-                    pruned += all.generated - reduced.generated;
-                    assert_eq!(
-                        (reduced.distinct, reduced.depth, reduced.end),
-                        (all.distinct, all.depth, all.end),
-                        "{what}"
-                    );
-                    assert_eq!(reduced.findings, all.findings, "{what}");
-                }
+#[test]
+fn every_protocol_has_the_same_states_verdicts_and_counterexamples() {
+    let budgets = [
+        NO_FAULTS,
+        &[(FaultKind::Crash, 1), (FaultKind::Restart, 1), (FaultKind::Drop, 1)],
+        &[(FaultKind::Partition, 1)],
+    ];
+    let mut pruned = 0;
+    for protocol in CATALOGUE {
+        let link = format!("1/{}", protocol.id());
+        let non_liveness_properties = non_liveness_properties(&link);
+        for (rule, faults) in
+            [TimerRule::Patient, TimerRule::Any].into_iter().flat_map(|rule| budgets.map(|faults| (rule, faults)))
+        {
+            // With no properties, the reduction is largest.
+            for properties in [&non_liveness_properties[..], &[]] {
+                let options = Options { states_max: 2_000, ..Options::default() };
+                let [all, reduced] = both(&link, properties, rule, faults, options);
+                let what = format!("{link} {rule:?} {faults:?} {properties:?}");
+                assert!(reduced.generated <= all.generated, "{what}");
+                pruned += all.generated - reduced.generated;
+                assert_eq!(
+                    (reduced.distinct, reduced.depth, reduced.end),
+                    (all.distinct, all.depth, all.end),
+                    "{what}"
+                );
+                assert_eq!(reduced.findings, all.findings, "{what}");
             }
         }
-        assert!(pruned > 10_000, "{pruned} transitions were pruned");
     }
+    assert!(pruned > 10_000, "{pruned} transitions were pruned");
 }

@@ -82,43 +82,36 @@ fn it_is_refused_where_it_would_be_unsound() {
     assert!(reduced("1/paxos", &[], TimerRule::Patient, NO_FAULTS).unwrap().with_partial_order_reduction().is_none());
 }
 
-mod slow {
-    use super::*;
+/// The protocol and parameters of every scenario that declares interchangeable nodes.
+fn symmetric_links() -> BTreeSet<String> {
+    let entries = CATALOGUE.iter().flat_map(|protocol| protocol.entries());
+    let scenarios = entries.map(|entry| Link::read(&format!("1/{}", entry.id), Catalogue(CATALOGUE)).unwrap().scenario);
+    let symmetric = scenarios.filter(|scenario| scenario.protocol.interchangeable(&scenario.values).len() > 1);
+    symmetric
+        .map(|scenario| Link::of(Scenario { faults: Vec::new(), schedule: None, ..scenario }).to_string())
+        .collect()
+}
 
-    /// The protocol and parameters of every scenario that declares interchangeable nodes.
-    fn symmetric_links() -> BTreeSet<String> {
-        let entries = CATALOGUE.iter().flat_map(|protocol| protocol.entries());
-        let scenarios =
-            entries.map(|entry| Link::read(&format!("1/{}", entry.id), Catalogue(CATALOGUE)).unwrap().scenario);
-        let symmetric = scenarios.filter(|scenario| scenario.protocol.interchangeable(&scenario.values).len() > 1);
-        symmetric
-            .map(|scenario| Link::of(Scenario { faults: Vec::new(), schedule: None, ..scenario }).to_string())
-            .collect()
+#[test]
+fn every_declaration_of_interchangeable_nodes_is_true() {
+    let links = symmetric_links();
+    assert!(!links.is_empty());
+    for link in links {
+        assert_bisimilar(&link, TimerRule::Patient, LOSSY, 4_000);
+        assert_bisimilar(&link, TimerRule::Any, POWER, 2_000);
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn every_declaration_of_interchangeable_nodes_is_true() {
-        let links = symmetric_links();
-        assert!(!links.is_empty());
-        for link in links {
-            assert_bisimilar(&link, TimerRule::Patient, LOSSY, 4_000);
-            assert_bisimilar(&link, TimerRule::Any, POWER, 2_000);
-        }
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn counterexamples_are_as_short_and_replay() {
-        for (link, property) in
-            [("1/paxos?mistake=half", "announced-is-chosen"), ("1/paxos?mistake=own-value", "one-value")]
-        {
-            let shortest = counterexample(link, property, TimerRule::Patient, NO_FAULTS);
-            let space = reduced(link, &[property], TimerRule::Patient, NO_FAULTS).unwrap();
-            let report = Search::new(&space, Options { threads: 2, ..Options::default() }).run();
-            assert_eq!(report.findings[0].outcome.path().unwrap().steps.len(), shortest.len(), "{link}");
-            let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
-            assert!(model_check::shown(&scenario, &space, &report.findings[0]).is_some(), "{link}");
-        }
+#[test]
+fn counterexamples_are_as_short_and_replay() {
+    for (link, property) in
+        [("1/paxos?mistake=half", "announced-is-chosen"), ("1/paxos?mistake=own-value", "one-value")]
+    {
+        let shortest = counterexample(link, property, TimerRule::Patient, NO_FAULTS);
+        let space = reduced(link, &[property], TimerRule::Patient, NO_FAULTS).unwrap();
+        let report = Search::new(&space, Options { threads: 2, ..Options::default() }).run();
+        assert_eq!(report.findings[0].outcome.path().unwrap().steps.len(), shortest.len(), "{link}");
+        let scenario = Link::read(link, Catalogue(CATALOGUE)).unwrap().scenario;
+        assert!(model_check::shown(&scenario, &space, &report.findings[0]).is_some(), "{link}");
     }
 }

@@ -84,18 +84,13 @@ fn the_replay_notices_a_lease_that_does_not_expire() {
     assert!((0..20).any(|seed| divergence(&scenario, seed).is_some()));
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn any_replays_when_idle_runs_wherever_it_is_accepted() {
-        let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
-        let accepted: Vec<_> =
-            scenarios.filter(|(_, scenario)| timer_conflict(scenario, TimerRule::Any).is_none()).collect();
-        assert!(accepted.len() > 150, "{}", accepted.len());
-        for (seed, (id, scenario)) in (0..).zip(&accepted) {
-            assert_eq!(divergence(scenario, seed), None, "{id}");
-        }
+#[test]
+fn any_replays_when_idle_runs_wherever_it_is_accepted() {
+    let scenarios = Catalogue(CATALOGUE).scenarios().map(|listed| (listed.entry.id, listed.scenario()));
+    let accepted: Vec<_> =
+        scenarios.filter(|(_, scenario)| timer_conflict(scenario, TimerRule::Any).is_none()).collect();
+    assert!(accepted.len() > 150, "{}", accepted.len());
+    for (seed, (id, scenario)) in (0..).zip(&accepted) {
+        assert_eq!(divergence(scenario, seed), None, "{id}");
     }
 }

@@ -1,8 +1,8 @@
 //! The abstraction reaches every state that the simulator does, and its reductions change nothing that an invariant sees.
 
 use super::*;
-use crate::broken::{Broken, HELD_OUT, TUNING};
-use crate::soundness::generated;
+use crate::programs::broken::{Broken, HELD_OUT, TUNING};
+use crate::programs::soundness::generated;
 use faultline::check::PropertyKind;
 use faultline::scenario::Scenario;
 use faultline::scenario::assumed::{self, Assumed, in_force};
@@ -191,46 +191,38 @@ fn it_proves_nothing_that_a_rare_run_violates() {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn it_reaches_the_sampled_states_of_every_example() {
-        for example in EXAMPLES {
-            // An unfinished search has only fewer states.
-            let scenario = fixed(example.source).scenario;
-            let (proof, views) = explored(&scenario, 1_500_000, None);
-            assert_reaches_the_samples(example.file, &scenario, proof.as_ref(), &views, 500);
-        }
+#[test]
+fn it_reaches_the_sampled_states_of_every_example() {
+    for example in EXAMPLES {
+        // An unfinished search has only fewer states.
+        let scenario = fixed(example.source).scenario;
+        let (proof, views) = explored(&scenario, 1_500_000, None);
+        assert_reaches_the_samples(example.file, &scenario, proof.as_ref(), &views, 500);
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn it_reaches_the_sampled_states_of_generated_programs_and_of_the_corpus() {
-        let sources = (0..40).map(generated).chain(Broken::all(TUNING).into_iter().map(|broken| broken.source));
-        let checked = sources.filter(|source| assert_is_sound(source, &fixed(source), 100_000, 200));
-        assert!(checked.count() >= 40);
-    }
+#[test]
+fn it_reaches_the_sampled_states_of_generated_programs_and_of_the_corpus() {
+    let sources = (0..40).map(generated).chain(Broken::all(TUNING).into_iter().map(|broken| broken.source));
+    let checked = sources.filter(|source| assert_is_sound(source, &fixed(source), 100_000, 200));
+    assert!(checked.count() >= 40);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn each_reduction_saves_states_and_changes_no_view() {
-        let examples = EXAMPLES.iter().map(|example| example.source.to_owned());
-        let sources = examples
-            .chain(cases())
-            .chain((0..12).map(generated))
-            .chain(Broken::all(TUNING).into_iter().map(|it| it.source));
-        let saving: Vec<_> = sources.flat_map(|it| assert_reductions_are_exact(&it, &fixed(&it), 30_000)).collect();
-        Reduction::ALL.iter().for_each(|reduction| assert!(saving.contains(reduction), "{reduction:?}"));
-    }
+#[test]
+fn each_reduction_saves_states_and_changes_no_view() {
+    let examples = EXAMPLES.iter().map(|example| example.source.to_owned());
+    let sources = examples
+        .chain(cases())
+        .chain((0..12).map(generated))
+        .chain(Broken::all(TUNING).into_iter().map(|it| it.source));
+    let saving: Vec<_> = sources.flat_map(|it| assert_reductions_are_exact(&it, &fixed(&it), 30_000)).collect();
+    Reduction::ALL.iter().for_each(|reduction| assert!(saving.contains(reduction), "{reduction:?}"));
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn it_proves_no_program_of_the_broken_corpus() {
-        for Broken { file, source, .. } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
-            let is_invariant = link_of(&source, "").scenario.protocol.properties()[0].kind == PropertyKind::Always;
-            assert!(!(is_invariant && proves(&source, 3_000_000)), "{file}");
-        }
+#[test]
+fn it_proves_no_program_of_the_broken_corpus() {
+    for Broken { file, source, .. } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
+        let is_invariant = link_of(&source, "").scenario.protocol.properties()[0].kind == PropertyKind::Always;
+        assert!(!(is_invariant && proves(&source, 3_000_000)), "{file}");
     }
 }

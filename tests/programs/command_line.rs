@@ -1,6 +1,7 @@
 //! Program files on the command line.
 
 use super::*;
+use crate::command;
 use std::fs;
 
 /// Saves a file, and runs a command in which `FILE` stands for it. Returns the exit code and all output.

@@ -1,9 +1,10 @@
 //! The [corpus](corpus/README.md) of broken programs: its witnesses, and the search on the half that it is tuned on.
 
 use super::*;
-use crate::broken::{Broken, HELD_OUT, TUNING};
+use crate::programs::broken::{Broken, HELD_OUT, TUNING};
 use faultline::scenario::assumed::in_force;
 use faultline::scenario::assumptions::breach;
+use faultline::search::default_search::STEPS_DEFAULT;
 use faultline::sim::fault::Fault;
 
 #[test]
@@ -23,21 +24,15 @@ fn every_witness_is_inside_the_assumptions_and_violates_only_the_broken_design()
     }
 }
 
-mod slow {
-    use super::*;
-    use faultline::search::default_search::STEPS_DEFAULT;
+const MISSES: [&str; 2] = ["payment-reconciler-cutoff.py", "session-logout-replicated.py"];
 
-    const MISSES: [&str; 2] = ["payment-reconciler-cutoff.py", "session-logout-replicated.py"];
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_default_search_finds_the_bugs_of_the_tuning_half() {
-        let mut missed = Vec::new();
-        for Broken { file, source, .. } in Broken::all(TUNING) {
-            let verdict = headline(&verdicts_of(&source, "", STEPS_DEFAULT));
-            assert_ne!(verdict, Verdict::Verified, "{file}");
-            missed.extend((verdict != Verdict::Violated).then_some(file));
-        }
-        assert_eq!(missed, MISSES);
+#[test]
+fn the_default_search_finds_the_bugs_of_the_tuning_half() {
+    let mut missed = Vec::new();
+    for Broken { file, source, .. } in Broken::all(TUNING) {
+        let verdict = headline(&verdicts_of(&source, "", STEPS_DEFAULT));
+        assert_ne!(verdict, Verdict::Verified, "{file}");
+        missed.extend((verdict != Verdict::Violated).then_some(file));
     }
+    assert_eq!(missed, MISSES);
 }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::command::cli;
-use crate::folder::Folder;
+use crate::programs::folder::Folder;
 use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use serde_json::Value;
 

@@ -71,24 +71,19 @@ a, db = A(), Database(t={})";
     assert!(!script.lines().any(|line| line.starts_with("DROP")), "{script}");
 }
 
-mod slow {
-    use super::*;
-
-    /// The chapter's table shows one run in each cell. These are all the runs in which the transactions overlap.
-    #[test]
-    #[ignore = "slow"]
-    fn the_table_of_anomalies_holds_for_every_interleaving() {
-        let program = include_str!("../../crates/protocols/systems/src/database_isolation/program.py");
-        let source = format!("{program}\nassume(faults=1, reliable=[alice, bob, db])\n");
-        for (workload, expected) in [
-            ("rollback", "...x..."),
-            ("reread", "x..xx.."),
-            ("recount", "x..xx.."),
-            ("interest", "x..xxx."),
-            ("deposit", "x..xxx."),
-            ("withdraw", "xx.xxx."),
-        ] {
-            assert_eq!(searched(&source, &format!("workload={workload}")), expected, "{workload}");
-        }
+/// The chapter's table shows one run in each cell. These are all the runs in which the transactions overlap.
+#[test]
+fn the_table_of_anomalies_holds_for_every_interleaving() {
+    let program = include_str!("../../crates/protocols/systems/src/database_isolation/program.py");
+    let source = format!("{program}\nassume(faults=1, reliable=[alice, bob, db])\n");
+    for (workload, expected) in [
+        ("rollback", "...x..."),
+        ("reread", "x..xx.."),
+        ("recount", "x..xx.."),
+        ("interest", "x..xxx."),
+        ("deposit", "x..xxx."),
+        ("withdraw", "xx.xxx."),
+    ] {
+        assert_eq!(searched(&source, &format!("workload={workload}")), expected, "{workload}");
     }
 }

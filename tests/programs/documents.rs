@@ -1,7 +1,7 @@
 //! `faultline explore` and `faultline link` on design documents and folders, and their reports.
 
 use crate::command::streams;
-use crate::folder::Folder;
+use crate::programs::folder::Folder;
 use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
 use serde_json::Value;
 use std::fs;

@@ -82,45 +82,37 @@ fn an_idempotency_key_records_a_late_charge_only_if_the_client_keeps_retrying() 
     assert!(violated(&run_of(source_of("pay.py"), query)).is_empty());
 }
 
-mod slow {
-    use super::*;
+const DEEP_STEPS: u64 = 200_000;
 
-    const DEEP_STEPS: u64 = 200_000;
+#[test]
+fn the_search_finds_the_deep_bugs_and_their_fixes_survive_the_same_faults() {
+    DEEP.into_iter().for_each(|bug| assert_found_and_fixed(bug, DEEP_STEPS));
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn the_search_finds_the_deep_bugs_and_their_fixes_survive_the_same_faults() {
-        DEEP.into_iter().for_each(|bug| assert_found_and_fixed(bug, DEEP_STEPS));
+#[test]
+fn two_phase_commit_blocks_only_while_the_coordinator_is_down() {
+    let verdicts = search(BLOCKING, "", DEEP_STEPS).verdicts;
+    let sentences: Vec<_> = verdicts.beyond.iter().map(|beyond| &*beyond.sentence.en).collect();
+    assert!(!verdicts.has_violation());
+    assert_eq!(sentences, ["“No shard stays in doubt” is violated if coordinator never restarts."]);
+}
+
+#[test]
+fn no_sample_with_two_faults_refutes_a_fixed_example() {
+    let fixed = SHALLOW.into_iter().chain(DEEP).map(|(file, _, fix)| (file, format!("{fix}=on")));
+    for (file, query) in fixed.chain([(BLOCKING, String::new())]) {
+        let request = Request { steps_max: 100_000, ..Request::of(&link_of(source_of(file), &query)) };
+        let verdicts = Search::new(&request, KNOWN).unwrap().sample_only(crate::programs::sampling::SEED);
+        assert!(verdicts.rows.iter().all(|row| row.counterexample.is_none()), "{file}: {verdicts:#?}");
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn two_phase_commit_blocks_only_while_the_coordinator_is_down() {
-        let verdicts = search(BLOCKING, "", DEEP_STEPS).verdicts;
-        let sentences: Vec<_> = verdicts.beyond.iter().map(|beyond| &*beyond.sentence.en).collect();
-        assert!(!verdicts.has_violation());
-        assert_eq!(sentences, ["“No shard stays in doubt” is violated if coordinator never restarts."]);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn no_sample_with_two_faults_refutes_a_fixed_example() {
-        let fixed = SHALLOW.into_iter().chain(DEEP).map(|(file, _, fix)| (file, format!("{fix}=on")));
-        for (file, query) in fixed.chain([(BLOCKING, String::new())]) {
-            let request = Request { steps_max: 100_000, ..Request::of(&link_of(source_of(file), &query)) };
-            let verdicts = Search::new(&request, KNOWN).unwrap().sample_only(crate::sampling::SEED);
-            assert!(verdicts.rows.iter().all(|row| row.counterexample.is_none()), "{file}: {verdicts:#?}");
-        }
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_budget_that_finds_a_bug_does_not_find_it_after_the_fix() {
-        let budgets = SHALLOW.map(|bug| (bug, SHALLOW_STEPS)).into_iter().chain(DEEP.map(|bug| (bug, DEEP_STEPS)));
-        for ((file, property, fix), steps_max) in budgets {
-            let report = search(file, &format!("{fix}=on"), steps_max);
-            let found: Vec<_> = report.counterexamples().map(|it| &*it.run.property).collect();
-            assert!(!found.contains(&property) && !found.contains(&"no-errors"), "{file}: {}", report.summary);
-        }
+#[test]
+fn the_budget_that_finds_a_bug_does_not_find_it_after_the_fix() {
+    let budgets = SHALLOW.map(|bug| (bug, SHALLOW_STEPS)).into_iter().chain(DEEP.map(|bug| (bug, DEEP_STEPS)));
+    for ((file, property, fix), steps_max) in budgets {
+        let report = search(file, &format!("{fix}=on"), steps_max);
+        let found: Vec<_> = report.counterexamples().map(|it| &*it.run.property).collect();
+        assert!(!found.contains(&property) && !found.contains(&"no-errors"), "{file}: {}", report.summary);
     }
 }

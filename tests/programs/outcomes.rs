@@ -149,19 +149,13 @@ def counted_once_before_the_response():
     assert_eq!(headline(&verdicts), Verdict::Violated);
 }
 
-mod slow {
-    use super::*;
+#[test]
+fn the_model_checker_reaches_the_outcomes_of_single_faults() {
+    assert_the_checker_reaches_every_outcome(chain, 1..16, false);
+    assert_the_checker_reaches_every_outcome(race, 1..16, false);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn the_model_checker_reaches_the_outcomes_of_single_faults() {
-        assert_the_checker_reaches_every_outcome(chain, 1..16, false);
-        assert_the_checker_reaches_every_outcome(race, 1..16, false);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_model_checker_reaches_the_outcomes_of_pairs_of_faults() {
-        assert_the_checker_reaches_every_outcome(chain, 0..3, true);
-    }
+#[test]
+fn the_model_checker_reaches_the_outcomes_of_pairs_of_faults() {
+    assert_the_checker_reaches_every_outcome(chain, 0..3, true);
 }

@@ -1,6 +1,6 @@
 //! The steps of a user's program.
 
-use crate::run_of;
+use crate::programs::run_of;
 use faultline::sim::show::Panel;
 
 const REFUNDS: &str = "
@@ -123,7 +123,7 @@ fn a_condition_that_makes_no_difference_has_no_note() {
     let run =
         run_of(&REFUNDS.replace("return None", "self.seen.add(0)\n        else:\n            self.seen.add(2)"), CRASH);
     let mut notes = run.outline().rows.iter().flat_map(|row| &row.note);
-    assert!(!crate::violated(&run).is_empty() && notes.all(|note| !note.en.contains("because")));
+    assert!(!crate::programs::violated(&run).is_empty() && notes.all(|note| !note.en.contains("because")));
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! The examples in each README.
 
 use crate::command::cli;
-use crate::folder::Folder;
-use crate::rewritten;
+use crate::programs::folder::Folder;
+use crate::programs::rewritten;
 
 const READMES: [&str; 2] = [include_str!("../../README.md"), include_str!("../../README.zh-CN.md")];
 

@@ -1,8 +1,8 @@
 //! The simulator is the judge: random faults must not refute a proof, except where the proof says that it does not apply.
 
 use super::*;
-use crate::broken::{Broken, TUNING};
-use crate::soundness::generated;
+use crate::programs::broken::{Broken, TUNING};
+use crate::programs::soundness::generated;
 use faultline::scenario::Scenario;
 use faultline::scenario::assumed::{self, Assumed};
 use faultline::search::default_search::Options;
@@ -61,30 +61,23 @@ fn a_longer_search_tries_more_runs_although_its_plan_has_finished() {
     assert!(report(&request.longer()).runs > first.runs);
 }
 
-mod slow {
-    use super::*;
+#[test]
+fn no_sample_refutes_the_proof_of_a_generated_program() {
+    let proofs =
+        (0..40).map(|seed| assert_no_sample_refutes_a_proof(&link_of(&generated(seed), ""), 1_000_000, 50_000));
+    assert!(proofs.filter(|faults| *faults == Some(2)).count() >= 20);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn no_sample_refutes_the_proof_of_a_generated_program() {
-        let proofs =
-            (0..40).map(|seed| assert_no_sample_refutes_a_proof(&link_of(&generated(seed), ""), 1_000_000, 50_000));
-        assert!(proofs.filter(|faults| *faults == Some(2)).count() >= 20);
-    }
+#[test]
+fn no_sample_refutes_the_proof_of_a_fixed_program_of_the_corpus() {
+    let links = Broken::all(TUNING).into_iter().map(|broken| link_of(&broken.source, "fix=on"));
+    let proofs = links.map(|link| assert_no_sample_refutes_a_proof(&link, 500_000, 50_000));
+    assert!(proofs.filter(|faults| *faults >= Some(1)).count() >= 10);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn no_sample_refutes_the_proof_of_a_fixed_program_of_the_corpus() {
-        let links = Broken::all(TUNING).into_iter().map(|broken| link_of(&broken.source, "fix=on"));
-        let proofs = links.map(|link| assert_no_sample_refutes_a_proof(&link, 500_000, 50_000));
-        assert!(proofs.filter(|faults| *faults >= Some(1)).count() >= 10);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn no_sample_refutes_the_proof_of_a_built_in_protocol() {
-        let links = CATALOGUE.iter().map(|protocol| Link::of(Scenario::of(*protocol)));
-        let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 800_000, 30_000));
-        assert!(proofs.count() >= 3);
-    }
+#[test]
+fn no_sample_refutes_the_proof_of_a_built_in_protocol() {
+    let links = CATALOGUE.iter().map(|protocol| Link::of(Scenario::of(*protocol)));
+    let proofs = links.filter_map(|link| assert_no_sample_refutes_a_proof(&link, 800_000, 30_000));
+    assert!(proofs.count() >= 3);
 }

@@ -142,51 +142,43 @@ fn a_harmless_rewrite_keeps_the_verdict() {
     assert_rewrites_keep_the_verdict(0..4);
 }
 
-mod slow {
-    use super::*;
+/// An example, its fix, and a safeguard with its replacement. Each mutant violates a property with two faults or fewer.
+const MUTANTS: [(&str, &str, &str, &str); 11] = [
+    ("pay.py", "send-key=on", "order if SEND_KEY else unique()", "unique()"),
+    ("pay.py", "send-key=on", "while True:", "for attempt in range(3):"),
+    ("cache.py", "set-nx=on", "nx=SET_NX", "nx=False"),
+    ("cache.py", "set-nx=on", "Redis(persist=True)", "Redis()"),
+    ("oversell.py", "for-update=on", "for_update=FOR_UPDATE", "for_update=False"),
+    ("oversell.py", "for-update=on", "if left > 0:", "if True:"),
+    ("lock.py", "fencing=on", "Redis(persist=True)", "Redis()"),
+    ("outbox.py", "outbox=on", "shipped = durable(set())", "shipped = set()"),
+    ("outbox.py", "outbox=on", "except (Timeout, Failed):", "except Failed:"),
+    ("consumer.py", "inbox=on", "                return\n", "                pass\n"),
+    ("quorum.py", "overlap=on", "version = durable(0)", "version = 0"),
+];
 
-    /// An example, its fix, and a safeguard with its replacement. Each mutant violates a property with two faults or fewer.
-    const MUTANTS: [(&str, &str, &str, &str); 11] = [
-        ("pay.py", "send-key=on", "order if SEND_KEY else unique()", "unique()"),
-        ("pay.py", "send-key=on", "while True:", "for attempt in range(3):"),
-        ("cache.py", "set-nx=on", "nx=SET_NX", "nx=False"),
-        ("cache.py", "set-nx=on", "Redis(persist=True)", "Redis()"),
-        ("oversell.py", "for-update=on", "for_update=FOR_UPDATE", "for_update=False"),
-        ("oversell.py", "for-update=on", "if left > 0:", "if True:"),
-        ("lock.py", "fencing=on", "Redis(persist=True)", "Redis()"),
-        ("outbox.py", "outbox=on", "shipped = durable(set())", "shipped = set()"),
-        ("outbox.py", "outbox=on", "except (Timeout, Failed):", "except Failed:"),
-        ("consumer.py", "inbox=on", "                return\n", "                pass\n"),
-        ("quorum.py", "overlap=on", "version = durable(0)", "version = 0"),
-    ];
+#[test]
+fn the_algorithms_agree_on_many_generated_programs() {
+    assert_algorithms_agree(12..200);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn the_algorithms_agree_on_many_generated_programs() {
-        assert_algorithms_agree(12..200);
+#[test]
+fn harmless_rewrites_keep_many_verdicts() {
+    assert_rewrites_keep_the_verdict(4..40);
+}
+
+#[test]
+fn no_mutant_of_a_correct_example_passes() {
+    for (file, query, safeguard, replacement) in MUTANTS {
+        let mutant = rewritten(source_of(file), safeguard, replacement);
+        let verdicts = verdicts_of(&mutant, query, faultline::search::default_search::STEPS_DEFAULT);
+        assert!(verdicts.has_violation(), "{file} without “{safeguard}”: {verdicts:#?}");
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn harmless_rewrites_keep_many_verdicts() {
-        assert_rewrites_keep_the_verdict(4..40);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn no_mutant_of_a_correct_example_passes() {
-        for (file, query, safeguard, replacement) in MUTANTS {
-            let mutant = rewritten(source_of(file), safeguard, replacement);
-            let verdicts = verdicts_of(&mutant, query, faultline::search::default_search::STEPS_DEFAULT);
-            assert!(verdicts.has_violation(), "{file} without “{safeguard}”: {verdicts:#?}");
-        }
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_model_checker_alone_refutes_the_broken_examples() {
-        for file in ["pay.py", "cache.py", "oversell.py", "outbox.py", "consumer.py", "quorum.py"] {
-            assert_eq!(checker_alone(&link_of(source_of(file), "")), Verdict::Violated, "{file}");
-        }
+#[test]
+fn the_model_checker_alone_refutes_the_broken_examples() {
+    for file in ["pay.py", "cache.py", "oversell.py", "outbox.py", "consumer.py", "quorum.py"] {
+        assert_eq!(checker_alone(&link_of(source_of(file), "")), Verdict::Violated, "{file}");
     }
 }

@@ -1,8 +1,8 @@
 //! The command line on SQL files, links and Markdown blocks.
 
 use crate::command::{cli, streams};
-use crate::documents::outcomes;
-use crate::folder::Folder;
+use crate::programs::documents::outcomes;
+use crate::programs::folder::Folder;
 use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
 use serde_json::{Value, json};
 use std::fs;

@@ -1,7 +1,7 @@
 //! The timed model checker treats a Redis TTL as a deadline.
 
 use super::*;
-use crate::sampling::SEED;
+use crate::programs::sampling::SEED;
 use faultline::search::default_search::Options;
 use faultline::sim::fingerprint::mix;
 
@@ -288,22 +288,17 @@ def never():
     (0..8).map(program).collect()
 }
 
-mod slow {
-    use super::*;
+#[test]
+fn no_sample_refutes_the_proof_of_a_generated_program_with_ttls() {
+    let sources = (0..16).flat_map(|seed| generated(seed, 1 + u8::from(seed % 4 == 0)));
+    let proved: Vec<_> = sources.filter(|source| headline(&checked(source, "")) == Verdict::Verified).collect();
+    assert!(proved.len() >= 32, "{}", proved.len());
 
-    #[test]
-    #[ignore = "slow"]
-    fn no_sample_refutes_the_proof_of_a_generated_program_with_ttls() {
-        let sources = (0..16).flat_map(|seed| generated(seed, 1 + u8::from(seed % 4 == 0)));
-        let proved: Vec<_> = sources.filter(|source| headline(&checked(source, "")) == Verdict::Verified).collect();
-        assert!(proved.len() >= 32, "{}", proved.len());
-
-        for source in proved {
-            let request = Request { steps_max: 30_000, ..Request::of(&link_of(&source, "")) };
-            let sampled = Search::new(&request, KNOWN).expect("a search").sample_only(SEED);
-            let is_excepted = |fault: &String| fault.contains("slow=") || fault.contains("stall-disk");
-            let found = sampled.rows[0].counterexample.as_ref();
-            assert!(found.is_none_or(|found| found.added.iter().any(is_excepted)), "{found:#?}{source}");
-        }
+    for source in proved {
+        let request = Request { steps_max: 30_000, ..Request::of(&link_of(&source, "")) };
+        let sampled = Search::new(&request, KNOWN).expect("a search").sample_only(SEED);
+        let is_excepted = |fault: &String| fault.contains("slow=") || fault.contains("stall-disk");
+        let found = sampled.rows[0].counterexample.as_ref();
+        assert!(found.is_none_or(|found| found.added.iter().any(is_excepted)), "{found:#?}{source}");
     }
 }

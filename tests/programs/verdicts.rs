@@ -145,16 +145,11 @@ mod release {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn designs_fail_without_their_fixes() {
-        for (file, query) in
-            [("task-limit.py", "conditional=off"), ("sqs-cured.py", "dedupe=off"), ("outbox-gap-cured.py", "mark=off")]
-        {
-            assert_eq!(headline(&verdicts_of(&design(file), query, STEPS_DEFAULT)), Verdict::Violated, "{query}");
-        }
+#[test]
+fn designs_fail_without_their_fixes() {
+    for (file, query) in
+        [("task-limit.py", "conditional=off"), ("sqs-cured.py", "dedupe=off"), ("outbox-gap-cured.py", "mark=off")]
+    {
+        assert_eq!(headline(&verdicts_of(&design(file), query, STEPS_DEFAULT)), Verdict::Violated, "{query}");
     }
 }

@@ -137,40 +137,31 @@ fn foreign_keys_lists_and_key_changes_take_effect() {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_default_search_finds_every_witnessed_bug() {
-        for (file, query, _) in ONE_FAULT.into_iter().chain(SEVERAL_FAULTS) {
-            assert_eq!(headline(&searched(file, query)), Verdict::Violated, "{file}");
-        }
+#[test]
+fn the_default_search_finds_every_witnessed_bug() {
+    for (file, query, _) in ONE_FAULT.into_iter().chain(SEVERAL_FAULTS) {
+        assert_eq!(headline(&searched(file, query)), Verdict::Violated, "{file}");
     }
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn a_violation_that_the_model_checker_finds_replays() {
-        assert_eq!(headline(&checked("fenced-lease.py", "persist=off")), Verdict::Violated);
-    }
+#[test]
+fn a_violation_that_the_model_checker_finds_replays() {
+    assert_eq!(headline(&checked("fenced-lease.py", "persist=off")), Verdict::Violated);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
-        let verdicts = searched("intermediate-queue.py", "grace=on");
-        assert!(verdicts.beyond[0].sentence.en.ends_with("any pause of 10 min or more."), "{verdicts:#?}");
-    }
+#[test]
+fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
+    let verdicts = searched("intermediate-queue.py", "grace=on");
+    assert!(verdicts.beyond[0].sentence.en.ends_with("any pause of 10 min or more."), "{verdicts:#?}");
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn a_limit_of_a_queue_is_not_a_violation() {
-        assert!(!searched("dead-letter-refund.py", "fix=on").has_violation());
-    }
+#[test]
+fn a_limit_of_a_queue_is_not_a_violation() {
+    assert!(!searched("dead-letter-refund.py", "fix=on").has_violation());
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn short_pauses_break_no_connection() {
-        assert_eq!(headline(&searched("pause-loses-reply.py", "")), Verdict::Verified);
-        assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
-    }
+#[test]
+fn short_pauses_break_no_connection() {
+    assert_eq!(headline(&searched("pause-loses-reply.py", "")), Verdict::Verified);
+    assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
 }

@@ -56,10 +56,7 @@ fn is_test(path: &str) -> bool {
 
 /// The source without its comments and without the tests at its end.
 fn code(text: &str) -> String {
-    let end = ["tests", "slow"]
-        .iter()
-        .find_map(|name| text.find(&format!("#[cfg(test)]\nmod {name} {{")))
-        .unwrap_or(text.len());
+    let end = text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len());
     text[..end].lines().map(|line| line.split("//").next().unwrap_or_default()).collect::<Vec<_>>().join("\n")
 }
 
@@ -145,9 +142,9 @@ fn chinese_text_has_one_term_for_each_concept() {
 }
 
 #[test]
-fn the_tests_evaluate_every_debug_assertion() {
+fn the_slow_tests_evaluate_every_debug_assertion() {
     let manifest = fs::read_to_string(root().join("Cargo.toml")).expect("the manifest");
-    let (_, overrides) = manifest.split_once("[profile.test.package]").expect("the test profile's overrides");
+    let (_, overrides) = manifest.split_once("[profile.optimised.package]").expect("the profile's overrides");
     for (path, _) in files("crates", &[".rs"]).iter().filter(|(_, text)| text.contains("debug_assert")) {
         let package =
             format!("faultline-{}", path.split('/').skip(1).find(|name| *name != "protocols").expect("a crate"));
@@ -156,28 +153,49 @@ fn the_tests_evaluate_every_debug_assertion() {
     }
 }
 
-/// `cargo test` goes by the attribute, and `cargo xtask test` by the module.
+/// `cargo test-slow` goes by the attribute, and `cargo xtask test` by the module. No tier would run any other ignored test.
 #[test]
-fn a_test_is_ignored_exactly_if_it_is_in_the_module_of_its_tier() {
+fn a_test_is_ignored_exactly_if_it_is_in_a_release_module_of_the_slow_program() {
+    let program = fs::read_to_string(root().join("tests/slow.rs")).expect("the slow program");
+    let is_slow = |path: &str| {
+        let folder = path.strip_prefix("tests/").and_then(|inner| inner.split_once('/'));
+        folder.is_some_and(|(folder, _)| program.contains(&format!("mod {folder};")))
+    };
+
     for (path, text) in [sources(), files("tests", &[".rs"])].concat() {
         let lines: Vec<&str> = text.lines().collect();
-        // The tier of the enclosing module, and the line that closes it.
-        let mut module = path.contains("/slow/").then_some(("slow", None));
+        // The line that closes the enclosing module named `release`.
+        let mut end = None;
 
         for (index, line) in lines.iter().enumerate() {
             let code = line.trim_start();
             let indent = &line[..line.len() - code.len()];
 
-            if let Some(tier) = ["slow", "release"].into_iter().find(|tier| code == format!("mod {tier} {{")) {
-                module = Some((tier, Some(format!("{indent}}}"))));
-            } else if module.as_ref().is_some_and(|(_, end)| end.as_deref() == Some(line)) {
-                module = None;
+            if code == "mod release {" && is_slow(&path) {
+                end = Some(format!("{indent}}}"));
+            } else if end.as_deref() == Some(line) {
+                end = None;
             } else if code == "#[test]" {
                 let found = Some(lines[index + 1].trim()).filter(|next| next.starts_with("#[ignore"));
-                let expected = module.as_ref().map(|(tier, _)| format!("#[ignore = \"{tier}\"]"));
-                assert_eq!(found, expected.as_deref(), "{path}:{}", index + 2);
+                let expected = end.is_some().then_some("#[ignore = \"release\"]");
+                assert_eq!(found, expected, "{path}:{}", index + 2);
             }
         }
+    }
+}
+
+/// `test = false` saves compiling a crate a second time, and would silently skip its first unit test.
+#[test]
+fn a_crate_with_unit_tests_builds_them() {
+    for (path, manifest) in files("crates", &["Cargo.toml"]) {
+        if manifest.lines().any(|line| line == "test = false") {
+            for (source, text) in files(&path.replace("Cargo.toml", "src"), &[".rs"]) {
+                assert!(!text.contains("#[test]"), "{source} has a test: remove `test = false` from {path}");
+            }
+        }
+    }
+    for (source, text) in files("src", &[".rs"]) {
+        assert!(!text.contains("#[test]"), "{source} has a test, which belongs in a crate or in tests/");
     }
 }
 

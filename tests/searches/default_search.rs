@@ -1,6 +1,6 @@
 //! The default search: its reports, and which of the catalogue's violations it rediscovers.
 
-use crate::KNOWN;
+use crate::searches::KNOWN;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::Link;
@@ -166,25 +166,19 @@ fn protocols_declare_only_properties_faults_and_timeouts_that_they_have() {
     }
 }
 
-mod slow {
-    use super::*;
+/// Kafka's design notes: a committed message survives only while one in-sync replica does.
+#[test]
+fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
+    let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
+    let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
+    assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
+}
 
-    /// Kafka's design notes: a committed message survives only while one in-sync replica does.
-    #[test]
-    #[ignore = "slow"]
-    fn kafka_with_one_in_sync_replica_loses_a_message_with_its_disk() {
-        let report = searched(&request("kafka-replication-acks-all?min-isr=1"));
-        let found = report.headline_violation().unwrap_or_else(|| panic!("{}", report.summary));
-        assert!(found.run.added.iter().any(|fault| fault.ends_with("lose-disk")), "{:?}", found.run.added);
-    }
-
-    /// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
-    #[test]
-    #[ignore = "slow"]
-    fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
-        let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
-        assert!(report.headline_violation().is_some(), "{}", report.summary);
-    }
+/// MySQL's manual: after its timeout the source replicates asynchronously, however many replicas it has.
+#[test]
+fn semi_sync_with_two_replicas_loses_a_write_after_its_fallback() {
+    let report = searched(&request("leader-follower-semi-sync?faults=none&followers=2"));
+    assert!(report.headline_violation().is_some(), "{}", report.summary);
 }
 
 mod release {

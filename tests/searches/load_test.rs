@@ -1,6 +1,6 @@
 //! Load tests of every scenario that has a scalable workload.
 
-use crate::KNOWN;
+use crate::searches::KNOWN;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;

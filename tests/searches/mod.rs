@@ -6,11 +6,13 @@
 mod default_search;
 mod families;
 mod fault_injection;
+mod fix_loop;
 mod load_test;
 mod model_check;
 mod random_walk;
 mod seed_sweep;
 mod sweep;
+mod workers;
 
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;

@@ -1,6 +1,6 @@
 //! Tests that counterexamples replay, both as timed runs and as schedules.
 
-use crate::KNOWN;
+use crate::searches::KNOWN;
 use faultline::check::search::{End, Finding, Options, Outcome};
 use faultline::check::state_space::{Budget, StateSpace, TimerRule, WorldState};
 use faultline::scenario::Scenario;
@@ -49,7 +49,7 @@ fn finding(space: &StateSpace) -> Finding<WorldState> {
 }
 
 fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace) {
-    let scenario = crate::link(link).scenario;
+    let scenario = crate::searches::link(link).scenario;
     let properties = vec![scenario.property(property).unwrap()];
     let budget = faults.iter().fold(Budget::default(), |budget, (allowed, most)| budget.with(*allowed, *most));
     let space = state_space(&scenario, properties, rule, budget);
@@ -60,7 +60,7 @@ fn state_space_of((link, property, rule, faults): Case) -> (Scenario, StateSpace
 #[track_caller]
 fn assert_replays(found: &Found) -> Run {
     let text = found.link().to_string();
-    let link = crate::link(&text);
+    let link = crate::searches::link(&text);
     assert_eq!(link.scenario, found.scenario, "{text}");
     let run = Run::of(link.scenario);
     assert_eq!(Some(run.digest.short()), link.digest, "{text}");
@@ -129,7 +129,7 @@ fn report(request: &CheckRequest) -> Report {
 }
 
 fn request(link: &str, faults: &str) -> CheckRequest {
-    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&crate::link(link)) }
+    CheckRequest { faults: faults.to_owned(), ..CheckRequest::of(&crate::searches::link(link)) }
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn a_sliced_search_links_to_its_counterexample() {
     let search_report = report(&request("1/3pc?participants=2", "crash=1"));
     let broken = search_report.broken().expect("a violated property");
     let opens = broken.opens.as_ref().expect("a counterexample");
-    let link = crate::link(&opens.link);
+    let link = crate::searches::link(&opens.link);
     assert_eq!(opens.added.len(), link.scenario.faults.len());
     let run = Run::of(link.scenario);
     let result = run.verdicts.iter().find(|result| result.property.id == broken.property).expect("a property");

@@ -1,6 +1,6 @@
 //! Seed sweeps of a protocol with random latencies.
 
-use crate::scenario;
+use crate::searches::scenario;
 use faultline::check::Verdict;
 use faultline::scenario::Scenario;
 use faultline::scenario::run::Run;

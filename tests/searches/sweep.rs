@@ -1,6 +1,6 @@
 //! Parameter sweeps.
 
-use crate::KNOWN;
+use crate::searches::KNOWN;
 use faultline::scenario::link::Link;
 use faultline::scenario::parsing::InputSlice;
 use faultline::scenario::run::Run;
@@ -98,33 +98,27 @@ fn every_scenario_has_a_default_sweep() {
     }
 }
 
-mod slow {
-    use super::*;
+/// MySQL falls back to asynchronous replication after its timeout, and then acknowledges every write at once.
+#[test]
+fn semi_sync_loses_acknowledged_writes_with_any_timeouts_unless_it_never_falls_back() {
+    let violations = |link| {
+        let request = request(link, &[("wait-limit", "1s,10s"), ("timeout", "500ms,2s,30s")]);
+        swept(&request, Share::WHOLE).count(|outcome| matches!(outcome, Outcome::Violated(_)))
+    };
+    assert_eq!(violations("leader-follower-semi-sync"), 6);
+    assert_eq!(violations("leader-follower-semi-sync?unconfirmed=wait"), 0);
 
-    /// MySQL falls back to asynchronous replication after its timeout, and then acknowledges every write at once.
-    #[test]
-    #[ignore = "slow"]
-    fn semi_sync_loses_acknowledged_writes_with_any_timeouts_unless_it_never_falls_back() {
-        let violations = |link| {
-            let request = request(link, &[("wait-limit", "1s,10s"), ("timeout", "500ms,2s,30s")]);
-            swept(&request, Share::WHOLE).count(|outcome| matches!(outcome, Outcome::Violated(_)))
-        };
-        assert_eq!(violations("leader-follower-semi-sync"), 6);
-        assert_eq!(violations("leader-follower-semi-sync?unconfirmed=wait"), 0);
+    let default = request("leader-follower-semi-sync?timeout=2s", &[]);
+    assert_eq!(default.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["wait-limit", "timeout"]);
+    let grid = swept(&default, Share::WHOLE);
+    assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), grid.cells.len());
+}
 
-        let default = request("leader-follower-semi-sync?timeout=2s", &[]);
-        assert_eq!(default.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["wait-limit", "timeout"]);
-        let grid = swept(&default, Share::WHOLE);
-        assert_eq!(grid.count(|outcome| matches!(outcome, Outcome::Violated(_))), grid.cells.len());
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
-        let request = request("redis-lock-pause", &[]);
-        assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);
-        suffices_where_the_row_is_longer("pause", &swept(&request, Share::WHOLE));
-    }
+#[test]
+fn a_pause_breaks_a_lock_where_it_outlasts_the_lease() {
+    let request = request("redis-lock-pause", &[]);
+    assert_eq!(request.axes.iter().map(|axis| &axis.key[..]).collect::<Vec<_>>(), ["lease", "outage"]);
+    suffices_where_the_row_is_longer("pause", &swept(&request, Share::WHOLE));
 }
 
 mod release {

@@ -1,8 +1,7 @@
 //! What the browser tests need: Node with its packages, the browsers, and fonts for both languages.
 
-use crate::files;
 use crate::process::{Outcome, command, find, output, root, run, say};
-use crate::tools::Program;
+use crate::{files, packages};
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -45,12 +44,12 @@ impl Browser {
         node
     }
 
-    /// The command that runs these test files with Node's test runner.
-    pub fn run_tests(&self, files: &[PathBuf], concurrency: usize) -> Command {
+    /// The command that runs these test files with Node's test runner. They compare the page's results with those of
+    /// `command_line`.
+    pub fn run_tests(&self, files: &[PathBuf], concurrency: usize, command_line: &Path) -> Command {
         let mut node = command(&self.node.program);
         node.current_dir(folder()).env(CHROMIUM_VARIABLE, &self.chromium);
-        // Tests compare what the page computes with what the command line computes.
-        node.env("FAULTLINE_COMMAND", Program::Faultline.path());
+        node.env("FAULTLINE_COMMAND", command_line);
         node.args(["--test", "--test-reporter=spec", &format!("--test-concurrency={concurrency}")]);
         if self.node.version >= NODE_WITH_TIMEOUT {
             // A browser that hangs should cost minutes, not the rest of the day.
@@ -130,27 +129,14 @@ pub fn install_node_packages() -> Outcome {
 
 /// Installs the site generators and the language server with which the npm package is tested.
 pub fn install_generators() -> Outcome {
-    install_generator_programs()?;
-    install_locked(&folder().join("generators"))
-}
-
-/// The tests put these programs first on their PATH.
-fn install_generator_programs() -> Outcome {
-    let prefix = root().join(".tools/generators");
-    let installed = prefix.join(".installed-packages");
-    let wanted = GENERATOR_PACKAGES.join(" ");
-    if files::read_text(&installed).is_ok_and(|earlier| earlier == wanted) {
-        return Ok(());
+    // The tests put these programs first on their PATH.
+    if packages::install_from_conda_forge("generators", &GENERATOR_PACKAGES)?.is_none() {
+        say(&format!(
+            "There is no micromamba, so the blog tests need these on the PATH: {}",
+            GENERATOR_PACKAGES.join(" ")
+        ));
     }
-    let Some(micromamba) = find("micromamba") else {
-        say(&format!("There is no micromamba, so the blog tests need these on the PATH: {wanted}"));
-        return Ok(());
-    };
-
-    say(&format!("Installing {wanted} from conda-forge"));
-    let options = ["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"];
-    run(command(micromamba).args(options).arg(&prefix).args(GENERATOR_PACKAGES))?;
-    files::write(&installed, wanted)
+    install_locked(&folder().join("generators"))
 }
 
 /// Runs `npm ci` in a folder if its lock file has changed since the last install.

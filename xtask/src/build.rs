@@ -1,8 +1,9 @@
 //! `cargo xtask build` and `package`, and the development build.
 
+use crate::builds::{self, Build};
 use crate::bundle::{self, Edition};
-use crate::process::{Outcome, both, root, run, say, target};
-use crate::tools::{self, Program};
+use crate::process::{Outcome, root, run, say, target};
+use crate::tools::Program;
 use crate::{files, finish, minify, npm, optimiser};
 use std::path::{Path, PathBuf};
 
@@ -15,9 +16,8 @@ pub fn build(base: Option<&str>) -> Outcome {
     say("Building the release site");
     install_tools();
 
-    let edition = Edition::Public { base };
-    both(|| tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish]), || bundle::compile(edition))?;
-    assemble_release(edition)
+    builds::compile(&[Build::SiteTools, Build::Publisher, Build::ReleaseModules])?;
+    assemble_release(Edition::Public { base })
 }
 
 /// Installs the tools that make a release smaller.
@@ -49,7 +49,7 @@ pub fn assemble_development(folder: &Path) -> Outcome {
 pub fn package() -> Outcome {
     build(None)?;
     archive()?;
-    npm::compile()?;
+    builds::compile(&[Build::NpmModule])?;
     npm::pack()
 }
 

@@ -4,7 +4,7 @@
 use crate::directives::{self, Directive};
 use crate::files;
 use crate::process::{Outcome, cargo, in_parallel, root, run, target};
-use crate::tools::{self, Program, WASM_TARGET};
+use crate::tools::{Program, WASM_TARGET};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -31,8 +31,10 @@ struct Module<'a> {
 
 impl<'a> Module<'a> {
     fn of(directive: &'a Directive, edition: Edition) -> Outcome<Module<'a>> {
-        let profile =
-            if edition != Edition::Development { directive.require("data-cargo-profile-release")? } else { "site" };
+        let profile = directive.require(match edition {
+            Edition::Development => "data-cargo-profile-dev",
+            Edition::Test | Edition::Public { .. } => "data-cargo-profile-release",
+        })?;
         Ok(Module {
             binary: directive.require("data-bin")?,
             features: directive.require("data-cargo-features")?,
@@ -45,10 +47,8 @@ impl<'a> Module<'a> {
     }
 }
 
-/// Compiles the page and the worker: in one invocation if they share a profile, else side by side.
-pub fn compile(edition: Edition) -> Outcome {
-    tools::install_target()?;
-
+/// The commands that compile the page and the worker: one for each profile.
+pub fn commands(edition: Edition) -> Outcome<Vec<Command>> {
     let page = files::read_text(&root().join("index.html"))?;
     let directives = directives::read(&page)?;
     let mut builds: Vec<(&str, Command)> = Vec::new();
@@ -62,7 +62,7 @@ pub fn compile(edition: Edition) -> Outcome {
         }
         builds.last_mut().expect("one was just added").1.args(["--bin", binary, "--features", features]);
     }
-    in_parallel(builds, |(_, mut build)| run(&mut build)).map(drop)
+    Ok(builds.into_iter().map(|(_, build)| build).collect())
 }
 
 /// Writes the compiled page and its assets into an empty folder.
@@ -92,14 +92,12 @@ fn stage_one(directive: &Directive, edition: Edition, folder: &Path) -> Outcome<
             files::copy(&source, &folder.join(source.file_name().unwrap_or_default()))?;
             String::new()
         }
-        Some("rust") => {
-            bind(&Module::of(directive, edition)?, directive.get("data-type") == Some("worker"), edition, folder)?
-        }
+        Some("rust") => bind(&Module::of(directive, edition)?, directive.get("data-type") == Some("worker"), folder)?,
         Some(other) => return Err(format!("index.html: xtask/src/bundle.rs does not implement rel=\"{other}\".")),
     })
 }
 
-fn bind(module: &Module, is_worker: bool, edition: Edition, folder: &Path) -> Outcome<String> {
+fn bind(module: &Module, is_worker: bool, folder: &Path) -> Outcome<String> {
     let binary = module.binary;
     let linked = module.linked();
     let hash = files::hash([&linked, &root().join(BINDGEN_OPTIONS)])?;
@@ -111,9 +109,7 @@ fn bind(module: &Module, is_worker: bool, edition: Edition, folder: &Path) -> Ou
     if !bindings.is_dir() {
         files::empty_folder(&cache)?;
         let unfinished = cache.join("unfinished");
-        // Only the splitter needs readable names, and a development module has 40 MB of them.
-        let names = (edition == Edition::Development).then_some("--no-demangle");
-        run(Program::WasmTool.command().arg("bindgen").arg(&linked).arg(&unfinished).arg(&name).args(names))?;
+        run(Program::WasmTool.command().arg("bindgen").arg(&linked).arg(&unfinished).arg(&name))?;
         files::rename(&unfinished, &bindings)?;
     }
     files::copy(&bindings, folder)?;

@@ -6,10 +6,11 @@
 //!   worker of an earlier build.
 //! - A release's scripts and style sheets are minified (`minify.rs`).
 
+use crate::builds::{self, Build};
 use crate::bundle::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
-use crate::tools::{self, Program};
+use crate::tools::Program;
 use crate::{build, directives, files, minify, optimiser, source, split};
 use std::env;
 use std::path::{Path, PathBuf};
@@ -26,13 +27,17 @@ pub fn trunk_hook() -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let staging = staging.ok_or("`cargo xtask finish` is a hook for Trunk. Use `cargo xtask build`.")?;
     if env::var_os("TRUNK_PROFILE").is_none_or(|profile| profile != "release") {
-        // Trunk's server cannot render chapters on demand.
-        files::replace(&staging.join("index.html"), PAGES_META, "")?;
-        return finish(&staging, Edition::Development);
+        builds::compile(&[Build::SiteTools, Build::Renderer])?;
+        finish(&staging, Edition::Development)?;
+
+        // Trunk's server cannot render pages on demand.
+        say("Writing the chapters, the course and the scenarios' pages");
+        run(Program::Faultline.command().arg("pages").arg(&staging))?;
+        return write_manual(&staging);
     }
 
     build::install_tools();
-    tools::compile(&[Program::WasmTool, Program::Manual, Program::Publish])?;
+    builds::compile(&[Build::SiteTools, Build::Publisher])?;
     finish(&staging, Edition::Public { base: env::var("FAULTLINE_BASE").ok().as_deref() })
 }
 

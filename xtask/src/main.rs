@@ -2,26 +2,34 @@
 
 mod browser;
 mod build;
+mod builds;
 mod bundle;
+mod costs;
 mod directives;
 mod files;
 mod finish;
 mod minify;
+mod minimum_rust;
 mod new_protocol;
 mod npm;
 mod optimiser;
 mod packages;
+mod phases;
 mod process;
 mod record;
+mod runner;
 mod serve;
 mod server;
 mod servers;
 mod source;
 mod split;
+mod stopwatch;
 mod suites;
 mod tally;
 mod test;
 mod tools;
+mod trunk;
+mod watcher;
 
 use process::Outcome;
 use std::process::ExitCode;
@@ -30,6 +38,7 @@ use test::Selection;
 const USAGE: &str = "\
 cargo xtask serve [--port <number>] [--open]
     Builds the development site, and serves it on this machine. When a source changes, it rebuilds and reloads the page.
+    Set FAULTLINE_NAMES=1 to keep the names of functions, for stack traces and profiles.
 cargo xtask build [--base <URL>]
     Builds the release site into dist/. With the site's URL it adds absolute links, a site map and oEmbed.
     Set FAULTLINE_SOURCE to the source code's URL, and the front page and the manual link to it.
@@ -37,12 +46,13 @@ cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
     Also builds the npm package, target/faultline.tgz.
 cargo xtask test
-    Runs the quick native tests and the browser smoke tests.
+    Runs the quick native tests and the browser smoke tests. It reuses the build of `serve`.
 cargo xtask test --slow [--no-run]
-    Runs the rest of the merge gate: long searches, conformance tests, and the user journeys on the release site.
+    Runs the rest of the merge gate: the optimised test program, and the user journeys on the development site.
     It installs missing system packages where it can. With --no-run it only installs and compiles.
 cargo xtask test --release [<area>…] [--no-run]
-    Runs the release tier, or some of its areas (docs/internals/testing.md).
+    Runs the release tier, or some of its areas (docs/internals/testing.md). The area `site` builds the release site,
+    and runs its user journeys and download limits.
 cargo xtask test --full [--no-run]
     Runs all three tiers.
 cargo xtask test <protocol folder>
@@ -87,7 +97,7 @@ fn dispatch(arguments: &[&str]) -> Outcome {
         ["package"] => build::package(),
         ["test", "native"] => test::native(),
         ["test", protocol] if *protocol != "browser" && !protocol.starts_with('-') => test::protocol(protocol),
-        ["test", words @ .., "--no-run"] => Selection::parse(words)?.prepare(),
+        ["test", words @ .., "--no-run"] => Selection::parse(words)?.prepare().inspect(|()| phases::print()),
         ["test", words @ ..] => Selection::parse(words)?.run(),
         ["bench", files @ ..] => test::bench(files),
         ["new-protocol", place] => new_protocol::new_protocol(place),

@@ -3,20 +3,16 @@
 use crate::build::dist;
 use crate::files;
 use crate::finish::PAGES_META;
-use crate::process::{Outcome, cargo, command, find, root, run, say, target};
+use crate::process::{Outcome, command, find, root, run, say, target};
 use crate::tools::{Program, WASM_TARGET};
 use std::path::Path;
 
-const CRATE: &str = "faultline-node";
+pub const CRATE: &str = "faultline-node";
 /// The worker's, so that both share their compiled libraries.
-const PROFILE: &str = "worker";
+pub const PROFILE: &str = "worker";
 /// `xtask/manual` writes both into the site.
 const REFERENCE: &str = "llms.txt";
 const STUBS: &str = "faultline.pyi";
-
-pub fn compile() -> Outcome {
-    run(cargo().args(["build", "--target", WASM_TARGET, "--profile", PROFILE, "--package", CRATE, "--features", "npm"]))
-}
 
 /// Packs the compiled module and `dist/` into `target/faultline.tgz`.
 pub fn pack() -> Outcome {
@@ -41,7 +37,7 @@ pub fn pack() -> Outcome {
     Ok(())
 }
 
-/// The app alone. It then links to no chapter, as under `trunk serve`.
+/// The app alone. It then links to no chapter.
 fn copy_embed(site: &Path) -> Outcome {
     run(Program::Publish.command().arg("embed").arg(dist()).arg(site))?;
     files::replace(&site.join("index.html"), PAGES_META, "")

@@ -1,6 +1,8 @@
-//! Non-interactive installation of system packages.
+//! Non-interactive installation of packages from Debian and conda-forge.
 
-use crate::process::{Outcome, command, find, output, run, say};
+use crate::files;
+use crate::process::{Outcome, command, find, output, root, run, say};
+use std::path::PathBuf;
 
 /// Whether the process runs as root, as is usual in CI and containers.
 pub fn is_root() -> bool {
@@ -35,4 +37,20 @@ pub fn install(packages: &[&str]) -> Outcome {
     };
     apt_get(&["update", "--quiet=2"])?;
     apt_get(&[&["install", "--yes", "--quiet=2", "--no-install-recommends"], packages].concat())
+}
+
+/// Installs packages into `.tools/<name>`, and returns the folder of their programs. `None` if there is no micromamba.
+pub fn install_from_conda_forge(name: &str, packages: &[&str]) -> Outcome<Option<PathBuf>> {
+    let prefix = root().join(".tools").join(name);
+    let installed = prefix.join(".installed-packages");
+    let wanted = packages.join(" ");
+
+    if !files::read_text(&installed).is_ok_and(|earlier| earlier == wanted) {
+        let Some(micromamba) = find("micromamba") else { return Ok(None) };
+        say(&format!("Installing {wanted} from conda-forge"));
+        let options = ["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"];
+        run(command(micromamba).args(options).arg(&prefix).args(packages))?;
+        files::write(&installed, wanted)?;
+    }
+    Ok(Some(prefix.join("bin")))
 }

@@ -2,9 +2,9 @@
 
 use std::env;
 use std::ffi::OsStr;
-use std::io::{BufRead, BufReader};
+use std::io::{self, BufRead, BufReader, PipeReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
 use std::thread;
 
 /// An error is a message for the terminal; no code inspects it.
@@ -66,6 +66,13 @@ pub fn cargo() -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
+/// Cargo with arguments that contain no spaces.
+pub fn cargo_with(arguments: &str) -> Command {
+    let mut cargo = cargo();
+    cargo.args(arguments.split(' '));
+    cargo
+}
+
 /// The program of this name on the PATH.
 pub fn find(name: &str) -> Option<PathBuf> {
     candidates(name, &env::var_os("PATH")?, cfg!(windows)).find(|candidate| candidate.is_file())
@@ -90,11 +97,10 @@ pub fn output(command: &mut Command) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Runs a command, echoing each line of its standard output and passing it to `observe`. Returns whether it succeeded,
+/// Runs a command, echoing each line of its output and errors, and passing it to `observe`. Returns whether it succeeded,
 /// because a failed test run still has counts to report.
 pub fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Outcome<bool> {
-    let mut child = command.stdout(Stdio::piped()).spawn().map_err(|error| cannot_start(command, &error))?;
-    let output = child.stdout.take().expect("standard output is piped");
+    let (mut child, output) = spawn_piped(command).map_err(|error| cannot_start(command, &error))?;
     for line in BufReader::new(output).split(b'\n') {
         let line = line.map_err(|error| format!("The output of a test run could not be read: {error}."))?;
         let line = String::from_utf8_lossy(&line);
@@ -105,13 +111,23 @@ pub fn run_observed(command: &mut Command, mut observe: impl FnMut(&str)) -> Out
     Ok(status.success())
 }
 
+/// Starts a command with one pipe for both streams, which keeps their lines in order.
+fn spawn_piped(command: &mut Command) -> io::Result<(Child, PipeReader)> {
+    let (reader, writer) = io::pipe()?;
+    let child = command.stdout(writer.try_clone()?).stderr(writer).spawn()?;
+
+    // The reader would never see the end while `command` holds the other one.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    Ok((child, reader))
+}
+
 /// The command line, for error messages.
 pub fn line(command: &Command) -> String {
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-fn cannot_start(command: &Command, error: &std::io::Error) -> String {
+fn cannot_start(command: &Command, error: &io::Error) -> String {
     format!("`{}` cannot be started: {error}.", line(command))
 }
 

@@ -3,7 +3,7 @@
 
 use crate::process::{Outcome, output, root, run, say, target};
 use crate::split::{CHUNKS_META, LATER_MODULES, linked_module, page_stem, unsplit_folder};
-use crate::tools::{self, Program};
+use crate::tools::Program;
 use crate::{browser, build, files};
 use std::path::Path;
 
@@ -13,13 +13,12 @@ const NEVER: &str = "later";
 pub fn record() -> Outcome {
     let browser = browser::prepare()?;
     build::build(None)?;
-    tools::compile(&[Program::Faultline])?;
     let site = target().join("instrumented");
     instrument(&site)?;
 
     say("Recording initial loads (some minutes)");
     let [called, list] = ["called.txt", "list.json"].map(|name| site.join(name));
-    let catalogue = output(Program::Faultline.command().args(["list", "--json"]));
+    let catalogue = output(Program::OptimisedFaultline.command().args(["list", "--json"]));
     files::write(&list, catalogue.ok_or("The command line does not list its scenarios.")?)?;
     run(browser.run("record.mjs").arg(&site).arg(&list).arg(&called))?;
     let module = unsplit_folder().join(format!("{}_bg.wasm", page_stem(&unsplit_folder())?));

@@ -1,29 +1,28 @@
 //! `cargo xtask serve`: builds the development site, serves it, and rebuilds it when a source changes.
 
-use crate::bundle::{self, Edition};
-use crate::process::{Outcome, both, command, root, run, say, target};
+use crate::build;
+use crate::builds::{self, Build};
+use crate::process::{Outcome, command, root, run, say, target};
 use crate::server::Server;
-use crate::tools::{self, Program};
-use crate::{build, files};
-use std::path::PathBuf;
+use crate::tools::Program;
+use crate::watcher::Watcher;
 use std::thread;
-use std::time::{Duration, Instant, SystemTime};
+use std::time::Instant;
 
 const PORT_PREFERRED: u16 = 8080;
 /// Each build replaces this folder of `target/`, so it must not have the name of a Cargo profile.
 const SITE_FOLDER: &str = "served-site";
 const WATCHED: [&str; 9] =
     ["src", "crates", "static", "index.html", "Cargo.toml", "docs", "README.md", "README.zh-CN.md", "CONTRIBUTING.md"];
-const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 pub fn serve(options: &[&str]) -> Outcome {
     let options = Options::parse(options)?;
     // Before the build, so that a port in use is reported at once.
-    let start = |port| Server::start(port, target().join(SITE_FOLDER));
+    let start = |port| Server::start(port, target().join(SITE_FOLDER), Program::Faultline);
     let server = options.port.map_or_else(|| start(PORT_PREFERRED).or_else(|_| start(0)), start)?;
 
     say("Building the development site. The first build takes a few minutes.");
-    let mut built = modification_times();
+    let watcher = Watcher::start(&root(), &WATCHED)?;
     build_app(&server)?;
     say(&format!("Serving at {} until you press Ctrl-C. The page reloads when a source changes.", server.url));
     if options.open {
@@ -32,12 +31,7 @@ pub fn serve(options: &[&str]) -> Outcome {
     build_renderer(&server);
 
     loop {
-        thread::sleep(POLL_INTERVAL);
-        let now = modification_times();
-        if now == built {
-            continue;
-        }
-        built = now;
+        watcher.wait()?;
 
         let start = Instant::now();
         match build_app(&server) {
@@ -52,22 +46,17 @@ pub fn serve(options: &[&str]) -> Outcome {
 
 /// Builds the page, the worker and the manual, none of which needs a native build of the product.
 fn build_app(server: &Server) -> Outcome {
-    both(|| tools::compile(&[Program::WasmTool, Program::Manual]), || bundle::compile(Edition::Development))?;
+    builds::compile(&[Build::SiteTools, Build::DevelopmentModules])?;
     server.replace_site(build::assemble_development)
 }
 
 /// Builds the command line, which renders the static pages. The app stays usable meanwhile, and if this fails.
 fn build_renderer(server: &Server) {
     say("Compiling the chapters and the course.");
-    match tools::compile(&[Program::Faultline]).and_then(|()| server.enable_rendering()) {
+    match builds::compile(&[Build::Renderer]).and_then(|()| server.enable_rendering()) {
         Ok(()) => say(&format!("The whole site is ready at {}", server.url)),
         Err(error) => say(&format!("{error} The chapters and the course are unavailable until the next change.")),
     }
-}
-
-fn modification_times() -> Vec<(PathBuf, Option<SystemTime>)> {
-    let files = WATCHED.iter().flat_map(|name| files::walk(&root().join(name)));
-    files.map(|file| (file.clone(), file.metadata().and_then(|metadata| metadata.modified()).ok())).collect()
 }
 
 fn open(url: &str) {

@@ -2,20 +2,17 @@
 //! them would add minutes to every build.
 //!
 //! It adds `static/reload.js` to every page, and names its build in every response, so that a page reloads after a rebuild.
-//!
-//! Each connection has its own thread and one request. A server with a pool of threads (`tiny_http`) can leave one of a
-//! browser's parallel connections waiting behind the idle ones, and the page then never finishes loading.
 
 use crate::files;
 use crate::process::{Outcome, run};
 use crate::tools::Program;
+use oxhttp::model::header::{CACHE_CONTROL, CONTENT_TYPE, LOCATION};
+use oxhttp::model::{Body, HeaderName, HeaderValue, Method, Request, Response, StatusCode};
 use std::fs;
-use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
-use std::thread;
 use std::time::SystemTime;
 
 /// The folders whose subfolders are rendered on demand.
@@ -23,8 +20,7 @@ const RENDERED: [&str; 2] = ["learn", "s"];
 /// The folders that are rendered on demand as a whole.
 const RENDERED_WHOLE: [&str; 2] = ["course", "interview"];
 
-const REQUEST_BYTES_MAX: u64 = 64 * 1024;
-
+const BUILD_HEADER: HeaderName = HeaderName::from_static("faultline-build");
 const RELOAD_PATH: &str = "/reload.js";
 const RELOAD_SCRIPT: &str = include_str!("../../static/reload.js");
 const HTML: &str = "text/html; charset=utf-8";
@@ -40,6 +36,8 @@ pub struct Server {
 
 struct Site {
     folder: PathBuf,
+    /// The command line that renders the static pages.
+    renderer: Program,
     /// The build in the folder. Locked for writing while one replaces another.
     build: RwLock<Option<Build>>,
     /// Held while a page is rendered or read, so that no request sees it half written.
@@ -53,28 +51,24 @@ struct Build {
     can_render: bool,
 }
 
-struct Reply {
-    status: u16,
-    headers: Vec<(&'static str, String)>,
-    body: Vec<u8>,
+type Reply = Response<Vec<u8>>;
+
+/// The port if it is free, or any free one for 0.
+pub fn free_port(port: u16) -> Outcome<u16> {
+    let address = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).and_then(|listener| listener.local_addr());
+    address.map(|address| address.port()).map_err(|error| format!("Port {port} cannot be used: {error}."))
 }
 
 impl Server {
     /// Listens on the loopback interface. Port 0 means any free port.
-    pub fn start(port: u16, folder: PathBuf) -> Outcome<Server> {
-        let unusable = |error| format!("Port {port} cannot be used: {error}.");
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(unusable)?;
-        let url = format!("http://{}/", listener.local_addr().map_err(unusable)?);
-        let site = Arc::new(Site { folder, build: RwLock::new(None), rendering: Mutex::new(()) });
+    pub fn start(port: u16, folder: PathBuf, renderer: Program) -> Outcome<Server> {
+        let port = free_port(port)?;
+        let site = Arc::new(Site { folder, renderer, build: RwLock::new(None), rendering: Mutex::new(()) });
+
         let served = site.clone();
-        thread::spawn(move || {
-            for stream in listener.incoming().flatten() {
-                let site = served.clone();
-                // An error means that the browser has navigated away.
-                thread::spawn(move || site.respond(stream));
-            }
-        });
-        Ok(Server { url, site })
+        let server = oxhttp::Server::new(move |request| served.respond(request)).bind((Ipv4Addr::LOCALHOST, port));
+        server.spawn().map_err(|error| format!("Port {port} cannot be used: {error}."))?;
+        Ok(Server { url: format!("http://{}:{port}/", Ipv4Addr::LOCALHOST), site })
     }
 
     /// Serves the site that `assemble` writes into the folder it is given; if that fails, still the previous one.
@@ -92,7 +86,7 @@ impl Server {
 
     /// Starts to serve the static pages, and gives the front page its first frame. The command line must be up to date.
     pub fn enable_rendering(&self) -> Outcome {
-        run(&mut self.site.renderer("index"))?;
+        run(&mut self.site.render_command("index"))?;
         if let Some(build) = &mut *self.site.build.write().unwrap_or_else(PoisonError::into_inner) {
             build.can_render = true;
         }
@@ -101,28 +95,17 @@ impl Server {
 }
 
 impl Site {
-    fn respond(&self, mut stream: TcpStream) -> io::Result<()> {
-        let lines = BufReader::new((&stream).take(REQUEST_BYTES_MAX)).lines().map_while(Result::ok);
-        let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
-        let mut words = head.first().into_iter().flat_map(|line| line.split(' '));
-        let (Some(method), Some(url)) = (words.next(), words.next()) else { return Ok(()) };
-
-        let Reply { status, headers, body } = self.reply(url);
-        let mut head = format!("HTTP/1.1 {status} \r\nContent-Length: {}\r\n", body.len());
-        head.extend(headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")));
-        head += "Cache-Control: no-store\r\nConnection: close\r\n\r\n";
-
-        stream.write_all(head.as_bytes())?;
-        if method == "HEAD" { Ok(()) } else { stream.write_all(&body) }
+    fn respond(&self, request: &Request<Body>) -> Response<Body> {
+        let reply = with_header(self.reply(request.uri().path()), CACHE_CONTROL, "no-store");
+        reply.map(|body| if request.method() == Method::HEAD { Body::empty() } else { body.into() })
     }
 
-    fn reply(&self, url: &str) -> Reply {
-        let path = url.split('?').next().unwrap_or_default();
+    fn reply(&self, path: &str) -> Reply {
         if path == RELOAD_PATH {
-            return Reply::new(200, media_type(path.as_ref()), RELOAD_SCRIPT);
+            return content(StatusCode::OK, media_type(path.as_ref()), RELOAD_SCRIPT);
         }
 
-        let Some(segments) = segments(path) else { return Reply::text(404, "Not found") };
+        let Some(segments) = segments(path) else { return text(StatusCode::NOT_FOUND, "Not found") };
         let page = match segments[..] {
             [kind, id, ..] if RENDERED.contains(&kind) => Some(format!("{kind}/{id}")),
             [folder, ..] if RENDERED_WHOLE.contains(&folder) => Some(folder.to_owned()),
@@ -131,70 +114,75 @@ impl Site {
 
         let build = self.build.read().unwrap_or_else(PoisonError::into_inner);
         let Some(build) = build.as_ref().filter(|build| page.is_none() || build.can_render) else {
-            return Reply::page(503, STILL_COMPILING, "");
+            return reloading_page(StatusCode::SERVICE_UNAVAILABLE, STILL_COMPILING, "");
         };
 
         let _rendering = page.is_some().then(|| self.rendering.lock().unwrap_or_else(PoisonError::into_inner));
-        let mut reply = match page.map_or(Ok(()), |page| self.render(&page)) {
+        let reply = match page.map_or(Ok(()), |page| self.render(&page)) {
             Ok(()) => self.file(&segments.join("/"), path.ends_with('/'), build),
-            Err(reply) => reply,
+            Err((status, message)) => text(status, &message),
         };
-        reply.headers.push(("Faultline-Build", build.id.clone()));
-        reply
+        with_header(reply, BUILD_HEADER, &build.id)
     }
 
     fn file(&self, path: &str, has_final_slash: bool, build: &Build) -> Reply {
         let mut file = self.folder.join(path);
         if file.is_dir() && !has_final_slash {
-            return Reply { status: 302, headers: vec![("Location", format!("/{path}/"))], body: Vec::new() };
+            return with_header(text(StatusCode::FOUND, ""), LOCATION, &format!("/{path}/"));
         } else if file.is_dir() {
             file.push("index.html");
         }
 
         match (fs::read(&file), media_type(&file)) {
-            (Ok(body), HTML) => Reply::page(200, &String::from_utf8_lossy(&body), &build.id),
-            (Ok(body), media_type) => Reply::new(200, media_type, body),
-            (Err(_), _) => Reply::text(404, "Not found"),
+            (Ok(body), HTML) => reloading_page(StatusCode::OK, &String::from_utf8_lossy(&body), &build.id),
+            (Ok(body), media_type) => content(StatusCode::OK, media_type, body),
+            (Err(_), _) => text(StatusCode::NOT_FOUND, "Not found"),
         }
     }
 
-    fn render(&self, page: &str) -> Result<(), Reply> {
+    fn render(&self, page: &str) -> Result<(), (StatusCode, String)> {
         if self.folder.join(page).is_dir() {
             return Ok(());
         }
 
-        let cannot_start = |error| Reply::text(500, &format!("The command line cannot be started: {error}"));
-        let output = self.renderer(page).output().map_err(cannot_start)?;
+        let cannot_start =
+            |error| (StatusCode::INTERNAL_SERVER_ERROR, format!("The command line cannot be started: {error}"));
+        let output = self.render_command(page).output().map_err(cannot_start)?;
         let status = match output.status.code() {
             Some(0) => return Ok(()),
             // The command line exits with 2 for an unknown page.
-            Some(2) => 404,
-            _ => 500,
+            Some(2) => StatusCode::NOT_FOUND,
+            _ => StatusCode::INTERNAL_SERVER_ERROR,
         };
-        Err(Reply::text(status, &String::from_utf8_lossy(&output.stderr)))
+        Err((status, String::from_utf8_lossy(&output.stderr).into_owned()))
     }
 
-    fn renderer(&self, page: &str) -> Command {
-        let mut command = Program::Faultline.command();
+    fn render_command(&self, page: &str) -> Command {
+        let mut command = self.renderer.command();
         command.arg("pages").arg(&self.folder).args(["--only", page]);
         command
     }
 }
 
-impl Reply {
-    fn new(status: u16, media_type: &str, body: impl Into<Vec<u8>>) -> Reply {
-        Reply { status, headers: vec![("Content-Type", media_type.to_owned())], body: body.into() }
-    }
+fn with_header(mut reply: Reply, name: HeaderName, value: &str) -> Reply {
+    reply.headers_mut().extend(HeaderValue::from_str(value).ok().map(|value| (name, value)));
+    reply
+}
 
-    fn text(status: u16, text: &str) -> Reply {
-        Reply::new(status, "text/plain; charset=utf-8", text)
-    }
+fn content(status: StatusCode, media_type: &str, body: impl Into<Vec<u8>>) -> Reply {
+    let mut reply = Response::new(body.into());
+    *reply.status_mut() = status;
+    with_header(reply, CONTENT_TYPE, media_type)
+}
 
-    /// A page that reloads once the server names another build.
-    fn page(status: u16, html: &str, build: &str) -> Reply {
-        let script = format!("<script src=\"{RELOAD_PATH}\" data-build=\"{build}\" defer></script></head>");
-        Reply::new(status, HTML, html.replacen("</head>", &script, 1))
-    }
+fn text(status: StatusCode, text: &str) -> Reply {
+    content(status, "text/plain; charset=utf-8", text)
+}
+
+/// A page that reloads once the server names another build.
+fn reloading_page(status: StatusCode, html: &str, build: &str) -> Reply {
+    let script = format!("<script src=\"{RELOAD_PATH}\" data-build=\"{build}\" defer></script></head>");
+    content(status, HTML, html.replacen("</head>", &script, 1))
 }
 
 /// The names in a URL's path; none if one of them is not a plain file name, as every name in the site is.
@@ -221,6 +209,8 @@ fn media_type(file: &Path) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::io::{self, Write};
+    use std::net::TcpStream;
 
     fn connect(server: &Server) -> TcpStream {
         TcpStream::connect(server.url.trim_start_matches("http://").trim_end_matches('/')).unwrap()
@@ -228,17 +218,17 @@ mod tests {
 
     fn get(server: &Server, path: &str) -> String {
         let mut stream = connect(server);
-        write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").unwrap();
+        write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
         io::read_to_string(stream).unwrap()
     }
 
     fn build_of(response: &str) -> Option<&str> {
-        response.lines().find_map(|line| line.strip_prefix("Faultline-Build: "))
+        response.lines().find_map(|line| line.strip_prefix("faultline-build: "))
     }
 
     #[test]
     fn idle_connections_do_not_block_a_request() {
-        let server = Server::start(0, PathBuf::new()).unwrap();
+        let server = Server::start(0, PathBuf::new(), Program::Faultline).unwrap();
         let _idle: Vec<TcpStream> = (0..16).map(|_| connect(&server)).collect();
 
         let response = get(&server, "/");
@@ -248,7 +238,7 @@ mod tests {
     #[test]
     fn the_app_is_served_before_the_chapters_and_names_each_build() {
         let folder = std::env::temp_dir().join(format!("faultline-server-{}", std::process::id()));
-        let server = Server::start(0, folder.clone()).unwrap();
+        let server = Server::start(0, folder.clone(), Program::Faultline).unwrap();
         let assemble = |site: &Path| {
             files::empty_folder(site)?;
             files::write(&site.join("index.html"), "<head></head>")

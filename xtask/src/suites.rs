@@ -12,21 +12,8 @@ pub const MEASURED: &str = "measured";
 /// The quick tier, on the development site.
 pub const SMOKE: &[&str] = &["development-server", "journeys"];
 
-/// The slow tier, on the release site: the download limits, the digests, and the main user journeys.
-pub const JOURNEYS: &[&str] = &[
-    "course",
-    "digests",
-    "journeys",
-    "live",
-    "page",
-    "playground",
-    "rig",
-    "sleeps",
-    "sql",
-    "steps",
-    "verdicts",
-    "worker-download",
-];
+/// The slow tier, on the development site: the digests and the main user journeys.
+pub const JOURNEYS: &[&str] = &["course", "digests", "live", "playground", "rig", "sleeps", "sql", "steps", "verdicts"];
 
 /// A part of the release tier that can be run alone.
 pub struct Area {
@@ -35,23 +22,43 @@ pub struct Area {
 }
 
 pub enum Tests {
-    /// The native tests in modules named `release`.
-    Native,
-    /// These files of `tests/browser`.
-    Browser(&'static [&'static str]),
+    /// These lists of files in `tests/browser`, on the release site.
+    Browser(&'static [&'static [&'static str]]),
     /// The benchmarks, each once, for their assertions.
     Measured,
+    Other(Check),
+}
+
+/// What the release tier checks without the release site.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Check {
+    /// The tests of `tests/slow.rs` in modules named `release`.
+    LongTests,
+    /// The unit tests of the splitter and the publisher.
+    BuildTools,
+    Trunk,
+    MinimumRust,
 }
 
 pub const AREAS: &[Area] = &[
-    Area { name: "catalogue", tests: Tests::Native },
+    Area { name: "site", tests: Tests::Browser(&[JOURNEYS, &["journeys", "page", "worker-download"]]) },
+    Area { name: "catalogue", tests: Tests::Other(Check::LongTests) },
     Area {
         name: "pictures",
-        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "story", "views"]),
+        tests: Tests::Browser(&[&[
+            "charts",
+            "logs",
+            "look",
+            "replication",
+            "ring",
+            "steps-geometry",
+            "story",
+            "views",
+        ]]),
     },
     Area {
         name: "player",
-        tests: Tests::Browser(&[
+        tests: Tests::Browser(&[&[
             "access",
             "fault-menu",
             "hidden",
@@ -61,23 +68,32 @@ pub const AREAS: &[Area] = &[
             "scrubber",
             "slow-renders",
             "standing",
-        ]),
+        ]]),
     },
     Area {
         name: "searches",
-        tests: Tests::Browser(&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]),
+        tests: Tests::Browser(&[&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]]),
     },
     Area {
         name: "programs",
-        tests: Tests::Browser(&["catalogue-programs", "databases", "editor", "editor-input", "programs"]),
+        tests: Tests::Browser(&[&["catalogue-programs", "databases", "editor", "editor-input", "programs"]]),
     },
     Area {
         name: "sharing",
-        tests: Tests::Browser(&["element", "embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
+        tests: Tests::Browser(&[&[
+            "element",
+            "embed",
+            "embed-shape",
+            "exports",
+            "present",
+            "share",
+            "single",
+            "themes",
+        ]]),
     },
     Area {
         name: "pages",
-        tests: Tests::Browser(&[
+        tests: Tests::Browser(&[&[
             "arrived",
             "backup",
             "chapter-phone",
@@ -91,12 +107,15 @@ pub const AREAS: &[Area] = &[
             "puzzles",
             "redeploy",
             "scroll",
-        ]),
+        ]]),
     },
-    Area { name: "tools", tests: Tests::Browser(&["history", "shop", "sql-page"]) },
-    Area { name: "npm", tests: Tests::Browser(&["package", "package-action", "package-blogs", "package-plugins"]) },
-    Area { name: "browsers", tests: Tests::Browser(&["firefox", "older-browsers"]) },
+    Area { name: "tools", tests: Tests::Browser(&[&["history", "shop", "sql-page"]]) },
+    Area { name: "npm", tests: Tests::Browser(&[&["package", "package-action", "package-blogs", "package-plugins"]]) },
+    Area { name: "browsers", tests: Tests::Browser(&[&["firefox", "older-browsers"]]) },
     Area { name: "benchmarks", tests: Tests::Measured },
+    Area { name: "build-tools", tests: Tests::Other(Check::BuildTools) },
+    Area { name: "trunk", tests: Tests::Other(Check::Trunk) },
+    Area { name: "minimum-rust", tests: Tests::Other(Check::MinimumRust) },
 ];
 
 /// The areas with these names, or all if there is no name.
@@ -139,8 +158,8 @@ mod tests {
     fn every_browser_test_is_in_a_suite() {
         let mut names = [SMOKE, JOURNEYS].concat();
         for area in AREAS {
-            if let Tests::Browser(files) = area.tests {
-                names.extend(files);
+            if let Tests::Browser(lists) = area.tests {
+                names.extend(lists.concat());
             }
         }
 
@@ -157,6 +176,6 @@ mod tests {
 
         assert_eq!(names(&["npm"]).unwrap(), ["npm"]);
         assert_eq!(names(&[]).unwrap().len(), AREAS.len());
-        assert!(names(&["picture"]).unwrap_err().contains("expected one of catalogue, pictures"));
+        assert!(names(&["picture"]).unwrap_err().contains("expected one of site, catalogue"));
     }
 }

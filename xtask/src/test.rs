@@ -1,62 +1,53 @@
 //! `cargo xtask test` and `cargo xtask bench`. `docs/internals/testing.md` describes the tiers.
 
-use crate::bundle::{self, Edition};
-use crate::process::{Outcome, both, cargo, find, processors, root, run, run_observed, say, target};
+use crate::browser::Browser;
+use crate::builds::{self, Build, QUICK_TESTS, SLOW_TESTS, TOOL_TESTS};
+use crate::bundle::Edition;
+use crate::costs::{self, Tier};
+use crate::process::{Outcome, both, cargo_with, find, processors, root, run, target};
+use crate::runner::{self, Summary, report};
 use crate::server::Server;
-use crate::suites::{self, JOURNEYS, MEASURED, SMOKE, Tests};
-use crate::tally::{Skips, Tally};
-use crate::{browser, build, files, npm, packages, servers};
+use crate::suites::{self, Check, JOURNEYS, MEASURED, SMOKE, Tests};
+use crate::tally::Skips;
+use crate::tools::Program;
+use crate::{browser, build, files, minimum_rust, npm, packages, phases, servers, trunk};
 use std::env;
 use std::path::PathBuf;
-use std::process::Command;
 
-/// Native tests in modules of these names belong to those tiers.
-const SLOW: &str = "slow::";
-const RELEASE: &str = "release::";
-/// Filters out the other tiers, whose tests would count as skipped.
-const QUICK_ONLY: [&str; 4] = ["--skip", SLOW, "--skip", RELEASE];
-
-/// The line that sums up a group of tests, as an error if one failed.
-type Summary = Outcome<String>;
+/// In the slow tier's program, the tests in modules of this name belong to the release tier.
+const RELEASE_MODULE: &str = "release::";
 
 /// The tests that a command runs.
 #[derive(Default)]
 pub struct Selection {
-    /// Whether it has the quick native tests, and the smoke tests of the development site.
     quick: bool,
-    /// Filters for the other native tests.
-    modules: Vec<&'static str>,
-    /// The browser tests of the release site.
+    slow: bool,
+    /// The release tier's browser tests of the release site.
     files: Vec<PathBuf>,
+    /// The rest of the release tier.
+    checks: Vec<Check>,
 }
 
 impl Selection {
     pub fn parse(words: &[&str]) -> Outcome<Selection> {
         let none = Selection::default();
-        let quick = Selection { quick: true, ..Selection::default() };
         match words {
-            [] => Ok(quick),
-            ["--slow"] => none.with_slow_tier(),
+            [] => Ok(Selection { quick: true, ..none }),
+            ["--slow"] => Ok(Selection { slow: true, ..none }),
             ["--release", areas @ ..] => none.with_areas(areas),
-            ["--full"] => quick.with_slow_tier()?.with_areas(&[]),
-            ["browser"] => Ok(Selection { modules: Vec::new(), ..none.with_slow_tier()?.with_areas(&[])? }),
+            ["--full"] => Selection { quick: true, slow: true, ..none }.with_areas(&[]),
+            ["browser"] => Ok(Selection { checks: Vec::new(), ..none.with_areas(&[])? }),
             ["browser", names @ ..] => none.with_files(names),
             _ => Err(format!("`{}` selects no tests. `cargo xtask help` lists the options.", words.join(" "))),
         }
     }
 
-    fn with_slow_tier(mut self) -> Outcome<Selection> {
-        self.modules.push(SLOW);
-        self.files.extend(suites::files("", JOURNEYS)?);
-        Ok(self)
-    }
-
     fn with_areas(mut self, names: &[&str]) -> Outcome<Selection> {
         for area in suites::areas(names)? {
             match area.tests {
-                Tests::Native => self.modules.push(RELEASE),
-                Tests::Browser(names) => self.files.extend(suites::files("", names)?),
+                Tests::Browser(lists) => self.files.extend(suites::files("", &lists.concat())?),
                 Tests::Measured => self.files.extend(suites::files(MEASURED, &[])?),
+                Tests::Other(check) => self.checks.push(check),
             }
         }
         Ok(self)
@@ -68,18 +59,40 @@ impl Selection {
         if self.files.is_empty() { Err("No file in tests/browser has that name.".to_owned()) } else { Ok(self) }
     }
 
-    /// Compiles the tests, and meanwhile installs what they need, which mostly waits for the network and the disk.
-    pub fn prepare(&self) -> Outcome {
-        both(|| self.install(), || both(compile_native, || self.compile_modules())).map(drop)
+    fn tiers(&self) -> Vec<Tier> {
+        let has_release = !self.files.is_empty() || !self.checks.is_empty();
+        let tiers = [(Tier::Quick, self.quick), (Tier::Slow, self.slow), (Tier::Release, has_release)];
+        tiers.into_iter().filter(|(_, is_selected)| *is_selected).map(|(tier, _)| tier).collect()
     }
 
+    pub fn builds(&self) -> Vec<Build> {
+        let has_development_site = self.quick || self.slow;
+        let has_release_site = !self.files.is_empty();
+        let builds = [
+            (Build::DevelopmentModules, has_development_site),
+            (Build::SiteTools, has_development_site || has_release_site),
+            (Build::QuickTests, self.quick),
+            (Build::SlowTests, self.slow || self.checks.contains(&Check::LongTests)),
+            (Build::ReleaseModules, has_release_site),
+            (Build::Publisher, has_release_site),
+            (Build::NpmModule, suites::need_package(&self.files)),
+        ];
+        builds.into_iter().filter(|(_, is_needed)| *is_needed).map(|(build, _)| build).collect()
+    }
+
+    /// Compiles the tests, and meanwhile installs what they need, which mostly waits for the network and the disk.
+    pub fn prepare(&self) -> Outcome {
+        both(|| phases::timed("Installing", || self.install()), || builds::compile(&self.builds())).map(drop)
+    }
+
+    /// The quick tier installs no system package.
     fn install(&self) -> Outcome {
-        if self.files.is_empty() {
+        if !self.slow && self.files.is_empty() && !self.checks.contains(&Check::Trunk) {
             return Ok(());
         }
 
         let mut missing = browser::missing_packages();
-        if self.modules.contains(&SLOW) {
+        if self.slow {
             missing.extend(servers::missing_packages());
         }
         if suites::need_firefox(&self.files) {
@@ -91,53 +104,53 @@ impl Selection {
         packages::install(&missing)?;
 
         // These need npm, which may only just have been installed.
-        build::install_tools();
+        if !self.files.is_empty() {
+            build::install_tools();
+        }
         if suites::need_package(&self.files) {
             browser::install_generators()?;
         }
         browser::install_node_packages()
     }
 
-    fn compile_modules(&self) -> Outcome {
-        if self.quick {
-            bundle::compile(Edition::Development)?;
-        }
-        if !self.files.is_empty() {
-            bundle::compile(Edition::Test)?;
-        }
-        if suites::need_package(&self.files) {
-            npm::compile()?;
-        }
-        Ok(())
-    }
-
     pub fn run(&self) -> Outcome {
         self.prepare()?;
+        let mut tiers = self.tiers();
+        tiers.iter().try_for_each(|tier| tier.reset())?;
 
-        // Tests often wait for a server or for playback, which leaves the processors to the other half.
-        let (native, browser) = both(|| Ok(self.run_native()), || Ok(self.run_in_browser()))?;
-        report([native, browser].concat())
-    }
+        let mut summaries = Vec::new();
+        if self.quick {
+            summaries.extend(side_by_side(quick_tests, smoke_tests)?);
+        }
+        if self.slow {
+            summaries.extend(side_by_side(slow_tests, journeys)?);
+            summaries.push(costs::check_budget());
+        }
+        if !self.files.is_empty() {
+            summaries.push(release_site_tests(&self.files));
+        }
+        // One at a time, because each rebuilds the command line in its own way.
+        summaries.extend(self.checks.iter().map(|check| run_check(*check)));
 
-    fn run_native(&self) -> Vec<Summary> {
-        let quick = self.quick.then(|| native_tests("native", &QUICK_ONLY));
-        let others = self
-            .modules
-            .iter()
-            .map(|module| native_tests(module.trim_end_matches(':'), &["--include-ignored", module]));
-        quick.into_iter().chain(others).collect()
+        // The slow tier ends the gate, so it reports on all of it.
+        if self.slow && !self.quick {
+            tiers.push(Tier::Quick);
+        }
+        phases::print();
+        costs::print_slowest(&tiers);
+        report(summaries)
     }
+}
 
-    fn run_in_browser(&self) -> Vec<Summary> {
-        let smoke = self.quick.then(smoke_tests);
-        let site = (!self.files.is_empty()).then(|| site_tests(&self.files));
-        smoke.into_iter().chain(site).collect()
-    }
+/// Tests often wait for a server or for playback, which leaves the processors to the other group.
+fn side_by_side(native: fn() -> Summary, browser: fn() -> Summary) -> Outcome<[Summary; 2]> {
+    both(|| Ok(native()), || Ok(browser())).map(Into::into)
 }
 
 /// Only the quick native tests.
 pub fn native() -> Outcome {
-    report(vec![native_tests("native", &QUICK_ONLY)])
+    Tier::Quick.reset()?;
+    report(vec![quick_tests()])
 }
 
 /// The quick tests of the protocol in the folder of this name.
@@ -149,9 +162,9 @@ pub fn protocol(folder: &str) -> Outcome {
         format!("There is no protocol in crates/protocols/*/src/{folder}. Name its folder, such as redis_lock.")
     })?;
 
-    let mut tests = cargo();
-    tests.args(["test", "--package", &format!("faultline-{family}"), "--", &format!("{folder}::")]).args(QUICK_ONLY);
-    report(vec![tallied("protocol", &mut tests)])
+    Tier::Quick.reset()?;
+    let tests = format!("test --package faultline-{family}");
+    report(vec![runner::native(Tier::Quick, "protocol", &tests, &[&format!("{folder}::")])])
 }
 
 /// Repeats the measurements of `tests/browser/measured`, one file at a time, beside the published command line.
@@ -168,57 +181,64 @@ pub fn bench(names: &[&str]) -> Outcome {
     } else {
         build::build(None)?;
     }
-    run(cargo().args(["build", "--profile", "dist", "--package", "faultline"]))?;
+    run(&mut cargo_with("build --profile dist --package faultline"))?;
 
-    let mut node = browser.run_tests(&files, 1);
-    node.env("FAULTLINE_COMMAND", target().join(format!("dist/faultline{}", env::consts::EXE_SUFFIX)));
-    report(vec![tallied("benchmarks", node.env("FAULTLINE_BENCHMARK", "1"))])
+    Tier::Release.reset()?;
+    let command_line = target().join(format!("dist/faultline{}", env::consts::EXE_SUFFIX));
+    let mut node = browser.run_tests(&files, 1, &command_line);
+    report(vec![runner::run(Tier::Release, "benchmarks", node.env("FAULTLINE_BENCHMARK", "1"))])
 }
 
-/// Compiles the native tests and every [`crate::tools::Program`] in one invocation, so that they share their dependencies.
-fn compile_native() -> Outcome {
-    say("Compiling the native tests");
-    run(cargo().args(["build", "--profile", "test", "--workspace", "--exclude", "xtask", "--bins", "--tests"]))
+fn quick_tests() -> Summary {
+    runner::native(Tier::Quick, "native", QUICK_TESTS, &[])
 }
 
-fn native_tests(name: &str, filter: &[&str]) -> Summary {
-    tallied(name, cargo().args(["test", "--no-fail-fast", "--"]).args(filter))
+fn slow_tests() -> Summary {
+    runner::native(Tier::Slow, "slow", SLOW_TESTS, &["--skip", RELEASE_MODULE])
+}
+
+fn run_check(check: Check) -> Summary {
+    match check {
+        Check::LongTests => runner::native(Tier::Release, "release", SLOW_TESTS, &["--ignored", RELEASE_MODULE]),
+        Check::BuildTools => runner::native(Tier::Release, "build-tools", TOOL_TESTS, &[]),
+        Check::Trunk => trunk::test(),
+        Check::MinimumRust => minimum_rust::check(),
+    }
 }
 
 fn smoke_tests() -> Summary {
-    let server = Server::start(0, target().join("test-site"))?;
-    server.replace_site(build::assemble_development)?;
-    server.enable_rendering()?;
-
-    let files = suites::files("", SMOKE)?;
     match (browser::prepare(), Skips::from_environment()) {
-        (Ok(browser), _) => tallied("smoke", browser.run_tests(&files, 1).env("FAULTLINE_SITE", &server.url)),
+        (Ok(browser), _) => development_site_tests(&browser, Tier::Quick, "smoke", SMOKE, Program::Faultline),
         (Err(reason), Skips::Any) => Ok(format!("smoke: all skipped. {reason}")),
         (Err(reason), Skips::Named(_)) => Err(reason),
     }
 }
 
-fn site_tests(files: &[PathBuf]) -> Summary {
+fn journeys() -> Summary {
+    development_site_tests(&browser::prepare()?, Tier::Slow, "journeys", JOURNEYS, Program::OptimisedFaultline)
+}
+
+fn development_site_tests(browser: &Browser, tier: Tier, name: &str, files: &[&str], renderer: Program) -> Summary {
+    let folder = target().join("test-site");
+    let server = Server::start(0, folder.clone(), renderer)?;
+    phases::timed("Assembling the development site", || {
+        server.replace_site(build::assemble_development)?;
+        server.enable_rendering()
+    })?;
+
+    let mut node = browser.run_tests(&suites::files("", files)?, 1, &renderer.path());
+    runner::run(tier, name, node.env("FAULTLINE_SITE", &server.url).env("FAULTLINE_SITE_FOLDER", folder))
+}
+
+fn release_site_tests(files: &[PathBuf]) -> Summary {
     let browser = browser::prepare()?;
-    build::assemble_release(Edition::Test)?;
-    build::archive()?;
-    if suites::need_package(files) {
-        npm::pack()?;
-    }
+    phases::timed("Assembling the release site", || {
+        build::assemble_release(Edition::Test)?;
+        build::archive()?;
+        if suites::need_package(files) { npm::pack() } else { Ok(()) }
+    })?;
 
     // One more than there are processors, because a test often waits for the next frame.
-    tallied("browser", &mut browser.run_tests(files, processors() + 1))
-}
-
-fn tallied(name: &str, runner: &mut Command) -> Summary {
-    say(&format!("Running the {name} tests"));
-    let mut tally = Tally::default();
-    let succeeded = run_observed(runner, |line| tally.add(line))?;
-    tally.summary(name, succeeded, &Skips::from_environment())
-}
-
-fn report(summaries: Vec<Summary>) -> Outcome {
-    summaries.iter().flatten().for_each(|summary| println!("{summary}"));
-    let errors: Vec<String> = summaries.into_iter().filter_map(Result::err).collect();
-    if errors.is_empty() { Ok(()) } else { Err(errors.join("\n")) }
+    let mut node = browser.run_tests(files, processors() + 1, &Program::OptimisedFaultline.path());
+    runner::run(Tier::Release, "browser", &mut node)
 }

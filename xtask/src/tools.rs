@@ -1,17 +1,18 @@
-//! What a build needs besides Cargo: the WebAssembly target and the project's own build programs.
+//! What a build needs besides Cargo: the WebAssembly target, npm packages and the project's own programs.
 
-use crate::process::{Outcome, cargo, command, find, output, root, run, say, target};
+use crate::process::{Outcome, command, find, output, root, run, say, target};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// A native program of this workspace that builds use.
+/// A native program of this workspace that builds use. `builds.rs` compiles them.
 #[derive(Clone, Copy)]
 pub enum Program {
-    /// The command line, which renders chapters for the development server.
+    /// The command line, which renders static pages for the development server.
     Faultline,
+    OptimisedFaultline,
     /// Generates bindings and splits the page (`xtask/wasm`).
     WasmTool,
     /// Renders the manual (`xtask/manual`).
@@ -21,36 +22,20 @@ pub enum Program {
 }
 
 impl Program {
-    /// The name of both its package and its binary.
-    fn name(self) -> &'static str {
-        match self {
-            Program::Faultline => "faultline",
-            Program::WasmTool => "wasm-tool",
-            Program::Manual => "manual",
-            Program::Publish => "publish",
-        }
-    }
-
-    /// Its latest build: the development and the test profile share this folder.
     pub fn path(self) -> PathBuf {
-        target().join("debug").join(format!("{}{}", self.name(), std::env::consts::EXE_SUFFIX))
+        let path = match self {
+            Program::Faultline => "debug/faultline",
+            Program::OptimisedFaultline => "optimised/faultline",
+            Program::WasmTool => "debug/wasm-tool",
+            Program::Manual => "debug/manual",
+            Program::Publish => "optimised/publish",
+        };
+        target().join(format!("{path}{}", std::env::consts::EXE_SUFFIX))
     }
 
     pub fn command(self) -> Command {
         command(self.path())
     }
-}
-
-/// Compiles programs in one invocation, so that they share their dependencies.
-pub fn compile(programs: &[Program]) -> Outcome {
-    let selection = programs.iter().flat_map(|program| ["--package", program.name(), "--bin", program.name()]);
-    let mut build = cargo();
-    build.arg("build");
-    // The development server exports no PNG or GIF.
-    if programs.iter().any(|program| matches!(program, Program::Faultline)) {
-        build.args(["--no-default-features", "--features", "faultline/command"]);
-    }
-    run(build.args(selection))
 }
 
 /// An optional build tool that is installed from npm into `.tools/`.

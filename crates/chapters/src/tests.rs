@@ -8,7 +8,6 @@ use faultline_index::subjects::numbered;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_search::default_search::{self, Request};
 use faultline_sim::trace::StepKind;
 use std::ops::RangeInclusive;
 
@@ -84,34 +83,8 @@ fn the_message_of_every_step_is_drawn() {
     assert!(hidden.is_empty(), "the picture folds the messages of these steps:\n{}", hidden.join("\n"));
 }
 
-fn outcome(search: Search) -> Outcome {
-    search.outcome(KNOWN, 0, &mut drop).unwrap_or_else(|bad| panic!("{}: {}", search.run, bad.sentence()))
-}
-
 fn checked(task: &Task, link: &str) -> Outcome {
     check_task(task.search, task.barred, link, KNOWN).unwrap_or_else(|bad| panic!("{link}: {}", bad.sentence()))
-}
-
-#[test]
-fn a_task_starts_unsolved_and_one_of_its_attempts_solves_it() {
-    for Chapter { id, task, .. } in CHAPTERS {
-        assert_eq!(ends(&run(task.search.run), task.search.property).word(), "holds", "{id}: it is solved already");
-        let solves = |attempt: &&Attempt| {
-            let link = task.attempted(attempt, KNOWN).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
-            let injected = Run::of(link.scenario.clone()).trace.struck;
-            assert!(injected.iter().all(|steps| !steps.is_empty()), "{id}: “{}” never triggers", attempt.name);
-            checked(task, &link.to_string()).broken
-        };
-        assert_eq!(task.attempts.iter().filter(solves).count(), 1, "{id}");
-    }
-}
-
-#[test]
-fn the_search_solves_every_task_by_its_rules() {
-    for Chapter { id, task, .. } in CHAPTERS {
-        let found = outcome(task.search).link.unwrap_or_else(|| panic!("{id}: nothing was found"));
-        assert!(checked(task, &found).broken, "{id}: {found}");
-    }
 }
 
 #[test]
@@ -187,17 +160,6 @@ fn a_late_try_says_what_it_leaves_frozen() {
 }
 
 #[test]
-fn the_first_search_is_the_default_one_and_the_further_one_finds_something() {
-    for Chapter { id, search, further, .. } in CHAPTERS {
-        let request = Request::of(&asking(search.run, search.property, KNOWN).expect("a link"));
-        let report = default_search::Search::new(&request, KNOWN).expect("a search").report();
-        assert!(search.faults.is_empty() && report.coverage.properties[0].id == search.property, "{id}");
-        assert!(report.coverage.kinds.len() > 3, "{id}");
-        assert!(further.as_ref().is_none_or(|(_, search)| outcome(*search).broken), "{id}");
-    }
-}
-
-#[test]
 fn a_search_streams_valid_runs_and_then_its_outcome() {
     let reports = |order: &str| {
         let mut reports: Vec<serde_json::Value> = Vec::new();
@@ -218,22 +180,4 @@ fn a_search_streams_valid_runs_and_then_its_outcome() {
         assert!(!run(report["tried"]["link"].as_str().expect("a link")).scenario.faults.is_empty());
     }
     assert!(reports("{}")[0]["refused"]["zh"].is_string());
-}
-
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_table_cell_matches_its_search() {
-        for table in CHAPTERS.iter().filter_map(|chapter| chapter.table.as_ref()) {
-            for row in table.rows {
-                for (_, property) in table.columns {
-                    let Outcome { broken, headline, .. } = outcome(table.search(row, property));
-                    assert_eq!(broken, row.breaks.contains(property), "{}: {property}", row.run);
-                    assert!(!headline.en.starts_with("Inconclusive"), "{}: {property}", row.run);
-                }
-            }
-        }
-    }
 }

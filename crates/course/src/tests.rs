@@ -1,15 +1,12 @@
-//! The grader against answers whose grades are known from reading them.
+//! The exercises, the puzzles, and what the grader refuses. `tests/programs/grades.rs` has the grades that need long searches.
 
 use crate::puzzle::Attempt;
-use crate::{Exercise, Grade, Grader, Listed, TRACKS, listed};
+use crate::{Exercise, Grade, Grader, TRACKS, listed};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_search::default_search::{Options, Request, Search};
 use faultline_search::{Search as _, Verdict};
 use faultline_text::Language;
-
-/// Starts each answer in `answers/`, and is followed by `pass`, `rejected` or the violated property.
-const MARK: &str = "# Expected: ";
 
 fn exercise(id: &str) -> Exercise {
     listed(id).unwrap_or_else(|| panic!("no exercise {id}")).exercise()
@@ -17,24 +14,6 @@ fn exercise(id: &str) -> Exercise {
 
 fn grader(exercise: Exercise) -> Grader {
     Grader::new(exercise).unwrap_or_else(|why| panic!("{why}"))
-}
-
-fn outcome(grade: &Grade) -> &str {
-    match grade {
-        Grade::Failed(failure) => &failure.property,
-        Grade::Passed { .. } => "pass",
-        other => other.word(),
-    }
-}
-
-/// The starter with one body for all its methods.
-fn lazy(starter: &str, body: &str) -> String {
-    let is_declaration =
-        |line: &&str| line.starts_with("class ") || line.starts_with("    ") && !line.starts_with("     ");
-    let completed = |line: &str| {
-        if line.starts_with("    def ") { format!("{line}\n        {body}\n") } else { format!("{line}\n") }
-    };
-    starter.lines().filter(is_declaration).map(completed).collect()
 }
 
 #[test]
@@ -49,47 +28,6 @@ fn every_exercise_is_complete_in_both_languages() {
         let mut ids: Vec<String> = properties.map(|(name, _)| name.replace('_', "-")).collect();
         ids.sort();
         assert_eq!(ids, chinese.0.into_keys().collect::<Vec<_>>(), "{}", listed.id);
-    }
-}
-
-#[test]
-fn a_pass_explains_only_the_words_that_it_uses() {
-    let exercise = exercise("release-own-lock");
-    let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&exercise.solution) else { panic!("no pass") };
-    assert!(matches!(&scope[..], [_, verified] if verified.en.contains("is a proof")), "{scope:?}");
-
-    // The timed model checker proves nothing about a design that reads a TTL.
-    let answer = exercise.solution.replace("redis.delete_if", "redis.pttl(\"lock\")\n        redis.delete_if");
-    let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&answer) else { panic!("no pass") };
-    let [assumed, sampled, partitions] = &scope[..] else { panic!("{scope:?}") };
-    // This Redis has no replica to fail over to.
-    assert!(!assumed.en.contains("actions"), "{assumed}");
-    assert!(sampled.en.contains("is not a proof"), "{sampled}");
-    assert!(partitions.en.starts_with("Partitions of up to"), "{partitions}");
-}
-
-#[test]
-fn no_lazy_answer_passes() {
-    let bodies = [
-        "pass",
-        "return True",
-        "return False",
-        "raise Failed('busy')",
-        "while True: pass",
-        "while True: sleep(seconds(1))",
-    ];
-    for listed in TRACKS.iter().flat_map(|track| track.exercises) {
-        let grader = grader(listed.exercise());
-        let starter = listed.exercise().starter;
-        for answer in bodies.map(|body| lazy(&starter, body)) {
-            let grade = grader.grade(&answer);
-            assert!(
-                matches!(grade, Grade::Failed(_) | Grade::Undecided { .. }),
-                "{}: {}\n{answer}",
-                listed.id,
-                grade.summary()
-            );
-        }
     }
 }
 
@@ -134,16 +72,6 @@ fn a_pasted_answer_may_reuse_a_given_name_locally_and_fails_on_its_own_lines() {
     let Grade::Failed(failure) = grader(exercise("charge-once")).grade(answer) else { panic!("it does not fail") };
     assert_eq!((&*failure.property, failure.workload), ("no-errors", 1));
     assert!(failure.why.en.contains("line 6"), "{}", failure.why);
-}
-
-#[test]
-fn a_search_that_cannot_finish_is_no_pass() {
-    let answer = exercise("deliver-notification")
-        .solution
-        .replace("                    pass", "                    self.tries += 1");
-    let grade = grader(exercise("deliver-notification"))
-        .grade(&answer.replace("messages = []", "messages = []\n    tries = 0"));
-    assert!(matches!(grade, Grade::Undecided { .. }), "{}", grade.summary());
 }
 
 #[test]
@@ -193,54 +121,4 @@ fn a_puzzle_is_not_solved_by_a_fault_that_its_design_excludes_and_needless_fault
     let stays_down = Attempt::of(&format!("{}&crash=api@2ms", TRACKS[0].puzzle().link(Language::English)), 1).unwrap();
     assert!(stays_down.detail.en.starts_with("api stays down"), "{stays_down:?}");
     assert_eq!(attempt("pause=api@50s+1s").headline.en, "Solved with 2 faults. It can be done with 1");
-}
-
-/// Grades the solutions, starters and other answers that are selected by their expected grade.
-fn assert_grades<'a>(exercises: impl Iterator<Item = &'a Listed>, is_selected: fn(&str) -> bool) {
-    let mut wrong = Vec::new();
-    for listed in exercises {
-        let exercise = listed.exercise();
-        let grader = grader(listed.exercise());
-        let path = format!("{}/answers/{}.py", env!("CARGO_MANIFEST_DIR"), listed.id);
-        let file = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-        let others: Vec<(&str, &str)> = file.split(MARK).filter_map(|part| part.split_once('\n')).collect();
-        assert!(others.iter().any(|(expected, _)| *expected == "pass"), "{path} has no correct answer");
-
-        let answers = [("pass", &*exercise.solution), ("a failure", &exercise.starter)].into_iter().chain(others);
-        for (expected, answer) in answers.filter(|(expected, _)| is_selected(expected)) {
-            let grade = grader.grade(answer);
-            let actual = outcome(&grade);
-            if actual != expected && !(expected == "a failure" && matches!(grade, Grade::Failed(_))) {
-                wrong.push(format!("{}: expected {expected}, but {actual} {}\n{answer}", listed.id, grade.summary()));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_wrong_answer_gets_its_grade() {
-        assert_grades(TRACKS.iter().flat_map(|track| track.exercises), |expected| expected != "pass");
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_correct_answers_to_the_first_exercise_of_each_track_pass() {
-        assert_grades(TRACKS.iter().map(|track| &track.exercises[0]), |expected| expected == "pass");
-    }
-}
-
-/// A correct answer takes the whole search, for every workload.
-mod release {
-    use super::*;
-
-    #[test]
-    #[ignore = "release"]
-    fn the_correct_answers_to_the_later_exercises_pass() {
-        assert_grades(TRACKS.iter().flat_map(|track| &track.exercises[1..]), |expected| expected == "pass");
-    }
 }

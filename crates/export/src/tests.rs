@@ -2,7 +2,7 @@
 
 use super::*;
 use faultline_catalogue::CATALOGUE;
-use faultline_scenario::catalogue::{Catalogue, Listed};
+use faultline_scenario::catalogue::Catalogue;
 use faultline_sim::trace::{StepKind, Trace};
 use std::collections::BTreeMap;
 
@@ -213,32 +213,6 @@ fn ruler_ticks_are_never_clipped() {
                 count += 1;
             }
             assert!(count > 0, "{id} says no time");
-        }
-    }
-}
-
-mod release {
-    use super::*;
-
-    #[test]
-    #[ignore = "release"]
-    fn every_scenario_exports_in_every_format_unless_too_long() {
-        for &(listed, ref run) in faultline_testkit::runs(CATALOGUE_OF_ALL) {
-            let Listed { entry, .. } = listed;
-            let link = Link::of_scenario(listed);
-            for language in [Language::English, Language::SimplifiedChinese] {
-                let link = Link { language: Some(language), ..link.clone() };
-                let has_database = listed.protocol.source().is_some_and(|source| source.has_database());
-                for form in Form::ALL.iter().filter(|form| has_database || **form != Form::Sql) {
-                    match Export::of(run, &link).and_then(|export| export.write(*form)) {
-                        Ok(text) => assert!(text.len() > 200, "{} as {}: {text}", entry.id, form.word()),
-                        Err(sentence) => {
-                            assert!(sentence.en.contains("choose a shorter part"), "{} as {}", entry.id, form.word());
-                            assert!(run.len() > 200, "{} as {} is short", entry.id, form.word());
-                        }
-                    }
-                }
-            }
         }
     }
 }

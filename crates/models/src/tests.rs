@@ -85,20 +85,6 @@ fn sailfish_counts_as_published() {
 }
 
 #[test]
-fn multi_paxos_counts_as_published_and_commits_two_commands() {
-    let model = ReferenceModel::of("multipaxos-smr").unwrap();
-    let by_symmetry = model.by_symmetry.unwrap();
-    let report = by_symmetry(&[3, 1, 1, 2], Options::default(), &mut |_| None).unwrap();
-    // tlaplus/Examples, MultiPaxos-SMR: manifest.json for MultiPaxos_MC_small.cfg.
-    assert_eq!(report.end, End::Complete);
-    assert_eq!((report.distinct, report.generated, report.depth), (343_796, 736_012, 28));
-    let [linearizability, same_commands] = &report.findings[..] else { panic!("{:?}", report.findings) };
-    assert!(!linearizability.outcome.is_broken(), "the published invariant holds");
-    let Outcome::Violated { path, .. } = &same_commands.outcome else { panic!("{:?}", same_commands.outcome) };
-    assert_eq!(path.steps.last().map(|(name, ())| name.as_str()), Some("HandleCommitNotice(s1)"));
-}
-
-#[test]
 fn registers_count_as_in_stateright() {
     // Stateright 0.31, the tests of examples/single-copy-register.rs, linearizable-register.rs and paxos.rs.
     assert_eq!(search("stateright-single-copy", &[1, 2]).distinct, 93);

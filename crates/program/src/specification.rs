@@ -121,12 +121,4 @@ mod tests {
     fn committing_without_all_votes_violates_consistency() {
         assert!(!search(&TWO_PHASE.replace("== RMS", "> 0"), 3).1);
     }
-
-    mod slow {
-        #[test]
-        #[ignore = "slow"]
-        fn two_phase_with_six_resource_managers_has_50_816_states() {
-            assert_eq!(super::search(super::TWO_PHASE, 6), (50_816, true));
-        }
-    }
 }

@@ -15,8 +15,6 @@ mod simulation;
 mod sizing;
 mod study;
 mod technique;
-#[cfg(test)]
-mod tests;
 mod words;
 
 pub use assumptions::{Assumptions, FIELDS, Field};

@@ -163,6 +163,7 @@ impl Driver {
         if let Some(ending) = self.limit() {
             return Some(ending);
         }
+        faultline_meter::count(1);
 
         let mut recorder = DigestRecorder {
             inner: recorder,

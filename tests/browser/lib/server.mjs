@@ -10,8 +10,8 @@ import zlib from "node:zlib";
 import { isBenchmark } from "./benchmark.mjs";
 import { brotli } from "./brotli.mjs";
 
-/** The built page. `cargo xtask build` makes it. */
-export const dist = fileURLToPath(new URL("../../../dist/", import.meta.url));
+/** The built page. `cargo xtask build` makes it, unless `cargo xtask test` names a development build. */
+export const dist = process.env.FAULTLINE_SITE_FOLDER ?? fileURLToPath(new URL("../../../dist/", import.meta.url));
 
 /** What the page must live under when its host sends it as a header. */
 export const strictPolicy =
@@ -81,7 +81,11 @@ export async function serve({
     if (!path.startsWith(under)) return null;
     const file = normalize(path.slice(under.length) || "index.html");
     if (file.startsWith("..") || file.includes(sep + "..")) return null;
-    return readFile(join(root, file.endsWith("/") ? file + "index.html" : file)).catch(() => null);
+    const place = join(root, file.endsWith("/") ? file + "index.html" : file);
+    // The development server writes a static page into the folder when it is first requested.
+    const renderer = root === dist && process.env.FAULTLINE_SITE;
+    if (renderer && !existsSync(place)) await fetch(renderer + file, { method: "HEAD" });
+    return readFile(place).catch(() => null);
   }
 
   async function compressed(path) {

@@ -1,5 +1,5 @@
 // How fast the worker searches reference models beside the native search, and beside Stateright where its benchmark is
-// built: `cargo bench --bench stateright --no-run` names the program, FAULTLINE_STATERIGHT leads here. Printed, taken in
+// built: `cargo bench -p peers --bench stateright --no-run` names the program, FAULTLINE_STATERIGHT leads here. Printed, taken in
 // turns, because other work on the machine slows all of them down. The goal is five times Stateright's native speed.
 
 import { test } from "node:test";

@@ -1,7 +1,7 @@
 //! A temporary PostgreSQL cluster.
 
 use super::client::{Dialect, POLL, Server, Session, output, wait_for};
-use crate::slow::process::{Folder, skip};
+use crate::conformance::process::{Folder, skip};
 use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};

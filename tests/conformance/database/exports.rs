@@ -6,7 +6,7 @@ use super::examples::assert_examples_replay;
 use super::mysql::MySql;
 use super::replay::{assert_all_replay, difference};
 use crate::command::cli;
-use crate::slow::sequence::Choices;
+use crate::conformance::sequence::Choices;
 use faultline::command::FINE;
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
@@ -204,7 +204,6 @@ fn assert_keywords_replay(server: &dyn Server, engine: &str, query: &str) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn exported_scripts_replay_on_postgresql() {
     let Some(server) = Running::start() else { return };
     assert_keywords_replay(&server, "postgresql", "SELECT word FROM pg_get_keywords()");
@@ -213,7 +212,6 @@ fn exported_scripts_replay_on_postgresql() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn exported_scripts_replay_on_mysql() {
     let Some(server) = MySql::start() else { return };
     let levels = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];

@@ -105,7 +105,6 @@ fn assert_conforms(name: &str, history: &History, rows: program::Rows) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn named_cases_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
     for (name, steps, blocked, outcomes) in cases() {
@@ -125,7 +124,6 @@ fn named_cases_match_postgresql() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn random_schedules_match_postgresql() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut waits = 0;
@@ -140,7 +138,6 @@ fn random_schedules_match_postgresql() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn row_locks_match_postgresql_in_both_implementations() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut waits = 0;
@@ -154,7 +151,6 @@ fn row_locks_match_postgresql_in_both_implementations() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn conditional_writes_match_postgresql_in_both_implementations() {
     let Some(mut postgres) = Postgres::start() else { return };
     let mut rollbacks = 0;
@@ -168,7 +164,6 @@ fn conditional_writes_match_postgresql_in_both_implementations() {
 }
 
 #[test]
-#[ignore = "slow"]
 fn a_different_result_turn_or_table_is_noticed() {
     let turn = |session, finished| schedule::Executed { session, step: Get(1), finished, outcome: Row(Some(10)) };
     let history = History { before: vec![(1, 10)], turns: vec![turn(A, 0), turn(B, 1)], after: vec![(1, 10)] };

@@ -1,7 +1,7 @@
 //! A temporary MySQL server, which listens only on a Unix socket.
 
 use super::client::{Dialect, POLL, Response, SUCCESS, Server, Session, output, wait_for};
-use crate::slow::process::{Folder, installed};
+use crate::conformance::process::{Folder, installed};
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};

@@ -1,7 +1,7 @@
 //! A history as a program, whose property says that the model gives the same results in the same turns.
 
 use super::schedule::{A, B, Executed, History, Outcome, Step, Table};
-use crate::slow::program::failure;
+use crate::conformance::program::failure;
 
 /// Longer than the second after which the model checks for a deadlock.
 const TURN_SECONDS: usize = 2;

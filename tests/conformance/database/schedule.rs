@@ -1,6 +1,6 @@
 //! Schedules of two sessions over one table of numbers, and their results.
 
-use crate::slow::sequence::Choices;
+use crate::conformance::sequence::Choices;
 
 pub const A: usize = 0;
 pub const B: usize = 1;

@@ -1,6 +1,6 @@
 //! Random commands.
 
-use crate::slow::sequence::Choices;
+use crate::conformance::sequence::Choices;
 use faultline::protocols::components::Word;
 use faultline::protocols::components::redis::Command;
 use faultline::protocols::components::redis::script::Script;

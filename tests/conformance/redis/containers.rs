@@ -3,8 +3,8 @@
 use super::program::{Recording, boolean};
 use super::resp::{Connection, Response};
 use super::start;
-use crate::slow::process::{Folder, installed};
-use crate::slow::sequence::Choices;
+use crate::conformance::process::{Folder, installed};
+use crate::conformance::sequence::Choices;
 
 const SEQUENCES: u64 = 30;
 const LENGTH: usize = 80;
@@ -74,7 +74,6 @@ fn literal(response: &Response) -> String {
 }
 
 #[test]
-#[ignore = "slow"]
 fn hashes_lists_and_sorted_sets_agree_with_the_server() {
     let Some(program) = installed("redis-server") else { return };
     let folder = Folder::new();

@@ -123,19 +123,16 @@ fn sequences(seeds: std::ops::Range<u64>, workload: Workload) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_nothing_expires() {
     sequences(0..12, Workload { length: 1_000, expiries: &[30_000, 600_000, 0, -1], wait_ms_max: 0, is_shared: false });
 }
 
 #[test]
-#[ignore = "slow"]
 fn replies_agree_over_random_sequences_in_which_keys_expire() {
     sequences(100..124, Workload { length: 60, expiries: &[250, 400, 700], wait_ms_max: 150, is_shared: false });
 }
 
 #[test]
-#[ignore = "slow"]
 fn both_implementations_agree_with_the_server_on_their_shared_commands() {
     let expiries = &[250, 400, 700, 30_000, 0, -1];
     sequences(200..224, Workload { length: 60, expiries, wait_ms_max: 100, is_shared: true });
@@ -154,7 +151,6 @@ fn retry_on_stall(compare: impl Fn() -> Option<()>) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn a_restart_restores_the_aof_without_extending_ttls() {
     let Some(program) = installed("redis-server") else { return };
     for (persistence, appendonly, appendfsync) in [
@@ -204,7 +200,6 @@ fn restart(program: &Path, persistence: Persistence, more: &[&str]) -> Option<()
 }
 
 #[test]
-#[ignore = "slow"]
 fn a_replica_is_read_only_and_misses_writes_after_failover() {
     let Some(program) = installed("redis-server") else { return };
     retry_on_stall(|| failover(&program));

@@ -1,7 +1,7 @@
 //! A real server's responses as a program, whose property says that the language's `Redis` gives the same ones.
 
 use super::resp::{Response, TTL_TOLERANCE_MS};
-use crate::slow::program::failure;
+use crate::conformance::program::failure;
 use faultline::protocols::components::redis::Command;
 use faultline::protocols::components::redis::script::Script;
 
@@ -126,7 +126,6 @@ impl Recording {
 }
 
 #[test]
-#[ignore = "slow"]
 fn a_different_response_is_noticed() {
     let differs = |command: Command, response: Response| {
         let mut recording = Recording::default();

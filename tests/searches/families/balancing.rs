@@ -1,7 +1,7 @@
 //! Load-balancing guarantees, and the fewest faults that violate them. All runs are timed, because balancers read their
 //! clocks.
 
-use crate::fault_injection::{self, SEARCHED_STEPS_MAX, assert_violated};
+use crate::searches::fault_injection::{self, SEARCHED_STEPS_MAX, assert_violated};
 use faultline::sim::fault::Fault;
 
 /// Only health checks can be dropped: all other messages use connections.

@@ -4,7 +4,7 @@ use super::{can_break, figure, under_load};
 
 mod cache_beside_database {
     use super::*;
-    use crate::KNOWN;
+    use crate::searches::KNOWN;
     use faultline::check::measure::Measure;
     use faultline::check::search::{End, Search};
     use faultline::check::state_space::TimerRule;

@@ -1,4 +1,4 @@
-//! Fault searches of Raft. [`crate::random_walk`] has the consensus protocols' deliberate mistakes.
+//! Fault searches of Raft. [`crate::searches::random_walk`] has the consensus protocols' deliberate mistakes.
 
 use super::can_break;
 

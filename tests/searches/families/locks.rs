@@ -2,8 +2,8 @@
 //!
 //! Short leases and few waiters keep the search exhaustive; they do not affect the number of faults.
 
-use crate::KNOWN;
-use crate::fault_injection::{assert_safe, assert_violated};
+use crate::searches::KNOWN;
+use crate::searches::fault_injection::{assert_safe, assert_violated};
 use faultline::scenario::link::Link;
 use faultline::search::fault_injection::{Search, SearchRequest};
 use faultline::sim::fault::Fault;
@@ -113,18 +113,13 @@ mod redlock {
         assert_safe(&with("restart-delay=lease"), ONE_HOLDER, restart, 3);
     }
 
-    mod slow {
-        use super::*;
-
-        /// No number of masters helps a client that pauses before it writes. Budget: one pause without fencing; fencing
-        /// tolerates one pause, plus a clock jump with a bare quorum.
-        #[test]
-        #[ignore = "slow"]
-        fn a_pause_after_the_validity_check_requires_fencing() {
-            assert_violated(LOCK, STALE, "pause:c1=1", 1, 1);
-            assert_safe(&with("fencing=on"), STALE, "pause:c1=1", 1);
-            assert_safe(&with("fencing=on&drop=c1:set.1:m3"), STALE, "pause:c1=1,jump:m1=1", 2);
-        }
+    /// No number of masters helps a client that pauses before it writes. Budget: one pause without fencing; fencing
+    /// tolerates one pause, plus a clock jump with a bare quorum.
+    #[test]
+    fn a_pause_after_the_validity_check_requires_fencing() {
+        assert_violated(LOCK, STALE, "pause:c1=1", 1, 1);
+        assert_safe(&with("fencing=on"), STALE, "pause:c1=1", 1);
+        assert_safe(&with("fencing=on&drop=c1:set.1:m3"), STALE, "pause:c1=1,jump:m1=1", 2);
     }
 }
 

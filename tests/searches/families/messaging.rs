@@ -1,6 +1,6 @@
 //! The transaction family's reliable messaging: the fewest faults that lose a message or apply it twice.
 
-use crate::fault_injection::parameters;
+use crate::searches::fault_injection::parameters;
 use faultline::check::Verdict;
 use faultline::protocols::transactions::components::eventual::property::NO_EFFECT_TWICE;
 use faultline::protocols::transactions::components::messaging::property::IN_HANDS;

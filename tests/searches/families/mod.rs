@@ -11,7 +11,7 @@ mod requests;
 mod scaling;
 mod transactions;
 
-use crate::scenario;
+use crate::searches::scenario;
 use faultline::search::fault_injection::{Budget, Search, SearchParameters, SearchStatus};
 use faultline::search::load_test::{LoadReport, LoadTest};
 

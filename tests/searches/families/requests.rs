@@ -40,17 +40,12 @@ mod ordered_requests {
     use super::*;
     use faultline::protocols::requests::ordered_requests::properties::property::IN_ORDER;
 
-    mod slow {
-        use super::*;
-
-        #[test]
-        #[ignore = "slow"]
-        fn sequence_and_version_checks_prevent_reordering_under_faults() {
-            for guard in ["sequence", "version"] {
-                let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");
-                for fault in ["drop=2", "twice=1", "pause=1"] {
-                    assert_eq!(can_break(&link, IN_ORDER.id, fault), None);
-                }
+    #[test]
+    fn sequence_and_version_checks_prevent_reordering_under_faults() {
+        for guard in ["sequence", "version"] {
+            let link = format!("1/ordered-requests?way=any&client=pipelines&guard={guard}&until=2s");
+            for fault in ["drop=2", "twice=1", "pause=1"] {
+                assert_eq!(can_break(&link, IN_ORDER.id, fault), None);
             }
         }
     }

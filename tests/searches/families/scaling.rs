@@ -11,7 +11,7 @@ fn assert_near(value: u64, expected: f64, share: f64) {
 
 mod peak_shaving {
     use super::*;
-    use crate::KNOWN;
+    use crate::searches::KNOWN;
     use faultline::protocols::scaling::peak_shaving::comparison::COMPARISON;
     use faultline::search::comparison_table::Tabulation;
     use faultline::search::share::Share;
@@ -39,7 +39,7 @@ mod peak_shaving {
         }
     }
 
-    /// `tests/queueing.rs` covers unbounded queues.
+    /// `tests/catalogue/queueing.rs` covers unbounded queues.
     #[test]
     fn bounded_queue_rejections_match_the_reference_table() {
         let lines = table::<10>(include_str!("../../vectors/data/queueing.csv"));
@@ -143,7 +143,7 @@ mod search_index {
 
 mod service_chain {
     use super::*;
-    use crate::scenario;
+    use crate::searches::scenario;
     use faultline::protocols::scaling::service_chain::properties::property::NO_WASTE;
     use faultline::scenario::run::Run;
     use faultline_testkit::measured;

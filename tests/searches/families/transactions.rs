@@ -1,6 +1,6 @@
 //! Fault tolerance of transaction protocols, as described by Skeen, Bernstein and the authors of Seata and dtm.
 
-use crate::fault_injection::{assert_safe, assert_violated};
+use crate::searches::fault_injection::{assert_safe, assert_violated};
 use faultline::sim::fault::Fault;
 
 mod two_phase_commit {

@@ -1,7 +1,8 @@
 //! Pruning by inactive timers reaches every state that the search does without it.
 
-use crate::scenario;
+use crate::searches::scenario;
 use faultline::protocols::CATALOGUE;
+use faultline::scenario::Scenario;
 use faultline::search::fault_injection::{Budget, Search, SearchParameters};
 use faultline::search::share::Share;
 use std::collections::BTreeSet;
@@ -39,23 +40,15 @@ fn ignoring_inactive_timers_loses_no_state() {
     }
 }
 
-mod slow {
-    use super::*;
-    use faultline::scenario::Scenario;
-
-    #[test]
-    #[ignore = "slow"]
-    fn ignoring_inactive_timers_loses_no_state_of_any_protocol() {
-        let mut reduced = 0;
-        for protocol in
-            CATALOGUE.iter().filter(|protocol| !protocol.depends_on_clocks(&Scenario::of(**protocol).values))
-        {
-            for faults in ["crash=1,restart=1", "pause=1", "drop=1,twice=1"] {
-                let outcome = compare_inactive_timers(&format!("1/{}?until=2s", protocol.id()), faults);
-                println!("{} {faults}: {outcome:?}", protocol.id());
-                reduced += usize::from(outcome == Some(true));
-            }
+#[test]
+fn ignoring_inactive_timers_loses_no_state_of_any_protocol() {
+    let mut reduced = 0;
+    for protocol in CATALOGUE.iter().filter(|protocol| !protocol.depends_on_clocks(&Scenario::of(**protocol).values)) {
+        for faults in ["crash=1,restart=1", "pause=1", "drop=1,twice=1"] {
+            let outcome = compare_inactive_timers(&format!("1/{}?until=2s", protocol.id()), faults);
+            println!("{} {faults}: {outcome:?}", protocol.id());
+            reduced += usize::from(outcome == Some(true));
         }
-        assert!(reduced >= 10, "{reduced}");
     }
+    assert!(reduced >= 10, "{reduced}");
 }

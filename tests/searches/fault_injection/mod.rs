@@ -5,7 +5,7 @@ mod pruning;
 mod random;
 mod summary;
 
-use crate::KNOWN;
+use crate::searches::KNOWN;
 use faultline::check::Verdict;
 use faultline::check::{Property, PropertyKind};
 use faultline::scenario::Scenario;

@@ -97,26 +97,21 @@ const MISTAKES_TRIED: usize = 3;
 const NODE_FAULTS: [FaultKind; 4] = [FaultKind::Crash, FaultKind::Restart, FaultKind::PowerLoss, FaultKind::Pause];
 const MESSAGE_FAULTS: [FaultKind; 4] = [FaultKind::Drop, FaultKind::Duplicate, FaultKind::Delay, FaultKind::Partition];
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn random_fault_pairs_find_no_violation_that_the_search_misses() {
-        let mut violations = 0;
-        for (link, kinds) in [
-            ("1/2pc?participants=2&until=3s", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=commit-before-fsync", &NODE_FAULTS[..3]),
-            ("1/2pc?participants=2&until=3s&mistake=abort-after-commit-point", &NODE_FAULTS[..2]),
-            ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort", &MESSAGE_FAULTS[..3]),
-            ("1/3pc?participants=2&until=8s", &MESSAGE_FAULTS[..3]),
-            ("1/3pc?participants=2&until=8s&termination=on", &NODE_FAULTS[..2]),
-        ] {
-            violations += cross_check(link, kinds, 2, 300);
-        }
-        assert!(violations > 20, "{violations}");
+#[test]
+fn random_fault_pairs_find_no_violation_that_the_search_misses() {
+    let mut violations = 0;
+    for (link, kinds) in [
+        ("1/2pc?participants=2&until=3s", &NODE_FAULTS[..3]),
+        ("1/2pc?participants=2&until=3s&mistake=reply-before-fsync", &NODE_FAULTS[..3]),
+        ("1/2pc?participants=2&until=3s&mistake=commit-before-fsync", &NODE_FAULTS[..3]),
+        ("1/2pc?participants=2&until=3s&mistake=abort-after-commit-point", &NODE_FAULTS[..2]),
+        ("1/2pc?participants=2&until=3s&mistake=reopen-after-abort", &MESSAGE_FAULTS[..3]),
+        ("1/3pc?participants=2&until=8s", &MESSAGE_FAULTS[..3]),
+        ("1/3pc?participants=2&until=8s&termination=on", &NODE_FAULTS[..2]),
+    ] {
+        violations += cross_check(link, kinds, 2, 300);
     }
+    assert!(violations > 20, "{violations}");
 }
 
 mod release {

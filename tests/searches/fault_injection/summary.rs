@@ -1,6 +1,6 @@
 //! The searches that the page offers for a protocol and its mistakes.
 
-use crate::{KNOWN, link};
+use crate::searches::{KNOWN, link};
 use faultline::protocols::CATALOGUE;
 use faultline::protocols::parameter::Choice;
 use faultline::scenario::Scenario;
@@ -48,47 +48,38 @@ fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
     assert_eq!(opened.digest, Some(run.digest.short()));
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_mistake_violates_its_property_within_its_scenarios_budget() {
-        let mut longer = Vec::new();
-        let mut wrong = Vec::new();
-        for protocol in CATALOGUE {
-            for parameter in protocol.parameters() {
-                for mistake in parameter.mistakes() {
-                    let (scenario, request) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
-                    // The tests of `random_walk` cover these.
-                    let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
-                    if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
-                        continue;
-                    }
-                    let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-                    assert!(
-                        parameters.scenario.values == scenario.values && scenario.faults.is_empty(),
-                        "{}",
-                        mistake.key
-                    );
-                    // Use the scenario's own window: longer runs find no more here and take minutes.
-                    let parameters = SearchParameters { scenario, to: None, ..parameters };
-                    let mut search = Search::new(parameters);
-                    if search.run_slice(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
-                        longer.push(format!("{} {}={}", protocol.id(), parameter.key, mistake.key));
-                        continue;
-                    }
-                    let report = Report::of(&search);
-                    let broken = report.breaks.first().map(|found| &found.property[..]);
-                    let expected = mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake));
-                    if broken != expected {
-                        wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, report.sentence));
-                    }
+#[test]
+fn every_mistake_violates_its_property_within_its_scenarios_budget() {
+    let mut longer = Vec::new();
+    let mut wrong = Vec::new();
+    for protocol in CATALOGUE {
+        for parameter in protocol.parameters() {
+            for mistake in parameter.mistakes() {
+                let (scenario, request) = SearchRequest::of_mistake(KNOWN, *protocol, parameter, mistake);
+                // The tests of `random_walk` cover these.
+                let broken = mistake.breaks.and_then(|id| scenario.property(id).ok());
+                if broken.is_some_and(|property| protocol.holds_without_timing(&scenario.values, property)) {
+                    continue;
+                }
+                let parameters = request.parameters(KNOWN).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+                assert!(parameters.scenario.values == scenario.values && scenario.faults.is_empty(), "{}", mistake.key);
+                // Use the scenario's own window: longer runs find no more here and take minutes.
+                let parameters = SearchParameters { scenario, to: None, ..parameters };
+                let mut search = Search::new(parameters);
+                if search.run_slice(SEARCHED_STEPS_MAX) == SearchStatus::Searching {
+                    longer.push(format!("{} {}={}", protocol.id(), parameter.key, mistake.key));
+                    continue;
+                }
+                let report = Report::of(&search);
+                let broken = report.breaks.first().map(|found| &found.property[..]);
+                let expected = mistake.breaks.filter(|_| !is_out_of_scope(*protocol, parameter.key, mistake));
+                if broken != expected {
+                    wrong.push(format!("{}: {broken:?}, not {expected:?}: {}", mistake.key, report.sentence));
                 }
             }
         }
-        assert!(wrong.is_empty() && longer == LONGER, "{wrong:#?} {longer:#?}");
     }
+    assert!(wrong.is_empty() && longer == LONGER, "{wrong:#?} {longer:#?}");
 }
 
 /// Whether a mistake's scenario needs faults that this search never injects (slow links, clock drift), or only

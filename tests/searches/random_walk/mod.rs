@@ -3,7 +3,7 @@
 
 mod length;
 
-use crate::{KNOWN, link};
+use crate::searches::{KNOWN, link};
 use faultline::protocols::parameter::{Choice, Parameter};
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
@@ -183,33 +183,27 @@ fn any_number_of_workers_finds_the_same_short_run() {
     assert_eq!(counterexamples(3), counterexamples(1));
 }
 
-mod slow {
-    use super::*;
+#[test]
+fn the_mistakes_of_paxos_are_found_in_short_runs() {
+    finds_every_mistake("paxos", PAXOS);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn the_mistakes_of_paxos_are_found_in_short_runs() {
-        finds_every_mistake("paxos", PAXOS);
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn correct_protocols_yield_no_counterexample() {
-        for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
-            scenario.values.set(parameter.key, parameter.default());
-            let properties = scenario.properties().collect();
-            let parameters = SearchParameters {
-                scenario,
-                properties,
-                aim: StopCondition::First,
-                steps_max: CORRECT_STEPS,
-                share: Share::WHOLE,
-            };
-            let mut search = Search::new(parameters.without_timing_properties());
-            search.run_slice(u64::MAX);
-            let counterexample = search.found().first().map(|found| found.link().to_string());
-            assert_eq!(counterexample, None, "{name} switched off");
-        }
+#[test]
+fn correct_protocols_yield_no_counterexample() {
+    for Case { name, parameter, mut scenario, .. } in PROTOCOLS.into_iter().flat_map(cases) {
+        scenario.values.set(parameter.key, parameter.default());
+        let properties = scenario.properties().collect();
+        let parameters = SearchParameters {
+            scenario,
+            properties,
+            aim: StopCondition::First,
+            steps_max: CORRECT_STEPS,
+            share: Share::WHOLE,
+        };
+        let mut search = Search::new(parameters.without_timing_properties());
+        search.run_slice(u64::MAX);
+        let counterexample = search.found().first().map(|found| found.link().to_string());
+        assert_eq!(counterexample, None, "{name} switched off");
     }
 }
 

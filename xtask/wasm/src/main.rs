@@ -1,6 +1,6 @@
 //! Post-processes WebAssembly modules for `cargo xtask`. See docs/internals/decisions/0004-code-splitting.md.
 //!
-//! - `bindgen <module> <folder> <name> [--no-demangle]` generates the JavaScript bindings.
+//! - `bindgen <module> <folder> <name>` generates the JavaScript bindings.
 //! - `split <module> <script> <linked> <modules.txt> <folder> [--speed]` rewrites the module and its script in place, and
 //!   writes each chunk as `<folder>/<number>.wasm`. For each it prints number, name, bytes and the numbers of the chunks that
 //!   it needs. `<linked>` is the module as the linker left it. `--speed` writes faster, larger stubs.
@@ -48,8 +48,7 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let outcome = match words.as_slice() {
-        ["bindgen", module, folder, name] => bindgen::generate(module, folder, name, true),
-        ["bindgen", module, folder, name, "--no-demangle"] => bindgen::generate(module, folder, name, false),
+        ["bindgen", module, folder, name] => bindgen::generate(module, folder, name),
         ["split", module, script, linked, boundaries, folder] => {
             split(module, script, linked, boundaries, folder, Goal::Size)
         }

@@ -48,7 +48,8 @@ pub fn stable(name: &str) -> String {
             }
         };
     }
-    stable + rest
+    // Newer compilers have another name for destructors.
+    (stable + rest).replace("core::ptr::drop_glue", "core::ptr::drop_in_place")
 }
 
 /// A name by which similar functions sort side by side: the instantiations of a generic function, and the implementations
@@ -169,6 +170,7 @@ mod tests {
             ),
             ("<[u8] as core[3b2f8c7a9d0e1f22]::fmt::Debug>::fmt", "<[u8] as core::fmt::Debug>::fmt"),
             ("core[3b2f8c7a9d0e1f22]::ptr::drop_in_place::<[u8; 4]>[3]", "core::ptr::drop_in_place::<[u8; 4]>"),
+            ("core[3b2f8c7a9d0e1f22]::ptr::drop_glue::<u8>", "core::ptr::drop_in_place::<u8>"),
         ];
         for (name, expected) in names {
             assert_eq!(stable(name), expected);

@@ -76,9 +76,11 @@ impl<M: Model> Search<'_, M> {
 
         for block in &batch {
             for position in 0..block.states.len() {
-                self.generated += expand(&evaluator, needs, block, position, actions, decided, |candidate| {
+                let generated = expand(&evaluator, needs, block, position, actions, decided, |candidate| {
                     found.push(candidate);
                 });
+                faultline_meter::count(generated);
+                self.generated += generated;
                 if found.len() < PREFETCH_BATCH && position + 1 < block.states.len() {
                     continue;
                 }

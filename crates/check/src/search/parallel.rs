@@ -175,6 +175,7 @@ impl<'m, M: Model> Search<'m, M> {
         // Merging in block order gives the same BFS order as a sequential expansion.
         for job in work.jobs {
             let Job { mut results, .. } = job.into_inner().unwrap_or_else(PoisonError::into_inner);
+            faultline_meter::count(results.generated);
             self.generated += std::mem::take(&mut results.generated);
             self.enqueue(&mut results.new_states);
             self.heap_bytes -= std::mem::take(&mut results.heap_bytes);

@@ -1,6 +1,8 @@
 //! What the language accepts means what it means in Python. The cases carry the results that CPython gives.
 
 use super::network::Network;
+use std::io::{self, ErrorKind, Write};
+use std::process::Command;
 
 const MARKER: &str = "  # => ";
 
@@ -113,29 +115,23 @@ fn the_reference_has_every_built_in_and_the_signatures_of_the_components() {
     }
 }
 
-mod slow {
-    use std::io::{self, ErrorKind, Write};
-    use std::process::Command;
-
-    const RUNNER: &str = "
+const RUNNER: &str = "
 import sys
 for definitions in sys.argv[1:]:
     scope = {'pause': lambda: None}
     exec(definitions, scope)
     print(scope['case']())";
 
-    #[test]
-    #[ignore = "slow"]
-    fn cpython_gives_the_same_results() {
-        let definitions = super::cases().into_iter().map(|case| case.definitions);
-        let output = match Command::new("python3").args(["-I", "-X", "utf8", "-c", RUNNER]).args(definitions).output() {
-            // As `faultline_testkit::skip`, which would make these tests build the simulator.
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                return io::stdout().write_all(b"SKIPPED: python3 is not installed\n").unwrap();
-            }
-            output => output.unwrap(),
-        };
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        super::assert_expected(&String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect::<Vec<_>>());
-    }
+#[test]
+fn cpython_gives_the_same_results() {
+    let definitions = cases().into_iter().map(|case| case.definitions);
+    let output = match Command::new("python3").args(["-I", "-X", "utf8", "-c", RUNNER]).args(definitions).output() {
+        // As `faultline_testkit::skip`, which would make these tests build the simulator.
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            return io::stdout().write_all(b"SKIPPED: python3 is not installed\n").unwrap();
+        }
+        output => output.unwrap(),
+    };
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    assert_expected(&String::from_utf8_lossy(&output.stdout).lines().map(str::to_owned).collect::<Vec<_>>());
 }

@@ -303,6 +303,7 @@ impl Checker {
         if expand(&mut self.model, &state, &mut transitions).is_err() {
             return self.stop(End::States);
         }
+        faultline_meter::count(transitions.len() as u64);
         self.statistics.transitions += transitions.len() as u64;
         self.statistics.depth = self.statistics.depth.max(depth);
 

@@ -187,6 +187,7 @@ impl Walk {
     }
 
     fn act(&mut self, action: Action) -> bool {
+        faultline_meter::count(1);
         let named = self.world.name_in_order(action);
         self.world.pass_until(self.schedule.instant(self.actions, self.pace));
         let mut tape = Tape { record: &mut self.record, watch: &mut self.watch, broken: &mut self.violated };

@@ -9,5 +9,3 @@ pub mod saved_run;
 
 #[doc(hidden)]
 pub use crate::deprecated::exploring::*;
-#[cfg(test)]
-mod tests;

@@ -40,21 +40,9 @@ macro_rules! registry_tests {
             verdicts::every_safety_property_has_a_counterexample,
             verdicts::each_mistake_causes_its_violation,
         );
-
-        mod slow {
-            use super::CATALOGUE;
-
-            $crate::registry_tests!(
-                #[ignore = "slow"]
-                declarations::parameters_run_at_both_ends_of_their_ranges,
-                #[ignore = "slow"]
-                timing::a_late_crash_gets_the_same_reaction_as_an_early_one,
-            );
-        }
     };
-    ($($(#[$tier:meta])? $module:ident::$check:ident,)+) => {
+    ($($module:ident::$check:ident,)+) => {
         $(#[test]
-        $(#[$tier])?
         fn $check() {
             $crate::registry::$module::$check(CATALOGUE);
         })+

@@ -3,8 +3,8 @@
 use super::READER;
 use super::schemas::{self, Schema};
 use super::statements::Statements;
+use crate::conformance::sequence::Choices;
 use crate::recording::{Engine, Recording, Step};
-use crate::slow::sequence::Choices;
 
 const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
 

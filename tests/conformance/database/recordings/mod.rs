@@ -62,15 +62,13 @@ fn check_or_record(server: &dyn Server, engine: Engine, named: &str) {
 }
 
 #[test]
-#[ignore = "slow"]
 fn recordings_match_postgresql() {
     let Some(server) = Running::start_in_english() else { return };
-    check_or_record(&server, Engine::Postgres, include_str!("../../../../vectors/sql/postgresql-named.txt"));
+    check_or_record(&server, Engine::Postgres, include_str!("../../../vectors/sql/postgresql-named.txt"));
 }
 
 #[test]
-#[ignore = "slow"]
 fn recordings_match_mysql() {
     let Some(server) = MySql::start() else { return };
-    check_or_record(&server, Engine::MySql, include_str!("../../../../vectors/sql/mysql-named.txt"));
+    check_or_record(&server, Engine::MySql, include_str!("../../../vectors/sql/mysql-named.txt"));
 }

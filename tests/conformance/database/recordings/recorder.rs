@@ -1,7 +1,7 @@
 //! Runs a schedule on a real server, and notes its results, waits and locks.
 
+use crate::conformance::database::client::{POLL, Response, SUCCESS, Server, Session, wait_for};
 use crate::recording::{Engine, Recording, Step, describe_lock, describe_success};
-use crate::slow::database::client::{POLL, Response, SUCCESS, Server, Session, wait_for};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 

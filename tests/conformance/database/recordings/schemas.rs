@@ -1,7 +1,7 @@
 //! The schemas of random schedules. Their values are few, so that statements often meet.
 
+use crate::conformance::sequence::Choices;
 use crate::recording::Engine;
-use crate::slow::sequence::Choices;
 
 pub struct Schema {
     pub name: &'static str,

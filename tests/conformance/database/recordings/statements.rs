@@ -1,8 +1,8 @@
 //! Random statements on one table.
 
 use super::schemas::{Column, Table};
+use crate::conformance::sequence::Choices;
 use crate::recording::Engine;
-use crate::slow::sequence::Choices;
 
 pub struct Statements<'a> {
     pub choices: &'a mut Choices,

@@ -26,7 +26,7 @@ fn the_burst_formula_matches_the_reference_table() {
     }
 }
 
-/// `tests/queueing.rs` covers unbounded queues.
+/// `tests/catalogue/queueing.rs` covers unbounded queues.
 #[test]
 fn the_blocking_formula_matches_the_reference_table() {
     let lines = table::<10>(include_str!("../../../../../tests/vectors/data/queueing.csv"));

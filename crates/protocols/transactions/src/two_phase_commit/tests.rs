@@ -136,6 +136,10 @@ fn a_long_run_keeps_every_state_small() {
     let mut driver = Driver::new(&topology, long.scenario.seed, &[], until, Limits::default());
     let mut largest = 0;
     while driver.advance(&mut Silent).is_none() {
+        // Encoding takes most of the time, and a state that grows stays large.
+        if !driver.steps().is_multiple_of(13) {
+            continue;
+        }
         for node in driver.nodes() {
             if let Some((Some(participant), stored)) = look::<Participant>(&**node) {
                 largest = largest.max(encoded(participant) + encoded(stored));

@@ -1,7 +1,9 @@
-use super::*;
-use faultline_catalogue::CATALOGUE;
-use faultline_scenario::catalogue::Catalogue;
-use faultline_sim::time::Span;
+//! The capacity model, against closed forms.
+
+use faultline::protocols::CATALOGUE;
+use faultline::scenario::catalogue::Catalogue;
+use faultline::shop::*;
+use faultline::sim::time::Span;
 
 fn design(query: &str) -> Design {
     Design::read(&format!("{PATH}?{query}")).unwrap_or_else(|bad| panic!("{query}: {}", bad.sentence()))
@@ -271,14 +273,9 @@ fn every_drawback_links_to_a_scenario() {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_limit_equals_capacity_divided_by_demand() {
-        for design in all_designs() {
-            assert_eq!(limit(&design).rate, closed_limit(&design) as u64, "{design}");
-        }
+#[test]
+fn every_limit_equals_capacity_divided_by_demand() {
+    for design in all_designs() {
+        assert_eq!(limit(&design).rate, closed_limit(&design) as u64, "{design}");
     }
 }
