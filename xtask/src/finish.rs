@@ -2,6 +2,7 @@
 //!
 //! - A release is split into chunks (`split.rs`), optimised (`optimiser.rs`) and given its static pages (`xtask/publish`)
 //!   and the manual (`xtask/manual`).
+//! - Under Trunk, a development build gets its static pages (`page_cache.rs`) and the manual.
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
 //!   worker of an earlier build.
 //! - A release's scripts and style sheets are minified (`minify.rs`).
@@ -11,7 +12,7 @@ use crate::bundle::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::Program;
-use crate::{build, directives, files, minify, optimiser, source, split};
+use crate::{build, directives, files, minify, optimiser, page_cache, source, split};
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -29,10 +30,7 @@ pub fn trunk_hook() -> Outcome {
     if env::var_os("TRUNK_PROFILE").is_none_or(|profile| profile != "release") {
         builds::compile(&[Build::SiteTools, Build::Renderer])?;
         finish(&staging, Edition::Development)?;
-
-        // Trunk's server cannot render pages on demand.
-        say("Writing the chapters, the course and the scenarios' pages");
-        run(Program::Faultline.command().arg("pages").arg(&staging))?;
+        page_cache::write_pages(&staging)?;
         return write_manual(&staging);
     }
 

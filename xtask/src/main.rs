@@ -14,6 +14,7 @@ mod new_protocol;
 mod npm;
 mod optimiser;
 mod packages;
+mod page_cache;
 mod phases;
 mod process;
 mod record;

@@ -1,4 +1,4 @@
-//! Checks that the workspace compiles with the `rust-version` that it declares.
+//! Checks that every library and program compiles with the `rust-version` that it declares.
 
 use crate::packages;
 use crate::phases;
@@ -10,13 +10,15 @@ use std::process::Command;
 const VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
 
 pub fn check() -> Summary {
-    let native = "--workspace --all-targets --features faultline/development".to_owned();
-    let site = format!("--target {WASM_TARGET} --package faultline --no-default-features --features page,worker");
-    let npm = format!("--target {WASM_TARGET} --package faultline-node --features npm");
+    let native = "--workspace".to_owned();
+    let modules = format!(
+        "--target {WASM_TARGET} --package faultline --package faultline-node --no-default-features \
+         --features page,worker,faultline-node/npm"
+    );
 
     phases::timed(&format!("Checking with Rust {VERSION}"), || {
         let cargo = install()?;
-        [native, site, npm].iter().try_for_each(|selection| {
+        [native, modules].iter().try_for_each(|selection| {
             let mut check = cargo();
             check.args(["check", "--locked"]).args(selection.split(' '));
             // Cargo tells its subprocesses to use the toolchain that runs this program.

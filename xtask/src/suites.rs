@@ -41,7 +41,10 @@ pub enum Check {
 }
 
 pub const AREAS: &[Area] = &[
-    Area { name: "site", tests: Tests::Browser(&[JOURNEYS, &["journeys", "page", "worker-download"]]) },
+    Area {
+        name: "site",
+        tests: Tests::Browser(&[JOURNEYS, &["journeys", "page", "whole-searches", "worker-download"]]),
+    },
     Area { name: "catalogue", tests: Tests::Other(Check::LongTests) },
     Area {
         name: "pictures",

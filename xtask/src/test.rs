@@ -226,7 +226,7 @@ fn development_site_tests(browser: &Browser, tier: Tier, name: &str, files: &[&s
         server.enable_rendering()
     })?;
 
-    let mut node = browser.run_tests(&suites::files("", files)?, 1, &renderer.path());
+    let mut node = browser.run_tests(&suites::files("", files)?, processors(), &renderer.path());
     runner::run(tier, name, node.env("FAULTLINE_SITE", &server.url).env("FAULTLINE_SITE_FOLDER", folder))
 }
 

@@ -35,3 +35,6 @@ export async function concluded(page) {
 
 /** The default search's rows with this verdict. */
 export const rows = (page, verdict) => page.locator(`#result tr[data-verdict=${verdict}]`);
+
+/** The verdict of each property. */
+export const verdicts = (page) => page.locator(".verdict-table tr").evaluateAll((rows) => rows.map((row) => row.dataset.verdict));
