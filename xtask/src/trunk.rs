@@ -59,11 +59,16 @@ fn install_bindgen() -> Outcome<PathBuf> {
     let version = version.ok_or("Cargo.lock has no wasm-bindgen.")?;
 
     let prefix = root().join(format!(".tools/wasm-bindgen-{version}"));
-    if !prefix.join("bin").is_dir() {
+    if !prefix.join(format!("bin/wasm-bindgen{}", env::consts::EXE_SUFFIX)).is_file() {
         say(&format!("Installing wasm-bindgen {version} from crates.io into .tools/"));
-        let mut install = cargo_with("install wasm-bindgen-cli --locked --bin wasm-bindgen --version");
+        let mut install = cargo_with("install wasm-bindgen-cli --bin wasm-bindgen --version");
         install.arg(version).arg("--root").arg(&prefix);
-        run(install.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))?;
+
+        // Most of its dependencies serve its other programs. Only the two that rewrite a module repay optimisation.
+        for level in ["opt-level=0", "package.walrus.opt-level=1", "package.wasm-encoder.opt-level=1"] {
+            install.args(["--config", &format!("profile.release.{level}")]);
+        }
+        run(&mut install)?;
     }
     Ok(prefix.join("bin"))
 }
