@@ -1,7 +1,8 @@
 //! `cargo xtask new-protocol <family>/<name>`: copies the protocol in `xtask/template` under a new name, and lists it.
 
+use crate::builds::SLOW_TESTS;
 use crate::files;
-use crate::process::{Outcome, cargo, root, run, say};
+use crate::process::{Outcome, cargo_with, root, run, say};
 
 const TEMPLATE: &str = "xtask/template/src/note";
 const CONTENTS: &str = "crates/catalogue/src/contents.toml";
@@ -56,22 +57,12 @@ pub fn new_protocol(place: &str) -> Outcome {
     edit(&format!("crates/protocols/{package}/src/lib.rs"), &|text| with_protocol(text, &names))?;
     edit(CONTENTS, &|text| with_subject(text, neighbour, &names.id))?;
     edit("tests/catalogue/subjects.rs", &with_answer)?;
-    run(cargo().args(["fmt", "--all"]))?;
+    run(&mut cargo_with("fmt --all"))?;
     say("Testing it, and recording its golden trace and its links");
-    let bless = |selection: &[&str]| run(cargo().args(["test", "--quiet"]).args(selection).env("FAULTLINE_BLESS", "1"));
-    bless(&["--package", &format!("faultline-{package}"), &names.folder])?;
-    bless(&[
-        "--test",
-        "catalogue",
-        "--test",
-        "repository",
-        "--",
-        "registry::",
-        "links::",
-        "subjects::",
-        "references::",
-        "docs::",
-    ])?;
+    let bless = |arguments: &str| run(cargo_with(arguments).env("FAULTLINE_BLESS", "1"));
+    bless(&format!("test --quiet --package faultline-{package} {}", names.folder))?;
+    bless(&format!("{SLOW_TESTS} --quiet -- catalogue::registry:: catalogue::links:: catalogue::subjects::"))?;
+    bless("test --quiet --test repository -- references:: docs::")?;
     println!(
         "\n{own} runs. Read it from top to bottom, and change it step by step.\n\
          See it: cargo xtask serve, then #1/{id}-answer-lost\n\
