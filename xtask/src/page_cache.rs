@@ -5,21 +5,22 @@
 
 use crate::files;
 use crate::process::{Outcome, run, say, target};
+use crate::server::{RENDERED, RENDERED_WHOLE};
 use crate::tools::Program;
 use std::path::Path;
 
 const INDEX: &str = "index.html";
-const FOLDERS: [&str; 4] = ["course", "interview", "learn", "s"];
 
 /// Adds the chapters, the course and the scenarios' pages to a built page.
 pub fn write_pages(site: &Path) -> Outcome {
+    let folders = [RENDERED, RENDERED_WHOLE].concat();
     let caches = target().join("static-pages");
     let cache = caches.join(files::hash([Program::Faultline.path()])?);
     let index = files::read_text(&site.join(INDEX))?;
     let cached_index = files::read_text(&cache.join(INDEX)).unwrap_or_default();
 
     if let Some(renames) = renames(&cached_index, &index, |name| site.join(name).is_file()) {
-        FOLDERS.iter().try_for_each(|folder| restore(&cache.join(folder), &site.join(folder), &renames))?;
+        folders.iter().try_for_each(|folder| restore(&cache.join(folder), &site.join(folder), &renames))?;
         return run(Program::Faultline.command().arg("pages").arg(site).args(["--only", "index"]));
     }
 
@@ -27,7 +28,7 @@ pub fn write_pages(site: &Path) -> Outcome {
     run(Program::Faultline.command().arg("pages").arg(site))?;
 
     files::empty_folder(&caches)?;
-    FOLDERS.iter().try_for_each(|folder| files::copy(&site.join(folder), &cache.join(folder)))?;
+    folders.iter().try_for_each(|folder| files::copy(&site.join(folder), &cache.join(folder)))?;
     // Last, so that an interrupted copy is not used.
     files::write(&cache.join(INDEX), index)
 }

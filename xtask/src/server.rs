@@ -16,9 +16,9 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::SystemTime;
 
 /// The folders whose subfolders are rendered on demand.
-const RENDERED: [&str; 2] = ["learn", "s"];
+pub const RENDERED: [&str; 2] = ["learn", "s"];
 /// The folders that are rendered on demand as a whole.
-const RENDERED_WHOLE: [&str; 2] = ["course", "interview"];
+pub const RENDERED_WHOLE: [&str; 2] = ["course", "interview"];
 
 const BUILD_HEADER: HeaderName = HeaderName::from_static("faultline-build");
 const RELOAD_PATH: &str = "/reload.js";

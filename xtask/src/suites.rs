@@ -15,6 +15,9 @@ pub const SMOKE: &[&str] = &["development-server", "journeys"];
 /// The slow tier, on the development site: the digests and the main user journeys.
 pub const JOURNEYS: &[&str] = &["course", "digests", "live", "playground", "rig", "sleeps", "sql", "steps", "verdicts"];
 
+/// The smoke tests, and what only the release site has: its chunks, its download limits and a fast worker.
+pub const SITE: &[&str] = &["journeys", "page", "whole-searches", "worker-download"];
+
 /// A part of the release tier that can be run alone.
 pub struct Area {
     pub name: &'static str,
@@ -22,8 +25,10 @@ pub struct Area {
 }
 
 pub enum Tests {
-    /// These lists of files in `tests/browser`, on the release site.
-    Browser(&'static [&'static [&'static str]]),
+    /// The gate's journeys again, and [`SITE`], on the release site.
+    Site,
+    /// These files of `tests/browser`, on the release site.
+    Browser(&'static [&'static str]),
     /// The benchmarks, each once, for their assertions.
     Measured,
     Other(Check),
@@ -41,27 +46,15 @@ pub enum Check {
 }
 
 pub const AREAS: &[Area] = &[
-    Area {
-        name: "site",
-        tests: Tests::Browser(&[JOURNEYS, &["journeys", "page", "whole-searches", "worker-download"]]),
-    },
+    Area { name: "site", tests: Tests::Site },
     Area { name: "catalogue", tests: Tests::Other(Check::LongTests) },
     Area {
         name: "pictures",
-        tests: Tests::Browser(&[&[
-            "charts",
-            "logs",
-            "look",
-            "replication",
-            "ring",
-            "steps-geometry",
-            "story",
-            "views",
-        ]]),
+        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "story", "views"]),
     },
     Area {
         name: "player",
-        tests: Tests::Browser(&[&[
+        tests: Tests::Browser(&[
             "access",
             "fault-menu",
             "hidden",
@@ -71,32 +64,23 @@ pub const AREAS: &[Area] = &[
             "scrubber",
             "slow-renders",
             "standing",
-        ]]),
+        ]),
     },
     Area {
         name: "searches",
-        tests: Tests::Browser(&[&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]]),
+        tests: Tests::Browser(&["comparison", "default-search", "explore", "found", "loop", "memory", "ways"]),
     },
     Area {
         name: "programs",
-        tests: Tests::Browser(&[&["catalogue-programs", "databases", "editor", "editor-input", "programs"]]),
+        tests: Tests::Browser(&["catalogue-programs", "databases", "editor", "editor-input", "programs"]),
     },
     Area {
         name: "sharing",
-        tests: Tests::Browser(&[&[
-            "element",
-            "embed",
-            "embed-shape",
-            "exports",
-            "present",
-            "share",
-            "single",
-            "themes",
-        ]]),
+        tests: Tests::Browser(&["element", "embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
     },
     Area {
         name: "pages",
-        tests: Tests::Browser(&[&[
+        tests: Tests::Browser(&[
             "arrived",
             "backup",
             "chapter-phone",
@@ -110,11 +94,11 @@ pub const AREAS: &[Area] = &[
             "puzzles",
             "redeploy",
             "scroll",
-        ]]),
+        ]),
     },
-    Area { name: "tools", tests: Tests::Browser(&[&["history", "shop", "sql-page"]]) },
-    Area { name: "npm", tests: Tests::Browser(&[&["package", "package-action", "package-blogs", "package-plugins"]]) },
-    Area { name: "browsers", tests: Tests::Browser(&[&["firefox", "older-browsers"]]) },
+    Area { name: "tools", tests: Tests::Browser(&["history", "shop", "sql-page"]) },
+    Area { name: "npm", tests: Tests::Browser(&["package", "package-action", "package-blogs", "package-plugins"]) },
+    Area { name: "browsers", tests: Tests::Browser(&["firefox", "older-browsers"]) },
     Area { name: "benchmarks", tests: Tests::Measured },
     Area { name: "build-tools", tests: Tests::Other(Check::BuildTools) },
     Area { name: "trunk", tests: Tests::Other(Check::Trunk) },
@@ -159,10 +143,10 @@ mod tests {
 
     #[test]
     fn every_browser_test_is_in_a_suite() {
-        let mut names = [SMOKE, JOURNEYS].concat();
+        let mut names = [SMOKE, JOURNEYS, SITE].concat();
         for area in AREAS {
-            if let Tests::Browser(lists) = area.tests {
-                names.extend(lists.concat());
+            if let Tests::Browser(files) = area.tests {
+                names.extend(files);
             }
         }
 

@@ -7,7 +7,7 @@ use crate::costs::{self, Tier};
 use crate::process::{Outcome, both, cargo_with, find, processors, root, run, target};
 use crate::runner::{self, Summary, report};
 use crate::server::Server;
-use crate::suites::{self, Check, JOURNEYS, MEASURED, SMOKE, Tests};
+use crate::suites::{self, Check, JOURNEYS, MEASURED, SITE, SMOKE, Tests};
 use crate::tally::Skips;
 use crate::tools::Program;
 use crate::{browser, build, files, minimum_rust, npm, packages, phases, servers, trunk};
@@ -45,7 +45,8 @@ impl Selection {
     fn with_areas(mut self, names: &[&str]) -> Outcome<Selection> {
         for area in suites::areas(names)? {
             match area.tests {
-                Tests::Browser(lists) => self.files.extend(suites::files("", &lists.concat())?),
+                Tests::Site => self.files.extend(suites::files("", &[JOURNEYS, SITE].concat())?),
+                Tests::Browser(names) => self.files.extend(suites::files("", names)?),
                 Tests::Measured => self.files.extend(suites::files(MEASURED, &[])?),
                 Tests::Other(check) => self.checks.push(check),
             }
