@@ -274,6 +274,12 @@ impl Coordinator {
     fn accept_replica(&mut self, from: NodeId, record: &Record, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
         let decided = self.log.outcome(transaction);
+        // It may have committed the order by itself, and forgotten that. An acknowledgement would let the primary cancel it.
+        let may_conflict = !matches!(record, Record::Ended { .. } | Record::Decided { outcome: Outcome::Commit, .. });
+        if may_conflict && decided.is_none() && self.log.is_over(transaction) {
+            return turn.send_connected(from, Message::Replicated { record: Record::Ended { transaction }, decided });
+        }
+
         let change = match record {
             Record::Opened { .. } => self.log.open(transaction).is_none() && !self.log.is_over(transaction),
             Record::Branch { branch, .. } => {
@@ -303,6 +309,9 @@ impl Coordinator {
     /// At the primary: handles the standby's acknowledgement or conflicting decision.
     fn replicated(&mut self, record: &Record, decided: Option<Outcome>, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
+        if matches!(record, Record::Ended { .. }) && self.log.open(transaction).is_some() {
+            return self.abandon(transaction, turn);
+        }
         if self.unreplicated.remove(&(transaction, sequence(record))).is_none() {
             return;
         }
@@ -324,6 +333,18 @@ impl Coordinator {
         if !outstanding && !self.second_phase.contains_key(&transaction) {
             turn.cancel(Timer::Retry(transaction));
         }
+    }
+
+    /// At the primary: ends an order that the standby has ended and forgotten.
+    fn abandon(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
+        self.unreplicated.retain(|(of, _), _| *of != transaction);
+        self.second_phase.remove(&transaction);
+        turn.cancel(Timer::Global(transaction));
+        turn.cancel(Timer::Retry(transaction));
+
+        let record = Record::Ended { transaction };
+        self.log.apply(&record);
+        turn.write(record);
     }
 
     /// At the standby: takes over an order that has been idle for too long.

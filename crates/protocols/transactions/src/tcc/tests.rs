@@ -147,6 +147,15 @@ fn any_fault_with_standby() -> impl Strategy<Value = String> {
 const SHORT_TIMEOUTS: [(&str, &str); 4] =
     [("global-timeout", "50ms"), ("call-timeout", "40ms"), ("retry", "20ms"), ("take-over", "60ms")];
 
+#[test]
+fn a_primary_that_resumes_does_not_cancel_an_order_that_the_standby_has_committed_and_forgotten() {
+    let faults = ["pause=c@223938us+1415388us", "crash=c2@0us", "restart=c2@1400825us"];
+    let mut parameters =
+        vec![("orders", "3"), ("at-once", "3"), ("guard", "dtm"), ("latency-model", "uniform"), ("stand-by", "on")];
+    parameters.extend(SHORT_TIMEOUTS);
+    trial::is_settled(&trial::seeded(ONLY[0], 96, &parameters, &faults, Span::seconds(5))).expect("a settled run");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
