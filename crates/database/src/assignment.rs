@@ -66,7 +66,7 @@ impl Query {
     }
 
     /// Whether an update can change a column, directly or through the column's definition.
-    pub(crate) fn may_change(&self, schema: &Schema, column: &Column) -> bool {
+    pub fn may_change(&self, schema: &Schema, column: &Column) -> bool {
         let follows =
             schema.tables[self.table].definition(column).is_some_and(|definition| match &definition.initial {
                 Initial::Computed(expression) => !expression.reads_only(&|source| !self.assigns(source)),

@@ -27,14 +27,14 @@ mod table;
 mod value;
 
 pub use assignment::Assignment;
-pub use database::{Change, Database, Deadlock, Effects, Event, Session};
+pub use database::{Change, Database, Deadlock, Effects, Event, IndexEntry, Session};
 pub use encoding::Encoding;
 pub use error::{Cause, Error};
 pub use expression::{Aggregate, Arithmetic, Expression, Function, Operator, Scope};
 pub use foreign_key::{ForeignKey, Reference, ReferentialAction};
-pub use plan::Plan;
+pub use plan::{Doubt, Plan};
 pub use projection::{Order, Projection};
-pub use query::{Access, Action, Locking, NewRow, OnConflict, Query, Wait};
+pub use query::{Access, Action, Locking, NewRow, OnConflict, Query, RowOrder, Wait};
 pub use schema::{Column, Engine, Isolation, PRIMARY, Schema};
 pub use statement::{Advisory, Begin, Level, Mode, Output, Statement};
 pub use table::{Definition, Index, Initial, Table};

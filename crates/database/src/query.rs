@@ -3,7 +3,7 @@
 use crate::assignment::Assignment;
 use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
-use crate::expression::{Expression, Operator, Scope};
+use crate::expression::{Aggregate, Expression, Function, Operator, Scope};
 use crate::plan::Plan;
 use crate::projection::{Order, Projection};
 use crate::schema::{Column, Engine, Schema};
@@ -24,6 +24,7 @@ pub struct Query {
     pub offset: usize,
     /// Overrides the planner's choice.
     pub access: Option<Access>,
+    pub row_order: RowOrder,
     /// The select list, or `RETURNING`. Without one, a read returns whole rows, and a write a count.
     pub projection: Option<Projection>,
 }
@@ -42,6 +43,17 @@ pub enum Access {
     /// A position among the table's indexes.
     Index(usize),
     TableScan,
+}
+
+/// The order in which PostgreSQL reads the rows that an index could find. Its planner chooses by cost.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RowOrder {
+    #[default]
+    Index,
+    /// A bitmap scan: heap order, by the first version of each HOT chain.
+    Bitmap,
+    /// A sequential scan: heap order, by the current version.
+    Sequential,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,7 +96,8 @@ pub enum OnConflict {
 }
 
 encode_as_number!(Wait);
-encode_fields!(Query { table, action, conditions, order, limit, offset, access, projection });
+encode_fields!(Query { table, action, conditions, order, limit, offset, access, row_order, projection });
+encode_as_number!(RowOrder);
 encode_fields!(Locking { mode, wait });
 
 impl Locking {
@@ -103,6 +116,7 @@ impl Query {
             limit: None,
             offset: 0,
             access: None,
+            row_order: RowOrder::Index,
             projection: None,
         }
     }
@@ -154,6 +168,28 @@ impl Query {
     }
 
     /// Its conditions, with every `AND` at their top taken apart.
+    /// Whether InnoDB may mark a record of an index as deleted.
+    pub fn may_leave_deleted_records(&self, schema: &Schema) -> bool {
+        let mut columns = schema.tables[self.table].indexes().iter().flat_map(|index| &index.columns);
+        matches!(self.action, Action::Delete | Action::Insert(_, OnConflict::Replace))
+            || columns.any(|column| self.may_change(schema, column))
+    }
+
+    /// Whether a condition, the order or the result depends on how the values of a column sort.
+    pub fn sorts(&self, column: &Column) -> bool {
+        let is_column = |part: &Expression| matches!(part, Expression::Column(own) if own == column);
+        let is_ordering = |part: &Expression| match part {
+            Expression::Call(Function::Compare(operator), _) => operator.is_ordering(),
+            Expression::Call(Function::Greatest | Function::Least, _) => true,
+            Expression::Aggregate { function, .. } => matches!(function, Aggregate::Min | Aggregate::Max),
+            _ => false,
+        };
+
+        let mut used = self.conditions.iter().chain(self.projection.iter().flat_map(Projection::expressions));
+        self.order.iter().any(|order| order.expression.contains(&is_column))
+            || used.any(|it| it.contains(&|part| is_ordering(part) && part.contains(&is_column)))
+    }
+
     pub(crate) fn conjuncts(&self) -> Vec<&Expression> {
         self.conditions.iter().flat_map(Expression::conjuncts).collect()
     }

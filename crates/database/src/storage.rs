@@ -1,6 +1,6 @@
 //! What both engines provide, and the stamps by which they decide who sees a version.
 
-use crate::database::{Change, Session};
+use crate::database::{Change, IndexEntry, Session};
 use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
 use crate::overview::{IndexOverview, TransactionOverview};
@@ -64,6 +64,8 @@ pub(crate) struct Outcome {
     pub count: usize,
     /// MySQL's `LAST_INSERT_ID()`, or every key in PostgreSQL.
     pub generated: Vec<i64>,
+    /// Whether InnoDB has skipped a row that the statement would not change.
+    pub has_unchanged: bool,
 }
 
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.
@@ -96,6 +98,12 @@ pub(crate) trait Storage: Encode + Send + Sync {
     fn blockers(&self, session: Session) -> Vec<Session>;
     /// The position in a cycle of the transaction to roll back.
     fn victim(&self, cycle: &[Session]) -> usize;
+
+    /// For each row, the deleted records that InnoDB's purge may remove.
+    fn purgeable(&self) -> Vec<Vec<IndexEntry>> {
+        Vec::new()
+    }
+    fn purge(&mut self, _entry: &IndexEntry) {}
 
     /// Drops the versions that nobody can see, and renumbers the rest, so that equivalent states are equal.
     fn normalize(&mut self);

@@ -61,6 +61,7 @@ fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>
     let document = Document::of(script).map_err(only)?;
     let mut notes = notes::of(&document, engine, dialect);
     let setup = setup::read(document.setup, engine, dialect, &mut notes).map_err(only)?;
+    let doubts = notes::compared_float(&document.sessions, &document.assertions, &setup.catalog).into_iter().collect();
 
     let mut errors = Vec::new();
     let mut variables = 0;
@@ -84,6 +85,7 @@ fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>
         return Err(errors);
     }
     Ok(Workload {
+        doubts,
         schema: setup.catalog.schema,
         setup: setup.steps,
         setup_sql: setup.sql,

@@ -5,8 +5,9 @@ use faultline_sql::answer::Note;
 use faultline_sql::workload::Session;
 use faultline_text::{Text, say};
 
-use crate::document::{Document, Entry};
+use crate::document::{Document, Entry, Section};
 use crate::resolve::CLOCKS;
+use crate::schema::{Catalog, Class};
 use crate::syntax::Lexemes;
 
 /// A pattern, and what the model assumes about it.
@@ -75,6 +76,25 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
         notes.push(Note::new(Some(entry.line), text));
     }
     notes
+}
+
+/// Rounding errors can decide a comparison of floating-point numbers, and the model has none.
+pub(crate) fn compared_float(sessions: &[Section], assertions: &[Section], catalog: &Catalog) -> Option<Note> {
+    let columns =
+        catalog.schema.tables.iter().zip(&catalog.traits).flat_map(|(table, traits)| table.columns.iter().zip(traits));
+    let floats: Vec<&str> = columns.filter(|(_, it)| it.class == Class::Approximate).map(|(it, _)| &*it.name).collect();
+
+    let sessions = sessions.iter().flat_map(|session| &session.entries);
+    let conditions = sessions.filter_map(|entry| entry.lexemes.get(entry.lexemes.locate("WHERE")?..));
+    let assertions = assertions.iter().flat_map(|assertion| &assertion.entries).map(|entry| &entry.lexemes[..]);
+    let is_float = |word: &str| floats.iter().any(|name| name.eq_ignore_ascii_case(word));
+    let used = conditions.chain(assertions).flatten().find(|lexeme| lexeme.word().is_some_and(is_float))?;
+
+    let text = Text::new(
+        "The server rounds floating-point numbers, and the model does not. Use DECIMAL for a column that is compared.",
+        "数据库会对浮点数做舍入，而模型不会。参与比较的列请使用 DECIMAL。",
+    );
+    Some(Note::new(Some(used.line), text))
 }
 
 /// A `BEGIN` inside a transaction usually means that two sessions were pasted as one.

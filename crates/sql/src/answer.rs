@@ -2,7 +2,7 @@
 
 use crate::schedule::Schedule;
 use faultline_database::{Engine, Isolation};
-use faultline_text::Text;
+use faultline_text::{Text, counted, say};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,6 +44,9 @@ pub struct Finding {
     pub sentence: Text,
     /// Whether the sentence warns that the verdict means less than it seems to.
     pub has_warning: bool,
+    /// Whether that warning is about the model, and not about the SQL.
+    #[serde(default)]
+    pub is_in_doubt: bool,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
@@ -201,7 +204,8 @@ impl Answer {
     pub fn headline(&self) -> Option<&Finding> {
         let mut worst = self.findings.iter().filter(|finding| finding.verdict == self.verdict());
         // The warning of a lost update comes last, and is more specific than that of a missing `BEGIN`.
-        worst.clone().rfind(|finding| finding.has_warning).or(worst.next())
+        let omission = worst.clone().rfind(|finding| finding.has_warning && !finding.is_in_doubt);
+        omission.or(worst.clone().find(|finding| finding.has_warning)).or(worst.next())
     }
 
     /// The worst verdict.
@@ -209,10 +213,41 @@ impl Answer {
         self.findings.iter().map(|finding| finding.verdict).max().unwrap_or(Verdict::NoViolationFound)
     }
 
+    /// What the headline leaves unsaid about the other properties, if there are any and they agree with it.
+    pub fn other_findings(&self) -> Option<Text> {
+        let count = self.findings.iter().filter(|it| it.verdict == self.verdict()).count().checked_sub(1)?;
+        let is_plain = self.lock_summary.is_none() && self.findings.iter().all(|it| !it.has_warning);
+        match (self.verdict(), count) {
+            (_, 0) => None,
+            (Verdict::Verified, _) if is_plain => Some(Text::new("Every property is verified.", "所有性质都已验证。")),
+            (Verdict::Violated, 1) => Some(Text::new("1 other property is violated.", "另有 1 条性质不成立。")),
+            (Verdict::Violated, _) => {
+                Some(say!("{count} other properties are violated.", "另有 {count} 条性质不成立。"))
+            }
+            _ => None,
+        }
+    }
+
+    /// What a short answer leaves out, as nouns.
+    pub fn details(&self) -> Vec<Text> {
+        let count = self.notes.len();
+        let notes = counted(count as u64, "note");
+        let notes = (count > 0).then(|| say!("{notes}", "{count} 条提示"));
+        notes
+            .into_iter()
+            .chain([Text::new("the assumed indexes", "假定的索引"), Text::new("the faults", "故障")])
+            .collect()
+    }
+
     /// The run to show with a finding.
     pub fn run<'a>(&'a self, finding: &'a Finding) -> &'a Run {
         finding.counterexample.as_ref().unwrap_or(&self.example)
     }
+}
+
+impl Step {
+    /// The `sql` of a step that is InnoDB's, and no session's.
+    pub const PURGE: &str = "-- purge";
 }
 
 impl Verdict {

@@ -28,14 +28,19 @@ impl<'w> Runner<'w> {
     /// waits or has finished. It fails if a statement needs something that is not modelled.
     pub fn send(&mut self, session: usize) -> Result<Vec<Report>, Error> {
         let next = Move::Statement(session);
-        Ok(if self.state.allows(next) { self.state.apply(&self.design, next)?.reports } else { Vec::new() })
+        Ok(if self.state.allows(&self.design, next) {
+            self.state.apply(&self.design, next)?.reports
+        } else {
+            Vec::new()
+        })
     }
 
     /// Like [`Runner::send`], but in every order that a search tries for the steps of this statement and of those that it
     /// wakes. Returns each state in which none can go on, with the statements that have finished.
     pub fn races(&self, session: usize) -> Result<Vec<(Runner<'w>, Vec<Report>)>, Error> {
         let first = Move::Step(session);
-        let mut pending = Vec::from_iter(self.state.allows(first).then(|| (self.state.clone(), Vec::new(), first)));
+        let mut pending =
+            Vec::from_iter(self.state.allows(&self.design, first).then(|| (self.state.clone(), Vec::new(), first)));
         let mut seen = BTreeSet::new();
         let mut ends = Vec::new();
 
@@ -47,7 +52,9 @@ impl<'w> Runner<'w> {
             }
 
             let mut moves = Stage::Races.moves(&self.design);
-            moves.retain(|it| state.is_running(it.session()) && state.allows(*it));
+            moves.retain(|it| {
+                it.session().is_some_and(|session| state.is_running(session)) && state.allows(&self.design, *it)
+            });
             pending.extend(moves.iter().map(|it| (state.clone(), finished.clone(), *it)));
             if moves.is_empty() {
                 ends.push((Runner { design: self.design.clone(), state }, finished));

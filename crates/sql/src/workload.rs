@@ -20,6 +20,8 @@ pub struct Workload {
     /// Whether MySQL accepts a `REFERENCES` without creating a foreign key.
     pub has_ignored_reference: bool,
     pub notes: Vec<Note>,
+    /// The notes that make a proof doubtful, because the sessions use values that are not modelled exactly.
+    pub doubts: Vec<Note>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -132,6 +132,9 @@ impl Database {
                 let next_key = self.counters.get_mut(query.table).map(|it| Cell::from_mut(&mut it.key));
                 let outcome = self.storage.run(&Task { session, query, rows: &connection.rows, next_key, pace })?;
                 effects.events.extend(outcome.generated.iter().map(|&key| Event::Generated(session, query.table, key)));
+                effects
+                    .events
+                    .extend((outcome.has_unchanged && connection.has_begun).then_some(Event::Unchanged(session)));
                 Ok(query.output(engine, outcome)?)
             }
             _ => Ok(Output::Done),

@@ -63,6 +63,18 @@ pub enum Event {
     Overtakes(Session, Session),
     /// An insert's table, and a generated key: only the first in MySQL, and each in PostgreSQL.
     Generated(Session, usize, i64),
+    /// The statement that finishes next is in a transaction, and InnoDB has skipped a row that it would not change.
+    Unchanged(Session),
+    /// InnoDB's purge has removed these deleted records.
+    Purged(Vec<IndexEntry>),
+}
+
+/// A record of an index.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct IndexEntry {
+    pub table: usize,
+    pub index: usize,
+    pub values: Vec<Datum>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Which session runs next, and what ends a deadlock.
 
 use super::connection::Phase;
-use super::{Database, Deadlock, Effects, Event, Session};
+use super::{Database, Deadlock, Effects, Event, IndexEntry, Session};
 use crate::error::Error;
 use crate::schema::Engine;
 use crate::statement::Statement;
@@ -66,6 +66,22 @@ impl Database {
         while let Some(session) = self.advisory.holder(&|session| self.connections.get(session).is_none()) {
             self.close(session, effects);
         }
+    }
+
+    /// How many rows have deleted records that InnoDB's purge may remove.
+    pub fn purgeable_rows(&self) -> usize {
+        self.storage.purgeable().len()
+    }
+
+    /// Removes the deleted records of one of those rows, or else of all.
+    pub fn purge(&mut self, row: Option<usize>, effects: &mut Effects) {
+        let rows = self.storage.purgeable().into_iter().enumerate();
+        let chosen = rows.filter(|(position, _)| row.is_none_or(|row| row == *position));
+        let entries: Vec<IndexEntry> = chosen.flat_map(|(_, entries)| entries).collect();
+
+        entries.iter().for_each(|entry| self.storage.purge(entry));
+        effects.events.push(Event::Purged(entries));
+        self.settle(effects);
     }
 
     /// What a PostgreSQL session does once in each wait, after `deadlock_timeout`. InnoDB looks for cycles by itself.

@@ -145,6 +145,7 @@ impl InnoDb {
 
         let write = Write::new(table, Some(old), new);
         cursor.count += usize::from(write.is_some());
+        cursor.has_unchanged |= write.is_none();
         cursor.writes.extend(write);
         Ok(())
     }

@@ -6,12 +6,13 @@ mod insert;
 mod locking_read;
 mod locks;
 mod pass;
+mod purge;
 mod query;
 mod records;
 mod scan;
 mod write;
 
-use crate::database::{Change, Session};
+use crate::database::{Change, IndexEntry, Session};
 use crate::error::Error;
 use crate::overview::{IndexOverview, RecordOverview, TransactionOverview};
 use crate::schema::{Entry, Isolation, PRIMARY, Schema};
@@ -203,6 +204,14 @@ impl Storage for InnoDb {
         let latest = (0..cycle.len()).max_by_key(|at| self.locks.waiting_since(cycle[*at])).unwrap_or(0);
         let backwards = (0..cycle.len()).map(|step| (latest + cycle.len() - step) % cycle.len());
         backwards.min_by_key(|at| self.weight(cycle[*at])).unwrap_or(0)
+    }
+
+    fn purgeable(&self) -> Vec<Vec<IndexEntry>> {
+        self.purgeable_rows()
+    }
+
+    fn purge(&mut self, entry: &IndexEntry) {
+        self.purge_record(entry);
     }
 
     fn normalize(&mut self) {

@@ -23,9 +23,11 @@ pub(super) struct Cursor {
     /// The rows that a read has found, or that a write will change once its scan has ended.
     rows: Vec<Row>,
     pub count: usize,
+    /// It follows from `count` and the undo log.
+    pub has_unchanged: bool,
 }
 
-encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count });
+encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count; has_unchanged });
 
 impl Cursor {
     pub fn new(undo_start: usize) -> Cursor {
@@ -49,6 +51,7 @@ impl InnoDb {
         Ok(Outcome {
             rows: std::mem::take(&mut cursor.rows),
             count: cursor.count,
+            has_unchanged: cursor.has_unchanged,
             generated: Vec::from_iter(cursor.insertion.keys.first_used),
         })
     }
@@ -90,7 +93,9 @@ impl InnoDb {
 
             let Some(old) = old else { return Ok(()) };
             let new = (query.action != Action::Delete).then(|| query.updated(&self.schema, &old, None)).transpose()?;
-            cursor.writes.extend(Write::new(query.table, Some(old), new));
+            let write = Write::new(query.table, Some(old), new);
+            cursor.has_unchanged |= write.is_none();
+            cursor.writes.extend(write);
             cursor.count += 1;
         }
     }

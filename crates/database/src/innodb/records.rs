@@ -13,7 +13,7 @@ use std::ops::Range;
 #[derive(Clone)]
 pub(super) struct Record {
     pub entry: Entry,
-    /// The delete mark. Purge is not modelled, so the record stays, and still bounds its gaps.
+    /// The delete mark. Until purge removes the record, it still bounds its gaps.
     pub is_deleted: bool,
     /// The open transaction that has changed it, and so holds an implicit lock on it.
     pub writer: Option<Session>,
@@ -182,21 +182,27 @@ impl InnoDb {
                 self.make_explicit(&position);
             }
 
-            let records = &mut self.tables[table][index];
-            if let Some(before) = before {
-                let record = &mut records[offset];
-                (record.is_deleted, record.writer) = before;
-                record.entry = entry;
-                record.versions.pop();
-                continue;
+            match before {
+                Some(before) => {
+                    let record = &mut self.tables[table][index][offset];
+                    (record.is_deleted, record.writer) = before;
+                    record.entry = entry;
+                    record.versions.pop();
+                }
+                None => self.remove(table, index, offset),
             }
-
-            records.remove(offset);
-            let transactions = &self.transactions;
-            let inherits = |holder: Session| {
-                transactions[holder].isolation >= Isolation::RepeatableRead || transactions[holder].checks_constraint
-            };
-            self.locks.merge_gaps(&position, &self.position(table, index, offset), &inherits);
         }
+    }
+
+    /// Takes a record out of its index.
+    pub(super) fn remove(&mut self, table: usize, index: usize, offset: usize) {
+        let position = self.position(table, index, offset);
+        self.tables[table][index].remove(offset);
+
+        let transactions = &self.transactions;
+        let inherits = |holder: Session| {
+            transactions[holder].isolation >= Isolation::RepeatableRead || transactions[holder].checks_constraint
+        };
+        self.locks.merge_gaps(&position, &self.position(table, index, offset), &inherits);
     }
 }

@@ -1,10 +1,11 @@
 //! The index that a query scans, and the ranges of it. A real planner estimates costs; this one follows a fixed rule.
 
 mod analysis;
-mod merge;
+mod doubt;
 mod order;
 mod range;
 
+pub use doubt::Doubt;
 pub(crate) use order::is_ordered_beyond;
 pub(crate) use range::{Bound, Range};
 

@@ -5,7 +5,7 @@ use super::serializable::Target;
 use crate::database::Session;
 use crate::error::Error;
 use crate::plan::Plan;
-use crate::query::{Access, Query};
+use crate::query::{Access, Query, RowOrder};
 use crate::schema::{Isolation, PRIMARY, sorted};
 use crate::storage::Task;
 
@@ -56,6 +56,7 @@ impl Postgres {
         } else {
             self.dependencies.lock(session, Target::Index(query.table, plan.index));
             pending = self.through_index(query.table, &plan, &pending);
+            pending = self.in_order(query.row_order, pending);
         }
 
         // A sequential scan reads a whole page at once, and rows are sorted before they are locked.
@@ -77,6 +78,15 @@ impl Postgres {
 
         pending.reverse();
         Ok(Scan { pending, has_read, limit: Some(plan.limit).filter(|limit| *limit != usize::MAX) })
+    }
+
+    fn in_order(&self, order: RowOrder, visits: Vec<Visit>) -> Vec<Visit> {
+        let places: Vec<usize> = match order {
+            RowOrder::Index => return visits,
+            RowOrder::Bitmap => visits.iter().map(|visit| self.heap[visit.tuple].chain as usize).collect(),
+            RowOrder::Sequential => visits.iter().map(|visit| visit.tuple).collect(),
+        };
+        sorted(places.into_iter().zip(0_usize..)).into_iter().map(|(_, position)| visits[position]).collect()
     }
 
     /// The tuples that the index's entries lead to. It follows each chain up to the version that the snapshot sees.

@@ -7,7 +7,7 @@ mod results;
 use crate::assignment::Assignment;
 use crate::database::{Event, Session};
 use crate::error::Error;
-use crate::query::{Action, OnConflict, Query};
+use crate::query::{Query, RowOrder};
 use crate::schema::{Engine, Isolation, Schema, sorted};
 use crate::sql;
 use crate::statement::{Advisory, Begin, Level, Output, Statement};
@@ -18,6 +18,7 @@ use layout::Layout;
 /// The connections that belong to no client.
 const SETUP: &str = "setup";
 const NO_PURGE: &str = "no-purge";
+const SNAPSHOT: &str = "START TRANSACTION WITH CONSISTENT SNAPSHOT";
 
 /// A database's history.
 pub struct Script<'a> {
@@ -101,12 +102,7 @@ impl Script<'_> {
 
     /// Whether InnoDB may have left a deleted record in an index, where the model keeps it.
     fn needs_no_purge(&self) -> bool {
-        let deletes = |query: &Query| {
-            let mut columns = self.schema.tables[query.table].indexes().iter().flat_map(|index| &index.columns);
-            matches!(query.action, Action::Delete | Action::Insert(_, OnConflict::Replace))
-                || columns.any(|column| query.may_change(self.schema, column))
-        };
-        self.schema.engine == Engine::InnoDb && self.queries().any(deletes)
+        self.schema.engine == Engine::InnoDb && self.queries().any(|query| query.may_leave_deleted_records(self.schema))
     }
 }
 
@@ -122,7 +118,7 @@ fn subject(entry: &Entry) -> Option<Session> {
 
 /// Whether the entry starts a step, so that those before it are all that the previous step has caused.
 fn starts_step(entry: &Entry) -> bool {
-    matches!(entry, Entry::Event(Event::Started(..) | Event::Closed(_) | Event::DeadlockTimeout(_)))
+    matches!(entry, Entry::Event(Event::Started(..) | Event::Closed(_) | Event::DeadlockTimeout(_) | Event::Purged(_)))
 }
 
 impl Writer<'_> {
@@ -160,10 +156,10 @@ impl Writer<'_> {
         if self.script.needs_no_purge() {
             self.heading(&say!("Connections: {NO_PURGE}", "连接：{NO_PURGE}"));
             self.comment(&say!(
-                "An open snapshot keeps deleted records in the indexes, as the model does.",
-                "保持一个快照不结束，已删除的记录就不会被 purge，与模型一致。"
+                "An open snapshot keeps deleted records in the indexes, until the run purges them.",
+                "保持一个快照不结束，已删除的记录就会留在索引中，直到运行执行 purge。"
             ));
-            self.statement("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+            self.statement(SNAPSHOT);
         }
         if self.connections.is_empty() {
             return;
@@ -202,7 +198,7 @@ impl Writer<'_> {
                 }
                 Entry::Event(Event::Started(_, Statement::Ping) | Event::Finished(_, Statement::Ping, _))
                     if self.script.source.is_none() => {}
-                Entry::Event(Event::Paused(_) | Event::Resumed(_) | Event::Generated(..)) => {}
+                Entry::Event(Event::Paused(_) | Event::Resumed(_) | Event::Generated(..) | Event::Unchanged(_)) => {}
                 Entry::Event(Event::Overtakes(session, other)) => self.race(*session, *other),
                 Entry::Event(Event::Started(session, statement)) => self.start(*session, statement, later),
                 // A wait that ends within its step is not seen.
@@ -214,6 +210,7 @@ impl Writer<'_> {
                 }
                 Entry::Event(Event::Finished(session, statement, result)) => self.finish(*session, statement, result),
                 Entry::Event(Event::Closed(session)) => self.close(*session),
+                Entry::Event(Event::Purged(_)) => self.purge(),
                 Entry::Event(Event::DeadlockTimeout(session)) => {
                     self.step(&self.name(*session));
                     self.comment(&say!("Wait for its deadlock_timeout.", "等待它的 deadlock_timeout 到期。"));
@@ -233,6 +230,27 @@ impl Writer<'_> {
             self.statement(&self.layouts[table].listing(table));
             let rows = results::rows(self.layouts[table].rows(&sorted(rows.iter().cloned())));
             self.comment(&say!("=> {rows}", "=> {rows:#}"));
+        }
+    }
+
+    fn purge(&mut self) {
+        self.step(NO_PURGE);
+        self.comment(&say!(
+            "Let purge catch up. It has when SHOW ENGINE INNODB STATUS reports “History list length 0”.",
+            "等待 purge 完成。SHOW ENGINE INNODB STATUS 显示“History list length 0”即表示已完成。"
+        ));
+        ["COMMIT", "DO SLEEP(2)", SNAPSHOT].into_iter().for_each(|sql| self.statement(sql));
+    }
+
+    /// PostgreSQL has no hints, so its planner is left only one kind of scan. A rollback undoes `SET`, so each query has its own.
+    fn choose_scan(&mut self, statement: &Statement) {
+        let Statement::Query(query) = statement else { return };
+        if self.script.queries().all(|query| query.row_order == RowOrder::Index) {
+            return;
+        }
+        for (scan, order) in [("index", RowOrder::Index), ("bitmap", RowOrder::Bitmap), ("seq", RowOrder::Sequential)] {
+            let value = if order == query.row_order { "on" } else { "off" };
+            self.statement(&format!("SET enable_{scan}scan = {value}"));
         }
     }
 
@@ -293,6 +311,7 @@ impl Writer<'_> {
         self.step(&self.name(session));
         self.connections[own].running = Some(self.steps);
         self.choose_deadlock_timeout(session, later);
+        self.choose_scan(statement);
         self.connections[own].has_session_lock |=
             matches!(statement, Statement::Advisory(Advisory::Lock { level: Level::Session, .. }));
         if let Some(sql) = self.statements.next() {

@@ -94,7 +94,9 @@ pub(crate) fn sentence(node: &ProgramNode, name: &dyn Fn(u8) -> Text) -> Option<
         | Event::Paused(_)
         | Event::Resumed(_)
         | Event::Overtakes(..)
-        | Event::Generated(..) => None,
+        | Event::Generated(..)
+        | Event::Unchanged(_)
+        | Event::Purged(_) => None,
     };
     lasting(events).filter_map(clause).take(CLAUSES_MAX).reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"))
 }

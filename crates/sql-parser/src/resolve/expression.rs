@@ -100,7 +100,7 @@ impl Resolver<'_> {
             Expr::Like { negated, any: false, expr, pattern, escape_char }
                 if escape_char.as_deref().is_none_or(|it| string(it) == Some("\\")) =>
             {
-                (self.call(Function::Like, &[expr, pattern]), *negated)
+                (self.check_pattern(expr, pattern).and_then(|()| self.call(Function::Like, &[expr, pattern])), *negated)
             }
             Expr::ILike { negated, any: false, expr, pattern, escape_char: None } => {
                 (self.ilike(expr, pattern), *negated)
@@ -246,8 +246,29 @@ impl Resolver<'_> {
         }
     }
 
+    fn check_pattern(&self, text: &Expr, pattern: &Expr) -> Result<()> {
+        // `sqlparser` takes what follows the pattern for a part of it.
+        use BinaryOperator::{Eq, Gt, GtEq, Lt, LtEq, NotEq, Spaceship};
+        if matches!(pattern, Expr::BinaryOp { op: Eq | NotEq | Lt | LtEq | Gt | GtEq | Spaceship, .. }) {
+            return Err(invalid(
+                "Put LIKE in parentheses before comparing its result, as in (name LIKE 'a%') = 1.",
+                "比较 LIKE 的结果时请加上括号，如 (name LIKE 'a%') = 1。",
+            ));
+        }
+
+        let ignores_padding = string(pattern).is_some_and(|it| it.ends_with('%') && !it.contains([' ', '_']));
+        if self.named_column(text).is_some_and(|(table, column)| self.is_padded(table, column)) && !ignores_padding {
+            return Err(invalid(
+                "PostgreSQL matches this pattern against the spaces that pad a char(n), which is not modelled. Use varchar, or = instead of LIKE.",
+                "PostgreSQL 会用这个模式匹配 char(n) 末尾填充的空格，这一点没有建模。请改用 varchar，或用 = 代替 LIKE。",
+            ));
+        }
+        Ok(())
+    }
+
     fn ilike(&mut self, text: &Expr, pattern: &Expr) -> Result<Expression> {
         self.require(Engine::Postgres, "ILIKE", "LIKE")?;
+        self.check_pattern(text, pattern)?;
         Ok(Call(Function::Like, vec![self.call(Function::Lower, &[text])?, self.call(Function::Lower, &[pattern])?]))
     }
 

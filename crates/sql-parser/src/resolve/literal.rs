@@ -11,6 +11,12 @@ use crate::schema::Class;
 
 const SECOND: i64 = 1_000_000;
 
+/// `2030-01-01 08:00:00` for `2030-01-01 08:00:00+08`.
+fn without_offset(timestamp: &str) -> &str {
+    let time = timestamp.find(':').unwrap_or(timestamp.len());
+    &timestamp[..timestamp[time..].find(['+', '-']).map_or(timestamp.len(), |offset| time + offset)]
+}
+
 impl Resolver<'_> {
     pub(super) fn literal(&mut self, tree: &Expr) -> Result<Expression> {
         match tree {
@@ -71,7 +77,8 @@ impl Resolver<'_> {
     /// The value of a literal whose meaning depends on the column that it is stored in or compared with.
     pub(super) fn literal_for(&self, table: usize, column: usize, tree: &Expr) -> Option<Datum> {
         let class = self.catalog.traits[table][column].class;
-        let is_integer = matches!(self.catalog.schema.tables[table].columns[column].kind, Type::Integer { .. });
+        let kind = &self.catalog.schema.tables[table].columns[column].kind;
+        let is_integer = matches!(kind, Type::Integer { .. });
         let (value, is_binary) = match tree {
             Expr::Value(value) => (&value.value, false),
             Expr::Prefixed { prefix, value } if prefix.value.eq_ignore_ascii_case("_binary") => {
@@ -90,6 +97,12 @@ impl Resolver<'_> {
             Value::Number(text, _) | Value::SingleQuotedString(text) if is_translated && class == Class::Boolean => {
                 let truth = Type::Boolean.stored(Engine::Postgres, Engine::Postgres.text(text)).ok()?;
                 return Some(self.boolean(truth == Datum::Bool(true)));
+            }
+            Value::SingleQuotedString(text) if class == Class::LocalTime => {
+                return Some(self.engine.text(without_offset(text)));
+            }
+            Value::SingleQuotedString(text) if self.is_padded(table, column) => {
+                return Some(self.engine.text(text.trim_end_matches(' ')));
             }
             Value::SingleQuotedByteStringLiteral(bits) if is_integer => {
                 return i64::from_str_radix(bits, 2).ok().map(Datum::Int);
@@ -116,6 +129,12 @@ impl Resolver<'_> {
         matches!(class, Class::Bytes | Class::Opaque).then(|| Datum::Collated(text.into(), Collation::Binary))
     }
 
+    /// Whether it is PostgreSQL's `char(n)`, whose trailing spaces count only for `LIKE`.
+    pub(super) fn is_padded(&self, table: usize, column: usize) -> bool {
+        let kind = &self.catalog.schema.tables[table].columns[column].kind;
+        self.engine == Engine::Postgres && matches!(kind, Type::Text { is_fixed: true, .. })
+    }
+
     pub(super) fn cast(&self, value: Expression, declared: &DataType) -> Result<Expression> {
         // In MySQL, a cast to CHAR has no length.
         let is_unbounded = matches!(declared, DataType::Char(None)) && self.engine == Engine::InnoDb;
@@ -123,6 +142,13 @@ impl Resolver<'_> {
         if matches!(class, Class::Opaque | Class::Serial | Class::Bytes) {
             return Err(Unsupported::Expression.into());
         }
+
+        let value = match value {
+            Constant(Datum::Collated(text, _)) if class == Class::LocalTime => {
+                Constant(self.engine.text(without_offset(&text)))
+            }
+            value => value,
+        };
 
         // PostgreSQL only relabels text as text, so the column keeps its collation and its indexes.
         if let (Expression::Column(column), Some(relation), DataType::Text) = (&value, &self.relation, declared)

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use faultline_database::{Collation, Engine, Type};
 use faultline_text::say;
-use sqlparser::ast::{CharacterLength, DataType, EnumMember, ExactNumberInfo};
+use sqlparser::ast::{CharacterLength, DataType, EnumMember, ExactNumberInfo, TimezoneInfo};
 
 use crate::refusal::{At, Result, excerpt, invalid};
 use crate::syntax::{Cursor, Name};
@@ -19,6 +19,8 @@ pub(crate) enum Class {
     /// Text that takes the collation of its column or table.
     Characters,
     Boolean,
+    /// PostgreSQL's `timestamp`, which ignores a literal's offset.
+    LocalTime,
     /// An integer with a sequence.
     Serial,
     /// Text with one character for each byte.
@@ -69,7 +71,9 @@ impl Types {
             D::Date => (Type::Date, Class::Exact),
             D::Datetime(digits) | D::Timestamp(digits, _) => {
                 let default = if self.dialect == Engine::Postgres { 6 } else { 0 };
-                (Type::Timestamp { precision: digits.unwrap_or(default).min(6) as u8 }, Class::Exact)
+                let has_zone = matches!(declared, D::Timestamp(_, TimezoneInfo::WithTimeZone | TimezoneInfo::Tz));
+                let class = if self.engine == Engine::Postgres && !has_zone { Class::LocalTime } else { Class::Exact };
+                (Type::Timestamp { precision: digits.unwrap_or(default).min(6) as u8 }, class)
             }
             D::Enum(members, None) => (Type::Enum(members.iter().map(label).collect()), Class::Exact),
             D::JSON | D::JSONB | D::Array(_) | D::Set(_) | D::Time(..) | D::Interval { .. } | D::Bytea | D::Bit(_) => {
@@ -163,7 +167,8 @@ pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Collati
         collation.get_or_insert(match &*cursor.value()?.to_ascii_lowercase() {
             "utf8mb4" => Collation::Insensitive,
             "binary" => Collation::Binary,
-            _ => Collation::General,
+            "utf8" | "utf8mb3" => Collation::General,
+            _ => Collation::Legacy,
         });
         return Ok(true);
     }

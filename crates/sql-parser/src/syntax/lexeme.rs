@@ -106,14 +106,36 @@ pub(crate) fn lex(text: &str, first_line: u32, dialect: Engine) -> Result<Vec<Le
             Token::Placeholder(_) | Token::Question => return Err(Unsupported::Placeholder.at(line)),
             token => normalised(token),
         };
+        let token = match token {
+            // `sqlparser` reads these two escapes as in C. In MySQL they are the letters.
+            Token::SingleQuotedString(value) if dialect == Engine::InnoDb && text.contains('\\') => {
+                Token::SingleQuotedString(value.replace('\u{7}', "a").replace('\u{c}', "f"))
+            }
+            token => token,
+        };
         depth = depth.saturating_sub(matches!(token, Token::RParen | Token::RBracket).into());
         let opens = matches!(token, Token::LParen | Token::LBracket);
         lexemes.push(Lexeme { token, line, text, follows_space, depth });
+        refuse_false_alias(&lexemes, dialect)?;
         join_variable(&mut lexemes);
         depth += usize::from(opens);
         follows_space = false;
     }
     Ok(lexemes)
+}
+
+/// PostgreSQL has syntax whose last word `sqlparser` would take for an alias.
+fn refuse_false_alias(lexemes: &[Lexeme], dialect: Engine) -> Result<()> {
+    let refusal = match lexemes {
+        [.., Lexeme { token: Token::Number(..), .. }, word] if !word.follows_space && word.text.starts_with('_') => {
+            invalid("Write this number without underscores.", "请去掉数字中的下划线。")
+        }
+        [.., word] if word.is("NOTNULL") || (word.is("ISNULL") && dialect == Engine::Postgres) => {
+            invalid("Write IS NULL or IS NOT NULL.", "请写成 IS NULL 或 IS NOT NULL。")
+        }
+        _ => return Ok(()),
+    };
+    Err(refusal.at(lexemes.last().map_or(0, |word| word.line)))
 }
 
 /// Leaves one kind of string, and makes names of other databases' keywords.

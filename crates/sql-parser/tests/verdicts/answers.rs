@@ -187,7 +187,8 @@ fn five_statements_in_each_of_two_sessions_need_few_states() {
 
     let answer = answer(&file(setup, &[&session(20), &session(70)]), "engine=mysql");
     assert_eq!(answer.verdict(), Verdict::Verified);
-    assert!(answer.states < 2_000, "{}", answer.states);
+    // Each session deletes a record, so purge can run at any later step.
+    assert!(answer.states < 2_200, "{}", answer.states);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod answers;
 mod designs;
+mod doubts;
 mod links;
 mod recordings;
 

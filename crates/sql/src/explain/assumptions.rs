@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 /// The queries that look for rows, with their lines. `alone` has a run of each session by itself, which gives values
 /// to its variables.
-fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
+pub(super) fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
     let mut queries = Vec::new();
     for (session, own) in design.sessions.iter().enumerate() {
         for (position, command) in own.commands.iter().enumerate() {
@@ -35,24 +35,6 @@ fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
 
 pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
     planned_queries(design, alone).iter().map(|(line, query)| plan(design, *line, query)).collect()
-}
-
-/// A note for each locking statement that a server may run as an index merge.
-pub(super) fn index_merges(design: &Design, alone: &[Trace]) -> Vec<Note> {
-    let schema = design.schema();
-    let text = Text::new(
-        "MySQL may use an index merge here, which takes other locks and is not modelled. If EXPLAIN shows index_merge, use FORCE INDEX or a composite index, or split an OR into separate statements.",
-        "MySQL 在这里可能使用索引合并，它加的锁不同，而且没有建模。如果 EXPLAIN 显示 index_merge，请使用 FORCE INDEX 或联合索引，或把 OR 拆成多条语句。",
-    );
-
-    let mut levels = design.commands().filter_map(Command::chosen_level).chain([schema.isolation]);
-    let reads_may_lock = levels.any(|level| level == Isolation::Serializable);
-    planned_queries(design, alone)
-        .iter()
-        .filter(|(_, query)| query.locking().is_some() || reads_may_lock)
-        .filter(|(_, query)| database::Plan::may_merge_indexes(schema, query))
-        .map(|(line, _)| Note::new(Some(*line), text.clone()))
-        .collect()
 }
 
 fn plan(design: &Design, line: u32, query: &Query) -> Plan {

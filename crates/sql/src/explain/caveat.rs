@@ -1,8 +1,8 @@
-//! The answer for a property that may hold only because of an omission in the file, or an assumed plan.
+//! The answer for a property that may hold only because of an omission in the file, or an assumption of the model.
 //!
 //! Only a note has a line, which its reader can shift to that of a Markdown document. A sentence names the statement instead.
 
-use super::{assumptions, split, words};
+use super::{doubts, split, words};
 use crate::answer::Note;
 use crate::run::{Design, Outcome, Report, Trace};
 use crate::search::Property;
@@ -14,15 +14,13 @@ const IGNORED_REFERENCE: Text = Text::new(
     "Not as written, but MySQL 8.4 ignores REFERENCES in a column's definition, and a foreign key takes more locks. Write FOREIGN KEY (…) REFERENCES …, or choose PostgreSQL.",
     "按目前的写法不会，但 MySQL 8.4 会忽略列定义中的 REFERENCES，而真正的外键会加更多的锁。请写 FOREIGN KEY (…) REFERENCES …，或切换到 PostgreSQL。",
 );
-const INDEX_MERGE: Text = Text::new(
-    "Not with the assumed indexes, but MySQL may choose an index merge, which can deadlock and is not modelled. Look for index_merge in EXPLAIN.",
-    "按假定的索引不会，但 MySQL 可能选择索引合并；它可能导致死锁，而且没有建模。请检查 EXPLAIN 中是否有 index_merge。",
-);
 
 pub(super) struct Caveats<'d> {
     design: &'d Design<'d>,
     ineffective: Vec<Ineffective>,
-    index_merges: Vec<Note>,
+    plans: Vec<Note>,
+    /// Those about values, which can change any verdict.
+    values: Vec<Note>,
     split: Option<Note>,
 }
 
@@ -40,17 +38,33 @@ impl<'d> Caveats<'d> {
         Caveats {
             design,
             ineffective: reports.filter_map(|(_, report)| Ineffective::of(design, report)).collect(),
-            index_merges: assumptions::index_merges(design, alone),
+            plans: doubts::plans(design, alone),
+            values: doubts::collation(design, alone).into_iter().chain(design.workload.doubts.clone()).collect(),
             split: split::warning(design),
         }
     }
 
     pub fn notes(&self) -> impl Iterator<Item = Note> {
         let ineffective = self.ineffective.iter().filter_map(|it| it.note(self.design));
-        ineffective.chain(self.index_merges.iter().chain(&self.split).cloned())
+        ineffective.chain(self.plans.iter().chain(&self.values).chain(&self.split).cloned())
     }
 
-    pub fn sentence(&self, property: Property) -> Option<Text> {
+    pub fn doubt(&self, property: Property) -> Option<Text> {
+        let is_concurrent = self.design.sessions.len() > 1;
+        let (answer, doubt) = match property {
+            Property::NoDeadlock | Property::Serializable if !is_concurrent => return None,
+            Property::NoDeadlock => {
+                (Text::new("Not in the model", "模型中不会"), self.plans.first().or(self.values.first()))
+            }
+            Property::Assertion(_) | Property::Serializable => {
+                (Text::new("In the model, yes", "模型中是"), self.values.first())
+            }
+        };
+        let text = &doubt?.text;
+        Some(say!("{answer}. {text}", "{answer:#}。{text:#}"))
+    }
+
+    pub fn omission(&self, property: Property) -> Option<Text> {
         let design = self.design;
         match property {
             Property::Serializable => {
@@ -61,8 +75,7 @@ impl<'d> Caveats<'d> {
                 .or_else(|| assumed_commit(design))
                 .or_else(|| self.ineffective.iter().find_map(|it| it.failure(design)))
                 .or_else(|| self.ineffective.iter().find_map(|it| it.missing_row(design)))
-                .or(design.workload.has_ignored_reference.then_some(IGNORED_REFERENCE))
-                .or((!self.index_merges.is_empty()).then_some(INDEX_MERGE)),
+                .or(design.workload.has_ignored_reference.then_some(IGNORED_REFERENCE)),
             _ => None,
         }
     }

@@ -36,8 +36,18 @@ pub(super) fn sentence(design: &Design, trace: &Trace) -> Option<Text> {
 
 fn condition(design: &Design, trace: &Trace, frame: usize) -> Text {
     let unusual = trace.schedule.0[..=frame].iter().find_map(|it| {
-        let name = words::name(design, it.session());
+        let Some(session) = it.session() else {
+            return Some(Text::new(
+                ", if InnoDB purges a deleted record in between",
+                "（如果 InnoDB 在此期间 purge 了已删除的记录）",
+            ));
+        };
+        let name = words::name(design, session);
         match it {
+            Move::BitmapScan(_) | Move::SequentialScan(_) => Some(say!(
+                ", if PostgreSQL reads {name}'s rows in heap order",
+                "（如果 PostgreSQL 按堆中的顺序读取{name:#}的行）"
+            )),
             Move::IgnoreError(_) => Some(say!(
                 ", if {name} goes on after the duplicate-key error",
                 "（如果{name:#}在唯一键冲突后继续执行）"

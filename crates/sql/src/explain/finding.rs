@@ -19,7 +19,9 @@ pub(super) fn of(
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let warning = caveats.sentence(property).filter(|_| matches!(conclusion, Conclusion::Holds));
+    let omission = caveats.omission(property);
+    let warning =
+        omission.clone().or_else(|| caveats.doubt(property)).filter(|_| matches!(conclusion, Conclusion::Holds));
 
     let mut counterexample = None;
     let sentence = match conclusion {
@@ -50,6 +52,7 @@ pub(super) fn of(
         verdict,
         sentence,
         has_warning: warning.is_some(),
+        is_in_doubt: warning.is_some() && omission.is_none(),
         counterexample,
         other_levels: Vec::new(),
     })

@@ -4,6 +4,7 @@ mod anomaly;
 mod assumptions;
 mod caveat;
 mod deadlock;
+mod doubts;
 mod finding;
 mod locks;
 mod script;

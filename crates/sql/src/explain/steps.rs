@@ -3,15 +3,16 @@
 use super::locks::{self, Locks, NamedLock};
 use super::words;
 use crate::answer::{Status, Step};
-use crate::run::{Design, Outcome, Report, State, Trace, connection, position};
-use faultline_database::{Begin, Database, Effects, Error, Statement};
+use crate::run::{Design, Outcome, Report, State, Trace, connection, index_name, position};
+use faultline_database::{Begin, Database, Effects, Error, Event, IndexEntry, RowOrder, Statement};
 use faultline_text::{Text, say};
 
 /// Consecutive reports about one statement.
 struct Stretch<'t> {
     /// The last of them.
     report: &'t Report,
-    /// The state before its first move.
+    /// Its first move, and the state before that.
+    frame: usize,
     start: &'t State,
     before: &'t Database,
     after: &'t Database,
@@ -21,8 +22,16 @@ struct Stretch<'t> {
 /// The steps, and the position of the first that a deadlock fails.
 pub(super) fn of(design: &Design, trace: &Trace) -> (Vec<Step>, Option<usize>) {
     let stretches = stretches(trace);
-    let deadlock = stretches.iter().position(|it| is_victim(it.report));
-    let mut steps: Vec<Step> = stretches.iter().map(|it| it.step(design)).collect();
+    let mut purges = purges(trace).peekable();
+    let mut steps = Vec::new();
+    let mut deadlock = None;
+    for stretch in &stretches {
+        while let Some((frame, entries)) = purges.next_if(|(frame, _)| *frame <= stretch.frame) {
+            steps.push(purge(design, stretch.report.session, entries, &trace.after(frame).database));
+        }
+        deadlock = deadlock.or(is_victim(stretch.report).then_some(steps.len()));
+        steps.push(stretch.step(design));
+    }
 
     let count = steps.first().map_or(0, |step| step.indexes.len());
     for index in (0..count).rev() {
@@ -31,6 +40,39 @@ pub(super) fn of(design: &Design, trace: &Trace) -> (Vec<Step>, Option<usize>) {
         }
     }
     (steps, deadlock)
+}
+
+/// Each move that purges, with the records that it removes.
+fn purges(trace: &Trace) -> impl Iterator<Item = (usize, &[IndexEntry])> {
+    trace.frames.iter().enumerate().filter_map(|(frame, (_, transition))| match transition.effects.events.first()? {
+        Event::Purged(entries) => Some((frame, &entries[..])),
+        _ => None,
+    })
+}
+
+/// It is shown beside the statements of the session that goes on.
+fn purge(design: &Design, session: usize, entries: &[IndexEntry], after: &Database) -> Step {
+    let named = |IndexEntry { table, index, values }: &IndexEntry| {
+        format!("{} ({})", index_name(&design.schema().tables[*table], *index), words::literals(values))
+    };
+    let records = words::abridged(&entries.iter().map(named).collect::<Vec<_>>());
+
+    Step {
+        session,
+        line: None,
+        last_line: None,
+        sql: Step::PURGE.to_owned(),
+        is_continued: false,
+        is_minor: false,
+        status: Status::Done,
+        result: say!(
+            "InnoDB removes deleted records, and their locks pass to the gaps: {records}",
+            "InnoDB 清除已删除的记录，记录上的锁转为间隙锁：{records:#}"
+        ),
+        lock_summary: None,
+        locks: Vec::new(),
+        indexes: Locks::of(after).pictures(),
+    }
 }
 
 fn is_victim(report: &Report) -> bool {
@@ -55,7 +97,7 @@ fn stretches(trace: &Trace) -> Vec<Stretch<'_>> {
             let is_continued = all.iter().any(continues);
             match all.last_mut().filter(|last| continues(last)) {
                 Some(last) => *last = Stretch { report, after, ..*last },
-                None => all.push(Stretch { report, start, before, after, is_continued }),
+                None => all.push(Stretch { report, frame, start, before, after, is_continued }),
             }
         }
     }
@@ -93,10 +135,18 @@ impl Stretch<'_> {
                 Outcome::Finished(Ok(_)) => Status::Done,
                 Outcome::Finished(Err(_)) => Status::Failed,
             },
-            result: self.result(design, &after),
+            result: self.with_plan(self.result(design, &after)),
             lock_summary,
             locks: taken.iter().map(|it| it.lock.clone()).collect(),
             indexes: after.pictures(),
+        }
+    }
+
+    fn with_plan(&self, result: Text) -> Text {
+        match self.start.row_order(self.report.session) {
+            RowOrder::Index => result,
+            RowOrder::Bitmap => say!("with a bitmap scan, {result}", "使用位图扫描，{result:#}"),
+            RowOrder::Sequential => say!("with a sequential scan, {result}", "使用顺序扫描，{result:#}"),
         }
     }
 

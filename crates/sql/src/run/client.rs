@@ -4,7 +4,7 @@ use super::transactions::{self, Recovery};
 use super::{Design, hash};
 use crate::error::Error;
 use crate::workload::{Capture, Command, Source};
-use faultline_database::{self as database, Datum, Encoding, Engine, Output, Statement};
+use faultline_database::{self as database, Datum, Encoding, Engine, Output, RowOrder, Statement};
 use faultline_text::Text;
 use std::sync::Arc;
 
@@ -40,6 +40,8 @@ pub(super) struct Client {
     /// By the running statement.
     pub generated: Vec<i64>,
     pub variables: Vec<Datum>,
+    /// That of its next statement.
+    pub row_order: RowOrder,
     pub uncommitted: Vec<Arc<Executed>>,
 }
 
@@ -99,6 +101,7 @@ impl Client {
             phase: Phase::Ready,
             generated: Vec::new(),
             variables,
+            row_order: RowOrder::Index,
             uncommitted: Vec::new(),
         };
         client.go_to(design, 0);
@@ -113,6 +116,7 @@ impl Client {
 
     pub fn disconnect(&mut self, design: &Design) {
         self.uncommitted.clear();
+        self.row_order = RowOrder::Index;
         self.go_to(design, design.sessions[self.session].commands.len());
     }
 
@@ -196,7 +200,7 @@ impl Client {
     pub fn encode(&self, out: &mut Encoding) {
         let (tag, detail) = match self.phase {
             Phase::Finished => return out.bytes.push(0),
-            Phase::Ready => (1, None),
+            Phase::Ready => (1, Some(self.row_order as i64)),
             Phase::RollingBack => (2, None),
             Phase::Running => (3, Some(self.generated.len() as i64)),
             Phase::Failed { recovery: Recovery::Rollback(next) | Recovery::Savepoint(next), may_ignore } => {

@@ -4,7 +4,9 @@ use super::{committed_rows, execute_alone, transactions};
 use crate::error::Error;
 use crate::options::Options;
 use crate::workload::{Command, Session, Setup, Workload};
-use faultline_database::{Access, Action, Database, Datum, Engine, Initial, PRIMARY, Schema, Statement, Table};
+use faultline_database::{
+    Access, Action, Database, Datum, Engine, Expression, Initial, PRIMARY, Plan, Schema, Statement, Table,
+};
 use faultline_text::say;
 use std::sync::Arc;
 
@@ -71,6 +73,21 @@ impl<'w> Design<'w> {
 
     pub fn commands(&self) -> impl Iterator<Item = &Command> {
         self.sessions.iter().flat_map(|session| &session.commands)
+    }
+
+    /// Whether InnoDB may get something to purge, or PostgreSQL may read some rows in heap order.
+    pub fn has_server_choices(&self) -> bool {
+        let schema = self.schema();
+        let mut queries = self.commands().filter_map(Command::query);
+        match schema.engine {
+            Engine::InnoDb => queries.any(|query| query.may_leave_deleted_records(schema)),
+            // The plan depends on the values of variables, which only a run knows.
+            Engine::Postgres => queries.any(|query| {
+                let has_variables =
+                    query.conditions.iter().any(|it| it.contains(&|part| matches!(part, Expression::Variable(_))));
+                has_variables || Plan::may_use_heap_order(schema, query)
+            }),
+        }
     }
 
     /// Whether a transaction is open after this command.

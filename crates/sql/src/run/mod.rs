@@ -10,7 +10,7 @@ pub use client::Reply;
 pub(crate) use client::{Executed, Transaction};
 pub(crate) use design::{Design, access_name, index_name};
 pub use state::{Outcome, Report};
-pub(crate) use state::{State, Transition};
+pub(crate) use state::{PURGED_ROWS_MAX, State, Transition};
 pub(crate) use trace::Trace;
 
 use faultline_database::{Database, Datum, Effects, Error, Event, Session, Statement};

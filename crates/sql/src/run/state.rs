@@ -4,8 +4,11 @@ use super::client::{Client, Phase};
 use super::{Design, Reply, Transaction, connection, hash, position};
 use crate::error::Error;
 use crate::schedule::Move;
-use faultline_database::{self as database, Database, Datum, Effects, Engine, Event};
+use faultline_database::{self as database, Database, Datum, Effects, Engine, Event, Plan, RowOrder, Statement};
 use std::sync::Arc;
+
+/// Purge can stop between rows. Beyond this many, it is tried only on all of them together.
+pub(crate) const PURGED_ROWS_MAX: usize = 3;
 
 #[derive(Clone)]
 pub(crate) struct State {
@@ -87,7 +90,17 @@ impl State {
         let sessions = 0..self.clients.len();
         let runnable = self.database.runnable().first().map(|it| Move::Step(position(*it)));
         let mut others = sessions.clone().map(Move::DeadlockTimeout).chain(sessions.map(Move::Statement));
-        runnable.or_else(|| others.find(|it| self.allows(*it)))
+        runnable.or_else(|| others.find(|it| self.session_allows(*it)))
+    }
+
+    /// The order in which PostgreSQL will read the rows of a session's next statement.
+    pub fn row_order(&self, session: usize) -> RowOrder {
+        self.clients[session].row_order
+    }
+
+    /// A session whose statement has been planned, and so comes next.
+    pub fn planned_session(&self) -> Option<usize> {
+        self.clients.iter().position(|client| client.row_order != RowOrder::Index)
     }
 
     /// A session whose next statement neither affects another session nor is affected by one.
@@ -97,8 +110,28 @@ impl State {
         })
     }
 
-    pub fn allows(&self, next: Move) -> bool {
-        let Some(client) = self.clients.get(next.session()) else { return false };
+    pub fn allows(&self, design: &Design, next: Move) -> bool {
+        match next {
+            Move::Purge => !self.is_finished() && self.database.purgeable_rows() > 0,
+            Move::PurgeRow(row) => {
+                let rows = self.database.purgeable_rows();
+                !self.is_finished() && row < rows && (2..=PURGED_ROWS_MAX).contains(&rows)
+            }
+            Move::BitmapScan(session) | Move::SequentialScan(session) => self.may_use_heap_order(design, session),
+            _ => self.session_allows(next),
+        }
+    }
+
+    fn may_use_heap_order(&self, design: &Design, session: usize) -> bool {
+        let is_ready =
+            |client: &&Arc<Client>| matches!(client.phase, Phase::Ready) && client.row_order == RowOrder::Index;
+        let Some(client) = self.clients.get(session).filter(is_ready) else { return false };
+        let statement = design.command(session, client.position).statement.bound(&client.variables);
+        matches!(statement, Statement::Query(query) if Plan::may_use_heap_order(design.schema(), &query))
+    }
+
+    fn session_allows(&self, next: Move) -> bool {
+        let Some(client) = next.session().and_then(|session| self.clients.get(session)) else { return false };
         let own = connection(client.session);
         let is_running = self.is_running(client.session);
         match next {
@@ -109,6 +142,7 @@ impl State {
             }
             Move::Disconnect(_) => self.faults_left > 0 && !matches!(client.phase, Phase::Finished),
             Move::IgnoreError(_) => matches!(client.phase, Phase::Failed { may_ignore: true, .. }),
+            Move::BitmapScan(_) | Move::SequentialScan(_) | Move::Purge | Move::PurgeRow(_) => false,
         }
     }
 
@@ -142,6 +176,10 @@ impl State {
                 client.go_to(design, client.position + 1);
                 self.has_ignored_error = true;
             }
+            Move::BitmapScan(session) => Arc::make_mut(&mut self.clients[session]).row_order = RowOrder::Bitmap,
+            Move::SequentialScan(session) => Arc::make_mut(&mut self.clients[session]).row_order = RowOrder::Sequential,
+            Move::Purge => self.database.purge(None, &mut effects),
+            Move::PurgeRow(row) => self.database.purge(Some(row), &mut effects),
         }
 
         for event in &effects.events {
@@ -171,7 +209,12 @@ impl State {
         }
 
         let client = Arc::make_mut(&mut self.clients[session]);
-        let statement = client.send(design);
+        let mut statement = client.send(design);
+        if let (order @ (RowOrder::Bitmap | RowOrder::Sequential), Statement::Query(query)) =
+            (std::mem::take(&mut client.row_order), &mut statement)
+        {
+            Arc::make_mut(query).row_order = order;
+        }
         if let Some(isolation) = design.command(session, client.position).isolation {
             self.database.set_isolation(connection(session), isolation);
         }

@@ -22,13 +22,13 @@ impl Trace {
 
     /// Runs only one session.
     pub fn alone(design: &Design, session: usize) -> Result<Trace, Error> {
-        Trace::choosing(design, &mut |state| Some(Move::Statement(session)).filter(|it| state.allows(*it)))
+        Trace::choosing(design, &mut |state| Some(Move::Statement(session)).filter(|it| state.allows(design, *it)))
     }
 
     fn choosing(design: &Design, choose: &mut dyn FnMut(&State) -> Option<Move>) -> Result<Trace, Error> {
         let mut trace = Trace { schedule: Schedule::default(), frames: Vec::new(), last: State::new(design) };
         while let Some(next) = choose(&trace.last) {
-            if !trace.last.allows(next) {
+            if !trace.last.allows(design, next) {
                 let number = trace.frames.len() + 1;
                 return Err(Error::new(say!(
                     "Move {number} of “order” ({next}) is not possible with this SQL and these options. Remove “order” to search again.",
@@ -54,6 +54,8 @@ impl Trace {
     }
 
     pub fn needs_race(&self) -> bool {
-        self.frames.iter().flat_map(|(_, it)| &it.effects.events).any(|event| matches!(event, Event::Overtakes(..)))
+        let mut events = self.frames.iter().flat_map(|(_, it)| &it.effects.events);
+        events.any(|event| matches!(event, Event::Overtakes(..)))
+            || self.schedule.0.iter().any(|it| matches!(it, Move::PurgeRow(_)))
     }
 }

@@ -1,5 +1,5 @@
-//! The verdicts at one isolation level. Each stage allows more than the one before, so a counterexample needs a race or an
-//! ignored error only if no simpler one was found.
+//! The verdicts at one isolation level. Each stage allows more than the one before, so a counterexample needs an ignored error,
+//! a choice of the server or a race only if no simpler one was found.
 
 mod model;
 mod property;
@@ -11,7 +11,7 @@ pub(crate) use sample::Sample;
 
 use crate::answer::Verdict;
 use crate::error::Error;
-use crate::run::{Design, Trace};
+use crate::run::{Design, PURGED_ROWS_MAX, Trace};
 use crate::schedule::{Move, Schedule};
 use faultline_check::search::{End, Options, Progress, Search, Watch};
 use faultline_database::Engine;
@@ -27,6 +27,8 @@ pub(crate) enum Stage {
     Statements,
     /// Sessions may also go on after MySQL's duplicate-key error, which leaves a lock.
     IgnoredErrors,
+    /// InnoDB may also purge between statements, and PostgreSQL read rows in heap order.
+    ServerChoices,
     Races,
 }
 
@@ -57,23 +59,42 @@ impl Stage {
     fn all(design: &Design) -> &'static [Stage] {
         match design.sessions.len() {
             1 => &[Stage::Statements],
-            _ => &[Stage::Statements, Stage::IgnoredErrors, Stage::Races],
+            _ => &[Stage::Statements, Stage::IgnoredErrors, Stage::ServerChoices, Stage::Races],
         }
     }
 
     pub fn moves(self, design: &Design) -> Vec<Move> {
         let kinds: &[fn(usize) -> Move] = match self {
-            Stage::Statements => &[Move::Statement, Move::DeadlockTimeout, Move::Disconnect],
+            Stage::Statements | Stage::ServerChoices => &[Move::Statement, Move::DeadlockTimeout, Move::Disconnect],
             Stage::IgnoredErrors => &[Move::Statement, Move::IgnoreError, Move::Disconnect],
             Stage::Races => &[Move::Step, Move::DeadlockTimeout, Move::IgnoreError, Move::Disconnect],
         };
-        kinds.iter().flat_map(|kind| (0..design.sessions.len()).map(kind)).collect()
+        let sessions = 0..design.sessions.len();
+        let mut moves: Vec<Move> = kinds.iter().flat_map(|kind| sessions.clone().map(kind)).collect();
+
+        match (self, design.schema().engine) {
+            (Stage::Statements | Stage::IgnoredErrors, _) => {}
+            _ if !design.has_server_choices() => {}
+            (_, Engine::Postgres) => {
+                moves.extend(sessions.flat_map(|it| [Move::BitmapScan(it), Move::SequentialScan(it)]))
+            }
+            (Stage::ServerChoices, Engine::InnoDb) => moves.push(Move::Purge),
+            (Stage::Races, Engine::InnoDb) => {
+                moves.extend([Move::Purge].into_iter().chain((0..PURGED_ROWS_MAX).map(Move::PurgeRow)))
+            }
+        }
+        moves
     }
 
     fn concerns(self, design: &Design, property: Property) -> bool {
         let inserts = design.commands().any(|it| it.inserted_table().is_some());
-        self != Stage::IgnoredErrors
-            || (matches!(property, Property::NoDeadlock) && design.schema().engine == Engine::InnoDb && inserts)
+        match self {
+            Stage::Statements | Stage::Races => true,
+            Stage::IgnoredErrors => {
+                matches!(property, Property::NoDeadlock) && design.schema().engine == Engine::InnoDb && inserts
+            }
+            Stage::ServerChoices => design.has_server_choices(),
+        }
     }
 }
 

@@ -92,10 +92,10 @@ impl Model for Sessions<'_> {
     }
 
     fn actions(&self, node: &Node, actions: &mut Vec<Move>) {
-        // A `BEGIN` commutes with every other session's moves, so one order of them is enough.
-        let only = node.state.independent_session(self.design);
-        let moves = self.moves.iter().filter(|it| only.is_none_or(|session| it.session() == session));
-        actions.extend(moves.filter(|it| node.state.allows(**it)));
+        // A `BEGIN` commutes with every other session's moves, so one order of them is enough. So does planning.
+        let only = node.state.planned_session().or_else(|| node.state.independent_session(self.design));
+        let moves = self.moves.iter().filter(|it| only.is_none() || it.session() == only);
+        actions.extend(moves.filter(|it| node.state.allows(self.design, **it)));
     }
 
     fn next_state(&self, node: &Node, action: &Move) -> Option<Node> {

@@ -21,12 +21,12 @@ impl Sample {
         // Of each session's current statement.
         let mut steps = vec![0; design.sessions.len()];
         loop {
-            let allowed: Vec<Move> = moves.iter().copied().filter(|it| sample.last.allows(*it)).collect();
+            let allowed: Vec<Move> = moves.iter().copied().filter(|it| sample.last.allows(design, *it)).collect();
             seed = hash(&seed.to_le_bytes());
             let Some(choice) = seed.checked_rem(allowed.len() as u64) else { return Ok(sample) };
 
             let continued = sample.schedule.0.last().copied().filter(|last| {
-                let taken = steps[last.session()];
+                let taken = last.session().map_or(0, |session| steps[session]);
                 taken > SHORT_STATEMENT && allowed.contains(last) && !(seed >> 32).is_multiple_of(taken / 4)
             });
             let next = continued.unwrap_or(allowed[choice as usize]);
@@ -34,8 +34,9 @@ impl Sample {
             sample.has_deadlocked |= Incident::of(&transition, &sample.last) == Some(Incident::Deadlock);
             sample.schedule.0.push(next);
 
-            let session = next.session();
-            steps[session] = if sample.last.is_running(session) { steps[session] + 1 } else { 0 };
+            if let Some(session) = next.session() {
+                steps[session] = if sample.last.is_running(session) { steps[session] + 1 } else { 0 };
+            }
         }
     }
 }

@@ -1,0 +1,153 @@
+//! Where a server may differ from the model in a way that can change a verdict: its plans and its collations.
+
+use super::assumptions::planned_queries;
+use super::words;
+use crate::answer::Note;
+use crate::run::{Design, Trace, index_name};
+use crate::workload::Command;
+use faultline_database::{
+    Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, PRIMARY, Plan, Query, Table,
+    Type,
+};
+use faultline_text::{Text, say};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+/// A note for each locking statement whose plan is in doubt. `alone` has a run of each session by itself.
+pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Note> {
+    let schema = design.schema();
+    let mut levels = design.commands().filter_map(Command::chosen_level).chain([schema.isolation]);
+    let reads_may_lock = schema.engine == Engine::InnoDb && levels.any(|level| level == Isolation::Serializable);
+
+    let queries = planned_queries(design, alone);
+    let locking = queries.iter().filter(|(_, query)| query.locking().is_some() || reads_may_lock);
+    let note = |line: u32, query: &Query| {
+        let doubt = Plan::doubt(schema, query)?;
+        Some(Note::new(Some(line), about_plan(doubt, &schema.tables[query.table])))
+    };
+    locking.filter_map(|(line, query)| note(*line, query)).collect()
+}
+
+fn about_plan(doubt: Doubt, table: &Table) -> Text {
+    match doubt {
+        Doubt::IndexMerge => Text::new(
+            "MySQL may use an index merge here, which takes other locks and is not modelled. If EXPLAIN shows index_merge, use FORCE INDEX or a composite index, or split an OR into separate statements.",
+            "MySQL 在这里可能使用索引合并，它加的锁不同，而且没有建模。如果 EXPLAIN 显示 index_merge，请使用 FORCE INDEX 或联合索引，或把 OR 拆成多条语句。",
+        ),
+        Doubt::OtherIndex(index) => {
+            let name = words::verbatim(index_name(table, index));
+            say!(
+                "The server may use {name} here, which takes other locks. Choose the index that EXPLAIN shows.",
+                "数据库在这里可能使用{name:#}，它加的锁不同。请选择 EXPLAIN 显示的索引。"
+            )
+        }
+        Doubt::SkipScan => Text::new(
+            "MySQL may use a skip scan or a loose index scan here, which takes other locks and is not modelled. Check EXPLAIN.",
+            "MySQL 在这里可能使用跳跃扫描或松散索引扫描，它加的锁不同，而且没有建模。请检查 EXPLAIN。",
+        ),
+        Doubt::DescendingList => Text::new(
+            "MySQL 8.4.2 reads each value of this IN forwards despite DESC, and takes other locks. That is not modelled.",
+            "尽管有 DESC，MySQL 8.4.2 仍会正向读取这个 IN 的每个值，加的锁也不同。这一点没有建模。",
+        ),
+    }
+}
+
+/// A note for the first column whose values a server may compare differently, where a statement depends on that.
+pub(super) fn collation(design: &Design, alone: &[Trace]) -> Option<Note> {
+    let asserted = design.workload.assertions.iter().flat_map(|assertion| &assertion.commands);
+    let commands: Vec<&Command> = design.commands().chain(asserted).collect();
+
+    commands.iter().find_map(|command| {
+        let query = command.query()?;
+        design.schema().tables[query.table].columns.iter().find_map(|definition| {
+            let collation = deciding_collation(design, query, definition)?;
+            let values = values(alone, &commands, query.table, definition);
+            let (one, other) = inexact_pair(&values, collation)?;
+            Some(Note::new(Some(command.line), about_collation(&definition.name, one, other)))
+        })
+    })
+}
+
+/// The collation in which a query depends on how a column's values compare, if it does.
+fn deciding_collation(design: &Design, query: &Query, definition: &Definition) -> Option<Collation> {
+    let Type::Text { collation, .. } = definition.kind else { return None };
+    let column = definition.column();
+    if query.sorts(&column) || locks_in_order(design, query, &column) {
+        return Some(collation);
+    }
+
+    // Otherwise only equality matters, which case-insensitive collations decide alike.
+    let is_compared = query.conditions.iter().any(|it| mentions(it, &column));
+    let ignores_differences = !matches!(collation, Collation::English) && collation < Collation::BinaryPadded;
+    (is_compared && ignores_differences).then_some(Collation::Insensitive)
+}
+
+/// Whether a query locks several rows in a column's order, or InnoDB must find the gap for a new value.
+fn locks_in_order(design: &Design, query: &Query, column: &Column) -> bool {
+    let schema = design.schema();
+    let table = &schema.tables[query.table];
+    let is_innodb = schema.engine == Engine::InnoDb;
+    let is_in = |index: usize| match is_innodb {
+        true => table.entry_columns(index).any(|own| own == column),
+        false => table.indexes()[index].columns.contains(column),
+    };
+
+    let is_insert = matches!(query.action, Action::Insert(..));
+    if is_innodb && (is_insert || query.may_change(schema, column)) && (PRIMARY..table.indexes().len()).any(is_in) {
+        return true;
+    }
+    let is_ordered_scan = |plan: Plan| plan.scanned_index().is_some_and(is_in) && (is_innodb || !plan.is_full_scan());
+    !is_insert && (query.locking().is_some() || query.limit.is_some()) && is_ordered_scan(Plan::of(schema, query))
+}
+
+fn mentions(expression: &Expression, column: &Column) -> bool {
+    expression.contains(&|part| matches!(part, Expression::Column(own) if own == column))
+}
+
+/// What a column holds in the runs, and the strings that conditions compare it with, in its own order.
+fn values(alone: &[Trace], commands: &[&Command], table: usize, definition: &Definition) -> BTreeSet<Datum> {
+    let Type::Text { collation, .. } = definition.kind else { return BTreeSet::new() };
+    let column = definition.column();
+    let values = RefCell::new(BTreeSet::new());
+    let add = |value: &Datum| {
+        if let Datum::Collated(text, _) = value {
+            values.borrow_mut().insert(Datum::Collated(text.clone(), collation));
+        }
+    };
+
+    let states = alone.iter().flat_map(|trace| trace.frames.iter().map(|(state, _)| state).chain([&trace.last]));
+    states.flat_map(|state| state.database.versions(table)).for_each(|row| add(column.of(&row)));
+
+    let queries = commands.iter().filter_map(|command| command.query()).filter(|query| query.table == table);
+    for condition in queries.flat_map(|query| &query.conditions) {
+        condition.contains(&|part| {
+            let arguments = part.arguments();
+            if arguments.iter().any(|it| matches!(it, Expression::Column(own) if *own == column)) {
+                arguments.iter().for_each(|it| {
+                    if let Expression::Constant(value) = it {
+                        add(value)
+                    }
+                });
+            }
+            false
+        });
+    }
+    values.into_inner()
+}
+
+/// If all neighbours compare exactly, so do all pairs.
+fn inexact_pair(values: &BTreeSet<Datum>, collation: Collation) -> Option<(&Datum, &Datum)> {
+    values.iter().zip(values.iter().skip(1)).find(|pair| match pair {
+        (Datum::Collated(one, _), Datum::Collated(other, _)) => !collation.is_exact(one, other),
+        _ => false,
+    })
+}
+
+fn about_collation(column: &str, one: &Datum, other: &Datum) -> Text {
+    let column = words::verbatim(column);
+    let [one, other] = [one, other].map(Datum::literal);
+    say!(
+        "The server may compare {one} and {other} in {column} differently, because their collation is not modelled exactly. Use plain letters or digits that sort as your values do.",
+        "数据库比较{column:#}中的 {one} 和 {other} 时，结果可能不同，因为它们的排序规则没有精确建模。请改用顺序相同的普通字母或数字。"
+    )
+}
