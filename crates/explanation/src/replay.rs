@@ -41,11 +41,7 @@ impl TracedProgram {
         let original = &ProgramNode::of(&*topology.nodes.first()?.node)?.instance;
         let (system, block) = tracing::traced(&original.system)?;
         let instance = Arc::new(original.with_system(system));
-
-        let mut topology = topology.clone();
-        for (spec, me) in topology.nodes.iter_mut().zip(0..) {
-            spec.node = Arc::new(ProgramNode::new(instance.clone(), me));
-        }
+        let topology = ProgramNode::moved_to(&instance, topology);
         Some(TracedProgram { topology, instance, block })
     }
 

@@ -82,6 +82,11 @@ fn bound(statement: &Statement) -> Vec<(&str, Location)> {
         StatementKind::Class(class) | StatementKind::Type(_, class) => vec![(&*class.name.text, class.name.at)],
         _ => Vec::new(),
     };
+    for expression in statement.expressions().into_iter().flat_map(Expression::all) {
+        if let Form::Named(name, _) = &expression.form {
+            names.push((&name.text, name.at));
+        }
+    }
     names.extend(statement.blocks().into_iter().flatten().flat_map(bound));
     names
 }

@@ -20,6 +20,8 @@ pub struct Probes {
     pub comparisons: Vec<ComparisonProbe>,
     pub properties: Vec<PropertyProbe>,
     pub statements: StatementProbe,
+    /// Whether a property has ever depended on a clock reading.
+    pub has_timed_property: AtomicBool,
 }
 
 #[derive(Debug, Default)]
@@ -45,6 +47,7 @@ impl Probes {
             comparisons: module.comparisons.iter().map(|_| ComparisonProbe::default()).collect(),
             properties: module.properties.iter().map(|_| PropertyProbe::default()).collect(),
             statements: StatementProbe::default(),
+            has_timed_property: AtomicBool::new(false),
         }
     }
 }

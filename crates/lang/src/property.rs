@@ -14,6 +14,7 @@ use faultline_text::{Text, say};
 use std::cell::RefCell;
 use std::fmt;
 use std::ops::RangeInclusive;
+use std::sync::atomic::Ordering;
 
 /// An explanation lists this many of the fields that were read last.
 const FIELDS_LISTED: usize = 4;
@@ -187,7 +188,22 @@ impl System {
         })
     }
 
-    /// The same. If the property is true, this tells whether that depends on a clock reading.
+    /// Whether any evaluation so far has depended on a clock reading.
+    pub fn has_timed_property(&self) -> bool {
+        self.probes.has_timed_property.load(Ordering::Relaxed)
+    }
+
+    /// The largest magnitude of an integer that a property uses in this state.
+    pub fn largest_number<'s>(&self, index: usize, snapshot: &dyn Fn(u8) -> Snapshot<'s>) -> u64 {
+        let Some(property) = self.module.properties.get(index) else { return 0 };
+        let mut machine = self.machine(limits::STEPS);
+        let mut thread = Thread::default();
+        let entered = machine.enter(&mut thread, property.function, None, &[]);
+        machine.run(&mut thread, &mut Observer::new(self, snapshot, 0..=0), entered.err().map(Err));
+        machine.heap.largest_number.get()
+    }
+
+    /// Like [`System::evaluate`]. If the property is true, this tells whether that depends on a clock reading.
     pub fn evaluate_untimed<'s>(
         &self,
         index: usize,
@@ -206,6 +222,9 @@ impl System {
 
         let heap = &machine.heap;
         let used_time = heap.used_time.get();
+        if used_time.is_some() {
+            self.probes.has_timed_property.store(true, Ordering::Relaxed);
+        }
         *run_steps -= heap.steps_spent();
         if let Stop::Returned(value) = stop {
             self.probes.properties[index].observe(heap, &observer.read, value);

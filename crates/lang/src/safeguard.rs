@@ -8,7 +8,7 @@ use crate::syntax::walk::{expressions, statements};
 use faultline_text::{Text, say};
 
 /// The keyword arguments that are safeguards, each with the value that turns it off.
-const OPTIONS: [(&str, &str); 13] = [
+const OPTIONS: [(&str, &str); 14] = [
     ("for_update", "False"),
     ("for_share", "False"),
     ("for_no_key_update", "False"),
@@ -21,6 +21,7 @@ const OPTIONS: [(&str, &str); 13] = [
     ("where", "None"),
     ("minimum", "None"),
     ("px", "None"),
+    ("ex", "None"),
     ("need", "1"),
 ];
 

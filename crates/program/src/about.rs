@@ -17,8 +17,8 @@ pub const NO_PROPERTIES: Text = Text::new(
 const MODELLED: &[Text] = &[
     Text::new("A task runs without interruption until it waits.", "任务在等待之前不会被打断。"),
     Text::new(
-        "Calls between the program's nodes can be dropped, duplicated or reordered. Calls to a component use an ordered connection.",
-        "程序节点之间的调用可能丢失、重复或乱序；对内置组件的调用走有序连接。",
+        "Calls between the program's nodes can be dropped, duplicated or reordered. Calls to a component use a connection pool, so one that times out can still be executed, even after later ones.",
+        "程序节点之间的调用可能丢失、重复或乱序；对内置组件的调用走连接池，因此超时的请求仍可能被执行，甚至晚于之后的请求。",
     ),
     Text::new(
         "Durable fields are synced to disk before the node sends anything more.",
@@ -37,16 +37,16 @@ pub fn modelled(has_database: bool) -> &'static [Text] {
 pub fn not_modelled(module: &Module) -> Vec<Text> {
     let component = |component| match component {
         Component::Database => Text::new(
-            "Database: query plans, undeclared foreign keys, table locks, triggers, lock timeouts, InnoDB's purge, races inside a statement combined with faults, and replicas. A partitioned client keeps its locks for only 30 s.",
-            "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、语句内部的竞争与故障的组合，以及从库。被分区隔开的客户端只会持锁 30 秒。",
+            "Database: query plans, undeclared foreign keys, table locks, triggers, lock timeouts, InnoDB's purge, races inside a statement combined with faults, replicas, and pools that run out of connections. A partitioned client keeps its locks for only 30 s, and a ROLLBACK is never overtaken.",
+            "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、语句内部的竞争与故障的组合，从库，以及连接池耗尽。被分区隔开的客户端只会持锁 30 秒，ROLLBACK 不会被后续请求超过。",
         ),
         Component::Redis => Text::new(
-            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again.",
-            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址。",
+            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again or resend a command by themselves, as Lettuce, Redisson and redis-py can.",
+            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址或自动重发命令（Lettuce、Redisson 和 redis-py 都可能重发）。",
         ),
         Component::Queue => Text::new(
-            "Queue: partitions, consumer groups, batches and backoff.",
-            "Queue：分区、消费者组、批量消费和退避。",
+            "Queue: partitions, consumer groups, batches, backoff, and producers that resend a message by themselves.",
+            "Queue：分区、消费者组、批量消费、退避，以及生产者自动重发消息。",
         ),
     };
     let general =

@@ -7,16 +7,17 @@ use crate::description::Description;
 use crate::description::render::Presentation;
 use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{self, FSYNC, LATENCY};
+use crate::parameters::{self, FSYNC, HAS_POOLS, LATENCY};
 use crate::{about, encoding, picture, program, properties, warnings};
 use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Component, Error, Lints, Location, Module, System, excerpt, weakenings};
 use faultline_protocol::card::literal;
 use faultline_protocol::{CustomFault, Incident, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
+use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::Message;
+use faultline_sim::trace::{Message, NodeId};
 use faultline_text::{Text, say};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
@@ -78,6 +79,8 @@ impl Compiled {
             // Comparisons run all their protocols on the same network.
             parameters.push(LATENCY_MODEL.parameter());
         }
+        parameters.extend(module.components().next().map(|_| HAS_POOLS.parameter()));
+
         Ok(Box::leak(Box::new(Compiled {
             source: source.leak(),
             encoded: OnceLock::new(),
@@ -144,6 +147,19 @@ impl Source for Compiled {
 
     fn has_database(&self) -> bool {
         self.has_database
+    }
+
+    fn is_on_connection(&self, values: &Values, message: &MessageName) -> bool {
+        let server = if names::is_response(message.kind) { message.from } else { message.to };
+        let nodes = &self.valid_instance(values).system.nodes;
+        nodes.get(server.index()).is_some_and(|node| node.component.is_some())
+    }
+
+    fn ordered_connections(&self, values: &Values) -> Vec<NodeId> {
+        let system = &self.valid_instance(values).system;
+        let components = (0..system.nodes.len() as u8).filter(|node| system.component(*node).is_some());
+        let nodes = if parameters::has_pools(values) { system.assumed.ordered.clone() } else { components.collect() };
+        nodes.into_iter().map(NodeId).collect()
     }
 
     fn free_actions(&self, values: &Values) -> u8 {

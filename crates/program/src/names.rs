@@ -10,6 +10,9 @@ use std::sync::{Mutex, PoisonError};
 
 pub const RECORD: &str = "durable-fields";
 const SWITCH_MASTER: &str = "switch-master";
+/// What the kinds of a method's response and failure add to its name.
+const REPLY: &str = "-reply";
+const FAILED: &str = "-failed";
 
 /// Each distinct name is leaked once.
 pub fn intern(name: &str) -> &'static str {
@@ -25,6 +28,10 @@ pub fn intern(name: &str) -> &'static str {
 /// A name as a key in links: `SEND_KEY` is `send-key`.
 pub fn key(name: &str) -> &'static str {
     intern(&name.to_ascii_lowercase().replace('_', "-"))
+}
+
+pub fn is_response(kind: &str) -> bool {
+    kind.ends_with(REPLY) || kind.ends_with(FAILED) || kind == SWITCH_MASTER
 }
 
 pub fn timer(kind: TimerKind) -> &'static str {
@@ -43,7 +50,7 @@ impl Kinds {
         let kinds = |method| {
             // In a link, a kind must not look like a node.
             let request = if module.is_variable(method) { "-request" } else { "" };
-            (method, [request, "-reply", "-failed"].map(|suffix| intern(&[module.name(method), suffix].concat())))
+            (method, [request, REPLY, FAILED].map(|suffix| intern(&[module.name(method), suffix].concat())))
         };
         Kinds(module.methods().into_iter().map(kinds).collect())
     }

@@ -20,6 +20,7 @@ use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
 use faultline_sim::show::{Condition, NodeStatus, StatusKind};
 use faultline_sim::time::Span;
+use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use std::any::Any;
@@ -65,6 +66,8 @@ pub struct ProgramNode {
     pub instance: Arc<Instance>,
     pub me: u8,
     pub process: Process,
+    /// Whether the scenario lets clients use connection pools.
+    has_pools: bool,
     disk: Packed,
     unsynced: Vec<Packed>,
     /// The latest durable fields that a handler has produced.
@@ -85,13 +88,14 @@ pub struct ProgramNode {
 }
 
 impl ProgramNode {
-    pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
+    pub fn new(instance: Arc<Instance>, me: u8, has_pools: bool) -> ProgramNode {
         let process = Process::new(&instance.system, me);
         let disk = instance.system.nodes[usize::from(me)].initial_disk.clone();
         ProgramNode {
             instance,
             me,
             process,
+            has_pools,
             written: disk.clone(),
             disk,
             unsynced: Vec::new(),
@@ -106,12 +110,26 @@ impl ProgramNode {
         }
     }
 
+    /// The same nodes in their initial state, running another instance of their program.
+    pub fn moved_to(instance: &Arc<Instance>, topology: &Topology) -> Topology {
+        let mut topology = topology.clone();
+        for (spec, me) in topology.nodes.iter_mut().zip(0..) {
+            let has_pools = ProgramNode::of(&*spec.node).is_some_and(ProgramNode::has_pools);
+            spec.node = Arc::new(ProgramNode::new(instance.clone(), me, has_pools));
+        }
+        topology
+    }
+
     pub fn of(node: &dyn Node) -> Option<&ProgramNode> {
         node.as_any().downcast_ref()
     }
 
     pub fn system(&self) -> &System {
         &self.instance.system
+    }
+
+    pub fn has_pools(&self) -> bool {
+        self.has_pools
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {
@@ -315,6 +333,19 @@ impl Node for ProgramNode {
     fn requests_in_progress(&self, from: NodeId, request: &dyn Payload) -> usize {
         let method = Item::message(request).filter(|it| it.responds_to().is_none()).map(|request| request.method);
         self.process.tasks().iter().filter(|task| (task.sender(), Some(task.method)) == (Some(from.0), method)).count()
+    }
+
+    fn is_pooled(&self, to: NodeId, message: &dyn Payload) -> bool {
+        self.has_pools && Item::message(message).is_some_and(|it| self.system().is_pooled(it, self.me, to.0))
+    }
+
+    fn is_in_transaction(&self, to: NodeId, message: &dyn Payload) -> bool {
+        Item::message(message).is_some_and(|it| self.system().is_in_transaction(it, to.0))
+    }
+
+    fn detach(&mut self, from: NodeId, message: &dyn Payload) -> Option<Arc<dyn Payload>> {
+        let bound = self.process.detach(&self.instance.system, from.0, Item::message(message)?)?;
+        Some(Arc::new(Item::Message(message.kind(), bound)))
     }
 
     fn visibility(&self) -> Visibility {

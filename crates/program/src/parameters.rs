@@ -4,7 +4,7 @@ use crate::names;
 use faultline_lang::{Argument, ParameterKind as Declared, excerpt};
 use faultline_protocol::card::literal;
 use faultline_protocol::parameter::Choice;
-use faultline_protocol::setting::{DURATION_MAX, Setting, off, on, time};
+use faultline_protocol::setting::{DURATION_MAX, Setting, off, on, time, unless, word};
 use faultline_protocol::{Parameter, ParameterKind, Value, Values};
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
 use faultline_text::say;
@@ -17,6 +17,23 @@ pub const LATENCY: Setting<Span> = time("latency", Span::micros(1)..=DURATION_MA
 pub const FSYNC: Setting<Span> = time("fsync", Span::micros(1)..=DURATION_MAX, Span::millis(1))
     .named("fsync time", "刷盘耗时")
     .help("How long it takes to sync durable fields to disk.", "持久化字段刷盘所需的时间。");
+
+/// Whether clients use connection pools. No program can declare this key, because it has a dot.
+pub const CONNECTIONS: &str = "client.connections";
+pub const ORDERED: &str = "ordered";
+pub(crate) const HAS_POOLS: Setting<bool> = unless(
+    CONNECTIONS,
+    const { &[word("pooled", "pooled", "连接池"), word(ORDERED, "one ordered connection", "单个有序连接")] },
+)
+.named("Client connections", "客户端连接")
+.help(
+    "With a pool, later requests to a component overtake a delayed one. On one connection, they wait for it.",
+    "使用连接池时，发往组件的后续请求会超过被延迟的请求；使用单个连接时，它们会排队等待。",
+);
+
+pub fn has_pools(values: &Values) -> bool {
+    values.get(CONNECTIONS) != Some(Value::Choice(ORDERED))
+}
 
 pub fn parameter(declared: &faultline_lang::Parameter) -> Parameter {
     let key = names::key(&declared.name);

@@ -4,7 +4,7 @@ use crate::compiled::Compiled;
 use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{FSYNC, LATENCY};
+use crate::parameters::{CONNECTIONS, FSYNC, LATENCY, has_pools};
 use crate::{about, database, names, narration, picture, properties, views};
 use faultline_check::Property;
 use faultline_check::measure::{Measure, measures};
@@ -170,6 +170,10 @@ impl Protocol for Program {
     }
 
     fn applies(&self, values: &Values, key: &str) -> bool {
+        // It exists for links that rely on one connection. A design states that with `assume`.
+        if key == CONNECTIONS {
+            return !has_pools(values);
+        }
         let Some(condition) = self.description().and_then(|it| find(it.parameters, key)?.applies) else { return true };
         let instance = self.compiled().valid_instance(values);
         let initial = |node| instance.system.initial(node);
@@ -196,7 +200,7 @@ impl Protocol for Program {
             name: names::intern(name),
             title: view(me).map_or_else(|| Text::same(names::intern(name)), |view| view.title.clone()),
             position: Position::Service(me + 1),
-            node: Arc::new(ProgramNode::new(instance.clone(), me)),
+            node: Arc::new(ProgramNode::new(instance.clone(), me, has_pools(values))),
             fsync: Distribution::Fixed(FSYNC.of(values)),
         };
         let model = self.description().map_or(LatencyModel::Fixed, |_| LATENCY_MODEL.of(values));

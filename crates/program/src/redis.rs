@@ -1,7 +1,11 @@
 //! Calls of the built-in `Redis` as the commands and replies that they stand for.
 
 /// The methods that have a command's name and its order of arguments.
-const COMMANDS: &str = "get set incr hset hget hgetall hdel lpush rpush lpop rpop llen zrem zscore zcard";
+const COMMANDS: &str = "get set setnx setex exists incr incrby decr decrby expire ttl hset hget hgetall hdel lpush rpush \
+                        lpop rpop llen sadd srem sismember smembers scard zrem zscore zcard";
+
+/// The methods whose boolean result is an integer reply.
+const COUNTED: &str = "delete setnx exists expire hset hdel sadd srem sismember zrem";
 
 /// "SET lock a NX, TTL 10s". `None` if no single command does the same.
 pub fn command(method: &str, arguments: &[(&str, String)]) -> Option<String> {
@@ -9,13 +13,15 @@ pub fn command(method: &str, arguments: &[(&str, String)]) -> Option<String> {
     let mut command = match method {
         "incr" if has("px") => return None,
         "incr" if has("by") => "INCRBY".to_owned(),
+        "decr" if has("by") => "DECRBY".to_owned(),
         _ => name(method)?,
     };
     for (name, value) in arguments {
         match (*name, &**value) {
-            ("nx" | "px", "False" | "None" | "0") => {}
+            ("nx" | "px" | "ex", "False" | "None" | "0") => {}
             ("nx", _) => command += " NX",
-            ("px", _) => command += &format!(", TTL {value}"),
+            ("ex", _) if value.bytes().all(|byte| byte.is_ascii_digit()) => command += &format!(" EX {value}"),
+            ("px" | "ex", _) => command += &format!(", TTL {value}"),
             _ => command += &format!(" {value}"),
         }
     }
@@ -24,11 +30,12 @@ pub fn command(method: &str, arguments: &[(&str, String)]) -> Option<String> {
 
 /// `None` if the reply is the method's result itself.
 pub fn reply(method: &str, result: &str) -> Option<&'static str> {
+    let is_counted = COUNTED.split(' ').any(|command| command == method);
     match (method, result) {
-        ("set", "True") => Some("OK"),
+        ("set" | "setex", "True") => Some("OK"),
         ("set", "False") | ("get" | "hget" | "lpop" | "rpop" | "zscore", "None") => Some("nil"),
-        ("delete" | "hset" | "hdel" | "zrem", "True") => Some("1"),
-        ("delete" | "hset" | "hdel" | "zrem", "False") => Some("0"),
+        (_, "True") if is_counted => Some("1"),
+        (_, "False") if is_counted => Some("0"),
         _ => None,
     }
 }

@@ -1,9 +1,10 @@
 //! The source of a protocol that is written in the playground's language.
 
 use crate::{Protocol, Values};
+use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::Message;
+use faultline_sim::trace::{Message, NodeId};
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
@@ -48,6 +49,14 @@ pub trait Source {
     /// Whether it has a `Database`, whose statements can be exported as SQL.
     fn has_database(&self) -> bool {
         false
+    }
+    /// Whether a message is a request to a component, or its response.
+    fn is_on_connection(&self, _values: &Values, _message: &MessageName) -> bool {
+        false
+    }
+    /// The clients and the components whose connections are assumed to keep their order.
+    fn ordered_connections(&self, _values: &Values) -> Vec<NodeId> {
+        Vec::new()
     }
     /// How many of its actions a run may have before each further one counts as a fault.
     fn free_actions(&self, _values: &Values) -> u8 {

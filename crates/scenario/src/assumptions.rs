@@ -130,7 +130,8 @@ pub fn stated_for_any_faults(assumptions: &Assumptions, scenario: &Scenario, top
 
 fn with_conditions(count: Text, assumptions: &Assumptions, scenario: &Scenario, topology: &Topology) -> Text {
     let Assumptions { excluded, source, .. } = assumptions;
-    let all = conditions(assumptions, topology).fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
+    let conditions = conditions(assumptions, topology).chain(ordered_connections(scenario, topology));
+    let all = conditions.fold(count, |all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
     let all = if source.is_empty() {
         say!("{all}.", "{all:#}。")
     } else {
@@ -150,6 +151,13 @@ pub fn free_actions(scenario: &Scenario, topology: &Topology) -> Option<u8> {
     let nodes = || (0..topology.nodes.len() as u8).map(NodeId);
     let has_actions = actions.any(|action| nodes().any(|node| (action.applies)(node, topology)));
     has_actions.then(|| source.free_actions(&scenario.values))
+}
+
+/// The assumption that no request overtakes one that has timed out, if a program makes it.
+pub fn ordered_connections(scenario: &Scenario, topology: &Topology) -> Option<Text> {
+    let nodes = scenario.protocol.source()?.ordered_connections(&scenario.values);
+    let nodes = (!nodes.is_empty()).then(|| Text::list(nodes.iter().map(|node| topology.display_name(*node))))?;
+    Some(say!("connections of {nodes} keep their order", "{nodes:#} 的连接保持请求顺序"))
 }
 
 fn conditions(assumptions: &Assumptions, topology: &Topology) -> impl Iterator<Item = Text> {

@@ -1,5 +1,5 @@
 //! Message delivery. A partition drops datagrams; connections are FIFO, buffer during a partition and break on a
-//! timeout.
+//! timeout. A delayed message of a connection pool leaves that order.
 
 use super::enabled::StateView;
 use super::name::{CounterKey, MessageName};
@@ -9,7 +9,7 @@ use super::recorder::{Recorder, Status};
 use super::rules::{Delivery, Route, is_reset_delivered};
 use super::time::{Instant, Span};
 use super::trace::{Loss, MessageIndex, NodeId, StepKind};
-use super::world::{Action, CLASS_BREAK, Due, World};
+use super::world::{Action, CLASS_BREAK, Due, Flight, Lateness, World};
 use crate::sorted::{map_of, sort_by_key};
 
 /// Keys for resampling a latency, distinct from that of the original send.
@@ -19,6 +19,7 @@ const LATENCY_RESET_RESENT: u64 = 3;
 impl World {
     pub(super) fn arrive(&mut self, due: Due, index: MessageIndex, recorder: &mut dyn Recorder) {
         let Some(delivery) = self.delivery(index) else { return };
+        let is_early = self.is_due_early(index);
         let Some(flight) = self.flights.get_mut(&index) else { return };
         let from = flight.name.from;
         let to = flight.name.to;
@@ -38,12 +39,43 @@ impl World {
                 flight.arrived = flight.copies.min(flight.arrived + 1);
                 self.runtimes[to.index()].inbox.push((due, Action::Deliver(index)));
             }
+            Delivery::Arrives if is_early => self.detach(index),
             Delivery::Arrives => {
                 let payload = flight.payload.clone();
                 self.remove_copy(index);
                 self.handle(to, |process, now, effects| process.receive(now, from, &*payload, effects));
                 self.step(to, StepKind::Deliver(index), recorder);
             }
+        }
+    }
+
+    /// Whether a message would now be detached rather than delivered.
+    pub(super) fn is_due_early(&self, index: MessageIndex) -> bool {
+        let lateness = self.flights.get(&index).map(|flight| flight.lateness);
+        matches!(lateness, Some(Lateness::Until(until)) if until > self.now)
+    }
+
+    /// Takes a delayed message off its connection, so that later ones overtake it. This records no step.
+    fn detach(&mut self, index: MessageIndex) {
+        let Some(mut flight) = self.flights.get(&index).cloned() else { return };
+        let Lateness::Until(until) = flight.lateness else { return };
+        self.remove_copy(index);
+
+        let MessageName { from, to, .. } = flight.name;
+        if let Some(payload) = self.node_mut(to).detach(from, &*flight.payload) {
+            flight.payload = payload;
+        }
+        self.event_queue.insert(Due::message(until, &flight.name, 0), Action::Deliver(index));
+        self.flights.insert(index, Flight { connected: false, arrived: 0, lateness: Lateness::Detached, ..flight });
+    }
+
+    /// Drops the detached messages for a node that has crashed.
+    pub(super) fn lose_detached(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
+        let is_lost = |flight: &Flight| flight.lateness == Lateness::Detached && flight.name.to == node;
+        while let Some((&index, _)) = self.flights.iter().find(|(_, flight)| is_lost(flight)) {
+            self.flights.remove(&index);
+            self.step(node, StepKind::Lose(index, Loss::ConnectionBroken), recorder);
+            self.forget_lost_messages();
         }
     }
 

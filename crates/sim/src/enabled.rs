@@ -8,7 +8,7 @@ use super::rules::{Delivery, Transit};
 use super::time::Instant;
 use super::trace::{MessageIndex, NodeId};
 use super::untimed::TimerRule;
-use super::world::{Action, Due, Flight, NodeRuntime, World};
+use super::world::{Action, Due, Flight, Lateness, NodeRuntime, World};
 
 /// Read access to a global state.
 pub(super) trait StateView {
@@ -34,7 +34,7 @@ pub(super) trait StateView {
         let transit = Transit {
             is_connected: flight.connected,
             has_arrived: flight.arrived > 0,
-            is_cut: self.network_faults().is_cut(from, to),
+            is_cut: flight.lateness != Lateness::Detached && self.network_faults().is_cut(from, to),
             is_queued: flight.connected && !self.is_first(index, from, to),
             is_receiver_down: self.runtime(to).status == Status::Down,
         };

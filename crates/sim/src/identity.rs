@@ -8,7 +8,7 @@ use super::relative::Relative;
 use super::role::Effect;
 use super::time::Instant;
 use super::trace::NodeId;
-use super::world::{Action, Flight, NodeRuntime, World};
+use super::world::{Action, Flight, Lateness, NodeRuntime, World};
 
 /// Whether a node's hash covers when its timers are due.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,6 +78,9 @@ impl World {
                 let flight = &self.flights[index];
                 self.hash_message(flight, hasher);
                 hasher.number(u64::from(flight.arrived));
+                if let Lateness::Until(until) = flight.lateness {
+                    hasher.number(until.since(self.now).as_micros());
+                }
             }
         }
 

@@ -163,6 +163,7 @@ impl World {
 
         self.step(node, StepKind::Strike(index), recorder);
         self.lose_inbox(node, recorder);
+        self.lose_detached(node, recorder);
         self.break_on_crash(node, is_powered_off, recorder);
         true
     }

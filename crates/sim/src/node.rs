@@ -47,6 +47,20 @@ pub trait Node: Send + Sync {
     fn requests_in_progress(&self, _from: NodeId, _request: &dyn Payload) -> usize {
         0
     }
+    /// Whether a message that it sends on a connection has that connection to itself, as with a connection pool. A delay then
+    /// holds up no other message.
+    fn is_pooled(&self, _to: NodeId, _message: &dyn Payload) -> bool {
+        false
+    }
+    /// Whether later messages of the same transaction must not overtake such a message before it is [detached](Node::detach).
+    fn is_in_transaction(&self, _to: NodeId, _message: &dyn Payload) -> bool {
+        false
+    }
+    /// Keeps the connection of a delayed pooled message open, while its sender goes on with others. Returns the message as it
+    /// will arrive, if that differs.
+    fn detach(&mut self, _from: NodeId, _message: &dyn Payload) -> Option<Arc<dyn Payload>> {
+        None
+    }
     /// What properties can see of it.
     fn visibility(&self) -> Visibility {
         Visibility::Steps

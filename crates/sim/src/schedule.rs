@@ -144,9 +144,14 @@ impl World {
         self.scheduled(wanted).filter(|(_, action)| self.is_observable(*action))
     }
 
-    /// Whether an enabled action records an event. Blocking a message on a connection does not.
+    /// Whether an enabled action records an event. Blocking or detaching a message on a connection does not.
     fn is_observable(&self, action: Action) -> bool {
-        !matches!(action, Action::Deliver(index) if self.delivery(index) == Some(Delivery::Held))
+        let Action::Deliver(index) = action else { return true };
+        match self.delivery(index) {
+            Some(Delivery::Held) => false,
+            Some(Delivery::Arrives) => !self.is_due_early(index),
+            _ => true,
+        }
     }
 
     /// The enabled actions that have names, with their due times, in time order.

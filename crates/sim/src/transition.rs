@@ -8,7 +8,7 @@ use super::role::{Effect, Now};
 use super::rules::{self, Route};
 use super::time::{Instant, Span};
 use super::trace::{FaultIndex, Local, LocalIndex, Loss, Message, NodeId, Step, StepKind};
-use super::world::{Action, Due, Flight, Sync, Timer, World};
+use super::world::{Action, Due, Flight, Lateness, Sync, Timer, World};
 use std::sync::Arc;
 
 /// The faults that target one message.
@@ -194,7 +194,10 @@ impl World {
         self.next_message += 1;
 
         let plain = self.now + self.network.latency(self.seed, &name, 0);
-        let earliest = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
+        let delayed = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
+        let is_late = connected && delayed > plain && self.nodes[from.index()].is_pooled(to, &*payload);
+        let lateness = if is_late { Lateness::Until(delayed) } else { Lateness::None };
+        let earliest = if is_late { plain } else { delayed };
         let (due, loss) = if connected {
             self.enqueue(from, to, index, earliest)
         } else if message_faults.dropped.is_some() {
@@ -207,7 +210,7 @@ impl World {
         let message = Message { name, payload: payload.clone(), connected, sent: 0, due: plain, ends: Vec::new() };
         recorder.message(index, message);
         let copies = 1 + u8::from(duplicate.is_some());
-        self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0, earliest });
+        self.flights.insert(index, Flight { name, payload, connected, loss, copies, arrived: 0, earliest, lateness });
         self.event_queue.insert(Due::message(due, &name, 0), Action::Deliver(index));
         self.step(from, StepKind::Send(index), recorder);
 

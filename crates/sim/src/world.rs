@@ -75,6 +75,18 @@ pub(super) struct Flight {
     pub arrived: u8,
     /// When it would arrive if it did not have to wait on its connection.
     pub earliest: Instant,
+    pub lateness: Lateness,
+}
+
+/// How a delay affects a [pooled](Node::is_pooled) message.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lateness {
+    /// It is not delayed, or not pooled.
+    None,
+    /// It keeps its place until it would arrive, and is then detached until this instant.
+    Until(Instant),
+    /// Nothing waits for it, and only a crash of its receiver loses it.
+    Detached,
 }
 
 /// An fsync in progress.
@@ -354,7 +366,7 @@ impl World {
     pub(super) fn anchor(&self, action: Action) -> Option<Anchor> {
         match action {
             Action::Deliver(index) => self.flights.get(&index).and_then(|flight| {
-                let arrives = self.delivery(index) == Some(Delivery::Arrives);
+                let arrives = self.delivery(index) == Some(Delivery::Arrives) && !self.is_due_early(index);
                 (arrives && self.status(flight.name.to) == Status::Running).then_some(Anchor::Receives(flight.name))
             }),
             Action::Fire { node, kind, subject } => {

@@ -17,7 +17,7 @@ impl Compiler<'_> {
                 "There is no randomness. Use @action for something that may happen",
                 "不支持随机数。可能发生的事件请用 @action",
             ),
-            "time" | "datetime" => Text::new("Use now() and sleep(seconds(1))", "请使用 now() 和 sleep(seconds(1))"),
+            "time" | "datetime" => Text::new("Read the clock with now()", "读取时钟请使用 now()"),
             "timedelta" => Text::new(
                 "Use ms(…), seconds(…), minutes(…), hours(…) or days(…)",
                 "请使用 ms(…)、seconds(…)、minutes(…)、hours(…) 或 days(…)",
@@ -42,7 +42,10 @@ impl Compiler<'_> {
                 "请使用 copy() 方法。消息在发送时本来就会被复制",
             ),
             "type" => Text::new("Use isinstance(value, dict)", "请使用 isinstance(value, dict)"),
-            "logging" | "logger" => Text::new("Use print(…)", "请使用 print(…)"),
+            "logger" | "log" => say!(
+                "Write “{name} = logging.getLogger(__name__)” at the top level",
+                "请在顶层写“{name} = logging.getLogger(__name__)”"
+            ),
             "threading" | "asyncio" => Text::new(
                 "Start a background task with self.f(wait=False). A task needs no lock until it waits",
                 "后台任务请用 self.f(wait=False) 启动。任务在等待之前不会被打断，无需加锁",

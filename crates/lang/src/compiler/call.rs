@@ -6,11 +6,12 @@ use super::view::VIEW_AT_TOP_LEVEL;
 use crate::bytecode::{Op, Site};
 use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
+use crate::process::pipeline;
 use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::{Exception, ExceptionKind};
 use crate::runtime::heap::missing_unit;
-use crate::runtime::methods;
 use crate::runtime::value::{Kind, Value};
+use crate::runtime::{logging, methods};
 use crate::syntax::ast::{Argument, Clause, Expression, Form, Item};
 use crate::syntax::walk::keyword;
 use crate::system::ASSUME_AT_TOP_LEVEL;
@@ -23,7 +24,7 @@ const CONSUMERS: &str = "dict list set sum tuple extend join update";
 /// The name of the element that a `key=` function is applied to. No program can write it.
 const ELEMENT: &str = "$";
 
-fn usage(at: Location, example: &str) -> Box<Error> {
+pub(super) fn usage(at: Location, example: &str) -> Box<Error> {
     Error::new(at, say!("These arguments are not supported. Example: {example}", "不支持这样的参数。示例：{example}"))
 }
 
@@ -82,6 +83,10 @@ impl Compiler<'_> {
     }
 
     pub(super) fn call(&mut self, callee: &Expression, arguments: &[Argument]) -> Result<()> {
+        if let Some(compiled) = self.standard_call(callee, arguments) {
+            return compiled;
+        }
+
         let at = callee.at;
         let name = match &callee.form {
             Form::Name(name) => name,
@@ -196,7 +201,9 @@ impl Compiler<'_> {
         // A variable's class is known once the nodes exist, and gives a better message.
         let is_variable =
             matches!(&receiver.form, Form::Name(name) if matches!(self.lookup(name), Some(Definition::Global(_))));
-        if self.is_library || is_variable || classes().next().is_some() || methods::names(None).any(|own| own == name) {
+        let is_built_in =
+            methods::names(None).any(|own| own == name) || logging::is_method(name) || pipeline::is_method(name);
+        if self.is_library || is_variable || classes().next().is_some() || is_built_in {
             return Ok(());
         }
 

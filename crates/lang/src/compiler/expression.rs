@@ -2,7 +2,7 @@
 
 use super::Compiler;
 use super::scope::{Definition, targets};
-use crate::bytecode::{Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol, UNPROBED};
+use crate::bytecode::{Binary, Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol, UNPROBED};
 use crate::error::{Location, Result};
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Clause, Expression, Form, Item};
@@ -18,6 +18,12 @@ impl Compiler<'_> {
             Form::None => self.constant(Value::None),
             Form::Bool(flag) => self.constant(Value::Bool(*flag)),
             Form::Int(number) => self.constant(Value::Int(*number)),
+            // A product counts among the durations that a search must outlast.
+            Form::Seconds(micros) => {
+                self.constant(Value::Int(*micros));
+                self.constant(Value::Duration(1));
+                self.emit(&[Op::Binary(Binary::Multiply)]);
+            }
             Form::Str(text) => self.string(text),
             Form::Format(parts) => {
                 self.string("");
@@ -26,6 +32,11 @@ impl Compiler<'_> {
                 }
             }
             Form::Name(name) if name == "__name__" && self.lookup(name).is_none() => self.string("__main__"),
+            Form::Name(name) if name == "logging" && self.lookup(name).is_none() => self.logger(),
+            Form::Named(name, value) => {
+                self.operation(std::slice::from_ref(value), at, Op::Copy(0))?;
+                self.store(&name.text, name.at)?;
+            }
             Form::Name(name) => match self.resolve(name, at)? {
                 Definition::Type(_) | Definition::Exception(_) => {
                     let Some((class, count)) = self.enum_of(expression).map(|(class, it)| (class, it.names.len()))

@@ -8,6 +8,7 @@ mod expression;
 mod liveness;
 mod pattern;
 pub(crate) mod scope;
+mod standard;
 mod statement;
 mod transaction;
 mod types;

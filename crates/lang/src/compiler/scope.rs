@@ -87,6 +87,11 @@ pub fn assigned<'a>(block: &'a [Statement], names: &mut Vec<(&'a str, Location)>
             }
             _ => {}
         }
+        for expression in statement.expressions().into_iter().flat_map(Expression::all) {
+            if let Form::Named(name, _) = &expression.form {
+                names.push((&name.text, name.at));
+            }
+        }
 
         statement.blocks().into_iter().for_each(|block| assigned(block, names));
     }

@@ -11,6 +11,13 @@ use crate::syntax::walk::keyword;
 
 impl<'a> Compiler<'a> {
     pub(super) fn with(&mut self, resource: &Expression, name: Option<&Name>, body: &'a Block) -> Result<()> {
+        // Leaving a pipeline's block only discards the commands that were not executed.
+        if let (Some(("pipeline", _)), Some(name)) = (resource.call(), name) {
+            self.expression(resource)?;
+            self.store(&name.text, name.at)?;
+            return self.block(body);
+        }
+
         let receiver = match &resource.form {
             Form::Call(callee, _) => {
                 if let Form::Attribute(receiver, _) = &callee.form {
@@ -31,8 +38,8 @@ impl<'a> Compiler<'a> {
             }
             _ => fail!(
                 resource.at,
-                "“with” opens only a transaction or a savepoint. Write “with db.transaction() as tx:”, “with db.transaction(isolation=\"serializable\") as tx:” or “with tx.savepoint():”.",
-                "with 只用于事务和保存点。请写成“with db.transaction() as tx:”、“with db.transaction(isolation=\"serializable\") as tx:”或“with tx.savepoint():”。"
+                "“with” opens only a transaction, a savepoint or a Redis pipeline. Write “with db.transaction() as tx:”, “with db.transaction(isolation=\"serializable\") as tx:” or “with tx.savepoint():”.",
+                "with 只用于事务、保存点和 Redis pipeline。请写成“with db.transaction() as tx:”、“with db.transaction(isolation=\"serializable\") as tx:”或“with tx.savepoint():”。"
             ),
         };
 

@@ -19,9 +19,12 @@ class Redis(Node):
         self._expire()
         return self.data.get(key)
 
-    def set(self, key, value, nx=False, px=None):
+    def set(self, key, value, nx=False, px=None, ex=None):
         key = self._spelling(key, self.data)
         self._check_writable()
+        if ex is not None and px is not None:
+            raise Failed("ERR syntax error")
+        px = self._milliseconds(px) if ex is None else self._seconds(ex)
         if px is not None and px <= ms(0):
             raise Failed("ERR invalid expire time in 'set' command")
         if nx and key in self.data:
@@ -37,7 +40,7 @@ class Redis(Node):
         self._check_writable()
         value = self._integer(self.data.get(key, 0))
         if px is not None and key not in self.data:
-            self.expires[key] = now() + px
+            self.expires[key] = now() + self._milliseconds(px)
         self.data[key] = value + by
         return self._changed(value + by)
 
@@ -54,7 +57,7 @@ class Redis(Node):
         self._check_writable()
         if key not in self.data:
             return False
-        self.expires[key] = now() + px
+        self.expires[key] = now() + self._milliseconds(px)
         return self._changed(True)
 
     def pttl(self, key):
@@ -132,19 +135,19 @@ class Redis(Node):
         return len(self._container(key, []))
 
     def zadd(self, key, member, score, nx=False):
-        pairs = self._writable(key, set())
+        pairs = self._pairs(self._writable(key, set()))
         member = self._spelling(member, [own for score, own in pairs])
         old = {pair for pair in pairs if pair[1] == member}
         return self._store(key, pairs if old and nx else pairs - old | {(score, member)}, not old)
 
     def zrem(self, key, member):
-        pairs = self._writable(key, set())
+        pairs = self._pairs(self._writable(key, set()))
         member = self._spelling(member, [own for score, own in pairs])
         kept = {pair for pair in pairs if pair[1] != member}
         return self._store(key, kept, len(kept) < len(pairs))
 
     def zscore(self, key, member):
-        pairs = self._container(key, set())
+        pairs = self._pairs(self._container(key, set()))
         member = self._spelling(member, [own for score, own in pairs])
         return next((score for score, own in pairs if own == member), None)
 
@@ -155,12 +158,82 @@ class Redis(Node):
         return [own for score, own in pairs if (low is None or low <= score) and (high is None or score <= high)][:limit]
 
     def zpopmin(self, key):
-        pairs = self._writable(key, set())
+        pairs = self._pairs(self._writable(key, set()))
         for score, member in self._ranked(key):
             return self._store(key, pairs - {(score, member)}, (member, score))
 
     def zcard(self, key):
-        return len(self._container(key, set()))
+        return len(self._pairs(self._container(key, set())))
+
+    def decr(self, key, by=1):
+        return self.incr(key, -by)
+
+    def incrby(self, key, amount):
+        return self.incr(key, amount)
+
+    def decrby(self, key, amount):
+        return self.incr(key, -amount)
+
+    def exists(self, key):
+        self._expire()
+        return self._spelling(key, self.data) in self.data
+
+    def setnx(self, key, value):
+        return self.set(key, value, nx=True)
+
+    def setex(self, key, time, value):
+        return self.set(key, value, ex=time)
+
+    def expire(self, key, time, nx=False):
+        self._check_writable()
+        return not (nx and self._spelling(key, self.data) in self.expires) and self.pexpire(key, self._seconds(time))
+
+    def ttl(self, key):
+        left = self.pttl(key)
+        if left is None:
+            return -1 if self.exists(key) else -2
+        return (left // ms(1) + 500) // 1000
+
+    def sadd(self, key, member):
+        members = self._members(self._writable(key, set()))
+        member = self._member(member, members)
+        return self._store(key, members | {member}, member not in members)
+
+    def srem(self, key, member):
+        members = self._members(self._writable(key, set()))
+        member = self._member(member, members)
+        return self._store(key, members - {member}, member in members)
+
+    def sismember(self, key, member):
+        members = self.smembers(key)
+        return self._member(member, members) in members
+
+    def smembers(self, key):
+        return self._members(self._container(key, set()))
+
+    def scard(self, key):
+        return len(self.smembers(key))
+
+    # The caller's node answers this one itself.
+    def pipeline(self, transaction=True): pass
+
+    # A command that fails undoes nothing. The replica gets all changes together.
+    def multi(self, commands=None):
+        peer, self._peer = self._peer, None
+        results, error = [], None
+        for command in commands:
+            try:
+                results.append(self._apply(command))
+            except Failed as failure:
+                error = error or str(failure)
+        self._peer = peer
+        self._changed(None)
+        if error:
+            raise Failed(error)
+        return results
+
+    # The interpreter calls the command's own method instead.
+    def _apply(self, command): pass
 
     @action
     def failover(self):
@@ -200,6 +273,12 @@ class Redis(Node):
             raise Failed("ERR value is not an integer")
         return value
 
+    def _seconds(self, time):
+        return seconds(time) if isinstance(time, int) else time
+
+    def _milliseconds(self, time):
+        return ms(time) if isinstance(time, int) else time
+
     # To Redis, 7 and "7" are one key, field or member. It keeps the form in which it was first stored.
     def _spelling(self, key, data):
         if isinstance(key, int) and str(key) in data:
@@ -222,8 +301,22 @@ class Redis(Node):
         self._check_writable()
         return self._container(key, empty)
 
+    # Only a sorted set holds tuples.
+    def _pairs(self, container):
+        if container and not isinstance(next(iter(container)), tuple):
+            raise Failed("WRONGTYPE")
+        return container
+
+    def _members(self, container):
+        if container and isinstance(next(iter(container)), tuple):
+            raise Failed("WRONGTYPE")
+        return container
+
+    def _member(self, member, container):
+        return self._spelling(str(member) if isinstance(member, tuple) else member, container)
+
     def _ranked(self, key):
-        return sorted(self._container(key, set()), key=lambda pair: (pair[0], str(pair[1])))
+        return sorted(self._pairs(self._container(key, set())), key=lambda pair: (pair[0], str(pair[1])))
 
     # Redis has no empty containers.
     def _store(self, key, container, result):

@@ -7,7 +7,10 @@ use super::Component;
 impl Component {
     /// The names that the components have gained most recently. They get the last symbols, so that no released method's moves.
     pub(crate) const ADDED_NAMES: &str = "nowait for_key_share for_no_key_update order_by count sum min max \
-                                          advisory_lock shared session try_advisory_lock advisory_unlock";
+                                          advisory_lock shared session try_advisory_lock advisory_unlock \
+                                          ex decr amount incrby decrby expire time ttl exists setnx setex sadd srem \
+                                          sismember smembers scard pipeline transaction multi commands _apply command \
+                                          _seconds _milliseconds _pairs _members _member";
 
     /// The names that its released source declared. They get the first symbols, and the program's names the next.
     pub(crate) fn released_names(self) -> impl Iterator<Item = &'static str> {
@@ -31,7 +34,7 @@ impl Component {
     /// How many parameters a released method had. The later ones are packed only up to the last that is given.
     pub(crate) fn released_parameters(self, method: &str) -> Option<usize> {
         match (self, method) {
-            (Component::Database, "get") => Some(4),
+            (Component::Database, "get") | (Component::Redis, "set") => Some(4),
             (Component::Database, "scan") => Some(3),
             (Component::Database, "begin") | (Component::Queue, "publish") => Some(1),
             _ => None,

@@ -43,6 +43,23 @@ impl Turn<'_> {
         mut arguments: Arguments,
         line: u16,
     ) -> Outcome<Option<Value>> {
+        if heap.kind(receiver) == Some(Kind::Pipeline) {
+            return self.call_pipeline(heap, receiver, method, arguments, line);
+        }
+        match self.new_pipeline(heap, receiver, method, &mut arguments)? {
+            Some(pipeline) => Ok(Some(pipeline)),
+            None => self.request(heap, receiver, method, arguments, line),
+        }
+    }
+
+    pub(super) fn request(
+        &mut self,
+        heap: &mut Heap,
+        receiver: Value,
+        method: Symbol,
+        mut arguments: Arguments,
+        line: u16,
+    ) -> Outcome<Option<Value>> {
         let module = &*self.system.module;
         let me = self.process.me;
         let [wait, timeout, need] = arguments.take_options(module);

@@ -1,5 +1,6 @@
 //! A `Database` node. Each unfinished statement is a task without code, which has its call and its deadlock timer.
 
+use super::pool::Route;
 use super::turn::{Turn, between_tasks};
 use super::{Call, Task, TimerKind, Wait};
 use crate::bytecode::Symbol;
@@ -89,8 +90,8 @@ impl Turn<'_> {
             Input::Timer(session, TimerKind::Sleep) => database.advance(session, &mut effects),
             Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
             Input::Disconnected(client) => {
-                let sessions: Vec<Session> =
-                    database.transactions().filter(|it| database::client(*it) == client).collect();
+                let is_closed = |it: &Session| database::client(*it) == client && !self.process.pool.awaits_commit(*it);
+                let sessions: Vec<Session> = database.transactions().filter(is_closed).collect();
                 sessions.into_iter().for_each(|session| database.close(session, &mut effects));
             }
         }
@@ -147,7 +148,14 @@ impl Turn<'_> {
         let request = Request::new(self.system, me, task.method, arguments);
         let transaction = request.transaction(heap)?;
         let statement = request.statement(heap, database.schema(), Some(database))?;
-        let session = database::session(task.sender.unwrap_or(me), transaction, task.slot);
+        let client = task.sender.unwrap_or(me);
+        let Route { session, is_closed } = match transaction {
+            Some(number) => self.process.pool.route(database, client, number),
+            None => Route { session: database::session(client, None, task.slot), is_closed: false },
+        };
+        if is_closed {
+            database.close(session, effects);
+        }
 
         if let Statement::Query(query) = &statement {
             self.system.probes.statements.observe(line, &request, query, database);

@@ -104,6 +104,11 @@ impl System {
 
     /// If it `names_numbers`, an argument that means nothing by itself has its parameter's name: `ballot=1`.
     pub fn content_naming(&self, message: &Message, to: u8, names_numbers: bool) -> String {
+        if let Some(commands) = self.commands(message, to) {
+            let calls: Vec<String> = commands.iter().map(|(name, values)| format!("{name}({values})")).collect();
+            return calls.join(", ");
+        }
+
         let mut heap = self.heap(0);
         let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
 

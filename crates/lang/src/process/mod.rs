@@ -7,6 +7,8 @@ mod calls;
 mod database;
 mod memoised;
 mod message;
+pub(crate) mod pipeline;
+mod pool;
 mod queue;
 mod turn;
 mod untimed;
@@ -22,6 +24,7 @@ use crate::runtime::pack::Packed;
 use crate::system::System;
 use database::Server;
 use faultline_database::{Database, Effects, Session};
+use pool::Pool;
 use std::sync::Arc;
 
 #[derive(Clone, Debug)]
@@ -33,6 +36,7 @@ pub struct Process {
     tasks: Vec<Task>,
     /// The transactions, versions and locks of a `Database` that is up.
     server: Option<Arc<Server>>,
+    pool: Pool,
     /// A process that meets an error stops.
     error: Option<Arc<Error>>,
     /// Whether that error is a limit of the interpreter.
@@ -144,6 +148,8 @@ pub struct Report {
     pub is_ignored: bool,
     pub reads_clock: bool,
     pub used_time: Option<UsedTime>,
+    /// The largest magnitude of an integer that it has used. A limit on retries is no larger.
+    pub largest_number: u64,
     /// Whether it has discarded a message because of [`Process::retries_max`].
     pub has_folded_retry: bool,
     /// The durations that it computed, in microseconds.
@@ -206,6 +212,7 @@ impl Process {
             memory: None,
             tasks: Vec::new(),
             server: None,
+            pool: Pool::default(),
             error: None,
             is_at_limit: false,
             calls: 0,
@@ -230,6 +237,7 @@ impl Process {
         self.memory = None;
         self.tasks = Vec::new();
         self.server = None;
+        self.pool = Pool::default();
         self.error = None;
         self.is_at_limit = false;
     }
@@ -320,6 +328,7 @@ impl Process {
         if let Some(server) = &self.server {
             identity.bytes(&server.encoding.bytes);
             server.encoding.times.iter().for_each(|time| identity.time(*time));
+            self.pool.identify(identity);
         }
 
         for task in &self.tasks {

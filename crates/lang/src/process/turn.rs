@@ -83,8 +83,8 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         process.is_at_limit = machine.heap.has_reached_limit();
     }
 
-    let Heap { used_time, durations, .. } = machine.heap;
-    Report { used_time: used_time.get(), durations, ..report }
+    let Heap { used_time, largest_number, durations, .. } = machine.heap;
+    Report { used_time: used_time.get(), largest_number: largest_number.get(), durations, ..report }
 }
 
 impl Turn<'_> {
@@ -175,8 +175,8 @@ impl Turn<'_> {
         let Some(slot) = (0..most as u8).find(|slot| tasks.iter().all(|task| task.slot != *slot)) else {
             let name = self.system.module.name(method);
             return Err(heap.limit(say!(
-                "{name}() cannot start: this node has {most} unfinished tasks. Send fewer requests, or let them end.",
-                "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请减少请求，或让任务及时结束。"
+                "{name}() cannot start: this node has {most} unfinished tasks. Limit the retries or requests that pile up, or the length of faults with assume().",
+                "{name}() 无法启动：该节点已有 {most} 个未结束的任务。请限制积压的重试或请求，或用 assume() 限制故障时长。"
             )));
         };
 

@@ -7,6 +7,9 @@ use super::operators::overflow;
 use super::value::{Kind, Value};
 use crate::bytecode::{Binary, Module, Unary};
 
+/// Takes a bare number for seconds. No program can name it.
+pub const AS_SECONDS: &str = "time.sleep";
+
 impl Heap<'_> {
     /// `None` if the function needs its host. The compiler has turned a `key=` function into the list of its results.
     pub fn builtin(&mut self, module: &Module, name: &str, arguments: &mut Arguments) -> Outcome<Option<Value>> {
@@ -20,7 +23,7 @@ impl Heap<'_> {
 
         let (least, most) = match name {
             "len" | "abs" | "repr" | "sorted" | "reversed" | "min" | "max" => (1, 1),
-            "ms" | "seconds" | "minutes" | "hours" | "days" => (1, 1),
+            "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => (1, 1),
             "replace" => return self.replaced(module, arguments).map(Some),
             "str" | "int" | "bool" | "list" | "tuple" | "set" => (0, 1),
             "sum" | "enumerate" => (1, 2),
@@ -46,7 +49,8 @@ impl Heap<'_> {
             "list" => collection(self, Kind::List)?,
             "tuple" => collection(self, Kind::Tuple)?,
             "set" => collection(self, Kind::Set)?,
-            "ms" | "seconds" | "minutes" | "hours" | "days" => {
+            AS_SECONDS if first.int().is_none() => first,
+            "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => {
                 self.binary(Binary::Multiply, Value::Int(self.int(first)?), Value::Duration(unit_micros(name)))?
             }
             "isinstance" => {
@@ -179,7 +183,7 @@ impl Heap<'_> {
 fn unit_micros(function: &str) -> i64 {
     match function {
         "ms" => 1_000,
-        "seconds" => 1_000_000,
+        "seconds" | AS_SECONDS => 1_000_000,
         "minutes" => 60_000_000,
         "hours" => 3_600_000_000,
         _ => 86_400_000_000,

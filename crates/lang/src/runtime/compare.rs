@@ -40,6 +40,8 @@ impl Heap<'_> {
         let left = self.plain(left);
         let right = self.plain(right);
         self.use_times(left, right);
+        self.use_number(left);
+        self.use_number(right);
         if left == right {
             return Ok(true);
         }
@@ -92,6 +94,8 @@ impl Heap<'_> {
         }
 
         let [left, right] = self.since_epoch([self.plain(left), self.plain(right)]);
+        self.use_number(left);
+        self.use_number(right);
         match (rank(left), rank(right)) {
             ((class @ NUMBER..OBJECT, _), (other_class, _)) if class == other_class => self.key_order(left, right),
             _ => Err(self.mismatch(None, left, right)),

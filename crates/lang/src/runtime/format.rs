@@ -120,6 +120,7 @@ impl Formatter<'_> {
             (Kind::Range, [.., Value::Int(1)]) => ("range(", &items[..2], ")"),
             (Kind::Range, _) => ("range(", items, ")"),
             (Kind::Tuple | Kind::Record { .. }, _) => ("(", items, ")"),
+            (Kind::Pipeline | Kind::Logger, _) => (self.heap.type_name(value), &[][..], ""),
             _ => fatal!("Convert this with list(…) before formatting it.", "请先用 list(…) 转换，再格式化。"),
         };
 

@@ -29,6 +29,8 @@ pub struct Heap<'a> {
     /// The line of the latest statement.
     pub line: u16,
     pub used_time: Cell<Option<UsedTime>>,
+    /// The largest magnitude of an integer that has been computed with, compared, stored or sent.
+    pub largest_number: Cell<u64>,
 }
 
 /// The latest clock reading that was compared, subtracted or formatted. Code without one behaves the same at any time.
@@ -55,6 +57,7 @@ impl<'a> Heap<'a> {
             has_used_epoch: Cell::new(false),
             line: 0,
             used_time: Cell::new(None),
+            largest_number: Cell::new(0),
         }
     }
 
@@ -67,6 +70,13 @@ impl<'a> Heap<'a> {
             _ => return,
         };
         self.used_time.set(self.used_time.get().max(Some(UsedTime { micros, line: self.line })));
+    }
+
+    #[inline]
+    pub fn use_number(&self, value: Value) {
+        if let Value::Int(number) = value {
+            self.largest_number.set(self.largest_number.get().max(number.unsigned_abs()));
+        }
     }
 
     /// The error for a limit of the interpreter, as opposed to a mistake in the program.

@@ -3,14 +3,17 @@
 use super::arguments::{Arguments, Values};
 use super::exception::{Exception, Outcome};
 use super::heap::Heap;
-use super::methods;
 use super::thread::{Frame, Thread};
 use super::value::{Kind, Value};
+use super::{logging, methods};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
 use crate::probe::ComparisonProbe;
 use crate::tracing::Site;
 use std::borrow::Cow;
+
+/// The method of `redis.py` that stands for a queued command.
+const APPLY: &str = "_apply";
 
 /// What the interpreter asks of its host.
 pub enum Trap<'a> {
@@ -325,6 +328,22 @@ impl<'a> Machine<'a> {
         let receiver = thread.pop();
         let name = module.name(method);
 
+        if heap.kind(receiver) == Some(Kind::Logger) {
+            let printed = logging::printed(module, heap, name, &arguments)?;
+            thread.stack.extend(printed.is_none().then_some(receiver));
+            return Ok(printed.map(|arguments| Trap::Builtin("print", arguments)));
+        }
+
+        // Redis executes a queued command by its name, which no program can.
+        if let (Value::Node(node), APPLY, [command]) = (receiver, name, &arguments.positional[..])
+            && let Some(class) = host.local_class(node).filter(|class| class.component.is_some())
+            && let [Value::Str(name), values @ ..] = heap.contents(*command)
+            && let Some(function) = module.symbol(heap.text(*name)).and_then(|name| class.method(name))
+        {
+            let values = Values::from_slice(values);
+            return self.enter(thread, function, Some(node), &values).map(|()| None);
+        }
+
         // A node's own method runs on this thread, unless `wait=False` makes it a task.
         if let Value::Node(node) = receiver
             && let Some(function) = host.local_class(node).and_then(|class| class.method(method))
@@ -339,7 +358,7 @@ impl<'a> Machine<'a> {
         let is_of_node = || module.classes.iter().any(|class| class.method(method).is_some());
         let is_own = || methods::names(Some(heap.type_name(receiver))).any(|own| own == name);
         let is_remote = match (receiver, heap.kind(receiver)) {
-            (Value::Node(_) | Value::Transaction { .. }, _) => true,
+            (Value::Node(_) | Value::Transaction { .. }, _) | (_, Some(Kind::Pipeline)) => true,
             (_, Some(Kind::Group)) => is_of_node() || !is_own(),
             (_, Some(Kind::List | Kind::Tuple | Kind::Set)) => {
                 is_of_node() && !is_own() && heap.contents(receiver).iter().all(|item| matches!(item, Value::Node(_)))

@@ -6,6 +6,7 @@ mod compare;
 pub mod exception;
 pub mod format;
 pub mod heap;
+pub mod logging;
 pub mod machine;
 pub mod methods;
 mod operators;

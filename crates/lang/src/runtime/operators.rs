@@ -33,6 +33,8 @@ impl Heap<'_> {
             operands = self.since_epoch(operands);
         }
         let [left, right] = operands;
+        self.use_number(left);
+        self.use_number(right);
         if let (Time(_), Time(_)) = (left, right) {
             self.use_times(left, right);
         }

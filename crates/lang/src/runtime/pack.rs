@@ -43,9 +43,9 @@ mod tag {
     pub const RECORD: u8 = 96;
 }
 
-const KINDS: [Kind; 12] = {
+const KINDS: [Kind; 14] = {
     use Kind::*;
-    [List, Tuple, Set, Dict, Group, Range, Keys, Values, Items, Enumerate, Zip, Reversed]
+    [List, Tuple, Set, Dict, Group, Range, Keys, Values, Items, Enumerate, Zip, Reversed, Pipeline, Logger]
 };
 
 impl Kind {
@@ -118,6 +118,7 @@ impl<'a> Packer<'a> {
     pub fn value(&mut self, value: Value, depth: usize) -> Outcome<()> {
         let zigzag = |number: i64| ((number << 1) ^ (number >> 63)) as u64;
         self.heap.spend(1)?;
+        self.heap.use_number(value);
 
         match value {
             Value::Unset => self.bytes.push(tag::UNSET),

@@ -91,6 +91,9 @@ impl<'a> Heap<'a> {
         match (owner, name, self.member(owner)) {
             (Value::Member { class, index }, "name", _) => self.string(&self.class(class).names[usize::from(index)]),
             (_, "value", Some((_, value))) => Ok(value),
+            (_, "DEBUG" | "INFO" | "WARNING" | "ERROR" | "CRITICAL", _) if self.kind(owner) == Some(Kind::Logger) => {
+                self.string(name)
+            }
             _ => Ok(self.contents(owner)[self.field_of(owner, name)?]),
         }
     }
@@ -188,6 +191,8 @@ impl<'a> Heap<'a> {
             Kind::Enumerate => "enumerate",
             Kind::Zip => "zip",
             Kind::Reversed => "reversed",
+            Kind::Pipeline => "pipeline",
+            Kind::Logger => "logger",
             Kind::Exception(kind) => self.exception_name(kind),
             Kind::Record { class, .. } => &self.class(class).name,
         }

@@ -60,6 +60,10 @@ pub enum Kind {
     Reversed,
     /// The message, and the location at which it was first raised.
     Exception(ExceptionKind),
+    /// A Redis, and the commands that wait for `execute`.
+    Pipeline,
+    /// Nothing: all loggers are alike.
+    Logger,
     /// The fields of a dataclass.
     Record {
         class: u8,
@@ -102,7 +106,7 @@ impl Value {
 
 impl Kind {
     pub fn is_mutable(self) -> bool {
-        matches!(self, Kind::List | Kind::Set | Kind::Dict | Kind::Record { is_frozen: false, .. })
+        matches!(self, Kind::List | Kind::Set | Kind::Dict | Kind::Pipeline | Kind::Record { is_frozen: false, .. })
     }
 
     pub fn is_sequence(self) -> bool {

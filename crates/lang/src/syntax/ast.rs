@@ -25,6 +25,8 @@ pub enum Form {
     None,
     Bool(bool),
     Int(i64),
+    /// A number of seconds with a fraction, in microseconds.
+    Seconds(i64),
     Str(String),
     /// An f-string. The flag selects `repr` instead of `str`.
     Format(Vec<(Expression, bool)>),
@@ -45,6 +47,8 @@ pub enum Form {
     /// Without a kind it is a generator expression.
     Comprehension(Option<Kind>, Box<Item>, Vec<Clause>),
     Lambda(Vec<Name>, Box<Expression>),
+    /// `name := value`.
+    Named(Name, Box<Expression>),
 }
 
 #[derive(Debug)]

@@ -85,6 +85,12 @@ impl Parser<'_> {
             return node(Form::Lambda(parameters, Box::new(self.nested(Self::expression)?)), at);
         }
 
+        if matches!(self.peek().kind, Token::Name(_)) && self.ahead(1).kind == Token::Word(":=") {
+            let name = self.name()?;
+            let at = self.advance().at;
+            return node(Form::Named(name, Box::new(self.nested(Self::expression)?)), at);
+        }
+
         let value = self.operation(OR)?;
         if !self.accept("if") {
             return Ok(value);
@@ -176,7 +182,13 @@ impl Parser<'_> {
                 let name = self.name()?;
                 node(Form::Attribute(Box::new(value), name.text), name.at)?
             } else if self.accept("(") {
-                node(Form::Call(Box::new(value), self.arguments()?), at)?
+                let is_sleep = matches!(&value.form, Form::Name(name) | Form::Attribute(_, name) if name == "sleep");
+                let was_in_sleep = self.is_in_sleep;
+                // `min` and `max` keep the unit, as in a capped backoff.
+                self.is_in_sleep = is_sleep || (was_in_sleep && matches!(value.name(), Some("min" | "max")));
+                let arguments = self.arguments();
+                self.is_in_sleep = was_in_sleep;
+                node(Form::Call(Box::new(value), arguments?), at)?
             } else if self.accept("[") {
                 node(self.subscript(value)?, next)?
             } else {
@@ -240,6 +252,7 @@ impl Parser<'_> {
         let form = match &token.kind {
             Token::Name(name) => Form::Name(name.clone()),
             Token::Int(number) => Form::Int(*number),
+            Token::Decimal(micros) if self.is_in_sleep => Form::Seconds(*micros),
             Token::Word("None") => Form::None,
             Token::Word(word @ ("True" | "False")) => Form::Bool(*word == "True"),
             Token::Str(_) => return self.strings(),

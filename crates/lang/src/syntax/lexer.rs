@@ -3,7 +3,7 @@
 use super::pasted::{is_space, is_zero_width};
 use crate::error::{Error, Location, Result};
 use crate::limits;
-use faultline_text::say;
+use faultline_text::{Text, say};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Kind {
@@ -11,6 +11,8 @@ pub enum Kind {
     /// An operator, a delimiter or a keyword.
     Word(&'static str),
     Int(i64),
+    /// A number with a fraction, in millionths. Only `sleep` takes one.
+    Decimal(i64),
     Str(Vec<Segment>),
     /// Text for which an error has been recorded.
     Invalid,
@@ -31,6 +33,14 @@ pub enum Segment {
 pub struct Token {
     pub kind: Kind,
     pub at: Location,
+}
+
+pub fn no_floats(at: Location) -> Box<Error> {
+    let message = Text::new(
+        "Floats are not supported. Use a smaller unit, such as ms(500) or cents.",
+        "不支持浮点数。请改用更小的单位，例如 ms(500) 或“分”。",
+    );
+    Error::new(at, message)
 }
 
 const KEYWORDS: &str = "False None True and as assert async await break class continue def del elif else except \
@@ -260,12 +270,10 @@ impl<'a> Lexer<'a> {
         let digits = self.word();
         if self.peek(0) == Some('.') {
             self.advance();
-            self.word();
-            fail!(
-                self.since(start),
-                "Floats are not supported. Use a smaller unit, such as ms(500) or cents.",
-                "不支持浮点数。请改用更小的单位，例如 ms(500) 或“分”。"
-            );
+            let fraction = self.word();
+            let millionths = format!("{digits}{fraction:0<6}").parse().ok().filter(|_| fraction.len() <= 6);
+            self.push(Kind::Decimal(millionths.ok_or_else(|| no_floats(self.since(start)))?), start);
+            return Ok(());
         }
 
         let is_well_formed =

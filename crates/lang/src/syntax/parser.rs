@@ -1,7 +1,7 @@
 //! The recursive-descent parser: its token cursor, and statements.
 
 use super::ast::{Block, Case, Expression, Handler, Name, Statement, StatementKind};
-use super::lexer::{Kind, Token};
+use super::lexer::{Kind, Token, no_floats};
 use crate::bytecode::Binary;
 use crate::error::{Error, Location, Result};
 use crate::limits;
@@ -12,6 +12,8 @@ pub struct Parser<'a> {
     pub(super) tokens: &'a [Token],
     pub(super) next: usize,
     pub(super) depth: usize,
+    /// Whether it is in the arguments of `sleep`, where a decimal is a number of seconds.
+    pub(super) is_in_sleep: bool,
     pub(super) program: Program,
 }
 
@@ -58,7 +60,10 @@ fn refusal(word: &str) -> Option<Text> {
         "/" | "/=" => {
             Text::new("Floats are not supported. Use // for integer division.", "不支持浮点数。整除请使用 //。")
         }
-        ":=" => Text::new("“:=” is not supported. Assign on a line of its own.", "不支持“:=”。请单独写一行赋值。"),
+        ":=" => Text::new(
+            "“:=” assigns only to a variable. Assign on a line of its own.",
+            "“:=”只能给变量赋值。请单独写一行赋值。",
+        ),
         "*" | "**" => say!(
             "“{word}” is not supported here. List the values one by one, or pass a list or a dict.",
             "这里不支持“{word}”。请逐个列出，或改为传入列表或字典。"
@@ -69,7 +74,7 @@ fn refusal(word: &str) -> Option<Text> {
 
 impl<'a> Parser<'a> {
     pub(super) fn new(tokens: &'a [Token], depth: usize) -> Parser<'a> {
-        Parser { tokens, next: 0, depth, program: Program::default() }
+        Parser { tokens, next: 0, depth, is_in_sleep: false, program: Program::default() }
     }
 
     pub(super) fn peek(&self) -> &'a Token {
@@ -102,6 +107,10 @@ impl<'a> Parser<'a> {
     }
 
     pub(super) fn expected(&self, what: Text) -> Box<Error> {
+        if let Kind::Decimal(_) = self.peek().kind {
+            return no_floats(self.peek().at);
+        }
+
         let message = refusal(self.word()).unwrap_or_else(|| match self.peek().kind {
             Kind::Indent => {
                 say!("Unexpected indentation. Align this line with the one above.", "多余的缩进。请与上一行对齐。")

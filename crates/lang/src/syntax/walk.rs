@@ -14,8 +14,10 @@ impl Item {
 impl Form {
     pub fn children(&self) -> Vec<&Expression> {
         match self {
-            Form::None | Form::Bool(_) | Form::Int(_) | Form::Str(_) | Form::Name(_) => Vec::new(),
-            Form::Attribute(child, _) | Form::Unary(_, child) | Form::Lambda(_, child) => vec![child],
+            Form::None | Form::Bool(_) | Form::Int(_) | Form::Seconds(_) | Form::Str(_) | Form::Name(_) => Vec::new(),
+            Form::Attribute(child, _) | Form::Unary(_, child) | Form::Lambda(_, child) | Form::Named(_, child) => {
+                vec![child]
+            }
             Form::Index(pair) | Form::Binary(_, pair) | Form::Logical(_, pair) => pair.iter().collect(),
             Form::Conditional(children) => children.iter().collect(),
             Form::Slice(children) => children.iter().collect(),

@@ -7,7 +7,7 @@ use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::Value;
 
-const OPTIONS: [&str; 7] = ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks"];
+const OPTIONS: [&str; 8] = ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks", "ordered"];
 
 /// The arguments of `assume`. Durations are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,11 +19,13 @@ pub struct Assumed {
     pub pause_max: Option<u64>,
     pub delay_max: Option<u64>,
     pub has_synchronized_clocks: bool,
+    /// The clients that keep one connection to each component, and the components to which every client does.
+    pub ordered: Vec<u8>,
 }
 
 impl Assumed {
     pub(super) fn read(module: &Module, heap: &mut Heap, mut arguments: Arguments) -> Outcome<Assumed> {
-        let [faults, actions, stops, reliable, pause_max, delay_max, clocks] =
+        let [faults, actions, stops, reliable, pause_max, delay_max, clocks, ordered] =
             OPTIONS.map(|name| arguments.take(module, name));
         let options = OPTIONS.join(", ");
         if let Some((keyword, _)) = arguments.keywords.first() {
@@ -41,13 +43,19 @@ impl Assumed {
         }
 
         let given = |value: Value| Some(value).filter(|value| !matches!(value, Value::Unset | Value::None));
-        let mut nodes = Vec::new();
-        given(reliable).map_or(Ok(()), |value| add_nodes(heap, value, 0, &mut nodes))?;
+        let mut nodes = |value: Value, option: &str| {
+            let mut nodes = Vec::new();
+            given(value).map_or(Ok(()), |value| add_nodes(heap, value, option, 0, &mut nodes)).map(|()| nodes)
+        };
+        let reliable = nodes(reliable, "reliable")?;
+        let ordered = nodes(ordered, "ordered")?;
+
         Ok(Assumed {
             faults: given(faults).map(|value| count(heap, value, "faults")).transpose()?,
             actions: given(actions).map(|value| count(heap, value, "actions")).transpose()?,
             stops: given(stops).map_or(Ok(0), |value| count(heap, value, "stops"))?,
-            reliable: nodes,
+            reliable,
+            ordered,
             pause_max: given(pause_max).map(|value| heap.delay(value)).transpose()?,
             delay_max: given(delay_max).map(|value| heap.delay(value)).transpose()?,
             has_synchronized_clocks: given(clocks).map_or(Ok(false), |value| is_synchronized(heap, value))?,
@@ -64,15 +72,15 @@ fn count(heap: &Heap, value: Value, name: &str) -> Outcome<u8> {
 }
 
 /// A node, a group, or a list of those.
-fn add_nodes(heap: &mut Heap, value: Value, depth: u8, nodes: &mut Vec<u8>) -> Outcome<()> {
+fn add_nodes(heap: &mut Heap, value: Value, option: &str, depth: u8, nodes: &mut Vec<u8>) -> Outcome<()> {
     match value {
         Value::Node(node) => nodes.extend((!nodes.contains(&node)).then_some(node)),
         Value::Object(_) if depth < 2 => {
-            heap.collect(value)?.into_iter().try_for_each(|item| add_nodes(heap, item, depth + 1, nodes))?;
+            heap.collect(value)?.into_iter().try_for_each(|item| add_nodes(heap, item, option, depth + 1, nodes))?;
         }
         _ => fatal!(
-            "“reliable” lists nodes, as in reliable=[client, bank]. Write their variables, without quotes.",
-            "reliable 应列出节点，如 reliable=[client, bank]。请直接写变量名，不要加引号。"
+            "“{option}” lists nodes, as in {option}=[client, bank]. Write their variables, without quotes.",
+            "{option} 应列出节点，如 {option}=[client, bank]。请直接写变量名，不要加引号。"
         ),
     }
     Ok(())

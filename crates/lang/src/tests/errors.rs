@@ -49,10 +49,9 @@ fn mistakes_in_the_examples() {
         (PAY.replace("db.payments", "db.payment"), "40:48 Database has no “payment”. Did you mean “payments”?"),
         (PAY.replace("db.get", "db.charge"), "16:15 Database has no method “charge”. Its methods are get, scan"),
         (
-            LOCK.replace("px=LEASE", "ex=LEASE"),
-            "9:25 Unexpected argument “ex”. The signature is set(key, value, nx, px).",
+            LOCK.replace("px=LEASE", "ttl=LEASE"),
+            "9:25 Unexpected argument “ttl”. The signature is set(key, value, nx, px, ex).",
         ),
-        (LOCK.replace("px=LEASE", "px=10"), "9:25 Cannot compare int with duration. Write durations as seconds"),
     ]);
 }
 
@@ -87,7 +86,7 @@ fn mistakes_in_names_and_calls() {
         ("raise PermissionError", "4:15 “PermissionError” is not defined. Use Failed, or define it"),
         ("from os import getenv\ngetenv()", "5:9 “getenv” is not defined. Imports have no effect"),
         ("bank.charge(where=lambda row: 1)", "4:27 “where” is a dict of column values"),
-        ("time.sleep(1)", "4:9 “time” is not defined. Use now()"),
+        ("time.time()", "4:9 “time” is not defined. Read the clock with now()"),
         ("x = true", "4:13 “true” is not defined. Did you mean “True”?"),
         ("x = out", "4:13 “out” is not defined. Write self.out."),
         ("self.count = 1", "4:14 A has no “count”. Declare it in the class"),

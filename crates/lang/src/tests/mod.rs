@@ -3,6 +3,7 @@
 mod components;
 mod database;
 mod errors;
+mod first_drafts;
 mod identity;
 mod lints;
 mod mutations;

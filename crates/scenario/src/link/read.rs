@@ -171,6 +171,11 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
     if !faults.is_empty() || no_faults {
         let read = faults.into_iter().map(|(key, value)| notation.read_fault(key, value));
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
+        if let Some(implied) =
+            program::implied_connections(&link.scenario).filter(|_| !seen.contains(&program::CONNECTIONS))
+        {
+            link.scenario.values.set(program::CONNECTIONS, implied);
+        }
     } else if let Some(spec) = link.entry {
         link.scenario.faults = faults_of(spec, &notation);
     }

@@ -3,7 +3,7 @@
 use super::{Diagram, Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
-use crate::program::CODE;
+use crate::program::{CODE, CONNECTIONS, implied_connections};
 use crate::{About, SEED_DEFAULT, UNTIL_DEFAULT};
 use faultline_protocol::Values;
 use faultline_text::Language;
@@ -107,7 +107,10 @@ impl Link {
             parts.push(format!("seed={}", scenario.seed));
         }
         let parameters = scenario.protocol.parameters();
-        let values = base.as_ref().map_or_else(|| Values::defaults(parameters), |base| base.values.clone());
+        let mut values = base.as_ref().map_or_else(|| Values::defaults(parameters), |base| base.values.clone());
+        if let Some(implied) = implied_connections(scenario) {
+            values.set(CONNECTIONS, implied);
+        }
         for parameter in parameters {
             match scenario.values.get(parameter.key) {
                 Some(value) if Some(value) != values.get(parameter.key) => {

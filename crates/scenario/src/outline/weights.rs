@@ -276,8 +276,9 @@ impl<'a> Weights<'a> {
     /// Whether a program's wave, whose heaviest message has this weight, tells nothing.
     fn is_noise(&self, wave: &Wave, heaviest: u32) -> bool {
         let source = self.source;
-        (heaviest < ESSENTIAL
-            && (source.is_idle(self.traffic, wave) || source.is_middle_round(wave) || source.is_unrelated(wave)))
+        (heaviest < CAUSE && source.is_distant(wave))
+            || (heaviest < ESSENTIAL
+                && (source.is_idle(self.traffic, wave) || source.is_middle_round(wave) || source.is_unrelated(wave)))
             || (heaviest < CAUSE && (source.is_poll(self.traffic, wave) || self.is_warm_up(wave)))
     }
 

@@ -8,12 +8,14 @@ use crate::link::is_reserved;
 use crate::notation::Notation;
 use crate::parsing::{InputSlice, Read};
 use crate::window::long_enough;
+pub(crate) use faultline_program::CONNECTIONS;
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
 pub use faultline_program::preemption::PREEMPT;
 pub use faultline_program::specification::Specification;
 pub use faultline_program::{Error, ID, Location, NO_ERRORS};
-use faultline_protocol::Protocol;
 pub use faultline_protocol::Warning;
+use faultline_protocol::{Protocol, Value};
+use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 
 /// The path of every program's link. Without `code`, it opens the first example.
@@ -78,6 +80,25 @@ pub(crate) fn read(path: InputSlice, query: Option<InputSlice>, catalogue: Catal
             say!("the program has an error on line {line}, column {column}", "程序第 {line} 行第 {column} 列有错误");
         code.unwrap_or(path).bad(what, say!("{en}", "{zh}"))
     })
+}
+
+/// The link of a file's program, whose `code` this is. Unlike in a released link, its clients have pools unless the query
+/// says otherwise.
+pub fn link_of_source(source: &str, code: &str, query: &str) -> String {
+    let has_connections = compile(source).is_ok_and(|it| it.parameters().iter().any(|it| it.key == CONNECTIONS));
+    match has_connections && query.contains("delay=") && !query.contains(CONNECTIONS) {
+        true => format!("{PATH}?{query}&{CONNECTIONS}=pooled&{CODE}={code}"),
+        false => format!("{PATH}?{query}&{CODE}={code}"),
+    }
+}
+
+/// The connections that a link means if it does not name them. `None` unless it matters, because one of them is delayed.
+///
+/// Such a link has one ordered connection, so that released links keep their runs. A link with a pool says so.
+pub(crate) fn implied_connections(scenario: &Scenario) -> Option<Value> {
+    let source = scenario.protocol.source()?;
+    let is_delayed = |fault: &Fault| matches!(fault, Fault::Delay { message, .. } if source.is_on_connection(&scenario.values, message));
+    scenario.faults.iter().any(is_delayed).then_some(Value::Choice(faultline_program::ORDERED))
 }
 
 /// The number and text of each line that no run of this program and its parameters has reached so far. Empty for a

@@ -10,7 +10,7 @@ use crate::role::Effect;
 use crate::schedule::Upcoming;
 use crate::time::{Instant, Span};
 use crate::trace::{Ending, FaultIndex, NodeId};
-use crate::world::{Action, Due, World};
+use crate::world::{Action, Due, Flight, Lateness, World};
 use std::sync::Arc;
 
 /// A driver's next step.
@@ -177,7 +177,11 @@ impl World {
 
     /// Moves the delivery of one copy of an in-flight message. Returns its previous due time.
     fn reschedule(&mut self, name: &MessageName, copy: u32, at: Instant) -> Option<Instant> {
-        let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
+        let (index, flight) = self.flights.iter_mut().find(|(_, flight)| flight.name == *name)?;
+        if let Lateness::Until(until) = &mut flight.lateness {
+            return Some(std::mem::replace(until, at));
+        }
+
         let wanted = Action::Deliver(*index);
         let due =
             *self.event_queue.iter().find(|(due, action)| **action == wanted && due.is_second_copy() == (copy == 1))?.0;
@@ -212,12 +216,17 @@ impl World {
 
     /// Whether an in-flight message is on a connection, where it cannot be dropped individually.
     pub fn is_on_connection(&self, name: &MessageName) -> bool {
-        self.flights.values().any(|flight| flight.name == *name && flight.connected)
+        let is_connected = |flight: &&Flight| flight.connected || flight.lateness == Lateness::Detached;
+        self.flights.values().filter(is_connected).any(|flight| flight.name == *name)
     }
 
     /// The earliest due time of an in-flight message.
     pub fn due_of(&self, name: &MessageName) -> Option<Instant> {
-        let (index, _) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
+        let (index, flight) = self.flights.iter().find(|(_, flight)| flight.name == *name)?;
+        if let Lateness::Until(until) = flight.lateness {
+            return Some(until);
+        }
+
         let wanted = Action::Deliver(*index);
         self.event_queue.iter().find(|(_, action)| **action == wanted).map(|(due, _)| due.at)
     }

@@ -22,7 +22,12 @@ pub fn ids_are_unique_and_can_be_typed(catalogue: Catalogue) {
     for protocol in catalogue.protocols() {
         let mut keys = BTreeSet::new();
         for parameter in protocol.parameters() {
-            assert!(is_id(parameter.key) && keys.insert(parameter.key), "{}: {}", protocol.id(), parameter.key);
+            assert!(
+                parameter.key.split('.').all(is_id) && keys.insert(parameter.key),
+                "{}: {}",
+                protocol.id(),
+                parameter.key
+            );
             assert!(!link::is_reserved(parameter.key), "{}: links use {} otherwise", protocol.id(), parameter.key);
         }
         let mut properties = BTreeSet::new();

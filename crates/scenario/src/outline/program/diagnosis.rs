@@ -48,7 +48,7 @@ impl Diagnosis {
 
         let activities = replay(&program, run);
         let printed = printed(&activities, source.last);
-        let changes = vec![OnceLock::new(); activities.len()];
+        let changes = vec![OnceLock::new(); if activities.is_empty() { 0 } else { source.run.len() as usize }];
         let reason = reason(source, &program);
 
         // Each stage builds on those before it.

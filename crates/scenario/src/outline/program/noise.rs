@@ -1,5 +1,6 @@
 //! The messages and timers of a program that tell nothing about its run.
 
+use super::diagnosis::EVENTS_MAX;
 use crate::outline::Source;
 use crate::outline::exchanges::{Traffic, Wave, route};
 use crate::outline::order::is_late;
@@ -8,8 +9,15 @@ use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
 
 /// Fewer renewals all have rows.
 const ROUNDS_MIN: usize = 5;
+/// In a run that is too long to trace, only this many events before the failure are examined.
+const NEAR_EVENTS: EventIndex = 300;
 
 impl Source<'_> {
+    /// Whether a wave is so early in a long run that its effects are not worth a replay.
+    pub fn is_distant(self, wave: &Wave) -> bool {
+        self.run.len() > EVENTS_MAX && self.sent(wave.exchanges[0].request) + NEAR_EVENTS < self.decisive
+    }
+
     /// Whether a wave comes too late to matter, is a component's routine, or is the second response to a duplicated request.
     pub fn is_idle(self, traffic: &Traffic, wave: &Wave) -> bool {
         let is_idle = |message: MessageIndex| {
@@ -32,7 +40,7 @@ impl Source<'_> {
         let sender = self.trigger_at_node(self.sent(wave.exchanges[0].request));
 
         // A timer that sends a request has no other row for what it assigns.
-        let reason = self.diagnosis.reason.as_ref();
+        let reason = self.diagnosis.reason.as_ref().filter(|_| !self.is_distant(wave));
         let is_quoted =
             || reason.is_some_and(|reason| self.changes(sender).iter().any(|change| reason.concerns(change)));
         let is_key = self.handled(sender).is_none() && (self.diagnosis.is_key(sender) || is_quoted());

@@ -1,0 +1,155 @@
+//! Connection pools. A client that times out gives up on its connection and uses another, so the request can still land.
+//!
+//! Most messages need nothing for that: the network lets later ones overtake them. A transaction, however, has a number that
+//! its retry uses again. A `Database` therefore binds a late statement to its session, and gives the retry another one.
+
+use super::{Body, Identity, Message, Process};
+use crate::database::{self, Request};
+use crate::library::Component;
+use crate::limits;
+use crate::runtime::pack::Destination;
+use crate::runtime::value::Value;
+use crate::system::System;
+use faultline_database::{Action, Database, Isolation, Session, Statement};
+
+/// A transaction's number leaves these bits free, above its task's slot. They tell apart the connections of its attempts.
+const CONNECTION_SHIFT: u32 = limits::TASKS.ilog2();
+const CONNECTIONS: u32 = 1 << (u8::BITS - CONNECTION_SHIFT);
+/// Marks the transaction number of a statement that is bound to its session.
+const BOUND: u32 = 1 << 22;
+const REDIS_READS: &str = "get exists hget hgetall lrange llen sismember smembers scard zscore zrangebyscore zcard";
+
+/// A session whose statement is still on its way.
+#[derive(Clone, Copy, Debug)]
+struct Stalled {
+    session: Session,
+    is_commit: bool,
+    /// Whether its client has given up on it.
+    is_abandoned: bool,
+}
+
+/// The stalled sessions of a `Database`, in ascending order.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Pool(Vec<Stalled>);
+
+/// The session that a statement of a transaction runs in.
+pub(super) struct Route {
+    pub session: Session,
+    /// Whether its client has closed the connection, so that the transaction cannot commit.
+    pub is_closed: bool,
+}
+
+impl System {
+    /// Whether a message has a connection to itself. A transaction's `BEGIN` and `ROLLBACK` have not: its client does not
+    /// wait for them here, so it relies on their order.
+    pub fn is_pooled(&self, message: &Message, from: u8, to: u8) -> bool {
+        let (client, server) = match message.body {
+            Body::Request { call: None, .. } if self.is_in_transaction(message, to) => return false,
+            Body::Request { .. } => (from, to),
+            Body::Response { .. } | Body::Failure { .. } | Body::Misuse { .. } => (to, from),
+            Body::SwitchMaster { .. } => return false,
+        };
+        let is_ordered = [client, server].iter().any(|node| self.assumed.ordered.contains(node));
+        self.component(server).is_some() && self.component(client).is_none() && !is_ordered
+    }
+
+    /// Whether a request is a statement of a transaction, and not yet bound to its session.
+    pub fn is_in_transaction(&self, message: &Message, to: u8) -> bool {
+        self.transaction_of(message, to).is_some_and(|number| number & BOUND == 0)
+    }
+
+    /// Whether a request has been [detached](Process::detach) from a transaction.
+    pub fn is_bound(&self, message: &Message, to: u8) -> bool {
+        self.transaction_of(message, to).is_some_and(|number| number & BOUND != 0)
+    }
+
+    /// Whether a request has no effect once its client has stopped waiting.
+    pub fn is_plain_read(&self, message: &Message, to: u8) -> bool {
+        let Body::Request { arguments, .. } = &message.body else { return false };
+        let Some(schema) = &self.nodes[usize::from(to)].schema else {
+            let name = self.module.name(message.method);
+            return self.component(to) == Some(Component::Redis) && REDIS_READS.split(' ').any(|read| read == name);
+        };
+
+        let mut heap = self.heap(limits::STEPS);
+        let arguments = heap.unpack(arguments);
+        let statement = Request::new(self, to, message.method, &arguments).statement(&heap, schema, None);
+        // At serializable, even a read can fail another transaction.
+        schema.isolation != Isolation::Serializable
+            && self.transaction_of(message, to).is_none()
+            && matches!(statement, Ok(Statement::Query(query)) if query.action == Action::Select(None))
+    }
+
+    pub fn is_commit(&self, message: &Message) -> bool {
+        self.module.name(message.method) == "commit"
+    }
+
+    fn transaction_of(&self, message: &Message, to: u8) -> Option<u32> {
+        let Body::Request { arguments, .. } = &message.body else { return None };
+        self.component(to).filter(|component| *component == Component::Database)?;
+
+        let mut heap = self.heap(limits::STEPS);
+        let arguments = heap.unpack(arguments);
+        Request::new(self, to, message.method, &arguments).transaction(&heap).ok()?
+    }
+}
+
+impl Process {
+    /// How many transactions stay open for a late statement other than `COMMIT`.
+    pub fn stalled_transactions(&self) -> usize {
+        self.pool.0.iter().filter(|it| !it.is_commit).count()
+    }
+
+    /// Keeps a transaction open for a statement that will arrive late. Returns that statement, bound to its session, or `None`
+    /// for any other message.
+    pub fn detach(&mut self, system: &System, from: u8, message: &Message) -> Option<Message> {
+        let number = system.transaction_of(message, self.me).filter(|number| number & BOUND == 0)?;
+        let Body::Request { call, arguments, line } = &message.body else { return None };
+        let server = self.server.clone()?;
+        let session = self.pool.route(&server.database, from, number).session;
+
+        let mut heap = system.heap(limits::STEPS);
+        let mut values = heap.unpack(arguments);
+        let position =
+            system.parameters_of(message, self.me).position(|(name, _)| system.module.name(*name) == "_tx")?;
+        *values.get_mut(position)? = Value::Int((BOUND | (session.0 % BOUND)).into());
+        let arguments = heap.pack(&values, Destination::Message).ok()?;
+
+        let stalled = Stalled { session, is_commit: system.is_commit(message), is_abandoned: false };
+        self.pool.0.insert(self.pool.0.partition_point(|other| other.session.0 < session.0), stalled);
+        Some(Message { method: message.method, body: Body::Request { call: *call, arguments, line: *line } })
+    }
+}
+
+impl Pool {
+    /// The session of a statement that has arrived with this transaction number.
+    pub fn route(&mut self, database: &Database, client: u8, number: u32) -> Route {
+        let first = database::session(client, Some(number % BOUND), 0);
+        if number & BOUND != 0 {
+            let stalled = self.0.iter().position(|it| it.session == first).map(|index| self.0.remove(index));
+            return Route { session: first, is_closed: stalled.is_some_and(|it| it.is_abandoned && !it.is_commit) };
+        }
+
+        // A client sends nothing while it waits, so it has given up on a statement that is still on its way.
+        let is_attempt = |session: Session| session.0 & !((CONNECTIONS - 1) << CONNECTION_SHIFT) == first.0;
+        self.0.iter_mut().filter(|it| is_attempt(it.session)).for_each(|it| it.is_abandoned = true);
+
+        let open = database.transactions().filter(|session| is_attempt(*session));
+        let all = (0..CONNECTIONS).map(|connection| Session(first.0 | connection << CONNECTION_SHIFT));
+        let session = open.chain(all).find(|session| self.0.iter().all(|it| it.session != *session));
+        Route { session: session.unwrap_or(first), is_closed: false }
+    }
+
+    /// Whether a session outlasts its client, because its `COMMIT` was sent before the connection closed.
+    pub fn awaits_commit(&self, session: Session) -> bool {
+        self.0.iter().any(|it| it.session == session && it.is_commit)
+    }
+
+    pub fn identify(&self, identity: &mut dyn Identity) {
+        for Stalled { session, is_commit, is_abandoned } in &self.0 {
+            // Only a statement other than `COMMIT` depends on what its client has done since.
+            let fate = if *is_commit { 2 } else { u64::from(*is_abandoned) };
+            identity.number(u64::from(session.0) << 8 | 0x80 | fate);
+        }
+    }
+}
