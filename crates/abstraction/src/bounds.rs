@@ -1,4 +1,7 @@
 //! What retries and restarts can pile up without limit. A proof bounds these, and names each bound that a run exceeds.
+//!
+//! The first pass allows no duplicate that overlaps its original, so its proof may be *narrow*. The next gives one node at a
+//! time a margin of 1 for those too. Further passes let all nodes use the margin, and double it.
 
 use faultline_lang::{Body, Component, Process, Symbol, System};
 use faultline_program::{Item, ProgramNode};
@@ -19,18 +22,25 @@ pub(crate) enum Resource {
     Messages(u8),
     /// One client's requests that this component has not executed yet.
     Backlog(u8),
+    /// The transactions that this database keeps open for a late statement.
+    Stalled(u8),
     /// The rest count for all nodes together.
     UniqueIds,
     Crashes,
     Actions,
-    /// The nodes that need any margin for the first three.
+    /// The nodes that need any margin for the first four.
     RetryingNodes,
 }
 
 impl Resource {
+    /// Further actions count as faults, and every restart or retry may take an ID.
+    pub fn counts_faults(self) -> bool {
+        matches!(self, Resource::Crashes | Resource::Actions | Resource::UniqueIds)
+    }
+
     /// Whether a retry or a duplicate that overlaps its original needs more of it.
     pub fn counts_duplicates(self) -> bool {
-        matches!(self, Resource::Tasks(_) | Resource::Messages(_))
+        matches!(self, Resource::Tasks(_) | Resource::Messages(_) | Resource::Stalled(_))
     }
 }
 
@@ -109,7 +119,9 @@ impl Bounds {
         let s = if most == 1 { "" } else { "s" };
         let name = match resource {
             Resource::Tasks(method) => system.module.name(method),
-            Resource::Messages(node) | Resource::Backlog(node) => &system.names[usize::from(node)],
+            Resource::Messages(node) | Resource::Backlog(node) | Resource::Stalled(node) => {
+                &system.names[usize::from(node)]
+            }
             _ => "",
         };
         match resource {
@@ -121,11 +133,18 @@ impl Bounds {
             }
             Resource::Messages(_) => say!("at most {most} message{s} in {name}", "{name} 中最多积压 {most} 条消息"),
             Resource::Backlog(_) => say!(
-                "at most {most} requests queued on a connection to {name}",
-                "{name} 的每个连接最多积压 {most} 个请求"
+                "at most {most} pending requests from a client to {name}",
+                "每个客户端发往 {name} 的未完成请求最多 {most} 个"
+            ),
+            Resource::Stalled(_) if most == 0 => {
+                say!("no transaction left open in {name} by a timeout", "{name} 中没有因超时而遗留的事务")
+            }
+            Resource::Stalled(_) => say!(
+                "at most {most} transaction{s} left open in {name} by a timeout",
+                "{name} 中因超时而遗留的事务最多 {most} 个"
             ),
             Resource::UniqueIds => say!("at most {most} unique() calls", "unique() 最多调用 {most} 次"),
-            Resource::Crashes => say!("at most {most} crashes among them", "其中宕机最多 {most} 次"),
+            Resource::Crashes => say!("at most {most} crashes", "宕机最多 {most} 次"),
             Resource::RetryingNodes => Text::new("a backlog at only one node at a time", "同时只有一个节点积压"),
             Resource::Actions => say!("at most {most} actions", "动作最多 {most} 个"),
         }
@@ -137,7 +156,8 @@ impl Bounds {
     }
 
     fn usual(&self, resource: Resource) -> u32 {
-        self.usual.iter().find(|(own, _)| *own == resource).map_or(0, |(_, amount)| *amount).max(1)
+        let least = u32::from(!matches!(resource, Resource::Stalled(_)));
+        self.usual.iter().find(|(own, _)| *own == resource).map_or(0, |(_, amount)| *amount).max(least)
     }
 }
 
@@ -153,6 +173,7 @@ pub(crate) fn measure(
     let component = system.component(node);
     match component {
         Some(Component::Queue) => report(node, Resource::Messages(node), tasks.len() as u32),
+        Some(Component::Database) => report(node, Resource::Stalled(node), process.stalled_transactions() as u32),
         Some(_) => {}
         None => {
             for task in tasks {

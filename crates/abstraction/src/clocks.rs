@@ -4,10 +4,11 @@
 //! expires by having its deadline moved to the present.
 
 use crate::design::Design;
+use crate::obstacle::Obstacle;
 use faultline_database::{
-    Action, Advisory, Assignment, Column, Database, Datum, Engine, Event, Expression, NewRow, Query, Schema, Statement,
+    Action, Advisory, Assignment, Column, Database, Datum, Event, Expression, NewRow, Query, Schema, Statement,
 };
-use faultline_lang::{Body, Component, Message, Process, Report};
+use faultline_lang::{Body, Component, Message, Process, Report, System};
 
 pub const REDIS_NOW: i64 = 0;
 const PROGRAM_NOW: i64 = 1 << 60;
@@ -20,44 +21,65 @@ pub fn is_deadline(micros: i64) -> bool {
     micros < PROGRAM_NOW / 2
 }
 
-/// The line at which an event has depended on the time, if it has. `message` is the one that it handled.
+/// Why an event has depended on the time, if it has. `message` is the one that it handled.
 pub fn dependence(
     design: &Design,
     node: u8,
     message: Option<&Message>,
     process: &Process,
     report: &Report,
-) -> Option<u16> {
+) -> Option<Obstacle> {
     let system = &design.system;
-    let spec = &system.nodes[usize::from(node)];
-    let depends = match (spec.component, &spec.schema) {
-        (None, _) => return report.used_time.map(|used| used.line),
-        (Some(Component::Redis), _) => {
-            let reads_ttl = message.is_some_and(|message| system.module.name(message.method) == "pttl");
+    let line = match message {
+        Some(Message { body: Body::Request { line: line @ 1.., .. }, .. }) => *line,
+        _ => system.nodes[usize::from(node)].at.line,
+    };
+
+    match system.component(node) {
+        None => report.used_time.map(|used| Obstacle::Clock(used.line)),
+        Some(Component::Redis) => {
+            let reads_ttl = message.is_some_and(|message| system.reads_ttl(message, node));
             // A replica whose clock is behind would keep a key that is sent after its deadline.
             let sends_expired = report.sends.iter().any(|(_, sent)| {
                 matches!(&sent.body, Body::Request { arguments, .. } if arguments.times().iter().any(|it| *it <= REDIS_NOW))
             });
-            reads_ttl || sends_expired || report.used_time.is_some_and(|used| !is_deadline(used.micros))
+            let compares = report.used_time.is_some_and(|used| !is_deadline(used.micros));
+            (reads_ttl || sends_expired || compares).then_some(Obstacle::Clock(line))
         }
-        (_, Some(schema)) => report.statements.events.iter().any(|event| match event {
-            Event::Started(_, Statement::Query(query)) => {
-                system.module.reads_clock
-                    && (compares_times(schema, query) || process.database().is_some_and(|it| sorts_times(it, query)))
-            }
-            Event::Started(_, Statement::Advisory(Advisory::Lock { key, .. })) => key.iter().any(mentions_time),
-            _ => false,
-        }),
-        _ => report.used_time.is_some(),
-    };
+        _ if skips_timestamp(report) => Some(Obstacle::SkippedUpdate(line)),
+        _ => uses_time(system, node, process, report).then_some(Obstacle::Clock(line)),
+    }
+}
 
-    depends.then_some(match message {
-        Some(Message { body: Body::Request { line: line @ 1.., .. }, .. }) => *line,
-        _ => spec.at.line,
+/// Whether an event of a node other than Redis has depended on the value of a clock reading.
+pub fn uses_time(system: &System, node: u8, process: &Process, report: &Report) -> bool {
+    let Some(schema) = &system.nodes[usize::from(node)].schema else { return report.used_time.is_some() };
+    let compares = |event: &Event| match event {
+        Event::Started(_, Statement::Query(query)) => {
+            system.module.reads_clock
+                && (compares_times(schema, query) || process.database().is_some_and(|it| sorts_times(it, query)))
+        }
+        Event::Started(_, Statement::Advisory(Advisory::Lock { key, .. })) => key.iter().any(mentions_time),
+        _ => false,
+    };
+    report.statements.events.iter().any(compares) || skips_timestamp(report)
+}
+
+/// InnoDB skips an update that changes nothing, which its transaction can notice. A running clock would have changed the row.
+fn skips_timestamp(report: &Report) -> bool {
+    let stores_time = |assignment: &Assignment| match assignment {
+        Assignment::Replace(value) | Assignment::Merge(value) => has_time(value),
+        _ => false,
+    };
+    report.statements.events.windows(2).any(|pair| match pair {
+        [Event::Unchanged(_), Event::Finished(_, Statement::Query(query), _)] => {
+            query.assignments().iter().any(stores_time)
+        }
+        _ => false,
     })
 }
 
-/// A database compares the values in conditions, keys and indexes. InnoDB also checks whether an update changes its row.
+/// A database compares the values in conditions, keys and indexes.
 fn compares_times(schema: &Schema, query: &Query) -> bool {
     let indexed = schema.tables[query.table].indexes()[1..].iter().map(|index| &index.columns);
     let children = schema.foreign_keys.iter().map(|key| &key.child).filter(|child| child.table == query.table);
@@ -70,8 +92,8 @@ fn compares_times(schema: &Schema, query: &Query) -> bool {
         _ => has_time(row) && !compared.is_empty(),
     };
     let assigns_time = |assignment: &Assignment| match assignment {
-        Assignment::Replace(row) | Assignment::Merge(row) if schema.engine != Engine::InnoDb => indexes_time(row),
-        Assignment::Replace(value) | Assignment::Merge(value) | Assignment::Add(_, value) => has_time(value),
+        Assignment::Replace(row) | Assignment::Merge(row) => indexes_time(row),
+        Assignment::Add(_, value) => has_time(value),
         Assignment::Set(_, value) => mentions_time(value),
     };
 

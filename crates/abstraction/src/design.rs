@@ -22,6 +22,7 @@ pub struct Design {
     /// The names of the fields that invariants can read.
     pub(crate) observed: Vec<Symbol>,
     pub(crate) bounds: Bounds,
+    pub(crate) has_pools: bool,
     /// One bit for each reduction.
     disabled: u16,
 }
@@ -70,7 +71,8 @@ impl Reduction {
 impl Design {
     /// `None` unless the nodes are a program's. Its run without faults is measured up to `until`.
     pub fn of(topology: &Topology, assumptions: &Assumptions, free_actions: u8, until: Instant) -> Option<Design> {
-        let instance = ProgramNode::of(&*topology.nodes.first()?.node)?.instance.clone();
+        let first = ProgramNode::of(&*topology.nodes.first()?.node)?;
+        let instance = first.instance.clone();
         let module = &instance.system.module;
         let system = System::new(module.clone(), &instance.system.arguments).ok()?;
 
@@ -85,7 +87,7 @@ impl Design {
 
         let bounds = Bounds::above(meter, assumptions.faults, free_actions);
         let topology = topology.clone();
-        Some(Design { instance, system, topology, roles, observed, bounds, disabled: 0 })
+        Some(Design { instance, system, topology, roles, observed, bounds, has_pools: first.has_pools(), disabled: 0 })
     }
 
     #[must_use]

@@ -4,6 +4,11 @@
 //! which covers loss, duplication, delay and partitions. Timeouts, expiries, crashes and broken connections happen at any
 //! step, and nothing counts them. It therefore reaches every state of the simulator, and some that no timed run has.
 //!
+//! - A request to a component arrives at most once. With a pool it can arrive after later ones, and after its client's crash.
+//!   It can also outlast a crash of the component, because its sender may be paused.
+//! - When a call ends, its requests lose their call number and its responses vanish, so a retry returns to the same state.
+//! - Timeouts, sleeps and TTLs ignore `max_pause` and `max_delay`. Reliable nodes do not crash.
+//!
 //! A state has one interned *site* for each node: its *local* state and its incoming messages. Each layer memoises its
 //! transitions, so few of them run a handler. The search is that of [`faultline_check`].
 
@@ -23,5 +28,6 @@ mod subsumption;
 mod table;
 
 pub use bounds::{Bounds, Meter};
+pub use clocks::uses_time;
 pub use design::{Design, Reduction};
 pub use prover::{Budget, Proof, Prover, Suspect};

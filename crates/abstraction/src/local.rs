@@ -37,6 +37,8 @@ pub enum Input {
     Disconnect(u8),
     /// A request is lost with its connection.
     Lose(MessageId),
+    /// A transaction is kept open for a statement that will arrive late. The reaction sends that, bound to its session.
+    Detach(MessageId),
     /// Another node has stopped waiting for these.
     Abandon(Calls),
 }
@@ -118,6 +120,10 @@ impl Locals {
             return Reaction { local: id, ended: 0, sends: SmallVec::new() };
         }
 
+        if let Input::Detach(message) = input {
+            return self.detach(id, message);
+        }
+
         let (mut process, report) = self.run(id, input);
         self.note_obstacle(id, input, &process, &report);
 
@@ -142,6 +148,20 @@ impl Locals {
         let reaction = Reaction { local, ended, sends };
         self.reactions.insert((id, input), reaction.clone());
         reaction
+    }
+
+    fn detach(&mut self, id: LocalId, statement: MessageId) -> Reaction {
+        let Local { node, process, disk, .. } = &self.states[id];
+        let Envelope { from, message, .. } = &self.messages[statement];
+        let node = *node;
+        let from = *from;
+        let mut process = process.clone();
+        let bound = process.detach(&self.design.system, from, message);
+
+        let input = Input::Detach(statement);
+        let local = self.intern(node, process, disk.clone(), Some((id, input)));
+        let sends = bound.into_iter().map(|bound| self.messages.intern(&self.design, from, node, bound)).collect();
+        self.reactions.entry((id, input)).or_insert(Reaction { local, ended: 0, sends }).clone()
     }
 
     /// The timer of a client, which has at most one.
@@ -179,7 +199,12 @@ impl Locals {
             Input::Fire(timer) | Input::Expire(_, timer) => Event::Timer(timer),
             Input::Action(action) => Event::Action(Symbol(action)),
             Input::Disconnect(client) => Event::Disconnected(client),
-            Input::Crash | Input::SkipId | Input::Reroute(_) | Input::Lose(_) | Input::Abandon(_) => {
+            Input::Crash
+            | Input::SkipId
+            | Input::Reroute(_)
+            | Input::Lose(_)
+            | Input::Detach(_)
+            | Input::Abandon(_) => {
                 return (process, Report::default());
             }
         };
@@ -203,8 +228,7 @@ impl Locals {
 
     fn note_obstacle(&mut self, id: LocalId, input: Input, process: &Process, report: &Report) {
         let message = if let Input::Deliver(message) = input { Some(&self.messages[message].message) } else { None };
-        let clock =
-            clocks::dependence(&self.design, self.states[id].node, message, process, report).map(Obstacle::Clock);
+        let clock = clocks::dependence(&self.design, self.states[id].node, message, process, report);
         let limit = process.error().filter(|_| process.is_at_limit()).map(|_| Obstacle::Limit(id, input));
         self.obstacle = self.obstacle.or(clock).or(limit);
     }

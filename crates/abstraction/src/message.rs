@@ -13,10 +13,25 @@ pub struct Envelope {
     pub from: u8,
     pub to: u8,
     pub message: Message,
-    /// Whether it is a request to a component. Those arrive in order, and at most once.
-    pub is_ordered: bool,
+    /// Whether it is a request to a component. Those arrive at most once.
+    pub is_queued: bool,
+    pub order: Order,
+    /// Whether it is a read that nothing waits behind.
+    is_read: bool,
     /// What it becomes when its call ends. A response vanishes.
     pub abandoned: Option<MessageId>,
+}
+
+/// Whether a client's later requests can overtake a queued one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Order {
+    Kept,
+    /// It is a pooled statement of a transaction. Other tasks overtake it while its own waits, and after that it must be
+    /// detached.
+    Statement,
+    Free,
+    /// A detached statement. Its session waits for it, so only a crash of the database loses it.
+    Bound,
 }
 
 /// Some calls of one node.
@@ -36,6 +51,15 @@ impl Calls {
 impl Envelope {
     pub fn is_response(&self) -> bool {
         self.message.responds_to().is_some()
+    }
+
+    pub fn is_independent(&self) -> bool {
+        matches!(self.order, Order::Free | Order::Bound)
+    }
+
+    /// Whether its client's later requests wait for it.
+    pub fn blocks(&self) -> bool {
+        self.order == Order::Kept || (self.order == Order::Statement && self.abandoned.is_none())
     }
 
     /// Whether its receiver would ignore it, now and later.
@@ -62,12 +86,21 @@ impl Table<Envelope> {
         let is_request = matches!(message.body, Body::Request { .. });
         let is_awaited = is_request && message.call().is_some_and(|call| call.number != ABANDONED);
         let abandoned = is_awaited.then(|| self.intern(design, from, to, message.clone().renumbered(ABANDONED)));
-        let is_ordered = is_request && design.system.component(to).is_some();
-        self.add(encoding, Envelope { from, to, message, is_ordered, abandoned })
+        let system = &design.system;
+        let is_queued = is_request && system.component(to).is_some();
+        let order = match is_queued && design.has_pools && system.is_pooled(&message, from, to) {
+            false => Order::Kept,
+            true if system.is_in_transaction(&message, to) => Order::Statement,
+            true if system.is_bound(&message, to) => Order::Bound,
+            true => Order::Free,
+        };
+        let is_read = order == Order::Free && system.is_plain_read(&message, to);
+        self.add(encoding, Envelope { from, to, message, is_queued, order, is_read, abandoned })
     }
 
     /// What is left of a message once these calls have ended.
     pub fn after(&self, id: MessageId, ended: Calls) -> Option<MessageId> {
-        if self[id].message.call().is_some_and(|call| ended.contain(call)) { self[id].abandoned } else { Some(id) }
+        let Envelope { message, abandoned, is_read, .. } = &self[id];
+        if message.call().is_some_and(|call| ended.contain(call)) { abandoned.filter(|_| !is_read) } else { Some(id) }
     }
 }

@@ -31,7 +31,7 @@ impl Model for Pass {
     fn actions(&self, state: &State, actions: &mut Vec<Self::Action>) {
         let mut space = self.space();
         if space.sites.locals.obstacle.is_none() {
-            space.successors(state, actions);
+            space.successors(state, self.open, actions);
         }
     }
 

@@ -4,7 +4,7 @@ use crate::bounds::{Resource, measure};
 use crate::clocks;
 use crate::design::{Design, Reduction};
 use crate::local::{Input, Local, LocalId};
-use crate::message::{Calls, MessageId};
+use crate::message::{Calls, MessageId, Order};
 use crate::obstacle::Obstacle;
 use crate::site::{Contents, SiteId, Sites};
 use faultline_lang::{Body, Call, Component, Task, Timer, TimerKind, Wait};
@@ -75,7 +75,7 @@ impl Sites {
         for cause in causes {
             let reaction = locals.react(*local, cause);
             let sends = || reaction.sends.iter().copied().filter(|it| !locals.messages[*it].is_late_response());
-            if reaction.local == *local && reaction.ended == 0 && sends().all(|it| !locals.messages[it].is_ordered) {
+            if reaction.local == *local && reaction.ended == 0 && sends().all(|it| !locals.messages[it].is_queued) {
                 answers.extend(sends().map(|message| (cause, message)));
             }
         }
@@ -95,12 +95,19 @@ impl Sites {
         for input in &inputs {
             let reaction = self.locals.react(contents.local, *input);
             contents.local = reaction.local;
+            if let (Input::Detach(statement), [bound]) = (input, &reaction.sends[..]) {
+                contents.queued.iter_mut().filter(|it| *it == statement).take(1).for_each(|it| *it = *bound);
+                continue;
+            }
             ended.numbers |= reaction.ended;
             sends.extend(reaction.sends.into_iter().filter(|it| !self.locals.messages[*it].is_late_response()));
 
             match input {
                 // A queued request may not have left its client yet, so it can outlast the crash.
-                Input::Crash => contents.resets = 0,
+                Input::Crash => {
+                    contents.resets = 0;
+                    contents.queued.retain(|it| self.locals.messages[*it].order != Order::Bound);
+                }
                 Input::Disconnect(client) => contents.resets &= !(1 << client),
                 Input::Deliver(message) | Input::Lose(message) => {
                     if let Some(first) = contents.queued.iter().position(|queued| queued == message) {
@@ -125,7 +132,7 @@ impl Sites {
         let role = design.role(down.node);
 
         let requests =
-            || start.sends.iter().map(|id| &self.locals.messages[*id]).filter(|it| it.is_ordered).map(|it| it.to);
+            || start.sends.iter().map(|id| &self.locals.messages[*id]).filter(|it| it.is_queued).map(|it| it.to);
         let is_backlog =
             |to| design.bounds.margin_for(Resource::Backlog(to), requests().filter(|it| *it == to).count() as u32) > 0;
         let is_free = self.has_usual_tasks(up)
@@ -157,8 +164,8 @@ impl Sites {
 
         let is_invisible = before.view == after.view && before.disk == after.disk;
         let takes_id = before.process.unique_ids() != after.process.unique_ids();
-        let has_ordered = reaction.sends.iter().any(|it| self.locals.messages[*it].is_ordered);
-        (is_invisible && !takes_id && !has_ordered).then_some(input)
+        let has_queued = reaction.sends.iter().any(|it| self.locals.messages[*it].is_queued);
+        (is_invisible && !takes_id && !has_queued).then_some(input)
     }
 
     /// Whether all that a move sends is among the site's answers, and so has been sent already.
@@ -252,14 +259,31 @@ impl Sites {
         choices.push(followed_by(Input::Fire(timer)));
     }
 
-    /// A component executes a client's next request, or their connection breaks. Repeated breaks lose any prefix.
+    /// A component executes one of a client's next requests, or their connection breaks. Repeated breaks lose any prefix.
     fn serve(&self, contents: &Contents, client: u8, choices: &mut Vec<Inputs>) {
-        let next = contents.queued.iter().copied().find(|it| self.locals.messages[*it].from == client);
+        let messages = &self.locals.messages;
         let database = self.locals.states[contents.local].process.database();
         let is_reset = contents.resets >> client & 1 == 1;
 
-        choices.extend(next.filter(|_| !is_reset).map(|request| smallvec![Input::Deliver(request)]));
-        choices.extend(next.map(|request| smallvec![Input::Lose(request), Input::Disconnect(client)]));
+        for request in contents.queued.iter().copied().filter(|it| messages[*it].from == client) {
+            let envelope = &messages[request];
+            if envelope.is_independent() || !is_reset {
+                choices.push(smallvec![Input::Deliver(request)]);
+            }
+            match envelope.order {
+                Order::Bound => {}
+                Order::Free => choices.push(smallvec![Input::Lose(request)]),
+                Order::Kept | Order::Statement => {
+                    choices.push(smallvec![Input::Lose(request), Input::Disconnect(client)])
+                }
+            }
+
+            if envelope.blocks() {
+                choices.extend((envelope.order == Order::Statement).then(|| smallvec![Input::Detach(request)]));
+                break;
+            }
+        }
+
         if is_reset || database.is_some_and(|it| it.transactions().any(|it| faultline_lang::client(it) == client)) {
             choices.push(smallvec![Input::Disconnect(client)]);
         }

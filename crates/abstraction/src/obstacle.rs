@@ -16,6 +16,8 @@ const ANCESTORS_MAX: usize = 200;
 pub enum Obstacle {
     /// This line depends on the value of a clock reading.
     Clock(u16),
+    /// The update on this line stores a timestamp in InnoDB, and changes nothing else.
+    SkippedUpdate(u16),
     /// The states outgrow the budget.
     Size,
     /// This event reaches a limit of the interpreter.
@@ -39,6 +41,10 @@ impl Obstacle {
             Obstacle::Clock(line) => say!(
                 "line {line} depends on the value of a clock. Let a timeout, a TTL or a version number decide instead.",
                 "第 {line} 行依赖时钟的读数。可改用超时、TTL 或版本号来判断。"
+            ),
+            Obstacle::SkippedUpdate(line) => say!(
+                "a repeated update on line {line} changes only a timestamp, and MySQL skips an update that changes nothing. Add a condition that excludes the repeat.",
+                "第 {line} 行的更新重复执行时只会改变时间戳，而 MySQL 会跳过没有改动的更新。请加上条件，排除重复的更新。"
             ),
             Obstacle::Limit(local, input) => locals.run(local, input).0.error().map_or(Text::NONE, |error| {
                 let Error { at: Location { line, .. }, message, .. } = error;
@@ -112,11 +118,17 @@ impl Growth {
         let assignment = lines.iter().copied().find(|line| system.module.line(*line).trim_start().starts_with(&own));
         let line = assignment.or(line_of(locals, self.change)).unwrap_or(system.nodes[node].at.line);
 
+        if locals.design.is(node as u8, Component::Database) && field == "_sequence" {
+            return say!(
+                "next_id() on line {line} gives every retry and duplicate a new ID. Let the caller choose the ID.",
+                "第 {line} 行的 next_id() 会给每次重试和每个重复请求分配新的 ID。请让调用方指定 ID。"
+            );
+        }
+
         let name = format!("{}.{field}", system.names[node]);
-        let values = self.values;
         say!(
-            "{name} keeps changing on line {line}, with {values} values in one run. If retries or restarts make it grow, cap it or make the update idempotent.",
-            "{name} 在第 {line} 行不断变化，一次运行中就有 {values} 个不同的值。如果是重试或重启使它增长，请设置上限，或把更新改为幂等。"
+            "{name} keeps changing on line {line}. If retries or restarts make it grow, cap it or make the update idempotent.",
+            "{name} 在第 {line} 行不断变化。如果是重试或重启使它增长，请设置上限，或把更新改为幂等。"
         )
     }
 }
@@ -133,24 +145,32 @@ pub fn line_of_request(locals: &Locals, id: MessageId) -> Option<u16> {
     if let Body::Request { line: line @ 1.., .. } = locals.messages[id].message.body { Some(line) } else { None }
 }
 
-/// Names the node or the group that multiplies the states most.
+/// Names the node or the group that multiplies the states most. Only the design's author knows what it can do without.
 fn largest(locals: &Locals) -> Text {
-    let system = &locals.design.system;
+    let design = &locals.design;
+    let system = &design.system;
+    if let Some(queue) = design.nodes().find(|node| design.is(*node, Component::Queue) && design.is_observed(*node)) {
+        let name = &system.names[usize::from(queue)];
+        return say!(
+            "a property reads {name}, so every message that it has ever held makes a new state. Check a field of the consumer instead.",
+            "有性质读取 {name}，因此它收到过的每条消息都会产生新的状态。请改为检查消费者的字段。"
+        );
+    }
+
     let spec = |node: u8| &system.nodes[usize::from(node)];
     let count = |node: u8| locals.states.values().iter().filter(|local| local.node == node).count() as u64;
-    let own = locals.design.nodes().filter(|node| system.component(*node).is_none());
-    let node = own.max_by_key(|node| spec(*node).group.clone().map(count).fold(1, u64::saturating_mul)).unwrap_or(0);
+    let states = |node: &u8| spec(*node).group.clone().map(count).fold(1, u64::saturating_mul);
+    let node = design.nodes().max_by_key(states).unwrap_or(0);
 
     let line = spec(node).at.line;
     let class = system.class_name(node);
-    match spec(node).group.len() {
-        1 => say!(
-            "there are too many states, and the {class} on line {line} has the most. Give it fewer requests, cap its loops and counters, or search longer.",
-            "状态太多，其中第 {line} 行的 {class} 状态最多。请减少它处理的请求、给循环和计数器设置上限，或延长搜索。"
-        ),
-        size => say!(
-            "there are too many states, and the {size} {class} nodes on line {line} have the most. Use fewer of them or fewer requests, or search longer.",
-            "状态太多，其中第 {line} 行的 {size} 个 {class} 节点状态最多。请减少节点或请求的数量，或延长搜索。"
-        ),
-    }
+    let nodes = match spec(node).group.len() {
+        1 => say!("the {class}", " {class} "),
+        size => say!("the {size} {class} nodes", " {size} 个 {class} 节点"),
+    };
+    say!(
+        "there are too many states, mostly of {nodes} on line {line}.",
+        "状态太多，主要来自第 {line} 行的{}。",
+        nodes.zh.trim_end()
+    )
 }

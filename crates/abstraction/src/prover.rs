@@ -57,6 +57,8 @@ pub struct Proof {
     pub memory_bytes: u64,
     /// The bounds that have cut off a run, in words that follow "with".
     pub conditions: Vec<Text>,
+    /// Whether one of those limits the number of faults.
+    pub counts_faults: bool,
     /// Whether it leaves out a retry or a duplicate that overlaps its original. A single fault can cause that, so a narrow
     /// proof verifies nothing by itself.
     pub is_narrow: bool,
@@ -217,6 +219,7 @@ impl Prover {
             depth: report.depth,
             memory_bytes: report.memory_bytes,
             conditions,
+            counts_faults: space.exceeded.iter().any(|resource| resource.counts_faults()),
             is_narrow,
             bounds: bounds.clone(),
         });

@@ -111,7 +111,10 @@ impl Schedule<'_> {
                 self.wait = line.filter(|line| *line > 0).or(self.wait);
                 timers.iter().find(|(own, _)| *own == timer).map_or(ready, |(_, due)| ready.max(*due))
             }
+            // It stays in flight, and so is delayed until the end.
+            Input::Lose(message) if self.locals.messages[message].is_independent() => return,
             Input::Lose(message) => return self.lose(message),
+            Input::Detach(statement) => return self.detach(node, statement),
             Input::Disconnect(_) | Input::SkipId | Input::Reroute(_) | Input::Abandon(_) => {
                 return self.update(node, input);
             }
@@ -140,7 +143,7 @@ impl Schedule<'_> {
 
         // A request outlasts its receiver's crash only if its sender is paused before it leaves.
         let is_unsent =
-            self.locals.messages[message].is_ordered && flight.sent < self.nodes[flight.name.to.index()].crashed;
+            self.locals.messages[message].is_queued && flight.sent < self.nodes[flight.name.to.index()].crashed;
         match flight.deliveries {
             0 if is_unsent => {
                 let place = InjectionPoint::Before(Anchor::Sends(flight.name));
@@ -165,6 +168,16 @@ impl Schedule<'_> {
 
         self.faults.push(Fault::Partition { groups, one_way: false, at: flight.sent + GAP, lasting: Some(lasting) });
         flight.message = None;
+    }
+
+    /// The delay with which the statement arrives will detach it.
+    fn detach(&mut self, node: u8, statement: MessageId) {
+        let input = Input::Detach(statement);
+        let bound = self.locals.react(self.nodes[usize::from(node)].local, input).sends.first().copied();
+        if let Some(flight) = self.flights.iter_mut().find(|it| it.message == Some(statement) && it.deliveries == 0) {
+            flight.message = bound;
+        }
+        self.update(node, input);
     }
 
     /// Pauses a node from its latest event on, if one of its timers would fire before `until`.
@@ -255,7 +268,7 @@ impl Schedule<'_> {
             sent,
             arrives: sent + design.topology.base_latency,
             deliveries: 0,
-            is_connected: envelope.is_ordered || (envelope.is_response() && design.system.component(from.0).is_some()),
+            is_connected: envelope.is_queued || (envelope.is_response() && design.system.component(from.0).is_some()),
         });
     }
 }

@@ -3,12 +3,13 @@
 use crate::bounds::{self, Resource};
 use crate::design::Reduction;
 use crate::local::{Input, LocalId, Locals, Reaction};
-use crate::message::{Calls, MessageId};
+use crate::message::{Calls, MessageId, Order};
 use crate::moves::Move;
 use crate::obstacle::Obstacle;
 use crate::table::{Encoding, Table};
 use faultline_check::IdMap;
 use faultline_lang::Wait;
+use faultline_sim::sorted::sort_by_key;
 use smallvec::SmallVec;
 use std::sync::Arc;
 
@@ -99,7 +100,8 @@ impl Sites {
         affected
     }
 
-    pub fn intern(&mut self, contents: Contents) -> SiteId {
+    pub fn intern(&mut self, mut contents: Contents) -> SiteId {
+        self.sort_independent(&mut contents.queued);
         let Contents { local, datagrams, queued, resets } = &contents;
         let header = [*local, u32::from(*resets) << 16 | datagrams.len() as u32];
         let encoding = Encoding::of_ids(header.iter().chain(datagrams).chain(queued).copied());
@@ -149,10 +151,22 @@ impl Sites {
         self.locals.bytes() + 600 * self.table.values().len() as u64 + 30 * self.effects.len() as u64
     }
 
+    /// Requests that can overtake each other have one order, which does not change when their calls end.
+    fn sort_independent(&self, queued: &mut [MessageId]) {
+        let messages = &self.locals.messages;
+        let commute = |one: &MessageId, other: &MessageId| {
+            let [one, other] = [one, other].map(|id| &messages[*id]);
+            one.from == other.from && one.is_independent() && other.is_independent()
+        };
+        for run in queued.chunk_by_mut(commute) {
+            sort_by_key(run, |id| (messages[*id].abandoned.unwrap_or(*id), *id));
+        }
+    }
+
     fn add(&mut self, contents: &mut Contents, id: MessageId) {
         let messages = &self.locals.messages;
         let envelope = &messages[id];
-        if envelope.is_ordered {
+        if envelope.is_queued {
             let end = contents.queued.partition_point(|other| messages[*other].from <= envelope.from);
             return contents.queued.insert(end, id);
         }
@@ -188,7 +202,16 @@ impl Sites {
 
     fn reset(&mut self, contents: &mut Contents, client: u8) {
         let has_transaction = self.locals.react(contents.local, Input::Disconnect(client)).local != contents.local;
-        contents.queued.retain(|id| self.locals.messages[*id].from != client);
         contents.resets |= u16::from(has_transaction) << client;
+
+        // The pooled requests that have left the client can still land. A transaction without its `COMMIT` has no effect.
+        let Locals { design, messages, .. } = &self.locals;
+        let mut has_left = true;
+        contents.queued.retain(|id| {
+            let envelope = &messages[*id];
+            has_left &= envelope.from != client || envelope.order != Order::Kept;
+            let has_effect = envelope.is_independent() || design.system.is_commit(&envelope.message);
+            envelope.from != client || (has_left && has_effect)
+        });
     }
 }

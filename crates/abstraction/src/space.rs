@@ -106,7 +106,9 @@ impl Space {
     }
 
     /// Each comes with the fingerprint of a state that covers it, which may be itself.
-    pub fn successors(&mut self, state: &State, successors: &mut Vec<(State, u64)>) {
+    ///
+    /// A state that exceeds a bound is left out, unless it violates one of the `open` properties and so ends the search.
+    pub fn successors(&mut self, state: &State, open: u32, successors: &mut Vec<(State, u64)>) {
         if self.covers.is_superseded(state) {
             return;
         }
@@ -114,8 +116,14 @@ impl Space {
         for node in self.design().nodes() {
             for next in self.sites.moves(state.sites[usize::from(node)]).iter() {
                 let successor = self.apply(state, node, next);
-                if successor.sites != state.sites && self.is_within_bounds(&successor) {
+                if successor.sites == state.sites {
+                    continue;
+                }
+
+                if self.is_within_bounds(&successor) {
                     successors.push((successor, self.covers.representative(&mut self.sites, &successor)));
+                } else if self.violated(&successor) & open != 0 {
+                    successors.push((successor, successor.fingerprint()));
                 }
             }
         }
