@@ -8,6 +8,7 @@ import { mark, textArea } from "./editors.js";
 import { compute, find, workerLanguage } from "./page.js";
 
 /** @typedef {{ link: string, workload: number, given_line: number, step: number, marks: Record<number, string> }} Counterexample */
+/** @typedef {Record<string, string>} Sentence */
 
 const SIGNS = { passed: "held", failed: "broken", rejected: "broken", undecided: "unrefuted" };
 const STOPPED = { en: "Stopped before a result", zh: "已停止，还没有结果" };
@@ -47,6 +48,18 @@ function showRun({ link, workload, given_line: givenLine, step, marks }) {
   if (isCurrent()) mark(marks[step] ?? "");
 }
 
+/** @param {Sentence[]} sentences */
+const items = (sentences) => sentences.map((text) => element("li", "", ...sentence(text)));
+
+/**
+ * @param {Sentence} label
+ * @param {Sentence[]} sentences
+ */
+function collapsed(label, sentences) {
+  const details = element("details", "", element("summary", "", ...sentence(label)), element("ul", "", ...items(sentences)));
+  return element("li", "more", details);
+}
+
 /** @param {string} file */
 async function outcomeOf(file) {
   [phase, button.textContent, bar.hidden] = ["grading", button.dataset.stop ?? "", false];
@@ -82,10 +95,10 @@ export async function grade(file) {
   if (result.getBoundingClientRect().top < 0) scrollToTopOf(result);
 
   const outcome = await outcomeOf(file);
-  /** @type {{ grade: keyof SIGNS, details?: Record<string, string>[], errors?: string, run?: Counterexample }} */
-  const { grade: name, details = [], errors = "", run } = outcome;
+  /** @type {{ grade: keyof SIGNS, details?: Sentence[], more?: [Sentence, Sentence[]], errors?: string, run?: Counterexample }} */
+  const { grade: name, details = [], more, errors = "", run } = outcome;
   tell(result, outcome, SIGNS[name]);
-  find("#details").replaceChildren(...details.map((detail) => element("li", "", ...sentence(detail))));
+  find("#details").replaceChildren(...items(details), ...(more ? [collapsed(...more)] : []));
   if (isCurrent()) mark(errors);
   if (run) showRun(run);
   if (name === "passed") result.append(Object.assign(solution, { open: true }));

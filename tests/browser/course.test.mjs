@@ -40,7 +40,9 @@ test("from the front page, a starter fails on its own lines, and a correct answe
     await page.locator("#answer-code .message", { hasText: "“ORDERS” belongs to the given code" }).waitFor();
 
     await paste(page, SOLUTION);
-    assert.match(await graded(page), /Passed\n+Workload 1: verified[^]*Assumes up to 2 faults[^]*The reference solution takes 4 messages/);
+    assert.match(await graded(page), /Passed\n+Verified: [^]*The reference solution takes 4 messages[^]*Details: /);
+    await page.locator("#details summary").click();
+    assert.match(await page.locator("#details").innerText(), /Workload 1: verified[^]*Assumes up to 2 faults/);
     await page.locator("#explanation").waitFor();
     await page.reload();
     assert.deepEqual([await answer(page), await page.locator("#hints li").count()], [SOLUTION, 1]);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
 import { address, press, question, section } from "./lib/laboratory.mjs";
-import { concluded, found, rows, visiting } from "./lib/search.mjs";
+import { concluded, found, openDetails, rows, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 const violations = async (page, area) => (await axe(page).include(area).analyze()).violations.map(({ id }) => id);
@@ -28,12 +28,12 @@ test("after the run has ended the search still covers all of it, and says what t
     assert.equal(await trial.locator(".added li:not(.threshold)").count(), 1);
     await concluded(page);
     const shown = await page.locator("#result .verdict-table tr").evaluateAll((all) => all.map((row) => row.dataset.verdict));
-    assert.deepEqual(shown, verdicts.map(({ verdict }) => verdict));
+    assert.deepEqual(shown.sort(), verdicts.map(({ verdict }) => verdict).sort());
 
     await page.locator("#leave-found").click();
     await page.locator("#other-searches").click();
     await page.locator("#search-from-playhead").click();
-    await page.locator("#result p", { hasText: /^Faults are added only after/ }).waitFor();
+    await page.locator("#result p", { hasText: /^Faults are added only after/ }).waitFor({ state: "attached" });
     assert.match(await concluded(page), /^No violation found/);
   });
 });
@@ -56,6 +56,7 @@ test("semi-sync without a fallback: no loss is found, and other timeouts are off
   await visiting("1/leader-follower-semi-sync?unconfirmed=wait", async (page) => {
     await page.locator("#default-search").click();
     await concluded(page);
+    await openDetails(page);
     assert.match(await rows(page, "no-violation-found").first().innerText(), /A failover loses no acknowledged write/);
     assert.ok(await page.locator(".coverage table").first().isHidden());
     await page.locator(".coverage summary").click();

@@ -70,7 +70,7 @@ async function loop(page, index) {
 
   // Reloading is the same for every protocol, and tests/catalogue/links.rs covers their links.
   if (index % 5 === 0) await page.reload();
-  await page.locator("#result .verdict-table").waitFor();
+  await page.locator("#result .verdict-table").first().waitFor({ state: "attached" });
   assert.equal(await address(page, /view=search/), changed);
   return isFixed;
 }
@@ -123,13 +123,13 @@ test("without a worker, a fix is not checked, and can still be applied", () =>
   }, laptop));
 
 for (const [name, screen] of Object.entries({ laptop, phone })) {
-  test(`on a ${name}, every verdict is above the fold, and the fix leaves no trace of the counterexample`, async () => {
+  test(`on a ${name}, the short verdict is above the fold, and the fix leaves no trace of the counterexample`, async () => {
     await visiting("1/own", async (page) => {
       await page.locator("#default-search").click();
       await page.locator("#next-fix").click();
       await page.locator("#result[aria-busy=true]").waitFor();
       await concluded(page);
-      assert.ok(await isInView(page.locator("#result .verdict-table")));
+      assert.ok(await isInView(page.locator("#result-details > summary")));
       assert.equal(await rows(page, "violated").filter({ hasText: /at most once|最多/ }).count(), 0);
       assert.equal(await page.getByText(/never triggered|未触发/).count(), 0);
       assert.ok(await page.getByRole("checkbox", { name: "SEND_KEY", includeHidden: true }).isChecked());

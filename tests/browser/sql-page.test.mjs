@@ -111,6 +111,7 @@ test("a single session shows its locks, for the index that the user chooses", ()
     assert.match(await page.locator("h1").innerText(), /^Which locks/);
 
     // A table scan locks all three rows and the end of the index.
+    await page.locator(".sql-assumptions summary", { hasText: "Details" }).click();
     const index = page.getByLabel("Index for line 13");
     await index.selectOption(await index.locator("option:not(:checked)").first().getAttribute("value"));
     assert.deepEqual(await modes(), ["X", "X", "X", "X"]);

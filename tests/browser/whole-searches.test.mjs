@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { exampleLink } from "./lib/program.mjs";
-import { concluded, verdicts, visiting } from "./lib/search.mjs";
+import { concluded, openDetails, verdicts, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
@@ -14,6 +14,7 @@ test("Paxos has no violation inside its assumptions, and offers a longer search 
     await concluded(page);
     assert.ok(!(await verdicts(page)).includes("violated"));
     assert.ok(await page.locator("#search-longer").isVisible());
+    await openDetails(page);
     assert.deepEqual((await axe(page).include("#result").analyze()).violations.map(({ id }) => id), []);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     await page.locator(".beyond a").first().click();
@@ -29,7 +30,7 @@ test("the verdicts are copied as Markdown whose links open the design and its co
     await page.locator("#copy-verdicts").click();
     await page.getByText("Copied the verdicts").first().waitFor({ state: "attached" });
     const markdown = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(markdown, /^### \[.+\]\(http.+view=search.+\)\n\n\| Property \| Verdict \|[^]+\nAssumes [^]+Not modelled/);
+    assert.match(markdown, /^### \[.+\]\(http.+view=search.+\)\n\n\*\*✗ Counterexample found.+\n\n\| Property \| Verdict \|[^]+<details>[^]+\nAssumes [^]+Not modelled/);
     assert.match(markdown, /The first counterexample:\n[^]*\n1\. .+ to /);
     await page.goto(/^\| ✗ .+?\]\((http.+?)\)/m.exec(markdown)[1]);
     await page.locator("#result").waitFor({ state: "detached" });

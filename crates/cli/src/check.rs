@@ -50,6 +50,7 @@ pub(super) fn command() -> Command {
             options::flag("partial-order", "Use partial-order reduction: the same states, fewer transitions"),
             options::flag("symmetry", "Use symmetry reduction: merge states that differ only by a permutation of nodes")
                 .conflicts_with("exact"),
+            options::verbose(),
         ])
         .args(Bounds::arguments())
         .after_help(help::notes(
@@ -92,7 +93,7 @@ pub(super) fn check(
     let timed = default_search::Request { properties: named, ..default_search::Request::of(&Link::of(fault_free)) };
     let is_untimed = ["timers", "partial-order", "symmetry", "exact", "depth"].into_iter().any(is_given);
     if source.is_some() && !is_untimed && !is_given("faults") {
-        return check_program::check(&scenario, &timed, &bounds, catalogue, out);
+        return check_program::check(&scenario, &timed, &bounds, arguments.get_flag("verbose"), catalogue, out);
     }
     let faults = chosen.write(&scenario.protocol.topology(&scenario.values));
     let total = budget.in_all();

@@ -1,6 +1,7 @@
 //! `faultline check` of a program under its assumptions: the default search, with the limits and the JSON keys of `check`.
 
 use super::search_report::{Bounds, Replay, SearchResult};
+use super::verdicts::Printing;
 use super::{Failure, verdicts};
 use faultline_check::PropertyKind;
 use faultline_check::search::{self, End, Finding, Identity, Outcome, Path, Report};
@@ -20,6 +21,7 @@ use web_time::Instant;
 /// Without a limit of the user's, the model checker gets this many times its default budget.
 pub(super) const BUDGET_FACTOR: u64 = 10;
 pub(super) const MEMORY_BYTES_DEFAULT: u64 = 2_000_000_000;
+pub(super) const LONGER: &str = "a larger --seconds or --states";
 const STEPS_PER_CLOCK_CHECK: u32 = 2_000;
 /// The most events of a counterexample that its JSON lists: the last ones.
 const PATH_MAX: u32 = 200;
@@ -28,6 +30,7 @@ pub(super) fn check(
     scenario: &Scenario,
     request: &Request,
     bounds: &Bounds,
+    is_verbose: bool,
     catalogue: Catalogue,
     out: &mut dyn Write,
 ) -> Result<i32, Failure> {
@@ -62,8 +65,7 @@ pub(super) fn check(
         verdicts::add_to_json(&report.verdicts, &mut object);
         writeln!(out, "{object}")?;
     } else {
-        writeln!(out, "{}", report.summary)?;
-        verdicts::write(&report.verdicts, scenario, catalogue, out)?;
+        Printing { is_verbose, longer: LONGER }.write_report(&report, scenario, catalogue, out)?;
         if result.report.end == End::Time {
             writeln!(out, "The search stopped at its time limit.")?;
         }

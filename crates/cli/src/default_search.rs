@@ -2,6 +2,7 @@
 
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
+use super::verdicts::Printing;
 use super::{Failure, verdicts};
 use faultline_export::json;
 use faultline_scenario::Scenario;
@@ -29,7 +30,7 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     if options.json {
         writeln!(out, "{}", searched.to_json())?;
     } else {
-        searched.write(catalogue, out)?;
+        searched.write(options.is_verbose, catalogue, out)?;
     }
     Ok(options.requirement.exit_code(&searched.report.verdicts, &searched.scenario))
 }
@@ -78,13 +79,9 @@ impl Searched {
         object
     }
 
-    pub fn write(&self, catalogue: Catalogue, out: &mut dyn Write) -> Result<(), Failure> {
-        writeln!(out, "{}", self.report.summary)?;
-        verdicts::write(&self.report.verdicts, &self.scenario, catalogue, out)?;
-        if self.report.can_go_further && !self.report.has_violation() {
-            writeln!(out, "To search longer, add --steps {}", self.request.clone().longer().steps_max)?;
-        }
-        Ok(())
+    pub fn write(&self, is_verbose: bool, catalogue: Catalogue, out: &mut dyn Write) -> Result<(), Failure> {
+        let longer = &format!("--steps {}", self.request.clone().longer().steps_max);
+        Printing { is_verbose, longer }.write_report(&self.report, &self.scenario, catalogue, out)
     }
 }
 

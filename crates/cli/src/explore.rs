@@ -33,6 +33,7 @@ pub(super) struct Options<'a> {
     pub keeps_going: bool,
     pub requirement: Requirement,
     pub json: bool,
+    pub is_verbose: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,6 +80,7 @@ pub(super) fn command() -> Command {
                 .conflicts_with_all(["faults", "at-most", "by"]),
             options::require_complete(),
             options::require_proof(),
+            options::verbose(),
             options::json(),
         ])
         .args(designs::arguments())
@@ -133,6 +135,7 @@ impl<'a> Options<'a> {
             requirement: Requirement::read(arguments),
             steps: arguments.number("steps"),
             json: arguments.get_flag("json"),
+            is_verbose: arguments.get_flag("verbose"),
         }
     }
 

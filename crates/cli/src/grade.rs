@@ -4,6 +4,7 @@ use super::options::{self, Parsed};
 use super::program::{is_program, underlined};
 use super::steps;
 use super::table::write_table;
+use super::verdicts::Printing;
 use super::{FINE, Failure, UNEXPECTED, exercises, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_course::{Cost, Grade, Grader};
@@ -28,6 +29,7 @@ pub(super) fn command() -> Command {
         .arg(exercises::argument().required(true))
         .arg(Arg::new("answers").value_name("ANSWER").required(true).num_args(1..).action(ArgAction::Append).help("Files, or folders of .py files"))
         .arg(options::option("workload", "FILE", workload).action(ArgAction::Append))
+        .arg(options::flag("verbose", "For a pass, also print what each workload covers, the bounds and the assumptions"))
         .arg(options::json())
         .after_help(help::notes(
             "An answer has passed, has failed with a counterexample, is rejected because it does not compile or uses what it \
@@ -54,7 +56,7 @@ pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn 
                 json!({ "exercise": name, "reference": cost(grader.reference()), "answers": answers })
             )?;
         }
-        [one] => write_details(one, grader.reference(), catalogue, out)?,
+        [one] => write_details(one, grader.reference(), arguments.get_flag("verbose"), catalogue, out)?,
         _ => {
             let row = |it: &Graded| vec![it.file.clone(), it.grade.word().to_owned(), it.grade.summary().to_string()];
             let plain = |row: Vec<String>| row.iter().map(|cell| cell.replace(char::is_control, " ")).collect();
@@ -101,7 +103,7 @@ fn cost(Cost { messages, time }: Cost) -> Value {
 
 fn as_json(Graded { file, grade, .. }: &Graded) -> Value {
     let mut value = match grade {
-        Grade::Passed { coverage, scope, cost: own } => {
+        Grade::Passed { coverage, scope, cost: own, .. } => {
             json!({ "coverage": coverage, "scope": scope, "cost": cost(*own) })
         }
         Grade::Failed(it) => {
@@ -123,15 +125,20 @@ fn as_json(Graded { file, grade, .. }: &Graded) -> Value {
 fn write_details(
     Graded { file, source, grade }: &Graded,
     reference: Cost,
+    is_verbose: bool,
     catalogue: Catalogue,
     out: &mut dyn Write,
 ) -> Result<(), Failure> {
     match grade {
-        Grade::Passed { coverage, scope, cost } => {
-            writeln!(out, "Passed.")?;
-            (1..).zip(coverage).try_for_each(|(number, covered)| writeln!(out, "    workload {number}: {covered}"))?;
-            scope.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
-            writeln!(out, "{}", cost.beside(reference))?;
+        Grade::Passed { brief, coverage, scope, cost } => {
+            writeln!(out, "Passed. {}", cost.beside(reference))?;
+            Printing { is_verbose, longer: "" }.write_brief(brief, out)?;
+            if is_verbose {
+                (1..)
+                    .zip(coverage)
+                    .try_for_each(|(number, covered)| writeln!(out, "    workload {number}: {covered}"))?;
+                scope.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
+            }
         }
         Grade::Failed(failure) => {
             writeln!(out, "Failed: {}.", grade.summary())?;

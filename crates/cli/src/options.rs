@@ -74,6 +74,10 @@ pub(super) fn set(help: &'static str) -> Arg {
     option("set", "KEY=VALUE", format!("{help} (repeatable)")).action(ArgAction::Append)
 }
 
+pub(super) fn verbose() -> Arg {
+    flag("verbose", "Also print each property's verdict, the bounds, the assumptions and what is not modelled")
+}
+
 pub(super) fn property() -> Arg {
     let help = "Check only these properties (comma-separated, repeatable)";
     option("property", "ID", help).action(ArgAction::Append).value_delimiter(',')

@@ -6,8 +6,11 @@ use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::program::Warning;
+use faultline_search::brief::{Brief, NextStep};
+use faultline_search::default_search::Report;
 use faultline_search::verdicts::{BEYOND, Beyond, NOT_CHECKED, Row};
 use faultline_search::{Verdict, Verdicts};
+use faultline_text::Text;
 use serde_json::{Value, json};
 use std::io::Write;
 
@@ -47,6 +50,42 @@ impl Requirement {
 
     pub fn exit_code(self, verdicts: &Verdicts, scenario: &Scenario) -> i32 {
         search_exit_code(verdicts.has_violation(), !self.is_met(verdicts, scenario))
+    }
+}
+
+/// How a command prints a search that has a short form.
+#[derive(Clone, Copy)]
+pub(super) struct Printing<'a> {
+    pub is_verbose: bool,
+    /// The options that raise the budget.
+    pub longer: &'a str,
+}
+
+impl Printing<'_> {
+    pub fn write_brief(self, brief: &Brief, out: &mut dyn Write) -> Result<(), Failure> {
+        writeln!(out, "{} {}", brief.verdict.sign(), brief.result)?;
+        brief.sentences().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
+        if brief.next == Some(NextStep::SearchLonger) {
+            writeln!(out, "To search longer, add {}", self.longer)?;
+        }
+        if !self.is_verbose {
+            writeln!(out, "Add --verbose for {}.", Text::list(brief.omitted.clone()))?;
+        }
+        Ok(())
+    }
+
+    pub fn write_report(
+        self,
+        report: &Report,
+        scenario: &Scenario,
+        catalogue: Catalogue,
+        out: &mut dyn Write,
+    ) -> Result<(), Failure> {
+        self.write_brief(&report.brief, out)?;
+        match self.is_verbose {
+            true => write(&report.verdicts, scenario, catalogue, out),
+            false => report.verdicts.rows.iter().try_for_each(|row| write_counterexample(row, catalogue, out)),
+        }
     }
 }
 

@@ -28,3 +28,17 @@ class Closer(Node):
 
     def consume(self, order):
         db.update("orders", order, "closed", where="unpaid")
+
+# Expected: all-settled
+# Acknowledges a redelivery while the first attempt runs, which a broken connection then loses.
+class Closer(Node):
+    running = set()
+
+    def consume(self, order):
+        if order in self.running:
+            return
+        self.running.add(order)
+        try:
+            db.update("orders", order, "closed", where="unpaid")
+        finally:
+            self.running.discard(order)

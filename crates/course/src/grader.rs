@@ -9,7 +9,8 @@ use faultline_scenario::link::Link;
 use faultline_scenario::program::{self, CODE, PATH};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::words::span;
-use faultline_search::default_search::{Options, Request, STEPS_DEFAULT, Search};
+use faultline_search::brief::Brief;
+use faultline_search::default_search::{Options, Report, Request, STEPS_DEFAULT, Search};
 use faultline_search::verdicts::Row;
 use faultline_search::{Search as _, Verdict, Verdicts};
 use faultline_sim::time::{Instant, Span};
@@ -45,6 +46,8 @@ pub struct Grader {
 #[derive(Clone, Debug)]
 pub enum Grade {
     Passed {
+        /// The short verdict of the first workload, which has the largest budget.
+        brief: Brief,
         /// What the search has covered, for each workload.
         coverage: Vec<Text>,
         /// The faults that the searches were confined to, and what their words mean.
@@ -128,11 +131,13 @@ impl Grader {
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
             let cost = Program::serve_all(&programs)?;
             let mut coverage = Vec::new();
+            let mut first = None;
             let mut partition = Span::micros(u64::MAX);
             let mut undecided = None;
             for program in &programs {
                 match program.search(report) {
-                    Ok((covered, longest)) => {
+                    Ok((covered, brief, longest)) => {
+                        first.get_or_insert(brief);
                         coverage.push(covered);
                         partition = partition.min(longest);
                     }
@@ -143,10 +148,28 @@ impl Grader {
             }
             let scope = programs[0].scope(&coverage, partition)?;
             let coverage = coverage.into_iter().map(|row| row.detail).collect();
-            undecided.map_or(Ok(Grade::Passed { coverage, scope, cost }), Err)
+            match (undecided, first) {
+                (None, Some(brief)) => {
+                    Ok(Grade::Passed { brief: for_a_pass(brief, programs.len()), coverage, scope, cost })
+                }
+                (undecided, _) => Err(undecided.unwrap_or_else(|| programs[0].undecided(Text::NONE))),
+            }
         });
         passed.unwrap_or_else(|grade| grade)
     }
+}
+
+/// A pass has no next step, and covers every workload.
+fn for_a_pass(first: Brief, workloads: usize) -> Brief {
+    let mut brief = Brief::new(first.verdict, first.result);
+    brief.scope.extend(first.scope.into_iter().take(1));
+    brief.scope.extend((workloads > 1).then_some(Text::new(
+        "The other workloads had no violation in a shorter search.",
+        "其余测试用例在较短的搜索中也未发现反例。",
+    )));
+    brief.omitted =
+        vec![Text::new("each workload", "各个测试用例"), Text::new("bounds", "边界"), Text::new("assumptions", "假设")];
+    brief
 }
 
 impl Cost {
@@ -306,7 +329,7 @@ impl<'a> Program<'a> {
     }
 
     /// Every workload gets all the faults that the exercise assumes, and the first one the largest budget.
-    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<(Row, Span), Grade> {
+    fn search(&self, report: &mut dyn FnMut(usize, u8)) -> Result<(Row, Brief, Span), Grade> {
         let is_first = self.workload == 1;
         let steps_max = if is_first { STEPS_DEFAULT } else { LATER_STEPS_MAX };
         let request = Request { steps_max, ..Request::of(&self.link("")?) };
@@ -327,7 +350,7 @@ impl<'a> Program<'a> {
                 search.stop();
             }
         }
-        let verdicts = search.verdicts();
+        let Report { verdicts, brief, .. } = search.report();
         if let Some((row, found)) = verdicts.rows.iter().find_map(|row| Some((row, row.counterexample.clone()?))) {
             let workload = self.workload;
             let title = self.exercise.chinese.title(&row.property, &row.title);
@@ -346,23 +369,19 @@ impl<'a> Program<'a> {
                 at,
             })));
         }
-        Ok((self.coverage(&verdicts, proof)?, search.longest_partition()))
+        Ok((self.coverage(&verdicts, &brief, proof)?, brief, search.longest_partition()))
     }
 
     /// The weakest result of a search without a counterexample, if that is enough for a pass.
-    fn coverage(&self, verdicts: &Verdicts, proof: Option<u8>) -> Result<Row, Grade> {
+    fn coverage(&self, verdicts: &Verdicts, brief: &Brief, proof: Option<u8>) -> Result<Row, Grade> {
         let is_unfinished = |row: &Row| self.workload == 1 && !row.is_complete;
         let is_open =
             |row: &&Row| is_unfinished(row) || !matches!(row.verdict, Verdict::Verified | Verdict::NoViolationFound);
         if let Some(row) = verdicts.rows.iter().find(is_open) {
             let title = self.exercise.chinese.title(&row.property, &row.title);
             let detail = &row.detail;
-            let sentences = verdicts.warning_sentences().chain(verdicts.notes.iter().cloned());
-            let why = sentences
-                .fold(say!("“{title}”: {detail}.", "“{title:#}”：{detail:#}。"), |all, next| {
-                    say!("{all} {next}", "{all:#}{next:#}")
-                });
-            return Err(self.undecided(why));
+            let next = brief.change().map_or(Text::NONE, |change| say!(" {change}", "{change:#}"));
+            return Err(self.undecided(say!("“{title}”: {detail}.{next}", "“{title:#}”：{detail:#}。{next:#}")));
         }
         // A `@sometimes` property is verified once it is reached.
         let checked =

@@ -87,6 +87,8 @@ struct Graded {
     grade: &'static str,
     headline: Text,
     details: Vec<Text>,
+    /// A collapsed section's label, and its sentences.
+    more: Option<(Text, Vec<Text>)>,
     /// The editor's marks for errors.
     errors: String,
     run: Option<Counterexample>,
@@ -160,20 +162,22 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
         report(Report::Progress { percent, sentence });
     });
     let summary = grade.summary();
-    let mut graded =
-        Graded { grade: grade.word(), headline: Text::NONE, details: Vec::new(), errors: String::new(), run: None };
+    let mut graded = Graded {
+        grade: grade.word(),
+        headline: Text::NONE,
+        details: Vec::new(),
+        more: None,
+        errors: String::new(),
+        run: None,
+    };
     match &grade {
-        Grade::Passed { coverage, scope, cost } => {
+        Grade::Passed { brief, coverage, scope, cost } => {
             let covered = |(number, covered): (usize, &Text)| {
                 say!("Workload {number}: {covered}.", "测试用例 {number}：{covered:#}。")
             };
             graded.headline = Text::new("Passed", "通过");
-            graded.details = (1..)
-                .zip(coverage)
-                .map(covered)
-                .chain(scope.clone())
-                .chain([cost.beside(grader.reference())])
-                .collect();
+            graded.details = vec![brief.summary(), cost.beside(grader.reference())];
+            graded.more = Some((brief.details(), (1..).zip(coverage).map(covered).chain(scope.clone()).collect()));
         }
         Grade::Failed(failure) => {
             let run = Run::of(Link::read(&failure.link, Catalogue(&[])).map_err(|bad| bad.sentence())?.scenario);

@@ -70,6 +70,9 @@ impl Found {
 /// Rounding units in microseconds, coarsest first.
 const UNITS_MICROS: [u64; 9] = [60_000_000, 10_000_000, 1_000_000, 100_000, 10_000, 1_000, 500, 100, 10];
 
+/// How much later or longer a fault may become, to make up for one that is removed.
+pub(crate) const NUDGES: [Span; 3] = [Span::millis(10), Span::millis(100), Span::seconds(1)];
+
 /// Replays and shrinks fault lists.
 pub(crate) struct Trial {
     scenario: Scenario,
@@ -227,6 +230,25 @@ impl Trial {
                 index += 1;
             }
         }
+    }
+
+    /// The faults with one removed and another retimed, if any such list violates the property. A fault often only
+    /// shifts what a second one hits.
+    pub fn without_one(&self, faults: &[Fault], property: &'static Property) -> Option<Vec<Fault>> {
+        (0..faults.len()).filter(|index| !faults[*index].is_recovery()).find_map(|removed| {
+            let mut fewer = faults.to_vec();
+            let own = read_span(&fewer.remove(removed)).map(i64::abs);
+            let nudges = own.into_iter().chain(NUDGES.map(|nudge| nudge.as_micros() as i64));
+
+            let variants =
+                nudges.flat_map(|nudge| (0..fewer.len()).flat_map(move |index| TIMES.map(|time| (nudge, index, time))));
+            let mut variants = variants.filter_map(|(nudge, index, (read, write))| {
+                let mut variant = fewer.clone();
+                write(&mut variant[index], read(&fewer[index])? + nudge);
+                Some(variant)
+            });
+            variants.find(|variant| self.violates(variant, property))
+        })
     }
 
     /// Replaces a fault if the property is still violated.

@@ -4,6 +4,7 @@
 //! [`checker`]. [`fault_injection`], [`random_walk`] and [`model_check`] search within options that an expert chooses. All
 //! implement [`Search`] and report [`Verdicts`]. The remaining modules are loops over these, or over plain runs.
 
+pub mod brief;
 mod budget;
 pub mod checker;
 pub mod comparison_table;

@@ -1,7 +1,8 @@
 //! Verdicts as Markdown, for a design review.
 
+use crate::brief::Brief;
 use crate::fault_injection::{Counterexample, in_words};
-use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdicts};
+use crate::verdicts::{BEYOND, NOT_MODELLED, Row, Verdict, Verdicts};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
@@ -21,23 +22,48 @@ pub struct Review<'a> {
 }
 
 impl Review<'_> {
+    /// The full verdicts.
     pub fn to_markdown(&self) -> String {
-        let Verdicts { rows, assumptions, beyond, notes, .. } = self.verdicts;
-        let header = Text::new("| Property | Verdict |\n| --- | --- |", "| 性质 | 结论 |\n| --- | --- |");
-        let table =
-            [header.in_language(self.language).to_owned()].into_iter().chain(rows.iter().map(|row| self.row(row)));
-        let mut blocks = vec![format!("### {}", self.link(self.title, self.url)), table.collect::<Vec<_>>().join("\n")];
+        let blocks = [self.heading()].into_iter().chain(self.table(|_| true)).chain(self.scope());
+        blocks.collect::<Vec<_>>().join("\n\n") + "\n"
+    }
 
+    /// Their short form and the violated properties, with the rest in a collapsed section.
+    pub fn with_brief(&self, brief: &Brief) -> String {
+        let result = format!("**{} {}**", brief.verdict.sign(), self.text(&brief.result));
+        let lines = brief.sentences().fold(result, |all, next| format!("{all} {}", self.text(next)));
+
+        let mut blocks = vec![self.heading(), lines];
+        blocks.extend(self.table(|row| row.verdict == Verdict::Violated));
+        blocks.push(format!("<details><summary>{}</summary>", self.text(&brief.details())));
+        blocks.extend(self.table(|row| row.verdict != Verdict::Violated));
+        blocks.extend(self.scope());
+        blocks.join("\n\n") + "\n\n</details>\n"
+    }
+
+    fn heading(&self) -> String {
+        format!("### {}", self.link(self.title, self.url))
+    }
+
+    fn table(&self, is_listed: fn(&Row) -> bool) -> Option<String> {
+        let header = Text::new("| Property | Verdict |\n| --- | --- |", "| 性质 | 结论 |\n| --- | --- |");
+        let rows = self.verdicts.rows.iter().filter(|row| is_listed(row));
+        let rows: String = rows.map(|row| format!("\n{}", self.row(row))).collect();
+        (!rows.is_empty()).then(|| header.in_language(self.language).to_owned() + &rows)
+    }
+
+    fn scope(&self) -> Vec<String> {
+        let Verdicts { assumptions, beyond, notes, .. } = self.verdicts;
         let warnings = self.verdicts.warning_sentences();
         let left_out = self.verdicts.left_out_sentences();
         let design = non_default(self.scenario).into_iter().chain(self.own_faults());
         let sentences = warnings.chain(left_out).chain(design).chain(assumptions.iter().chain(notes).cloned());
-        blocks.extend(sentences.map(|sentence| self.text(&sentence)));
+        let mut blocks: Vec<String> = sentences.map(|sentence| self.text(&sentence)).collect();
 
         let beyond = beyond.iter().map(|it| self.link(&it.sentence, &(self.counterexample_url)(&it.counterexample)));
         blocks.extend(self.list(&BEYOND, beyond));
         blocks.extend(self.list(&NOT_MODELLED, self.limits.iter().map(|limit| self.text(limit))));
-        blocks.join("\n\n") + "\n"
+        blocks
     }
 
     /// The block that follows the verdicts: the steps of their first counterexample.

@@ -39,7 +39,8 @@ fn status(inquiry: &Inquiry) -> (Option<Verdict>, Text) {
     match inquiry.course {
         SearchPhase::UnderWay => (Some(verdict).filter(|it| *it == Verdict::Violated), report.summary.clone()),
         SearchPhase::Lost => (Some(verdict), inquiry.said().unwrap_or(headline)),
-        SearchPhase::Answered | SearchPhase::Stopped => (Some(verdict), headline),
+        SearchPhase::Answered => (Some(report.brief.verdict), report.brief.result.clone()),
+        SearchPhase::Stopped => (Some(verdict), headline),
     }
 }
 
@@ -70,8 +71,11 @@ pub fn ResultPanel(AppProps { app }: &AppProps) -> Html {
                 aria-label={app.text(&Text::new("Search budget used", "已用的搜索预算"))} />
             <div class="result-body" tabindex="0" role="group" aria-label={app.text(&TITLE)}>
                 if let Some((report, verdicts)) = &reported {
+                    if inquiry.course == SearchPhase::Answered {
+                        <div class="brief">{ for report.brief.sentences().map(|it| html! { <p>{ app.text(it) }</p> }) }</div>
+                    }
                     { untriggered(app, report) }
-                    { verdicts::table(app, verdicts, is_running) }
+                    { verdicts::table(app, verdicts, &|row| verdicts::is_violated(row, is_running), is_running) }
                 }
                 { scope(app, inquiry) }
             </div>
@@ -84,7 +88,7 @@ fn untriggered(app: &AppContext, report: &Report) -> Html {
     html! {
         if let Some(warning) = &report.untriggered {
             <p class="warning">
-                { app.text(warning) }{ " " }
+                if *warning != report.brief.result { { app.text(warning) }{ " " } }
                 { super::assumptions::remove_own_faults(app, None) }
             </p>
         }

@@ -24,7 +24,7 @@ pub fn safeguards(app: &AppContext, inquiry: &Inquiry, report: &Report) -> Html 
     html! {
         <div class="safeguards" aria-busy={inquiry.is_in_progress().to_string()}>
             <p class="outcome">{ app.text(&report.summary()) }</p>
-            if let Some(original) = doubtful { { verdicts::table(app, original, false) } }
+            if let Some(original) = doubtful { { verdicts::table(app, original, &|_| true, false) } { verdicts::warnings(app, original) } }
             for (heading, safeguards) in report.groups() {
                 <h3>{ app.text(&heading) }</h3>
                 <ul>{ for safeguards.into_iter().map(|safeguard| item(app, safeguard)) }</ul>

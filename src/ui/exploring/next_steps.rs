@@ -122,7 +122,7 @@ fn copy_button(app: &AppContext) -> Html {
 
 fn markdown(app: &AppContext) -> Option<String> {
     let inquiry = app.state.default_search()?;
-    let (_, verdicts) = reported(inquiry)?;
+    let (report, verdicts) = reported(inquiry)?;
     let SubmittedTask { scenario, entry, .. } = &inquiry.asked;
     let url = |link: Link| environment::base_url() + &link.fragment();
     let counterexample_url = |found: &Counterexample| {
@@ -144,5 +144,7 @@ fn markdown(app: &AppContext) -> Option<String> {
     };
 
     let first = verdicts.rows.iter().find_map(|row| inquiry.opening_of(row.counterexample.as_ref()?));
-    Some(review.to_markdown() + &first.map_or_else(String::new, |opening| review.steps(&opening.run())))
+    let text =
+        if inquiry.course == SearchPhase::Answered { review.with_brief(&report.brief) } else { review.to_markdown() };
+    Some(text + &first.map_or_else(String::new, |opening| review.steps(&opening.run())))
 }

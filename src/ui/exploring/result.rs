@@ -42,7 +42,7 @@ fn advanced(app: &AppContext, inquiry: &Inquiry) -> Html {
             if let Some(summary) = inquiry.said() {
                 <p class={classes!("outcome", broken.map(|_| "broken"))}>{ app.text(&summary) }</p>
             }
-            if let Some(verdicts) = verdicts { { verdicts::table(app, verdicts, false) } }
+            if let Some(verdicts) = verdicts { { verdicts::table(app, verdicts, &|_| true, false) } { verdicts::warnings(app, verdicts) } }
             if let Some(found) = found { { draw_counterexample(app, inquiry, found) } }
             if let Some(verdicts) = verdicts { { verdicts::caveats(app, verdicts) } { verdicts::assumptions(app, verdicts) } { verdicts::beyond(app, verdicts) } }
             if let Some(more) = inquiry.one_more() {

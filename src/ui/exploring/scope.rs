@@ -1,4 +1,4 @@
-//! What the default search's verdicts cover: the design, the assumptions, the limits of the model and the runs tried.
+//! What the default search's short verdict leaves out: the other properties, the design, the assumptions, the limits of the model and the runs tried.
 
 use super::assumptions::AssumptionsForm;
 use super::button::start_search;
@@ -36,18 +36,28 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
     let from = inquiry.asked.from.map(instant);
     let from = from.map(|from| say!("Faults are added only after {from}.", "只在 {from} 之后注入故障。"));
     let design = from.into_iter().chain(non_default(scenario));
+    let label = finished.map_or(Text::new("Details", "详情"), |report| report.brief.details());
+    let is_running = inquiry.is_in_progress();
     html! {
         <>
-            if let Some(report) = finished { { verdicts::caveats(app, &report.verdicts) } }
-            <h3>{ app.text(&ASSUMPTIONS) }</h3>
-            <p class="assumed small">{ app.text(&assumed) }</p>
-            { for design.map(|text| html! { <p class="small">{ app.text(&text) }</p> }) }
-            <AssumptionsForm app={app.clone()} />
-            if let Some(verdicts) = verdicts {
-                { verdicts::beyond(app, verdicts) }
-                { limits(app, scenario, verdicts) }
-            }
-            if let Some(report) = finished { { go_further(app, scenario, report) } }
+            <details id="result-details">
+                <summary>{ app.text(&label) }</summary>
+                if let Some(verdicts) = verdicts {
+                    { verdicts::table(app, verdicts, &|row| !verdicts::is_violated(row, is_running), is_running) }
+                    { verdicts::warnings(app, verdicts) }
+                }
+                if let Some(report) = finished { { verdicts::caveats(app, &report.verdicts) } }
+                <h3>{ app.text(&ASSUMPTIONS) }</h3>
+                <p class="assumed small">{ app.text(&assumed) }</p>
+                { for design.map(|text| html! { <p class="small">{ app.text(&text) }</p> }) }
+                <AssumptionsForm app={app.clone()} />
+                if let Some(verdicts) = verdicts {
+                    { verdicts::beyond(app, verdicts) }
+                    { limits(app, scenario, verdicts) }
+                }
+                if let Some(report) = finished { { tried(app, scenario, report) } }
+            </details>
+            if let Some(report) = finished { { go_further(app, report) } }
         </>
     }
 }
@@ -66,27 +76,32 @@ fn limits(app: &AppContext, scenario: &Scenario, verdicts: &Verdicts) -> Html {
     }
 }
 
-fn go_further(app: &AppContext, scenario: &Scenario, report: &Report) -> Html {
+fn tried(app: &AppContext, scenario: &Scenario, report: &Report) -> Html {
     let headline = report.coverage.properties.first().map(|headline| headline.result);
     let is_negative = matches!(headline, Some(PropertyResult::NoViolationFound | PropertyResult::Undecided));
     let caveat = timeouts_caveat(scenario).filter(|_| is_negative);
+    html! {
+        <>
+            { unreached(app, &report.coverage.unreached) }
+            if let Some(caveat) = caveat { <p class="small">{ app.text(&caveat) }</p> }
+            { coverage(app, &report.coverage) }
+        </>
+    }
+}
+
+fn go_further(app: &AppContext, report: &Report) -> Html {
     let others = app.dispatcher.on(|_: MouseEvent| {
         environment::focus_when_rendered(SECTION_ID);
         Action::Open(Some(Section::Explore))
     });
     html! {
-        <>
-            { unreached(app, &report.coverage.unreached) }
-            if let Some(caveat) = caveat { <p class="small">{ app.text(&caveat) }</p> }
-            <p class="go">
-                if !report.has_violation() { { mutation::button(app, "mutate-next") } }
-                <button class="button" id="sweep-next" onclick={start_search(app, parameter_sweep::asked)}>
-                    { app.text(&parameter_sweep::TITLE) }
-                </button>
-                <button class="button" id="other-searches" onclick={others}>{ app.text(&words::SEARCH_OTHERWISE) }</button>
-            </p>
-            { coverage(app, &report.coverage) }
-        </>
+        <p class="go">
+            if !report.has_violation() { { mutation::button(app, "mutate-next") } }
+            <button class="button" id="sweep-next" onclick={start_search(app, parameter_sweep::asked)}>
+                { app.text(&parameter_sweep::TITLE) }
+            </button>
+            <button class="button" id="other-searches" onclick={others}>{ app.text(&words::SEARCH_OTHERWISE) }</button>
+        </p>
     }
 }
 

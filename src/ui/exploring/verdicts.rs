@@ -15,9 +15,13 @@ pub fn shown_violation(app: &AppContext) -> Option<&'static str> {
 }
 
 /// While the search `is_running`, only its counterexamples are final.
-pub fn table(app: &AppContext, verdicts: &Verdicts, is_running: bool) -> Html {
+pub fn is_violated(row: &Row, is_running: bool) -> bool {
+    row.verdict == Verdict::Violated && (row.counterexample.is_some() || !is_running)
+}
+
+pub fn table(app: &AppContext, verdicts: &Verdicts, is_listed: &dyn Fn(&Row) -> bool, is_running: bool) -> Html {
     let shown = shown_violation(app);
-    let row = |Row { property, verdict, title, detail, counterexample, .. }: &Row| {
+    let row = |(position, Row { property, verdict, title, detail, counterexample, .. }): (usize, &Row)| {
         let verdict = Some(*verdict).filter(|_| counterexample.is_some() || !is_running);
         let detail = match (counterexample, verdict) {
             (Some(found), _) => {
@@ -33,22 +37,25 @@ pub fn table(app: &AppContext, verdicts: &Verdicts, is_running: bool) -> Html {
         };
         let is_shown = counterexample.is_some() && shown == Some(property);
         html! {
-            <tr data-verdict={verdict.map_or("pending", Verdict::word)} aria-current={is_shown.then_some("true")}>
+            <tr data-position={position.to_string()} data-verdict={verdict.map_or("pending", Verdict::word)} aria-current={is_shown.then_some("true")}>
                 <th scope="row">{ sign(verdict) }{ app.text(title) }</th>
                 <td>{ detail }</td>
             </tr>
         }
     };
-    let warning = |sentence: Text| html! { <p class="warning line-warning">{ app.text(&sentence) }</p> };
+    let rows: Vec<Html> = verdicts.rows.iter().enumerate().filter(|(_, row)| is_listed(row)).map(row).collect();
     html! {
-        if !verdicts.rows.is_empty() {
+        if !rows.is_empty() {
             <table class="verdict-table">
                 <caption class="unseen">{ app.text(&Text::new("Verdict for each property", "每条性质的结论")) }</caption>
-                <tbody>{ for verdicts.rows.iter().map(row) }</tbody>
+                <tbody>{ rows }</tbody>
             </table>
-            { for verdicts.warning_sentences().map(warning) }
         }
     }
+}
+
+pub fn warnings(app: &AppContext, verdicts: &Verdicts) -> Html {
+    verdicts.warning_sentences().map(|it| html! { <p class="warning line-warning">{ app.text(&it) }</p> }).collect()
 }
 
 pub fn sign(verdict: Option<Verdict>) -> Html {

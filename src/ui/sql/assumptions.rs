@@ -4,6 +4,7 @@ use super::run;
 use super::select::{Select, option};
 use super::workspace::{Shown, View};
 use faultline::say;
+use faultline::text::Text;
 use faultline_sql::answer::{Note, Plan};
 use yew::prelude::*;
 
@@ -13,20 +14,21 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
         let text = line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"));
         html! { <p class="warning">{ view.app.text(&text) }</p> }
     };
+    let details = Text::list(answer.details());
     let is_embedded = view.app.state.frame.embedded;
     let is_narrowed = link.options.order.is_some() || !link.options.properties.is_empty();
     let toggle_faults = view.change(|options, _| options.faults = usize::from(options.faults == 0));
     html! {
         <div class="sql-assumptions">
-            { for answer.notes.iter().map(note) }
             <p class="muted">{ view.app.text(&answer.scope) }</p>
             if is_narrowed {
                 <button class="button" onclick={view.change(|options, _| options.properties.clear())}>
                     { view.say("Check all interleavings and properties", "检查所有交错顺序和性质") }
                 </button>
             }
-            <details open={!is_embedded}>
-                <summary>{ view.say("Assumed indexes and faults", "假定的索引和故障") }</summary>
+            <details>
+                <summary>{ view.app.text(&say!("Details: {details}", "详情：{}", details.zh)) }</summary>
+                { for answer.notes.iter().map(note) }
                 <ul class="sql-plans">{ for answer.plans.iter().map(|it| plan(view, it, &link.source)) }</ul>
                 <label class="program-switch">
                     <input type="checkbox" checked={view.workspace.document.link.options.faults > 0} onchange={toggle_faults} />

@@ -33,6 +33,9 @@ export async function concluded(page) {
   return page.locator("#result[aria-busy=false] .outcome").innerText();
 }
 
+/** Opens what the short verdict leaves out. */
+export const openDetails = (page) => page.locator("#result-details > summary").click();
+
 /** The default search's rows with this verdict. */
 export const rows = (page, verdict) => page.locator(`#result tr[data-verdict=${verdict}]`);
 

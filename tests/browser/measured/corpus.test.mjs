@@ -16,7 +16,7 @@ const files = varied(witnesses.map((line) => line.split(" ")[0]));
 
 /** A page script that returns the first property's verdict, once it is violated or the search has ended. */
 function headlineVerdict() {
-  const verdict = document.querySelector("#result tr[data-verdict]")?.dataset.verdict;
+  const verdict = document.querySelector("#result tr[data-position='0']")?.dataset.verdict;
   return (verdict === "violated" || document.querySelector("#result[aria-busy=false]")) && verdict;
 }
 

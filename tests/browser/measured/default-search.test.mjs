@@ -32,8 +32,11 @@ for (const scenario of varied([...scenarios, ...programs])) {
       await page.locator("#default-search").click();
       await concluded(page);
       context.diagnostic(`${native.runs} runs, ${((Date.now() - begun) / 1000).toFixed(1)} s`);
-      const shown = await page.locator("#result .verdict-table td").allInnerTexts();
-      assert.deepEqual(shown.map((cell, row) => cell.slice(0, native.verdicts[row].detail.en.length)), native.verdicts.map(({ detail }) => detail.en));
+      const shown = await page.locator("#result .verdict-table td").allTextContents();
+      // The page lists the violated properties first.
+      const isViolated = ({ verdict }) => verdict === "violated";
+      const details = [...native.verdicts.filter(isViolated), ...native.verdicts.filter((row) => !isViolated(row))].map(({ detail }) => detail.en);
+      assert.deepEqual(shown.map((cell, row) => cell.slice(0, details[row].length)), details);
     });
   });
 }

@@ -16,7 +16,6 @@ import { concluded, rows, visiting } from "../lib/search.mjs";
 const EXAMPLES = [
   ["paxos.py?majority=on", "At most one value is chosen"],
   ["commit.py", "No two shards decide differently"],
-  ["lock.py?fencing=on", "No applied increment is lost"],
   ["pay.py?send-key=on", "The card is charged at most once"],
 ];
 
@@ -59,7 +58,7 @@ for (const [example, invariant] of varied(EXAMPLES)) {
     for (let turn = 0; turn < repeated(3); turn += 1) {
       await visiting(link, async (page) => {
         const { proved, ended } = await search(page);
-        const details = await rows(page, "verified").filter({ hasText: invariant }).locator("td").allInnerTexts();
+        const details = await rows(page, "verified").filter({ hasText: invariant }).locator("td").allTextContents();
         assert.equal(details.length, 1, `“${invariant}” is not verified`);
         assert.match(details[0], PROVED);
         context.diagnostic(`proved after ${proved.toFixed(1)} s, ended after ${ended.toFixed(1)} s: ${details[0]}`);

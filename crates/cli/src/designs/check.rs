@@ -41,10 +41,12 @@ pub(super) struct Checked {
     pub place: String,
     pub title: String,
     pub outcome: Outcome,
-    /// The result in one sentence.
+    /// The short form of its verdict, in one line.
     pub summary: String,
     /// The link of the design, and its verdicts.
     pub searched: Option<(String, Verdicts)>,
+    /// The label of the full verdicts.
+    pub details: String,
     /// The steps of its first counterexample, each with its number unless it is a fold.
     pub steps: Vec<(Option<u32>, String)>,
     pub annotations: Vec<Annotation>,
@@ -98,7 +100,8 @@ impl Expected {
 
 /// The outcome, and a sentence about it.
 fn outcome_of(findings: &Findings, expected: &Expected) -> (Outcome, String) {
-    let Findings { verdicts, summary, .. } = findings;
+    let Findings { verdicts, brief, .. } = findings;
+    let summary = brief.sentences().fold(brief.result.to_string(), |all, next| format!("{all} {next}"));
     match (expected.found(verdicts), expected) {
         (Some(Row { title, .. }), _) => {
             (Outcome::FailsAsExpected, format!("It fails as expected: “{title}” is violated."))
@@ -106,9 +109,9 @@ fn outcome_of(findings: &Findings, expected: &Expected) -> (Outcome, String) {
         (None, Expected::Violation(_)) if verdicts.rows.iter().all(|row| row.counterexample.is_none()) => {
             (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned())
         }
-        _ if verdicts.has_violation() => (Outcome::Violated, summary.clone()),
-        _ if !verdicts.is_complete() => (Outcome::Incomplete, summary.clone()),
-        _ if findings.meets_requirement => (Outcome::NoViolation, summary.clone()),
+        _ if verdicts.has_violation() => (Outcome::Violated, summary),
+        _ if !verdicts.is_complete() => (Outcome::Incomplete, summary),
+        _ if findings.meets_requirement => (Outcome::NoViolation, summary),
         _ => (Outcome::Incomplete, format!("Not verified. {summary}")),
     }
 }
@@ -127,6 +130,7 @@ impl Checked {
             outcome: Outcome::Invalid,
             summary: "It cannot be searched.".to_owned(),
             searched: None,
+            details: String::new(),
             steps: Vec::new(),
             annotations: Vec::new(),
             text: String::new(),
@@ -181,6 +185,7 @@ impl Checked {
 
         (self.outcome, self.summary) = outcome_of(&findings, &program.expected);
         self.annotate(&findings, program.fence.max(1), options.requirement.requires_complete());
+        self.details = findings.brief.details().to_string();
         self.title = findings.title;
         self.steps = findings.steps;
         self.text = findings.text;

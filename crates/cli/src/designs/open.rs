@@ -4,13 +4,14 @@ use super::find::Program;
 use super::mark::{Expected, Syntax};
 use crate::default_search::{Searched, default_request, request};
 use crate::explore::Options;
-use crate::program::{diagnostic, link_of_code};
+use crate::program::diagnostic;
 use crate::{Failure, open_searchable, sql, steps};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, code_of, marks};
+use faultline_scenario::program::{Error, code_of, link_of_source, marks};
 use faultline_search::Verdicts;
+use faultline_search::brief::Brief;
 use faultline_search::verdicts::Row;
 use serde_json::Value;
 
@@ -36,7 +37,7 @@ pub(super) struct Compiled {
 /// The result of a search.
 pub(super) struct Findings {
     pub title: String,
-    pub summary: String,
+    pub brief: Brief,
     pub verdicts: Verdicts,
     pub meets_requirement: bool,
     /// For each row, the line of the file to annotate.
@@ -79,7 +80,7 @@ impl Program {
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
         let alone = code(&self.source)?;
         let padded = code(&("\n".repeat(padding) + &self.source))?;
-        let link = Link::read(&link_of_code(padded, &self.query), catalogue)
+        let link = Link::read(&link_of_source(&self.source, padded, &self.query), catalogue)
             .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))?;
         Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]) })
     }
@@ -143,11 +144,11 @@ impl Opened {
 fn search_sql(design: &sql::Design, options: &Options) -> Result<Findings, Failure> {
     let searched = sql::Searched::of(design, sql::budget(options.steps), &mut |_| None)?;
     let mut text = Vec::new();
-    searched.write(&mut text)?;
+    searched.write(options.is_verbose, &mut text)?;
 
     Ok(Findings {
         title: searched.title(),
-        summary: searched.summary().to_string(),
+        brief: searched.brief(),
         verdicts: searched.verdicts.clone(),
         meets_requirement: searched.meets(options.requirement),
         lines: searched.lines(),
@@ -163,7 +164,7 @@ impl Compiled {
         let searched = Searched::of(&request(&self.link, properties, options)?, catalogue)?;
         let verdicts = &searched.report.verdicts;
         let mut text = Vec::new();
-        searched.write(catalogue, &mut text)?;
+        searched.write(options.is_verbose, catalogue, &mut text)?;
         if self.shift > 0 {
             text.extend(b"The document is long, so these line numbers count from the start of the block.\n");
         }
@@ -172,7 +173,7 @@ impl Compiled {
         let run = found.map(|found| steps::run(&found.link, Some(&found.property), catalogue)).transpose()?;
         Ok(Findings {
             title: self.link.scenario.protocol.name().to_string(),
-            summary: searched.report.summary.to_string(),
+            brief: searched.report.brief.clone(),
             verdicts: self.verdicts(&searched),
             meets_requirement: options.requirement.is_met(verdicts, &self.link.scenario),
             lines: verdicts.rows.iter().map(|row| self.line_of(row)).collect(),

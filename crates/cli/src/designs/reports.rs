@@ -165,7 +165,9 @@ fn markdown_link(name: &str, link: &str) -> String {
     }
 }
 
-fn markdown_section(Checked { place, title, outcome, summary, searched, steps, text, .. }: &Checked) -> String {
+fn markdown_section(
+    Checked { place, title, outcome, summary, searched, details, steps, text, .. }: &Checked,
+) -> String {
     let sign = match outcome {
         Outcome::NoViolation | Outcome::FailsAsExpected => "✓",
         Outcome::Incomplete => Verdict::NotChecked.sign(),
@@ -177,24 +179,9 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, steps, t
         lines.extend(text.lines().map(|line| format!("    {}", line.replace(char::is_control, " "))));
         return lines.join("\n") + "\n";
     };
-    lines.push("| Property | Verdict |\n| --- | --- |".to_owned());
-    for Row { verdict, title, detail, counterexample, .. } in &verdicts.rows {
-        let found = counterexample.as_ref().map(|found| {
-            format!(
-                "; {}. {}",
-                escaped(found.why.en.trim_end_matches('.')),
-                markdown_link("Counterexample", &found.link)
-            )
-        });
-        lines.push(format!(
-            "| {} {} | {}{} |",
-            verdict.sign(),
-            escaped(&title.en),
-            escaped(&detail.en),
-            found.unwrap_or_default()
-        ));
-    }
-
+    let (violated, others): (Vec<&Row>, Vec<&Row>) =
+        verdicts.rows.iter().partition(|row| row.verdict == Verdict::Violated);
+    lines.extend(markdown_table(&violated));
     if !steps.is_empty() {
         lines.push(step_list(steps.iter().map(|(number, sentence)| (*number, escaped(sentence))), Language::English));
     }
@@ -209,11 +196,25 @@ fn markdown_section(Checked { place, title, outcome, summary, searched, steps, t
     let notes = (verdicts.assumptions.iter().chain(&verdicts.notes).map(|text| escaped(&text.en)))
         .chain(beyond)
         .chain(verdicts.left_out.iter().map(|what| format!("{NOT_CHECKED}: {}.", escaped(&what.en))))
-        .chain(verdicts.warnings.iter().map(|it| format!("Warning on line {}: {}", it.line, escaped(&it.message.en))))
-        .chain([markdown_link("Open the design", link)]);
+        .chain(verdicts.warnings.iter().map(|it| format!("Warning on line {}: {}", it.line, escaped(&it.message.en))));
+    lines.push(format!("\n{}\n\n<details><summary>{details}</summary>\n", markdown_link("Open the design", link)));
+    lines.extend(markdown_table(&others));
     lines.push(String::new());
     lines.extend(notes.map(|note| format!("- {note}")));
-    lines.join("\n") + "\n"
+    lines.join("\n") + "\n\n</details>\n"
+}
+
+fn markdown_table(rows: &[&Row]) -> Option<String> {
+    let row = |Row { verdict, title, detail, counterexample, .. }: &&Row| {
+        let found = counterexample.as_ref().map(|found| {
+            let why = escaped(found.why.en.trim_end_matches('.'));
+            format!("; {why}. {}", markdown_link("Counterexample", &found.link))
+        });
+        let [title, detail] = [title, detail].map(|text| escaped(&text.en));
+        format!("\n| {} {title} | {detail}{} |", verdict.sign(), found.unwrap_or_default())
+    };
+    let rows: String = rows.iter().map(row).collect();
+    (!rows.is_empty()).then(|| format!("| Property | Verdict |\n| --- | --- |{rows}"))
 }
 
 #[cfg(test)]

@@ -28,7 +28,7 @@ pub(super) fn explored(searched: &Searched) -> Value {
         "unreached_lines": [],
         "states": searched.answer.states,
         "properties": verdicts::properties(&searched.verdicts),
-        "sentence": text(&searched.summary()),
+        "sentence": text(&searched.brief().result),
     });
     let absent =
         ["from_us", "to_us", "untriggered", "runs", "merged", "repeating", "candidates", "steps", "runs_per_second"];

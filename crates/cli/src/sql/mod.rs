@@ -6,11 +6,12 @@ mod search;
 mod sweep;
 mod text;
 
-use crate::check_program::{BUDGET_FACTOR, MEMORY_BYTES_DEFAULT};
+use crate::check_program::{BUDGET_FACTOR, LONGER, MEMORY_BYTES_DEFAULT};
 use crate::explore::Options;
 use crate::export::{self, Format};
 use crate::options::Parsed;
 use crate::search_report::Bounds;
+use crate::verdicts::Printing;
 use crate::{FINE, Failure, search_exit_code};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
@@ -66,7 +67,7 @@ pub(super) fn explore(options: &Options, arguments: &ArgMatches, out: &mut dyn W
         writeln!(out, "{}", searched.to_json())?;
     } else {
         writeln!(out, "{}", searched.title())?;
-        searched.write(out)?;
+        searched.write(options.is_verbose, out)?;
     }
     Ok(searched.exit_code(options.requirement))
 }
@@ -98,7 +99,7 @@ pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         writeln!(out, "{}", json::checked(&searched, limit.unwrap_or(End::States)))?;
     } else {
         writeln!(out, "{}", searched.title())?;
-        text::write_search(&searched, out)?;
+        text::write_search(&searched, Printing { is_verbose: arguments.get_flag("verbose"), longer: LONGER }, out)?;
     }
     Ok(searched.exit_code(bounds.requirement))
 }

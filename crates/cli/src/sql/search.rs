@@ -3,10 +3,11 @@
 use super::design::Design;
 use super::{json, shown_run, text};
 use crate::memory::Memory;
-use crate::verdicts::Requirement;
+use crate::verdicts::{Printing, Requirement};
 use crate::{Failure, search_exit_code};
 use faultline_check::search::Watch;
 use faultline_scenario::program::Warning;
+use faultline_search::brief::{Brief, NextStep};
 use faultline_search::fault_injection::Counterexample;
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
@@ -61,14 +62,25 @@ impl Searched {
         text::title(&self.design, &self.answer)
     }
 
-    pub fn summary(&self) -> Text {
-        match (self.answer.headline(), &self.answer.lock_summary) {
-            (Some(finding), _) if finding.verdict != sql::Verdict::Verified || finding.has_warning => {
-                explanation(finding)
-            }
-            (_, Some(locks)) => locks.clone(),
-            _ => Text::new("Verified: no interleaving violates a property.", "已验证：任何交错顺序都不会违反性质。"),
-        }
+    /// The page leads with the same sentence and scope.
+    pub fn brief(&self) -> Brief {
+        let answer = &self.answer;
+        let headline = answer.headline();
+        let is_doubtful = headline.is_some_and(|it| it.has_warning && it.verdict == sql::Verdict::Verified);
+        let verdict = if is_doubtful { Verdict::NoViolationFound } else { verdict(answer.verdict()) };
+        let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
+
+        let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
+        brief.scope = answer
+            .other_findings()
+            .filter(|_| self.verdicts.left_out.is_empty())
+            .into_iter()
+            .chain([answer.scope.clone()])
+            .collect();
+        brief.scope.extend(self.verdicts.left_out_sentences().take(1));
+        brief.next = (!self.verdicts.is_complete()).then_some(NextStep::SearchLonger);
+        brief.omitted = answer.details();
+        brief
     }
 
     pub fn meets(&self, requirement: Requirement) -> bool {
@@ -104,12 +116,9 @@ impl Searched {
     }
 
     /// What `explore` prints below the title.
-    pub fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
-        text::write_search(self, out)?;
-        if !self.verdicts.is_complete() {
-            writeln!(out, "To search longer, add --steps {}", u64::from(self.budget.states) * 10)?;
-        }
-        Ok(())
+    pub fn write(&self, is_verbose: bool, out: &mut dyn Write) -> Result<(), Failure> {
+        let longer = &format!("--steps {}", u64::from(self.budget.states) * 10);
+        text::write_search(self, Printing { is_verbose, longer }, out)
     }
 }
 

@@ -4,6 +4,7 @@ use super::design::Design;
 use super::search::{self, Searched, explanation, verdict};
 use super::shown_run;
 use crate::table::write_table;
+use crate::verdicts::Printing;
 use crate::{Failure, verdicts};
 use faultline_search::Verdicts;
 use faultline_sql::answer::{Finding, Level, Lock, Plan, Record, Run, Status, Step};
@@ -30,6 +31,10 @@ pub(super) fn title(design: &Design, answer: &Answer) -> String {
 
 /// A step in one sentence.
 pub(super) fn narration(answer: &Answer, step: &Step) -> Text {
+    if step.sql == Step::PURGE {
+        return step.result.clone();
+    }
+
     let session = &answer.sessions[step.session];
     let sql = &step.sql;
     let outcome = outcome(step);
@@ -51,11 +56,14 @@ fn write_printable(text: &[u8], out: &mut dyn Write) -> Result<(), Failure> {
     Ok(out.write_all(text.as_bytes())?)
 }
 
-pub(super) fn write_search(searched: &Searched, out: &mut dyn Write) -> Result<(), Failure> {
+pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dyn Write) -> Result<(), Failure> {
     let Searched { design, answer, verdicts, .. } = searched;
     let text = &mut Vec::new();
-    writeln!(text, "{}\n", searched.summary())?;
-    verdicts::write_rows(verdicts, text)?;
+    printing.write_brief(&searched.brief(), text)?;
+    if printing.is_verbose {
+        writeln!(text)?;
+        verdicts::write_rows(verdicts, text)?;
+    }
 
     for (finding, row) in answer.findings.iter().zip(&verdicts.rows) {
         let (Some(run), Some(found)) = (&finding.counterexample, &row.counterexample) else { continue };
@@ -71,11 +79,13 @@ pub(super) fn write_search(searched: &Searched, out: &mut dyn Write) -> Result<(
         writeln!(text)?;
         write_sessions(design, answer, answer.example.steps.iter().filter(|step| !step.is_minor), text)?;
         write_indexes(design, answer, &answer.example, text)?;
-    } else {
+    } else if printing.is_verbose || verdicts.has_violation() {
         write_levels(answer, text)?;
     }
 
-    write_scope(design, answer, verdicts, text)?;
+    if printing.is_verbose {
+        write_scope(design, answer, verdicts, text)?;
+    }
     write_printable(text, out)
 }
 

@@ -69,7 +69,7 @@ fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_se
 fn an_incomplete_explore_exits_with_3_on_request() {
     let limited = ["explore", "2pc", "--property", "agreement", "--steps", "1000"];
     let (code, out, _) = cli_with_catalogue(&limited);
-    assert_eq!((code, out.starts_with("Incomplete")), (FINE, true), "{out}");
+    assert_eq!((code, out.starts_with("○ Incomplete")), (FINE, true), "{out}");
     assert_eq!(cli_with_catalogue(&[&limited[..], &["--require-complete"]].concat()).0, INCOMPLETE);
 }
 

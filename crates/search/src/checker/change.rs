@@ -4,7 +4,7 @@ use super::local::{Item, LocalStep};
 use super::model::Model;
 use super::monitors::{Properties, Scene};
 use super::moves::{Action, Deadline, DeadlineSet, Hold, InFlight, Injection, Move};
-use super::network::{Connection, Flight};
+use super::network::{Connection, Flight, Order};
 use super::space::{Time, contains};
 use super::state::State;
 use super::tables::{Event, Extent, MessageId, Output, ReactionId, Stimulus};
@@ -232,7 +232,11 @@ impl<'a> Change<'a> {
         }
         state.network.flights.retain(|flight| {
             flight.message = tables.message_after_abandonment(flight.message, caller, calls);
-            flight.is_connected || !tables.message(flight.message).is_ignored
+            let entry = tables.message(flight.message);
+            if flight.order == Order::Awaited {
+                flight.order = entry.order;
+            }
+            flight.is_connected || !entry.is_ignored
         });
     }
 
@@ -241,6 +245,7 @@ impl<'a> Change<'a> {
         let from = entry.from;
         let to = entry.to;
         let is_connected = entry.is_connected;
+        let order = entry.order;
         let ordinal = self.model.ordinals.as_mut().map_or(0, |ordinals| {
             let count = ordinals.count(from, Some(to), &*entry.payload);
             *count = count.saturating_add(1);
@@ -261,7 +266,17 @@ impl<'a> Change<'a> {
             network.mark(Connection::Open, from.min(to), from.max(to));
         }
         let due = at.saturating_add(self.model.space.latency);
-        network.flights.push(Flight { message, from, to, is_connected, has_arrived: false, hold: None, due, ordinal });
+        network.flights.push(Flight {
+            message,
+            from,
+            to,
+            is_connected,
+            order,
+            has_arrived: false,
+            hold: None,
+            due,
+            ordinal,
+        });
     }
 
     fn inject(&mut self, injection: Injection) -> Option<()> {
@@ -343,6 +358,7 @@ impl<'a> Change<'a> {
         self.state.timing.remove_deadlines(is_lost, &mut self.model.zones);
         self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
         self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
+        self.state.network.flights.retain(|flight| flight.order != Order::Detached || flight.to != node);
 
         self.react(node, Event::Crash(kept), Extent::UpToFsync, 0)?;
 
@@ -458,6 +474,10 @@ impl<'a> Change<'a> {
 
     /// Ends the delays of messages that are gone, and starts the timeouts of connections that a partition now blocks.
     fn settle(&mut self) {
+        if !self.state.holds.is_empty() {
+            self.detach_delayed();
+        }
+
         let mut is_partitioned = false;
         for index in (0..self.state.holds.len()).rev() {
             match self.state.holds[index] {
@@ -486,6 +506,19 @@ impl<'a> Change<'a> {
         let timeouts = blocked.map(|(InFlight { from, to, .. }, _)| Deadline::Break { from, to });
         for timeout in timeouts.filter(|timeout| !state.timing.has(*timeout)).collect::<SmallVec<[_; 4]>>() {
             self.set(Key::Deadline(timeout), self.model.space.topology.connection_timeout, 0);
+        }
+    }
+
+    /// Takes each delayed pooled message off its connection, once it would otherwise arrive.
+    fn detach_delayed(&mut self) {
+        let state = &mut *self.state;
+        while let Some(message) =
+            { state.network.in_flight().map(|(it, _)| it).find(|it| state.can_detach(&self.model.space, *it)) }
+        {
+            let flight = &mut state.network.flights[usize::from(message.index)];
+            let local = &mut state.locals[message.to.index()];
+            (*local, flight.message) = self.model.tables.after_detachment(*local, flight.message);
+            *flight = Flight { is_connected: false, order: Order::Detached, has_arrived: false, ..*flight };
         }
     }
 

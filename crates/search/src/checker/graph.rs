@@ -36,10 +36,14 @@ struct Entry {
     faults_left: u8,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct Edge {
     pub target: StateId,
     pub takes_time: bool,
+    /// Whether it delivers a message or completes an fsync, which takes time in the simulator.
+    pub has_latency: bool,
+    /// Whether time passes while several deadlines are running.
+    pub orders_deadlines: bool,
     /// The deadlines that it sets, cancels or reaches.
     pub changed: DeadlineSet,
 }
@@ -189,6 +193,20 @@ impl Graph {
         self.components(0..self.vertices.len() as StateId, |edge| !edge.takes_time).iter().any(Option::is_some)
     }
 
+    /// Whether a cycle has latency, and relies on the order of deadlines. Its loops then drift apart in the simulator.
+    pub fn has_drifting_cycle(&self) -> bool {
+        let components = self.components(0..self.vertices.len() as StateId, |_| true);
+        let mut seen = IdMap::<StateId, [bool; 2]>::default();
+        for (id, component) in (0..).zip(&components).filter_map(|(id, component)| Some((id, (*component)?))) {
+            let [has_latency, orders_deadlines] = seen.entry(component).or_default();
+            for edge in self.targets(id).iter().filter(|edge| components[edge.target as usize] == Some(component)) {
+                *has_latency |= edge.has_latency;
+                *orders_deadlines |= edge.orders_deadlines;
+            }
+        }
+        seen.values().any(|seen| *seen == [true; 2])
+    }
+
     /// For each state on a cycle, the first state of its strongly connected component. This is Gabow's path-based
     /// algorithm, from some states and along some edges.
     fn components(
@@ -252,7 +270,8 @@ mod tests {
             graph.visit(visit, (0, 0), &Zones::new());
         }
         for (id, (.., targets)) in (0..).zip(states) {
-            let edges = targets.iter().map(|&(target, changed)| Edge { target, takes_time: true, changed });
+            let edges =
+                targets.iter().map(|&(target, changed)| Edge { target, takes_time: true, changed, ..Edge::default() });
             graph.set_targets(id, &Vec::from_iter(edges));
         }
         graph

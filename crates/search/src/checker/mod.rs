@@ -1,8 +1,8 @@
 //! The timed model checker: every interleaving and every fault timing inside the assumptions.
 //!
 //! It searches breadth-first, without faults and then with one more at a time. Timers fire in the order of their deadlines,
-//! which a [zone](zone) tracks for every instant at which a fault can end. A [TTL](ttl) is such a deadline. A design that reads
-//! clocks otherwise is searched at sampled instants instead, which finds counterexamples but proves nothing.
+//! which a [zone](zone) tracks for every instant at which a fault can end. A [TTL](ttl) is such a deadline. A design that
+//! depends on clock readings otherwise is searched at sampled instants instead, which finds counterexamples but proves nothing.
 //!
 //! A [state] refers to interned nodes and messages, whose [reactions](tables) are memoised. The checker therefore has its own
 //! representation of the network and of faults, in [change], and shares the simulator's [rules](faultline_sim::rules).
@@ -142,6 +142,8 @@ pub(crate) struct Checker {
     has_given_up_deadlines: bool,
     /// Whether the bound on retries or the representation of time has changed since this level began.
     is_outdated: bool,
+    /// Once it has stopped: a low estimate of the work of a proof with all assumed faults.
+    work_needed: u64,
     level: Level,
     /// Empty between steps.
     transitions: Vec<Transition>,
@@ -153,14 +155,21 @@ pub(crate) struct Checker {
 struct Level {
     faults: u8,
     graph: Graph,
-    /// The states that are not expanded yet, in the order of their IDs, each with its depth.
-    queue: VecDeque<(State, u32)>,
+    /// The states that are not expanded yet, in the order of their IDs, each with the path that has reached it.
+    queue: VecDeque<(State, Path)>,
     queue_bytes: u64,
     longest_queue: usize,
     /// Where runs end if clocks advance. A stored timestamp keeps a poller from ever repeating a state.
     horizon: Instant,
     /// Those of the searches before it.
     earlier_transitions: u64,
+}
+
+#[derive(Clone, Copy)]
+struct Path {
+    depth: u32,
+    /// The sum of its latencies, in microseconds.
+    lag: u32,
 }
 
 impl Checker {
@@ -188,6 +197,7 @@ impl Checker {
             covers_pending: true,
             has_given_up_deadlines: false,
             is_outdated: false,
+            work_needed: 0,
             level: Level::default(),
             transitions: Vec::new(),
             statistics: Statistics::default(),
@@ -230,6 +240,16 @@ impl Checker {
         seen.shortest_wait.filter(|wait| *wait <= space.usual_burst.max(Span::micros(seen.burst.into())))
     }
 
+    /// Whether it has stopped for its budget, and this many times as much may let it finish within its memory.
+    pub fn may_finish_with(&self, factor: u64) -> bool {
+        let Statistics { end, work, memory_bytes, .. } = &self.statistics;
+        let growth = self.work_needed / work.max(&1);
+        *end == Some(End::Work)
+            && self.can_prove()
+            && self.work_needed <= self.work_max().saturating_mul(factor)
+            && memory_bytes.saturating_mul(growth) <= self.limits.memory_bytes_max
+    }
+
     /// Why a finished search of the states proves nothing, if it does not.
     pub fn gap(&self) -> Option<Text> {
         if self.has_given_up_deadlines {
@@ -241,8 +261,8 @@ impl Checker {
 
         if self.model.seen.reads_clock {
             return Some(Text::new(
-                "The design reads a clock (now(), or a TTL that is read, replicated or one of many), so the lengths of faults are sampled and the result is no proof.",
-                "该设计会读取时钟（调用 now()，或 TTL 被读取、被复制、数量过多），故障时长只能抽样，因此结果不构成证明。",
+                "No proof: the design compares clock readings or keeps them in Redis, or has a TTL that is read, replicated or one of many. Let a timeout or a version number decide instead.",
+                "未能证明：该设计会比较时钟读数或把它存入 Redis，或者 TTL 被读取、被复制、数量过多。可改用超时或版本号来判断。",
             ));
         }
 
@@ -270,6 +290,10 @@ impl Checker {
     /// Frees the memory of the states.
     pub fn stop(&mut self, end: End) {
         let end = if self.is_refining { End::Complete } else { end };
+        let levels_left = self.model.space.faults.budget.in_all().saturating_sub(self.level.faults);
+        let this_level = self.work().saturating_mul(if self.level.queue.is_empty() { 1 } else { 2 });
+        self.work_needed = this_level.saturating_mul(GROWTH.saturating_pow(levels_left.into()));
+
         self.statistics = Statistics { end: Some(end), ..self.statistics() };
         self.level = Level::default();
         self.model.free();
@@ -287,7 +311,7 @@ impl Checker {
 
     /// Expands one state.
     fn step(&mut self) {
-        let Some((state, depth)) = self.level.queue.pop_front() else { return self.finish_level() };
+        let Some((state, Path { depth, lag })) = self.level.queue.pop_front() else { return self.finish_level() };
         self.level.queue_bytes -= state.bytes() as u64;
         let id = (self.level.graph.len() - self.level.queue.len() as u64 - 1) as StateId;
 
@@ -295,7 +319,7 @@ impl Checker {
         // nothing, reaches the horizon.
         let cover = self.level.graph.cover(id);
         if cover.is_some() || state.now > self.level.horizon {
-            let edge = cover.map(|target| Edge { target, takes_time: false, changed: 0 });
+            let edge = cover.map(|target| Edge { target, ..Edge::default() });
             return self.level.graph.set_targets(id, edge.as_slice());
         }
 
@@ -307,6 +331,7 @@ impl Checker {
         self.statistics.transitions += transitions.len() as u64;
         self.statistics.depth = self.statistics.depth.max(depth);
 
+        self.model.seen.reads_clock |= self.model.space.has_timed_property();
         let Model { space, seen, .. } = &self.model;
         if let Some(limit) = seen.limit.clone() {
             return self.stop(End::Limit(limit));
@@ -324,13 +349,21 @@ impl Checker {
             }
         }
 
+        let has_rivals = state.timing.deadlines().nth(1).is_some();
         let mut targets = SmallVec::<[Edge; 16]>::new();
         for (number, transition) in (0..).zip(transitions.drain(..)) {
             is_stale |= self.examine(&transition, (id, number));
             let is_ordinary = transition.is_ordinary();
             let takes_time = transition.takes_time(self.model.seen.has_zero_wait);
-            let target = self.visit(transition.state, (id, number), depth + 1);
-            targets.extend(is_ordinary.then_some(Edge { target, takes_time, changed: transition.outcome.changed }));
+            let latency = transition.latency(&self.model.space);
+            let orders_deadlines = takes_time && has_rivals;
+            self.model.seen.lag = self.model.seen.lag.max(if orders_deadlines { lag } else { 0 });
+
+            let changed = transition.outcome.changed;
+            let path = Path { depth: depth + 1, lag: lag.saturating_add(latency) };
+            let target = self.visit(transition.state, (id, number), path);
+            let edge = Edge { target, takes_time, has_latency: latency > 0, orders_deadlines, changed };
+            targets.extend(is_ordinary.then_some(edge));
         }
 
         self.transitions = transitions;
@@ -375,7 +408,7 @@ impl Checker {
         is_stale
     }
 
-    fn visit(&mut self, state: State, parent: (StateId, u32), depth: u32) -> StateId {
+    fn visit(&mut self, state: State, parent: (StateId, u32), path: Path) -> StateId {
         let pending = state.pending(&self.model.space);
         let zone = self.model.zones.get(state.timing.zone);
 
@@ -395,7 +428,7 @@ impl Checker {
         let (id, is_new) = self.level.graph.visit(visit, parent, &self.model.zones);
         if is_new {
             self.level.queue_bytes += state.bytes() as u64;
-            self.level.queue.push_back((state, depth));
+            self.level.queue.push_back((state, path));
             self.level.longest_queue = self.level.longest_queue.max(self.level.queue.len());
         }
         id
@@ -445,7 +478,7 @@ impl Checker {
         let horizon = Instant::START + space.scenario.until + seen.durations.outlasting().times(u64::from(faults) + 1);
         self.level = Level { faults, horizon, earlier_transitions: self.statistics.transitions, ..Level::default() };
         let initial = self.model.initial(&self.properties, faults);
-        self.visit(initial, (0, 0), 1);
+        self.visit(initial, (0, 0), Path { depth: 1, lag: 0 });
     }
 
     fn finish_level(&mut self) {
@@ -469,6 +502,9 @@ impl Checker {
         }
 
         self.has_busy_loop |= self.level.graph.has_timeless_cycle();
+        if self.level.graph.has_drifting_cycle() {
+            self.model.seen.lag = u32::MAX;
+        }
         let proof =
             self.can_prove().then(|| Proof::new(faults, self.level.graph.len(), &self.model.space, &self.model.seen));
         let open = self.results.iter_mut().zip(&self.open).filter(|(_, is_open)| **is_open);

@@ -14,6 +14,7 @@ pub(super) struct Flight {
     pub from: NodeId,
     pub to: NodeId,
     pub is_connected: bool,
+    pub order: Order,
     /// Whether it has reached its paused receiver.
     pub has_arrived: bool,
     /// The tag of the fault that delays it.
@@ -22,6 +23,20 @@ pub(super) struct Flight {
     pub due: u32,
     /// Counted only while a counterexample is named.
     pub ordinal: u16,
+}
+
+/// Whether a message that was sent on a connection can be overtaken.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Order {
+    /// It is not pooled. A datagram has no order to keep.
+    Kept,
+    /// It is a statement of a transaction. Other tasks overtake it while its own waits.
+    Awaited,
+    /// The same once its task has given up. It keeps its place unless it is delayed.
+    Abandoned,
+    Free,
+    /// A delay has taken it off its connection. Only a crash of its receiver loses it.
+    Detached,
 }
 
 /// What is known about the connection from a node to its peer.
@@ -59,6 +74,15 @@ impl Flight {
         MessageName { to: self.to, kind, subject, from: self.from, ordinal: self.ordinal.into() }
     }
 
+    pub fn is_datagram(&self) -> bool {
+        !self.is_connected && self.order != Order::Detached
+    }
+
+    /// Whether the later messages on its connection wait for it.
+    pub fn blocks(&self) -> bool {
+        self.is_connected && matches!(self.order, Order::Kept | Order::Abandoned)
+    }
+
     /// Whether it is on the connection between two nodes, in either direction.
     pub fn is_between(&self, one: NodeId, other: NodeId) -> bool {
         self.is_connected && [(one, other), (other, one)].contains(&(self.from, self.to))
@@ -75,8 +99,13 @@ impl Network {
         all.map(|(index, flight)| (InFlight { index: index as u16, from: flight.from, to: flight.to }, flight))
     }
 
-    /// The messages that were sent on its connection before it, in the same direction.
+    /// The messages that it must wait for.
     pub fn ahead_of(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
+        self.sent_before(message).filter(|flight| flight.blocks())
+    }
+
+    /// The messages that were sent on its connection before it, in the same direction.
+    fn sent_before(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
         let end = if self.flight(message).is_connected { usize::from(message.index) } else { 0 };
         self.flights[..end].iter().filter(move |it| it.is_connected && (it.from, it.to) == (message.from, message.to))
     }
@@ -133,13 +162,15 @@ impl Network {
         self.flights.len() < count
     }
 
-    /// Datagrams count as a multiset, and each connection as a sequence.
+    /// Datagrams count as a multiset, and each connection as a sequence in which free messages have no place of their own.
     ///
     /// Datagrams can arrive in any order, and connections are independent, so no other order affects the future.
     pub fn hash(&self, tables: &Tables, now: Instant) -> u64 {
         let term = |(message, flight): (InFlight, &Flight)| {
-            let flags = flight.hold.map_or(0, |tag| u64::from(tag) + 1) << 1 | u64::from(flight.has_arrived);
-            mix(tables.message_identity(flight.message, now) ^ (self.ahead_of(message).count() as u64) << 16 ^ flags)
+            let hold = flight.hold.map_or(0, |tag| u64::from(tag) + 1);
+            let flags = hold << 2 | u64::from(flight.is_connected) << 1 | u64::from(flight.has_arrived);
+            let place = self.sent_before(message).filter(|other| other.order != Order::Free).count() as u64;
+            mix(tables.message_identity(flight.message, now) ^ place << 16 ^ flags)
         };
         let code = |(state, node, peer): &(Connection, NodeId, NodeId)| {
             mix((*state as u64) << 16 | u64::from(node.0) << 8 | u64::from(peer.0))

@@ -13,6 +13,8 @@ pub(crate) struct Proof {
     /// messages, and one stall defers any number of responses, so neither has finitely many states.
     omits_slow_links: bool,
     omits_disk_stalls: bool,
+    /// Messages take no time here. Where their latencies add up to a wait, deadlines can change their order.
+    omits_drift: bool,
     /// The bound on equal messages that wait for a node, if a run exceeds it.
     retries_max: Option<u8>,
 }
@@ -29,15 +31,19 @@ impl Proof {
             states,
             omits_slow_links: allows(FaultKind::SlowLink) && !seen.links.is_empty(),
             omits_disk_stalls: allows(FaultKind::DiskStall) && can_stall,
+            omits_drift: seen
+                .shortest_wait
+                .is_some_and(|wait| seen.lag == u32::MAX || wait.as_micros() <= seen.lag.into()),
             retries_max: seen.has_folded_retries.then_some(space.retries_max),
         }
     }
 
-    /// The runs inside the assumptions that it does not cover, as plural nouns.
+    /// The runs inside the assumptions that it does not cover, as nouns.
     pub fn exclusions(&self) -> Vec<Text> {
         let slow_links = self.omits_slow_links.then(|| FaultKind::SlowLink.name(2));
         let disk_stalls = self.omits_disk_stalls.then(|| FaultKind::DiskStall.name(2));
         let retries = self.retries_max.map(|most| say!("over {most} queued retries", "积压超过 {most} 个的重试"));
-        [slow_links, disk_stalls, retries].into_iter().flatten().collect()
+        let drift = self.omits_drift.then_some(Text::new("latency that adds up", "累积的延迟"));
+        [slow_links, disk_stalls, drift, retries].into_iter().flatten().collect()
     }
 }

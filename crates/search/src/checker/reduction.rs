@@ -100,8 +100,8 @@ fn isolated(model: &Model, state: &State, node: NodeId, active: NodeSet) -> Opti
             responses += usize::from(!message.is_request && !message.is_ignored);
             // All of a node's requests to another one travel the same way, so later ones queue behind this one. So do
             // its responses.
-            has_queued_response |= !message.is_request && message.is_connected;
-            has_queued_request |= message.is_request && message.is_connected;
+            has_queued_response |= !message.is_request && flight.blocks();
+            has_queued_request |= message.is_request && flight.blocks();
         }
 
         if (space.links.calls(from, node) && !has_queued_request)

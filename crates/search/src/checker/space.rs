@@ -4,13 +4,17 @@ use super::local::{Item, Turn};
 use super::ttl;
 use crate::fault_space::FaultSpace;
 use crate::model_check::every_custom_fault;
+use faultline_abstraction::uses_time;
 use faultline_check::state_space::CustomFaultCall;
+use faultline_lang::{Body, Component, Message};
+use faultline_program::ProgramNode;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::network::NodeSet;
+use faultline_sim::node::Node;
 use faultline_sim::partitions::{self, ALL_SHAPES_NODES_MAX, Sides};
 use faultline_sim::payload::Tone;
 use faultline_sim::random::Distribution;
@@ -84,7 +88,9 @@ pub(super) struct Observations {
     pub writing: NodeSet,
     /// The longest chain of messages and fsyncs, in microseconds of the simulator.
     pub burst: u32,
-    /// Whether it reads a clock in a way that deadlines do not cover.
+    /// The most latency, in microseconds, that has added up before a choice between deadlines.
+    pub lag: u32,
+    /// Whether it depends on a clock in a way that deadlines do not cover.
     pub reads_clock: bool,
     pub durations: Durations,
     /// The shortest positive timer, or time between two fixed deadlines of a run without faults.
@@ -142,7 +148,7 @@ impl Cut {
 }
 
 impl Observations {
-    /// Takes in the steps of a node. Returns whether it has read a clock.
+    /// Takes in the steps of a node. Returns whether it has depended on a clock.
     pub fn learn(&mut self, node: NodeId, turn: &Turn) -> bool {
         if let ttl::Use::Started(_, ttl) = turn.ttl_use {
             self.expiring |= 1 << node.0;
@@ -163,7 +169,7 @@ impl Observations {
                 }
                 (kind, _) if kind.is_event() => {
                     let time_use = step.node.time_use();
-                    reads_clock |= time_use.reads_clock && needs_clock;
+                    reads_clock |= depends_on_clock(&*step.node, needs_clock);
                     time_use.durations.iter().for_each(|micros| self.durations.insert(Span::micros(*micros)));
                     self.has_folded_retries |= step.node.has_folded_retry();
                     self.limit = self.limit.take().or_else(|| step.node.limit().cloned());
@@ -217,6 +223,12 @@ impl Space {
         self.is_program
     }
 
+    /// Whether a property of a program has depended on a clock reading.
+    pub fn has_timed_property(&self) -> bool {
+        let first = self.topology.nodes.first().and_then(|spec| ProgramNode::of(&*spec.node));
+        first.is_some_and(|node| node.system().has_timed_property())
+    }
+
     pub fn cut(&self, index: u16) -> &Cut {
         &self.cuts[usize::from(index)]
     }
@@ -267,6 +279,24 @@ impl Space {
             .into_iter()
             .map(|(sides, is_one_way)| Cut::new(sides, is_one_way, &nodes));
         all.filter(is_distinct).collect()
+    }
+}
+
+/// Clocks stand still, which is sound while a program only stores and sends its readings.
+fn depends_on_clock(node: &dyn Node, needs_clock: bool) -> bool {
+    let reads_clock = node.time_use().reads_clock && needs_clock;
+    let Some((node, report)) = ProgramNode::of(node).and_then(|it| Some((it, it.report.as_ref()?))) else {
+        return reads_clock;
+    };
+
+    let is_redis = |node_index| node.system().component(node_index) == Some(Component::Redis);
+    // Redis's deadlines are told from other values by being times.
+    let stores_time = |(to, message): &(u8, Message)| {
+        is_redis(*to) && matches!(&message.body, Body::Request { arguments, .. } if !arguments.times().is_empty())
+    };
+    match is_redis(node.me) {
+        true => reads_clock,
+        false => uses_time(node.system(), node.me, &node.process, report) || report.sends.iter().any(stores_time),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::model::{BudgetId, Model};
 use super::monitors::{Monitors, Properties};
 use super::moves::{Action, Hold, InFlight, Injection};
-use super::network::{Connection, Flight, Network};
+use super::network::{Connection, Flight, Network, Order};
 use super::space::{Space, contains};
 use super::tables::LocalId;
 use super::timing::Timing;
@@ -144,7 +144,7 @@ impl State {
             is_queued: false,
             is_receiver_down: hold == Hold::Down(flight.to),
         };
-        !flight.is_connected && flight.hold.is_none() && matches!(transit.delivery(), Delivery::Lost(_))
+        flight.is_datagram() && flight.hold.is_none() && matches!(transit.delivery(), Delivery::Lost(_))
     }
 
     pub fn is_doomed(&self, space: &Space, flight: &Flight) -> bool {
@@ -182,17 +182,27 @@ impl State {
 
     /// What the simulator would do with a message that is due now.
     pub fn fate(&self, space: &Space, message: InFlight) -> Delivery {
-        let Flight { from, to, is_connected, has_arrived, .. } = *self.network.flight(message);
+        let Flight { from, to, is_connected, order, has_arrived, .. } = *self.network.flight(message);
         let is_paused = self.is_paused(to);
         let transit = Transit {
             is_connected,
             has_arrived,
-            is_cut: self.is_cut(space, from, to),
+            is_cut: order != Order::Detached && self.is_cut(space, from, to),
             // A paused node's inbox takes the messages off their connection.
             is_queued: self.network.ahead_of(message).any(|ahead| !(is_paused && ahead.has_arrived)),
             is_receiver_down: self.is_down(to),
         };
         transit.delivery()
+    }
+
+    /// Whether a pooled message would be delivered now if it were not delayed.
+    pub fn can_detach(&self, space: &Space, message: InFlight) -> bool {
+        let flight = self.network.flight(message);
+        let is_delayed = flight.is_connected && flight.order != Order::Kept && flight.hold.is_some();
+        is_delayed
+            && !contains(self.starting, flight.to)
+            && self.delivery(space, message, &Flight { hold: None, ..*flight }) == Some(Action::Deliver(message))
+            && self.is_running(flight.to)
     }
 
     fn delivery(&self, space: &Space, message: InFlight, flight: &Flight) -> Option<Action> {

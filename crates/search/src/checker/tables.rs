@@ -3,6 +3,7 @@
 //! Many states share a few distinct nodes, so a handler runs once for each node state and event.
 
 use super::local::{ABANDONED, Input, Item, Local, LocalStep, Turn, renumbered};
+use super::network::Order;
 use super::space::{Observations, Space};
 use super::ttl;
 use faultline_check::IdMap;
@@ -10,7 +11,7 @@ use faultline_sim::bookkeeping;
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::{Clock, relative_to};
 use faultline_sim::fingerprint::{Hasher, encoded};
-use faultline_sim::node::Visibility;
+use faultline_sim::node::{Node, Visibility};
 use faultline_sim::payload::{Payload, Tone};
 use faultline_sim::role::{Effect, Now};
 use faultline_sim::time::{Instant, Span};
@@ -103,6 +104,8 @@ pub(super) struct MessageEntry {
     pub to: NodeId,
     pub payload: Arc<dyn Payload>,
     pub is_connected: bool,
+    /// As it is sent.
+    pub order: Order,
     pub is_request: bool,
     /// Whether it responds to an abandoned call.
     pub is_ignored: bool,
@@ -123,6 +126,7 @@ pub(super) struct Tables {
     /// The time is part of the key if the handler may have read a clock.
     memo: IdMap<(Stimulus, Option<Instant>), Option<ReactionId>>,
     after_abandonment: IdMap<(LocalId, NodeId, u32), LocalId>,
+    after_detachment: IdMap<(LocalId, MessageId), (LocalId, MessageId)>,
     /// How many handlers have run.
     pub handlers: u64,
     /// An estimate.
@@ -131,6 +135,14 @@ pub(super) struct Tables {
 
 fn is_among(call: CallId, caller: NodeId, calls: u32) -> bool {
     call.caller == caller && calls.checked_shr(call.number).is_some_and(|rest| rest & 1 == 1)
+}
+
+fn order_of(sender: &dyn Node, to: NodeId, message: &dyn Payload) -> Order {
+    match sender.is_pooled(to, message) {
+        false => Order::Kept,
+        true if sender.is_in_transaction(to, message) => Order::Awaited,
+        true => Order::Free,
+    }
 }
 
 /// A hash in which times count from `now`.
@@ -220,10 +232,18 @@ impl Tables {
         })
     }
 
-    fn intern_message(&mut self, from: NodeId, to: NodeId, payload: Arc<dyn Payload>, is_connected: bool) -> MessageId {
+    /// `order` is `None` for a datagram.
+    fn intern_message(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        payload: Arc<dyn Payload>,
+        order: Option<Order>,
+    ) -> MessageId {
+        let is_connected = order.is_some();
         let awaited = payload.call().filter(|call| call.number != ABANDONED);
-        let call = awaited
-            .map(|call| (call, self.intern_message(from, to, renumbered(&payload, &mut |_| ABANDONED), is_connected)));
+        let call =
+            awaited.map(|call| (call, self.intern_message(from, to, renumbered(&payload, &mut |_| ABANDONED), order)));
         let id = self.id(self.messages.len(), |hasher| {
             payload.hash_into(hasher.bytes(&[1, from.0, to.0, is_connected.into()]).text(payload.kind()));
         });
@@ -231,7 +251,12 @@ impl Tables {
         id.unwrap_or_else(|id| {
             let is_request = payload.tone() == Tone::Request;
             let is_ignored = !is_request && payload.call().is_some() && call.is_none();
-            let entry = MessageEntry { from, to, payload, is_connected, is_request, is_ignored, call, identity: None };
+            let order = match order.unwrap_or(Order::Kept) {
+                Order::Awaited if call.is_none() => Order::Abandoned,
+                order => order,
+            };
+            let entry =
+                MessageEntry { from, to, payload, is_connected, order, is_request, is_ignored, call, identity: None };
             self.messages.push(MessageEntry { identity: timeless_hash(|hasher| entry.hash_into(hasher)), ..entry });
             id
         })
@@ -272,6 +297,23 @@ impl Tables {
         let next = self.intern_local(me, local);
         self.after_abandonment.insert((id, caller, calls), next);
         next
+    }
+
+    /// A node and a message for it, after a delay has detached the message.
+    pub fn after_detachment(&mut self, id: LocalId, message: MessageId) -> (LocalId, MessageId) {
+        let MessageEntry { from, to, order: Order::Awaited | Order::Abandoned, .. } = *self.message(message) else {
+            return (id, message);
+        };
+        if let Some(known) = self.after_detachment.get(&(id, message)) {
+            return *known;
+        }
+
+        let mut local = self.local(id).local.clone();
+        let bound = local.node_mut().detach(from, &*self.message(message).payload);
+        let bound = bound.map_or(message, |payload| self.intern_message(from, to, payload, Some(Order::Detached)));
+        let detached = (self.intern_local(to, local), bound);
+        self.after_detachment.insert((id, message), detached);
+        detached
     }
 
     /// `None` if the event is impossible or has no effect.
@@ -372,7 +414,8 @@ impl Tables {
             let Item { payload, peer, after } = item.as_ref()?;
             Some(match (kind, *peer) {
                 (StepKind::Send(_), Some((to, is_connected))) => {
-                    Output::Send(self.intern_message(me, to, renumbered(payload, number_of), is_connected))
+                    let order = is_connected.then(|| order_of(&*node, to, &**payload));
+                    Output::Send(self.intern_message(me, to, renumbered(payload, number_of), order))
                 }
                 (StepKind::Write(_), _) => Output::Write(payload.clone()),
                 (StepKind::Set(_), _) => Output::Set(self.intern_timer(payload), *after),

@@ -12,7 +12,7 @@ use super::change::{Change, Outcome};
 use super::model::Model;
 use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::reduction::{Isolated, isolated_nodes};
-use super::space::{Time, contains};
+use super::space::{Space, Time, contains};
 use super::state::{Actions, State};
 use super::tables::{Output, ReactionId};
 use super::zone::NOW;
@@ -38,6 +38,16 @@ impl Transition {
     /// Whether it is an ordinary step of the design, as opposed to the start or the end of a fault.
     pub fn is_ordinary(&self) -> bool {
         !self.moves.iter().any(|step| matches!(step, Move::Inject(_) | Move::Recover(_)))
+    }
+
+    /// How long it takes in the simulator, in microseconds.
+    pub fn latency(&self, space: &Space) -> u32 {
+        let latency = |step: &Move| match step {
+            Move::Apply(Action::Deliver(_), _) => space.latency,
+            Move::Apply(Action::Sync(_), _) => space.fsync,
+            _ => 0,
+        };
+        self.moves.iter().map(latency).fold(0, u32::saturating_add)
     }
 
     /// Whether time must pass before a cycle can take it again.
@@ -323,7 +333,7 @@ impl Expansion<'_> {
         for action in self.urgent {
             let Action::Deliver(message) = *action else { continue };
             for injection in [false, true].map(|is_late| Injection::Duplicate { message, is_late }) {
-                if !self.state.network.flight(message).is_connected && self.allows(injection) {
+                if self.state.network.flight(message).is_datagram() && self.allows(injection) {
                     self.apply(&[Move::Inject(injection)], *action);
                 }
             }
@@ -361,7 +371,7 @@ impl Expansion<'_> {
 
         for message in self.urgent.iter().copied().filter_map(in_progress) {
             let mask = self.mask(|action| in_progress(action) == Some(message));
-            faults.extend((!state.network.flight(message).is_connected).then_some((Injection::Drop(message), mask)));
+            faults.extend(state.network.flight(message).is_datagram().then_some((Injection::Drop(message), mask)));
             faults.push((Injection::Delay(message), mask));
         }
 

@@ -73,26 +73,30 @@ impl Keys<'_> {
         self.replace(token(slot), NOW_MICROS);
     }
 
-    /// Frees the slots that nothing refers to after an event, and gives one to a new TTL. A command sets at most one.
+    /// Frees the slots that nothing refers to after an event, and gives one to a new TTL. Several different ones, as a `MULTI`
+    /// can set, need the clock.
     pub fn update(&mut self, message: Option<&dyn Payload>) -> Use {
         self.pending.retain(|effect| !matches!(effect, Effect::Set { .. } | Effect::Cancel { .. }));
         let called = ProgramNode::of(&**self.node).zip(message.and_then(Item::message));
-        if called.is_some_and(|(node, message)| node.system().module.name(message.method) == "pttl") {
+        if called.is_some_and(|(node, message)| node.system().reads_ttl(message, node.me)) {
             return Use::NeedsClock;
         }
 
         let running = *self.slots;
         let mut kept: Slots = 0;
         let mut new = None;
+        let mut has_several = false;
         self.visit(&mut |time| match members(running).find(|slot| token(*slot) == *time) {
             Some(slot) => kept |= 1 << slot,
-            None if *time > NOW_MICROS => new = Some(*time),
+            None if *time > NOW_MICROS => has_several |= new.replace(*time).is_some_and(|other| other != *time),
             None => {}
         });
         *self.slots = kept;
 
         let Some(time) = new else { return Use::Kept };
-        let Some(slot) = members(!kept).next().filter(|_| time <= token(SLOTS)) else { return Use::NeedsClock };
+        let Some(slot) = members(!kept).next().filter(|_| time <= token(SLOTS) && !has_several) else {
+            return Use::NeedsClock;
+        };
         self.replace(time, token(slot));
         *self.slots |= 1 << slot;
         Use::Started(slot, Span::micros(time.abs_diff(NOW_MICROS)))

@@ -26,8 +26,10 @@ pub(super) struct AnyFaults {
     /// It is replayed after the sampler has had its turn, whose counterexamples are simpler.
     suspect: Option<Suspect>,
     proof: Option<Proof>,
-    /// Why an invariant has no proof.
-    reason: Option<Text>,
+    /// Each invariant whose suspect no run has confirmed, with the reason.
+    suspicions: Vec<(usize, Text)>,
+    /// Why the others have no proof.
+    obstacle: Option<Text>,
 }
 
 impl AnyFaults {
@@ -64,9 +66,10 @@ impl AnyFaults {
         self.proof.as_ref().filter(|proof| proof.properties & bit(setup, setup.properties[index]) != 0)
     }
 
-    pub fn note(&self) -> Option<Text> {
-        let reason = self.reason.as_ref()?;
-        Some(say!("No proof for any number of faults: {reason}", "未能证明任意次故障下都成立：{}", reason.zh))
+    /// Why an invariant has no proof. It continues a sentence after a colon.
+    pub fn reason(&self, index: usize) -> Option<&Text> {
+        let suspicion = self.suspicions.iter().find(|(own, _)| *own == index);
+        suspicion.map(|(_, reason)| reason).or(self.obstacle.as_ref())
     }
 
     pub fn advance(&mut self, setup: &Setup, scope: Scope, findings: &mut Findings, limits: Limits) {
@@ -84,7 +87,7 @@ impl AnyFaults {
         if let Some(prover) = self.prover.take_if(|prover| prover.is_done()) {
             self.is_done = true;
             self.proof = prover.proof().cloned();
-            self.reason = self.reason.take().or(prover.obstacle().cloned());
+            self.obstacle = prover.obstacle().cloned();
         }
     }
 
@@ -109,7 +112,7 @@ impl AnyFaults {
         for (index, property) in violated {
             let is_open = findings.0[index].counterexample.is_none();
             if is_open && !findings.replay(setup, scope, index, &suspect.faults, suspect.end) {
-                self.reason.get_or_insert_with(|| unconfirmed(property, suspect));
+                self.suspicions.push((index, unconfirmed(property, suspect)));
             }
         }
     }

@@ -5,7 +5,7 @@ use super::source::Source;
 use faultline_scenario::durations::Durations;
 use faultline_sim::disk::{RESUME, STALL};
 use faultline_sim::fault::{Fault, InjectionPoint};
-use faultline_sim::time::{Instant, Span, TICK};
+use faultline_sim::time::{Instant, Span, TICK, TIME_MAX_MICROS};
 
 /// How long after a threshold a fault ends.
 const MARGIN: Span = Span::millis(100);
@@ -31,6 +31,13 @@ pub(super) struct Candidate {
     pub rank: u32,
     /// Whether it goes before the others of its rank, so that a small budget does not end before it.
     pub is_promising: bool,
+}
+
+/// The sum of the backward clock jumps. A deadline on that clock comes so much later.
+pub(super) fn setback(faults: &[Fault]) -> Span {
+    let back =
+        |fault: &Fault| if let Fault::ClockJump { by_micros: by @ ..0, .. } = *fault { by.unsigned_abs() } else { 0 };
+    Span::micros(faults.iter().map(back).fold(0, u64::saturating_add).min(TIME_MAX_MICROS))
 }
 
 /// The entry of a fault list that ends this fault, if it takes one.
@@ -70,10 +77,11 @@ impl Candidate {
     }
 
     /// The same with its last fault ending at once, and just after each class of event that occurs while it lasts.
+    /// `breaks` is when it first breaks a connection, which loses the requests on it.
     /// A comparison with the clock changes its result without any event, so it also ends just after each of `thresholds`.
     ///
     /// This is a heuristic: it misses a fault that must end between two repetitions of an event.
-    pub fn endings(&self, sites: &[Site], thresholds: Option<&Durations>) -> Vec<Candidate> {
+    pub fn endings(&self, sites: &[Site], breaks: Option<Instant>, thresholds: Option<&Durations>) -> Vec<Candidate> {
         let is_permanent = self.faults.last().is_some_and(|last| {
             matches!(last, Fault::Partition { lasting: None, .. })
                 || recovery(last, InjectionPoint::At(self.begins)).is_some()
@@ -82,7 +90,7 @@ impl Candidate {
         let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).map(|site| site.step.at);
         let flips = thresholds.into_iter().flat_map(Durations::iter).map(|threshold| self.begins + threshold + MARGIN);
         let is_within = |at: &Instant| *at > self.begins && (is_permanent || *at < self.ends);
-        let mut instants: Vec<Instant> = events.chain(flips).filter(is_within).collect();
+        let mut instants: Vec<Instant> = events.chain(breaks).chain(flips).filter(is_within).collect();
         instants.sort_unstable();
         instants.dedup();
 

@@ -1,5 +1,6 @@
 //! One run of the search, with its monitors.
 
+use super::lasso::History;
 use super::request::{Options, Request};
 use super::sites::class_of;
 use crate::budget::Budget;
@@ -67,9 +68,15 @@ pub(super) struct Setup {
 }
 
 impl Setup {
-    pub fn new(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: &Options) -> Setup {
+    pub fn new(
+        scenario: Scenario,
+        properties: Vec<&'static Property>,
+        request: &Request,
+        options: &Options,
+        faults_max: u8,
+    ) -> Setup {
         let topology = scenario.protocol.topology(&scenario.values);
-        let mut space = FaultSpace::assumed(&scenario, &topology, if request.pairs { u8::MAX } else { 1 });
+        let mut space = FaultSpace::assumed(&scenario, &topology, faults_max);
         if let Some(only) = request.only {
             space = space.lasting_up_to(only.longest);
         }
@@ -127,8 +134,20 @@ impl Setup {
 
     /// Runs the scenario with these faults after its own, and checks the properties that are `unsettled`.
     pub fn execute(&self, added: &[Fault], until: Instant, unsettled: &[bool]) -> Execution {
+        self.execute_within(&self.topology, self.limits, added, until, unsettled, None)
+    }
+
+    pub fn execute_within(
+        &self,
+        topology: &Topology,
+        limits: Limits,
+        added: &[Fault],
+        until: Instant,
+        unsettled: &[bool],
+        mut history: Option<&mut History>,
+    ) -> Execution {
         let faults = [&self.scenario.faults[..], added].concat();
-        let mut driver = Driver::new(&self.topology, self.scenario.seed, &faults, until, self.limits).without_digest();
+        let mut driver = Driver::new(topology, self.scenario.seed, &faults, until, limits).without_digest();
         let mut record = Record::default();
         let mut watch = Watch::new(&self.properties).branch(unsettled);
         let mut broken = Vec::new();
@@ -156,6 +175,7 @@ impl Setup {
                 let event = record.trace().event(events);
                 durations.step(event, driver.nodes());
                 reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
+                history.iter_mut().for_each(|history| history.record(event, driver.nodes()));
             }
 
             // The rest of the run would repeat the cycle, which the monitors have already seen.

@@ -4,7 +4,7 @@ use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::request::Outage;
 use super::simplification::simplified;
-use crate::counterexample::{Found, Trial};
+use crate::counterexample::{Found, NUDGES, Trial};
 use crate::fault_injection::SearchParameters;
 use crate::threshold::shortened;
 use faultline_check::{Property, PropertyKind};
@@ -19,12 +19,14 @@ use faultline_text::Text;
 
 /// A cycle check hashes the whole state at every instant, and counts as this many runs.
 const CYCLE_CHECK_RUNS: u64 = 4;
+/// Retiming rarely saves more faults than this.
+const EXCESS_MAX: u8 = 3;
 
 #[derive(Default)]
 pub(super) struct Finding {
     /// Inside the assumptions.
     pub counterexample: Option<Found>,
-    /// How long that counterexample's faults must last.
+    /// How long that counterexample's faults must last, or the evidence that its run is stuck.
     pub threshold: Option<Text>,
     /// The search goes on for one inside them.
     pub beyond: Option<(Found, Breach)>,
@@ -103,9 +105,7 @@ impl Findings {
     /// Confirms and shrinks what a run violates. Returns the steps that this cost beyond the run's own.
     pub fn examine(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution, is_new: bool) -> u64 {
         let excluded = setup.space.breach(added);
-        for (index, at) in &run.violated {
-            self.confirm(setup, scope, added, *index, *at, excluded);
-        }
+        self.confirm_violations(setup, scope, added, run, excluded);
 
         if excluded.is_none() {
             run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
@@ -128,6 +128,20 @@ impl Findings {
         }
 
         steps
+    }
+
+    /// Confirms and shrinks the safety properties' violations.
+    pub fn confirm_violations(
+        &mut self,
+        setup: &Setup,
+        scope: Scope,
+        added: &[Fault],
+        run: &Execution,
+        excluded: Option<Breach>,
+    ) {
+        for (index, at) in &run.violated {
+            self.confirm(setup, scope, added, *index, *at, excluded);
+        }
     }
 
     /// Records the liveness properties that a run inside the assumptions has left undecided.
@@ -157,7 +171,7 @@ impl Findings {
 
         match setup.breach_of(&found) {
             None => self.accept(setup, scope, index, found),
-            Some(Breach::TooManyFaults(_)) => self.0[index].with_more_faults = Some(found),
+            Some(Breach::TooManyFaults(_)) => self.note_too_many(setup, scope, index, found),
             Some(breach) => {
                 if setup.looks_beyond && self.0[index].beyond.is_none() {
                     self.exclude(setup, scope, index, found, breach);
@@ -181,8 +195,20 @@ impl Findings {
         let Some(found) = trial.minimised(added.to_vec(), setup.properties[index]) else { return };
         // Shrinking may have removed the fault that the assumptions exclude.
         match excluded.and_then(|_| setup.breach_of(&found)) {
+            Some(breach @ Breach::TooManyFaults(_)) => match with_assumed_faults(setup, scope, &found) {
+                Some(found) => self.accept(setup, scope, index, found),
+                None => self.exclude(setup, scope, index, found, breach),
+            },
             Some(breach) => self.exclude(setup, scope, index, found, breach),
             None => self.accept(setup, scope, index, found),
+        }
+    }
+
+    /// Records a counterexample that has more faults than assumed, unless it can do with fewer.
+    pub fn note_too_many(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
+        match with_assumed_faults(setup, scope, &found) {
+            Some(found) => self.accept(setup, scope, index, found),
+            None => drop(self.0[index].with_more_faults.get_or_insert(found)),
         }
     }
 
@@ -215,6 +241,19 @@ impl Findings {
     }
 }
 
+/// The same violation inside the assumptions, if other timings make enough of its faults redundant.
+fn with_assumed_faults(setup: &Setup, scope: Scope, found: &Found) -> Option<Found> {
+    let excess = setup.space.count(&found.added).saturating_sub(setup.space.budget.in_all());
+    if excess > EXCESS_MAX || found.is_order_only() {
+        return None;
+    }
+
+    let trial = trial(setup, scope, found.instant + NUDGES[NUDGES.len() - 1], true);
+    let fewer = std::iter::successors(Some(found.added.clone()), |faults| trial.without_one(faults, found.property));
+    let faults = fewer.skip(1).find(|faults| setup.space.contains(faults))?;
+    trial.minimised(faults, found.property).filter(|found| setup.breach_of(found).is_none())
+}
+
 /// The counterexample with its faults as short as they can be, and the sentence about their thresholds.
 fn shorten(setup: &Setup, scope: Scope, found: Found, is_inside: bool) -> (Found, Option<Text>) {
     // A search for outages of one length is about that length.
@@ -226,7 +265,7 @@ fn shorten(setup: &Setup, scope: Scope, found: Found, is_inside: bool) -> (Found
 }
 
 /// What shrinks a violation at an instant, inside the assumptions or beyond them.
-fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -> Trial {
+pub(super) fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -> Trial {
     // Rounding a fault's times may move the violation a little later.
     let until = plain(Span::micros(at.as_micros() / 4 * 5 + 4)).max(setup.scenario.until);
     let scenario = Scenario { until, ..setup.scenario.clone() };

@@ -1,22 +1,28 @@
 //! The search that needs no choices: every kind of fault inside the assumptions, against all properties.
 //!
 //! Its input is a scenario's nodes, properties and assumptions, and a budget. The budget counts simulation steps and
-//! transitions, so the result does not depend on the machine. Six stages [share](schedule) it:
+//! transitions, so the result does not depend on the machine. These stages [share](schedule) it:
 //!
 //! - The [plan](planner) injects single faults at the steps of the scenario's own run, and derives shorter durations and
 //!   pairs from the runs that behave in a new way. It finds most bugs in milliseconds, with the simplest faults.
 //! - The [sampler] draws random faults, and so reaches what the plan prunes.
+//! - [Long runs](long_runs) follow what never repeats a state.
 //! - An [abstraction](any_faults) tries to verify a program's invariants for any number of faults.
 //! - The [model checker](crate::checker) tries to verify the rest for the assumed number.
+//! - The plan and the sampler run again for [fewer faults](fewer_faults), where those have no proof.
 //! - [Random walks](crate::random_walk) reach violations that take many faults, such as several elections.
 //! - [Races](races) inside SQL statements come last, because typing cannot reproduce them.
 
 mod any_faults;
+mod brief;
 mod candidate;
 mod coverage;
 mod execution;
+mod fewer_faults;
 mod findings;
 mod frontier;
+mod lasso;
+mod long_runs;
 mod planner;
 mod races;
 mod report;

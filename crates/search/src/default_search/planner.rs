@@ -151,7 +151,12 @@ impl Planner {
         let sites = sites(trace, first_affected_step(setup, candidate, execution), trace.end());
         if candidate.is_open {
             let thresholds = Some(durations).filter(|_| execution.reads_clock);
-            candidate.endings(&sites, thresholds).into_iter().for_each(|ending| self.push(setup, ending));
+            let breaks = trace
+                .steps
+                .iter()
+                .find(|step| step.at > candidate.begins && matches!(step.kind, StepKind::Disconnected(_)));
+            let breaks = breaks.map(|step| step.at).filter(|_| can_finish(setup) && !candidate.is_pair);
+            candidate.endings(&sites, breaks, thresholds).into_iter().for_each(|ending| self.push(setup, ending));
         }
         if candidate.is_open && !candidate.is_pair && section == Section::Singles {
             let postponed =

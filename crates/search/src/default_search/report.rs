@@ -3,11 +3,11 @@
 use super::coverage::Coverage;
 use super::search::Search;
 use crate::Search as _;
+use crate::brief::Brief;
 use crate::fault_injection::{Counterexample, Found};
-use crate::verdicts::{ANY_FAULTS, Row, Verdict, Verdicts};
-use faultline_check::{Property, PropertyKind};
+use crate::verdicts::{ANY_FAULTS, Row, Verdicts};
 use faultline_scenario::program::NO_ERRORS;
-use faultline_scenario::words::{Words, instant};
+use faultline_scenario::words::Words;
 use faultline_sim::sorted::sort_by_key;
 use faultline_text::{Text, say};
 use faultline_text::{counted, grouped};
@@ -41,8 +41,10 @@ pub struct Report {
     pub steps: u64,
     /// How much of its budget the search has used.
     pub percent_spent: u8,
-    /// The answer in one line.
+    /// Its progress, or else its result and scope, in one line.
     pub summary: Text,
+    /// The verdicts in their short form. Only a counterexample is final while it is searching.
+    pub brief: Brief,
     /// What the scenario violates without a further fault.
     pub already: Vec<ExplainedCounterexample>,
     /// A violation of the headline property, or else one that loses, duplicates or corrupts data.
@@ -114,17 +116,15 @@ impl Search {
         let answer = found.first().is_some_and(is_answer).then(|| found.remove(0).1);
         let others: Vec<_> = found.into_iter().map(|(_, counterexample)| counterexample).collect();
 
-        let before = already_line(&already);
-        let line = self.line(&verdicts, answer.as_ref(), others.len());
-        let untriggered = self.untriggered.clone();
-        // A counterexample is valid whatever the scenario's own faults did. A negative result is not.
-        let caveat = untriggered.as_ref().filter(|_| answer.is_none());
-        let caveat = caveat.map_or(Text::NONE, |warning| say!("{warning} ", "{}", warning.zh));
-        let summary = say!("{before}{caveat}{line}", "{}{}{}", before.zh, caveat.zh, line.zh);
-        let summary = Text { en: summary.en.trim_end().to_owned().into(), ..summary };
-
-        // The sampler never runs out of runs.
-        let can_go_further = matches!(self.status, Status::Complete | Status::Incomplete) && !self.is_verified();
+        let brief = self.brief(&verdicts, already.first().or(answer.as_ref()).or(others.first()));
+        let summary = match self.status {
+            Status::Searching => {
+                let before = already_line(&already);
+                let progress = self.progress(&verdicts);
+                say!("{before}{progress}", "{}{}", before.zh, progress.zh)
+            }
+            _ => brief.summary(),
+        };
 
         Report {
             status: self.status,
@@ -132,13 +132,14 @@ impl Search {
             steps: self.steps(),
             percent_spent: self.percent_spent(),
             summary,
+            brief,
             already,
             answer,
             others,
-            untriggered,
+            untriggered: self.untriggered.clone(),
             coverage: self.coverage(&verdicts),
             verdicts,
-            can_go_further,
+            can_go_further: self.can_go_further(),
         }
     }
 
@@ -160,40 +161,6 @@ impl Search {
         }
     }
 
-    /// The line for a search without a counterexample whose answer is something other than "no violation found".
-    fn line_without_counterexample(&self, verdicts: &Verdicts) -> Option<Text> {
-        let first =
-            |verdict| verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
-        if let Some((title, _)) = first(Verdict::Violated) {
-            return Some(say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。"));
-        }
-
-        let not_checked = first(Verdict::NotChecked).filter(|_| self.untriggered.is_none());
-        if let Some((title, detail)) = not_checked
-            && (*title == verdicts.rows[0].title || self.setup.is_program())
-        {
-            return Some(say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。"));
-        }
-
-        let is_verified = |(row, property): (&Row, &&Property)| {
-            row.verdict == Verdict::Verified || property.kind == PropertyKind::Sometimes
-        };
-        let is_verified = verdicts.rows.iter().zip(&self.setup.properties).all(is_verified);
-        let Row { exceptions, any_faults, .. } = verdicts.weakest_proof().filter(|_| is_verified)?;
-        Some(match any_faults {
-            true => say!(
-                "Verified for any number of faults{exceptions}: no run inside the assumptions violates a property.",
-                "任意次故障下均已验证{}：在假设范围内，没有任何运行违反性质。",
-                exceptions.zh
-            ),
-            false => say!(
-                "Verified{exceptions}: no run inside the assumptions violates a property.",
-                "已验证{}：在假设范围内，没有任何运行违反性质。",
-                exceptions.zh
-            ),
-        })
-    }
-
     /// The line while the search runs. It names a proof at once, since the other stages may take much longer.
     fn progress(&self, verdicts: &Verdicts) -> Text {
         let running = self.statistics().filter(|checker| checker.end.is_none());
@@ -208,7 +175,8 @@ impl Search {
         };
 
         let mut own = verdicts.rows.iter().take(self.findings.0.len()).enumerate();
-        let proved = own.find_map(|(index, row)| Some((row, self.provisional_proof(index)?)));
+        let proved =
+            own.find_map(|(index, row)| Some((row, self.provisional_proof(index).filter(|it| self.is_unlimited(it))?)));
         let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {
             return activity;
         };
@@ -220,72 +188,6 @@ impl Search {
             title.zh,
             bounds.zh
         )
-    }
-
-    fn line(&self, verdicts: &Verdicts, answer: Option<&ExplainedCounterexample>, others: usize) -> Text {
-        let runs = counted(self.runs, "run");
-        let runs_zh = grouped(self.runs);
-        if self.status == Status::Searching {
-            return self.progress(verdicts);
-        }
-
-        if self.findings.0.iter().all(|finding| finding.counterexample.is_none())
-            && let Some(line) = self.line_without_counterexample(verdicts)
-        {
-            return line;
-        }
-
-        let headline = &self.setup.properties[0].title;
-        let finding = &self.findings.0[0];
-        let violation = answer.map(|answer| &answer.violation);
-        let is_already = finding.is_violated_already();
-        let what = match violation {
-            Some(violation) if finding.counterexample.is_some() && !is_already => {
-                return say!("Counterexample found. {violation}.", "找到反例：{}。", violation.zh);
-            }
-            _ if self.status == Status::Found || (is_already && (violation.is_some() || others > 0)) => None,
-            _ if is_already => Some(Text::new("further violation", "其他违反性质的情况")),
-            _ => Some(say!("violation of “{headline}”", "违反“{}”的情况", headline.zh)),
-        };
-
-        let from = self.planner.scope.from.map(instant);
-        let after = from.map_or(Text::NONE, |from| say!(" with faults after {from}", "只在 {from} 之后注入故障，"));
-        let negative = what.map_or(Text::NONE, |what| match self.status {
-            _ if verdicts.rows[0].any_faults => {
-                let exceptions = &verdicts.rows[0].exceptions;
-                say!(
-                    "“{headline}” is {ANY_FAULTS}{exceptions}. ",
-                    "“{}”在{ANY_FAULTS:#}{}。",
-                    headline.zh,
-                    exceptions.zh
-                )
-            }
-            Status::Complete if !is_already && !verdicts.rows[0].is_complete => say!(
-                "Incomplete: no {what} in {runs}{after}. ",
-                "搜索未完成：{}运行 {runs_zh} 次，没有发现{}。",
-                after.zh,
-                what.zh
-            ),
-            Status::Complete => {
-                say!("No {what} in {runs}{after}. ", "{}运行 {runs_zh} 次，没有发现{}。", after.zh, what.zh)
-            }
-            _ => say!(
-                "Incomplete: no {what} in the {runs}{after} that the budget allows. ",
-                "搜索未完成：{}预算内运行了 {runs_zh} 次，没有发现{}。",
-                after.zh,
-                what.zh
-            ),
-        });
-
-        let positive = match (violation, others) {
-            (Some(violation), _) => {
-                say!("Another property can be violated. {violation}.", "其他性质可能不成立：{}。", violation.zh)
-            }
-            (None, 0) => Text::NONE,
-            (None, 1) => Text::new("1 other property can be violated.", "另有 1 条性质可能被违反。"),
-            (None, _) => say!("{others} other properties can be violated.", "另有 {others} 条性质可能被违反。"),
-        };
-        say!("{negative}{positive}", "{}{}", negative.zh, positive.zh)
     }
 }
 

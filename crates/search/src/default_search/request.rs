@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 /// The default budget, in simulation steps.
 pub const STEPS_DEFAULT: u64 = 2_000_000;
 /// *Search longer* multiplies the budget by this.
-const LONGER_FACTOR: u64 = 8;
+pub(super) const LONGER_FACTOR: u64 = 8;
 /// The model checker's budget, for each step of the timed runs' budget.
 const WORK_PER_STEP: u64 = 3;
 const MEMORY_BYTES_DEFAULT: u64 = 512 * 1024 * 1024;

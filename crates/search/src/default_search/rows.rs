@@ -12,7 +12,7 @@ use faultline_check::{Property, PropertyKind};
 use faultline_protocol::{Parameter, Value};
 use faultline_scenario::assumptions::{Breach, stated, stated_for_any_faults};
 use faultline_scenario::notation::Notation;
-use faultline_scenario::program::warnings;
+use faultline_scenario::program::{NO_ERRORS, warnings};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::Span;
 use faultline_text::{Text, counted, grouped, say};
@@ -57,7 +57,9 @@ impl crate::Search for Search {
         if self.status != Status::Found {
             verdicts.left_out.extend(self.truncation());
             verdicts.left_out.extend(self.unexposed_mistakes(&verdicts));
-            verdicts.notes.extend(self.suspect_run(&verdicts).into_iter().chain(self.notes()));
+            verdicts
+                .notes
+                .extend(self.suspect_run(&verdicts).into_iter().chain(self.notes(&verdicts)).collect::<Vec<_>>());
         }
         verdicts
     }
@@ -89,13 +91,22 @@ impl Search {
         let space = &self.setup.space;
         let row = match (obstacle, any_faults, proof) {
             (Some(why), ..) => Row::not_checked(property, &why),
-            (_, Some(proof), _) => Row::proved_for_any_faults(property, self.bounds(proof), proof.states),
+            (_, Some(proof), _) if self.is_unlimited(proof) => {
+                Row::proved_for_any_faults(property, self.bounds(proof), proof.states)
+            }
             (.., Some(proof)) if proof.faults == space.budget.in_all() && !space.is_restricted => {
                 Row::proved(property, self.exclusions(proof.exclusions()), proof.states)
             }
+            (_, Some(proof), _) => Row::proved(property, self.bounds(proof), proof.states),
             _ => Row::no_violation(property, self.extent(property, proof), is_finished),
         };
         Row { verified_faults, ..row }
+    }
+
+    /// Whether a proof is for any number of faults. Its bounds may count them. And if none are assumed, no run has tried
+    /// what lies outside the bounds.
+    pub(super) fn is_unlimited(&self, proof: &faultline_abstraction::Proof) -> bool {
+        proof.conditions.is_empty() || (!proof.counts_faults && self.setup.space.budget.in_all() > 0)
     }
 
     fn with_more_faults(&self, finding: &Finding) -> Option<Beyond> {
@@ -220,45 +231,62 @@ impl Search {
     }
 
     /// The faults after which a liveness property of a program stayed pending. They are often its bug.
-    fn suspect_run(&self, verdicts: &Verdicts) -> Option<Text> {
+    pub(super) fn suspect_run(&self, verdicts: &Verdicts) -> Option<Text> {
         let scenario = &self.setup.scenario;
         let topology = &self.setup.topology;
         scenario.protocol.source()?;
         let mut all = verdicts.rows.iter().zip(&self.findings.0);
-        let (Row { title, .. }, finding) =
+        let (_, finding) =
             all.find(|(row, finding)| row.verdict == Verdict::NotChecked && !finding.pending_example.is_empty())?;
 
         let notation = Notation::new(scenario.protocol, topology);
         let faults = finding.pending_example.iter().map(|fault| notation.write(fault)).collect::<Vec<_>>().join("&");
         Some(say!(
-            "“{title}” stayed pending after {faults}. Add that to the run to see why. Only a repeated state proves a violation, so cap any counter that grows forever.",
-            "注入 {faults} 之后，“{title:#}”一直未达成。把这些故障加入运行即可查看原因。只有状态重复才能证明违反，因此请给无限增长的计数器设上限。"
+            "It stayed pending after {faults}. Add that to the run to see why, and cap any counter that grows forever.",
+            "注入 {faults} 之后，该性质一直未达成。请把这些故障加入运行查看原因，并给无限增长的计数器设上限。"
         ))
     }
 
-    fn notes(&self) -> Vec<Text> {
+    fn notes(&self, verdicts: &Verdicts) -> Vec<Text> {
         let longest = self.longest_partition.short();
         let partition = (self.longest_partition > Span::ZERO && !self.is_verified())
             .then(|| say!("Partitions of up to {longest} were tried.", "尝试过的网络分区最长为 {longest}。"));
         let Some(checker) = &self.checker else { return Vec::from_iter(partition) };
 
-        let has_proof =
-            (0..self.findings.0.len()).any(|it| self.proof(it).is_some() || self.any_faults_proof(it).is_some());
-        let limit = match checker.statistics().end {
-            Some(End::Limit(limit)) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),
-            Some(End::Memory) => {
+        let has_proof = verdicts.rows.iter().any(|row| row.verified_faults.is_some() && self.is_claimed(row));
+        let scope = has_proof.then(|| self.workload()).into_iter().chain(self.outside_the_bounds(verdicts));
+        let reason = self.any_faults_obstacle().map(|reason| {
+            say!("No proof for any number of faults: {reason}", "未能证明任意次故障下都成立：{}", reason.zh)
+        });
+        let gaps = [checker.gap(), self.checker_limit()].into_iter().flatten().filter(|_| !self.is_verified());
+        scope.chain(self.races_tried()).chain(reason).chain(gaps).chain(partition).collect()
+    }
+
+    /// Whether a row is about one of the design's own guarantees, or the only one.
+    fn is_claimed(&self, row: &Row) -> bool {
+        row.property != NO_ERRORS || self.setup.properties[0].id == NO_ERRORS
+    }
+
+    /// Why an invariant has no proof for any number of faults, unless a run that violates it shows why.
+    pub(super) fn any_faults_obstacle(&self) -> Option<&Text> {
+        let is_unexplained = |index: &usize| {
+            let finding = &self.findings.0[*index];
+            self.setup.properties[*index].kind == PropertyKind::Always
+                && self.any_faults_proof(*index).is_none()
+                && !finding.is_refuted()
+        };
+        let unproved = (0..self.findings.0.len()).filter(is_unexplained);
+        unproved.filter(|_| !self.has_counterexample()).find_map(|index| self.any_faults.reason(index))
+    }
+
+    pub(super) fn checker_limit(&self) -> Option<Text> {
+        match self.checker.as_ref()?.statistics().end? {
+            End::Limit(limit) => Some(say!("The model checker stopped: {limit}.", "模型检查已停止：{limit:#}。")),
+            End::Memory => {
                 Some(Text::new("The model checker stopped at its memory limit.", "模型检查达到内存上限，已停止。"))
             }
             _ => None,
-        };
-        let gaps = [checker.gap(), limit].into_iter().flatten().filter(|_| !self.is_verified());
-
-        let invariants = || (0..).zip(&self.setup.properties).filter(|(_, it)| it.kind == PropertyKind::Always);
-        let lacks_proof = invariants().any(|(index, _)| self.any_faults_proof(index).is_none());
-        let reason = self.any_faults.note().filter(|_| lacks_proof && !self.has_counterexample());
-
-        let scope = has_proof.then(|| self.workload()).into_iter().chain(self.outside_the_bounds());
-        scope.chain(self.races_tried()).chain(reason).chain(gaps).chain(partition).collect()
+        }
     }
 
     fn races_tried(&self) -> Option<Text> {
@@ -272,8 +300,13 @@ impl Search {
     }
 
     /// What the model checker adds to the proofs for any number of faults that have bounds.
-    fn outside_the_bounds(&self) -> Option<Text> {
-        let is_bounded = |index: &usize| self.any_faults_proof(*index).is_some_and(|it| !it.conditions.is_empty());
+    fn outside_the_bounds(&self, verdicts: &Verdicts) -> Option<Text> {
+        let is_bounded = |index: &usize| {
+            let row = &verdicts.rows[*index];
+            row.any_faults
+                && self.is_claimed(row)
+                && self.any_faults_proof(*index).is_some_and(|it| !it.conditions.is_empty())
+        };
         let proofs = (0..self.findings.0.len()).filter(is_bounded).map(|index| self.proof(index));
         let proof = proofs.min_by_key(|proof| proof.map(|it| it.faults))?.filter(|proof| proof.faults > 0)?;
 
@@ -281,8 +314,8 @@ impl Search {
         let faults = counted(count.into(), "fault");
         let exclusions = self.exclusions(proof.exclusions());
         Some(say!(
-            "Outside those bounds, the same properties are verified with up to {faults}{exclusions}.",
-            "不满足上述前提时，这些性质在不超过 {count} 个故障时已验证{}。",
+            "Without the bounds in parentheses, the same properties are verified with up to {faults}{exclusions}.",
+            "不满足括号中的前提时，这些性质在不超过 {count} 个故障时已验证{}。",
             exclusions.zh
         ))
     }

@@ -28,6 +28,8 @@ pub(super) struct Spent {
 pub(super) enum Work {
     Run(Section),
     Sample,
+    RunLong,
+    FewerFaults,
     Walk,
     Prove,
     CheckEarly,
@@ -73,6 +75,9 @@ impl Search {
         if samples >= self.samples_first() && self.any_faults.is_beginning() {
             return Some(Work::Prove);
         }
+        if samples >= self.samples_first() && self.long_runs.has_more() {
+            return Some(Work::RunLong);
+        }
         if samples < self.samples_min() {
             return Some(Work::Sample);
         }
@@ -83,6 +88,9 @@ impl Search {
         }
         if self.wants_check() && !((has_singles || has_pairs) && self.checker_yields()) {
             return Some(Work::Check);
+        }
+        if self.fewer_faults.is_pending() {
+            return Some(Work::FewerFaults);
         }
 
         // The rest takes turns.
@@ -170,7 +178,8 @@ impl Search {
 
     /// All that has been done, in transitions of the model checker.
     pub(super) fn work(&self) -> u64 {
-        (self.steps() + self.spent.walks + self.spent.races) * STEP_COST
+        (self.steps() + self.spent.walks + self.spent.races + self.long_runs.steps) * STEP_COST
+            + self.fewer_faults.work
             + self.any_faults.work
             + self.checker_work()
             + self.spent.early_check.unwrap_or(0)

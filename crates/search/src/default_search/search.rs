@@ -1,9 +1,11 @@
 //! The search loop, which runs what the schedule asks for.
 
 use super::any_faults::AnyFaults;
-use super::candidate::Candidate;
+use super::candidate::{Candidate, setback};
 use super::execution::{Execution, Setup};
+use super::fewer_faults::FewerFaults;
 use super::findings::{Finding, Findings};
+use super::long_runs::LongRuns;
 use super::planner::{Planner, Scope, Section};
 use super::races::Races;
 use super::report::Status;
@@ -71,6 +73,8 @@ pub struct Search {
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
     pub(super) races: Races,
+    pub(super) long_runs: LongRuns,
+    pub(super) fewer_faults: FewerFaults,
     pub(super) walker: Walker,
     /// Their budget, in steps of a timed run.
     pub(super) walks_max: u64,
@@ -115,14 +119,35 @@ impl Search {
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
 
         let recorded = teaching::recorded(&scenario, catalogue);
-        Ok(Search { recorded, ..Search::of(for_search(scenario), properties, request, options) })
+        let faults_max = if request.pairs { u8::MAX } else { 1 };
+        Ok(Search { recorded, ..Search::of(for_search(scenario), properties, request, options, faults_max) })
+    }
+
+    /// The plan and the sampler of the same search with fewer faults.
+    pub(super) fn timed_runs(&self, faults: u8) -> Search {
+        let Setup { scenario, properties, .. } = &self.setup;
+        let mut options = Options { looks_beyond: false, ..self.options.clone() };
+        options.checker.work_max = 0;
+
+        Search {
+            races: Races::default(),
+            long_runs: LongRuns::default(),
+            fewer_faults: FewerFaults::default(),
+            ..Search::of(scenario.clone(), properties.clone(), &self.request, options, faults)
+        }
     }
 
     /// The search itself. It has no catalogue, so it cannot know the answer.
-    fn of(scenario: Scenario, properties: Vec<&'static Property>, request: &Request, options: Options) -> Search {
+    fn of(
+        scenario: Scenario,
+        properties: Vec<&'static Property>,
+        request: &Request,
+        options: Options,
+        faults_max: u8,
+    ) -> Search {
         let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
         let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
-        let mut setup = Setup::new(scenario, properties, request, &options);
+        let mut setup = Setup::new(scenario, properties, request, &options, faults_max);
         let is_checkable = setup.is_program() || !setup.reads_clock;
 
         // The scenario's own run supplies the sites of the first faults, and the scale of the event limit.
@@ -145,6 +170,8 @@ impl Search {
         let races = has_races.then(|| Races::new(&setup, &base, request.from.unwrap_or(Instant::START)));
         let mut search = Search {
             races: races.unwrap_or_default(),
+            long_runs: LongRuns::new(&setup, &base, request.steps_max),
+            fewer_faults: fewer_faults(&setup),
             any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },
             untriggered: first_untriggered(&setup.scenario, &base),
             truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
@@ -249,6 +276,8 @@ impl Search {
             match self.next_work() {
                 Some(Work::Run(section)) => self.try_next(section),
                 Some(Work::Sample) => self.sample(),
+                Some(Work::RunLong) => self.run_long(),
+                Some(Work::FewerFaults) => self.search_fewer_faults(),
                 Some(Work::Walk) => self.walk(),
                 Some(Work::Prove) => {
                     self.any_faults.advance(&self.setup, self.planner.scope, &mut self.findings, self.options.checker)
@@ -314,7 +343,7 @@ impl Search {
         self.runs += 1;
 
         if !is_beyond {
-            self.findings.note_pending(&self.setup, &candidate.faults, &run);
+            self.note_pending(&candidate.faults, &run, is_new);
             self.note_limit(&run, &candidate.faults);
             self.note_lengths(&run, &candidate.faults);
             self.learn_durations(&run.durations);
@@ -338,12 +367,24 @@ impl Search {
         // Only a program's run is extended far enough for a pending property to be a sign of a bug. A sample may last for
         // hours, so one that reaches a limit says nothing about the design.
         if self.setup.is_program() {
-            self.findings.note_pending(&self.setup, &candidate.faults, &run);
+            self.note_pending(&candidate.faults, &run, is_new);
         }
         self.setup.reads_clock |= run.reads_clock;
         self.note_lengths(&run, &candidate.faults);
         self.learn_durations(&run.durations);
         self.latest = candidate.faults;
+    }
+
+    fn note_pending(&mut self, faults: &[Fault], run: &Execution, is_new: bool) {
+        self.findings.note_pending(&self.setup, faults, run);
+        if is_new {
+            self.long_runs.learn(faults, run);
+        }
+    }
+
+    fn run_long(&mut self) {
+        let open: Vec<bool> = self.open().collect();
+        self.long_runs.advance(&self.setup, self.planner.scope, &mut self.findings, &open, self.durations.longest());
     }
 
     fn race(&mut self) {
@@ -378,7 +419,8 @@ impl Search {
         if !(is_undecided && run.unended.is_none() && setup.is_program()) {
             return (run, steps);
         }
-        let longer = Instant::from_micros(until.as_micros() * EXTENSION_FACTOR).min(latest);
+        let longer =
+            (Instant::from_micros(until.as_micros() * EXTENSION_FACTOR) + setback(&candidate.faults)).min(latest);
         let run = setup.execute(&candidate.faults, longer, unsettled);
         let steps = steps + run.steps();
         (run, steps)
@@ -438,7 +480,7 @@ impl Search {
             // An interleaving is only for a protocol that claims to tolerate any. A timed run must count its faults.
             match setup.space.breach(&found.added).filter(|_| !found.is_order_only()) {
                 None => self.findings.accept(setup, self.planner.scope, index, found),
-                Some(Breach::TooManyFaults(_)) => drop(self.findings.0[index].with_more_faults.get_or_insert(found)),
+                Some(Breach::TooManyFaults(_)) => self.findings.note_too_many(setup, self.planner.scope, index, found),
                 Some(_) => {}
             }
         }
@@ -532,6 +574,14 @@ fn scope(setup: &Setup, request: &Request, durations: &Durations) -> Scope {
         allows_permanent: request.only.is_none(),
         pairs: request.pairs,
     }
+}
+
+/// Without actions, a search with no fault has only the scenario's own run. A built-in protocol's plan never finishes, so
+/// it has no budget to spare.
+fn fewer_faults(setup: &Setup) -> FewerFaults {
+    let space = &setup.space;
+    let applies = setup.is_program() && !space.is_restricted;
+    FewerFaults::of(u8::from(space.free_actions == 0)..if applies { space.budget.in_all() } else { 0 })
 }
 
 fn sources(setup: &Setup, request: &Request) -> Vec<Source> {

@@ -218,7 +218,7 @@ impl Inquiry {
                 say!("{already}{covered}", "{}{}", already.zh, covered.zh)
             }
             (TaskResult::Checked(search_report), None) => search_report.sentence.clone(),
-            (TaskResult::Searched(report), _) => report.verdicts.headline(&self.asked.scenario).1,
+            (TaskResult::Searched(report), _) => report.brief.result.clone(),
             (TaskResult::Swept(grid), _) => grid.summary(),
             (TaskResult::Mutated(report), _) => report.summary(),
             (TaskResult::Sampled(results), _) => results.sentence(),

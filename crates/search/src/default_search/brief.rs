@@ -1,0 +1,245 @@
+//! The default search's verdicts in their short form.
+
+use super::report::{ExplainedCounterexample, Status};
+use super::request::LONGER_FACTOR;
+use super::search::Search;
+use crate::brief::{Brief, NextStep};
+use crate::checker::End;
+use crate::verdicts::{Row, Verdict, Verdicts};
+use faultline_check::PropertyKind;
+use faultline_scenario::program::unreached_lines;
+use faultline_scenario::words::instant;
+use faultline_text::{Text, counted, grouped, say};
+
+/// More faults than this are counted, and not described.
+const FAULTS_DESCRIBED_MAX: usize = 2;
+const TOO_LARGE: Text = Text::new(
+    "No proof: this workload has too many states with the assumed faults.",
+    "未能证明：在假设的故障下，当前负载的状态太多。",
+);
+
+impl Search {
+    /// `lead` is the counterexample to show first.
+    pub(super) fn brief(&self, verdicts: &Verdicts, lead: Option<&ExplainedCounterexample>) -> Brief {
+        let brief = match lead {
+            Some(found) => self.refutation(verdicts, found),
+            None => self.negative_result(verdicts),
+        };
+        Brief { omitted: self.omitted(verdicts), ..brief }
+    }
+
+    fn refutation(&self, verdicts: &Verdicts, found: &ExplainedCounterexample) -> Brief {
+        let ExplainedCounterexample { violation, run, .. } = found;
+        let is_own_run = !run.is_new() && run.instant.as_micros() <= self.setup.scenario.until.as_micros();
+        let result = match is_own_run {
+            true => say!(
+                "This run already violates a property. {violation}.",
+                "这次运行本身已经违反性质：{}。",
+                violation.zh
+            ),
+            false => say!("Counterexample found. {violation}.", "找到反例：{}。", violation.zh),
+        };
+
+        let cause = (!is_own_run).then(|| self.cause(found));
+        let scope = cause.into_iter().chain(self.other_properties(verdicts, &run.property)).collect();
+        Brief { scope, ..Brief::new(Verdict::Violated, result) }
+    }
+
+    fn cause(&self, ExplainedCounterexample { faults, run, .. }: &ExplainedCounterexample) -> Text {
+        let mut all = self.findings.0.iter().filter_map(|finding| finding.counterexample.as_ref());
+        let added = all.find(|found| found.property.id == run.property).map_or(&[][..], |found| &found.added);
+        // Any more only choose the order of events.
+        let count = self.setup.space.count(added).min(self.setup.space.budget.in_all());
+        let described = faults.iter().cloned().reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
+
+        match described {
+            _ if run.order.is_some() => Text::new("It takes one particular order of events.", "它需要特定的事件顺序。"),
+            None => {
+                let at = instant(run.instant);
+                say!("It needs no added fault, and happens after {at}.", "不需要注入故障，运行到 {at} 时就会发生。")
+            }
+            Some(described) if faults.len() <= FAULTS_DESCRIBED_MAX && count == 0 => {
+                say!("It needs no fault: {described}.", "不需要故障：{described:#}。")
+            }
+            Some(_) if count == 0 => Text::new(
+                "It needs no fault, only one particular order of events.",
+                "不需要故障，只需要特定的事件顺序。",
+            ),
+            Some(described) if faults.len() <= FAULTS_DESCRIBED_MAX => {
+                say!("Injected: {described}.", "注入的故障：{described:#}。")
+            }
+            Some(_) => {
+                let faults = counted(count.into(), "fault");
+                say!("It takes {faults}.", "它需要 {count} 个故障。")
+            }
+        }
+    }
+
+    /// Beside a counterexample for this property.
+    fn other_properties(&self, verdicts: &Verdicts, shown: &str) -> Option<Text> {
+        let violated = verdicts.rows.iter().filter(|row| row.verdict == Verdict::Violated && row.property != shown);
+        let headline = verdicts.rows.first()?;
+        let title = &headline.title;
+
+        match (violated.count(), headline.verdict) {
+            (0, Verdict::Verified) => Some(say!("“{title}” is verified.", "“{title:#}”已验证。")),
+            (0, Verdict::NoViolationFound) => {
+                Some(say!("No violation of “{title}” was found.", "未发现“{title:#}”的反例。"))
+            }
+            (0, _) => None,
+            (1, _) => Some(Text::new("1 other property is violated.", "另有 1 条性质不成立。")),
+            (count, _) => Some(say!("{count} other properties are violated.", "另有 {count} 条性质不成立。")),
+        }
+    }
+
+    fn negative_result(&self, verdicts: &Verdicts) -> Brief {
+        let (verdict, _) = verdicts.headline(&self.setup.scenario);
+        let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
+        let result = match (verdict, worst, &self.untriggered) {
+            (Verdict::Violated, Some((title, _)), _) => {
+                say!("No run reaches “{title}”.", "没有任何运行能达到“{title:#}”。")
+            }
+            (.., Some(warning)) => warning.clone(),
+            (Verdict::NotChecked, Some((title, detail)), _) => {
+                say!("Incomplete: “{title}” was {detail}.", "搜索未完成：“{title:#}”{detail:#}。")
+            }
+            (Verdict::Verified, ..) if !verdicts.left_out.is_empty() => {
+                Text::new("Verified, but only the chosen properties were checked.", "已验证，但只检查了所选的性质。")
+            }
+            (Verdict::Verified, ..) => Text::new("Verified: no property is violated.", "已验证：所有性质都成立。"),
+            _ if self.status == Status::Complete => {
+                Text::new("No violation found, but this is not a proof.", "未发现反例，但这不是证明。")
+            }
+            _ => Text::new(
+                "Incomplete: no violation found before the budget ran out.",
+                "搜索未完成：预算用完之前未发现反例。",
+            ),
+        };
+
+        let extent = match verdict {
+            Verdict::Verified => self.proof_scope(verdicts),
+            Verdict::NoViolationFound => Some(self.search_scope(verdicts)),
+            Verdict::NotChecked | Verdict::Violated => None,
+        };
+        let scope = extent.into_iter().chain(self.first_beyond()).collect();
+        Brief { scope, next: self.next_step(verdict, verdicts), ..Brief::new(verdict, result) }
+    }
+
+    fn proof_scope(&self, verdicts: &Verdicts) -> Option<Text> {
+        let weakest = verdicts.weakest_proof()?;
+        let faults = proved_faults(weakest.any_faults, weakest.verified_faults?);
+        let limits = match verdicts.rows.iter().any(|row| row.exceptions != Text::NONE) {
+            true => Text::new(", with some exceptions", "，但有例外"),
+            false => Text::NONE,
+        };
+        Some(say!(
+            "The proof covers this workload {faults}{limits}.",
+            "证明覆盖当前负载{faults:#}的情况{}。",
+            limits.zh
+        ))
+    }
+
+    /// What is proved, and then what was only tried.
+    fn search_scope(&self, verdicts: &Verdicts) -> Text {
+        let checked = verdicts.rows.iter().zip(&self.setup.properties);
+        let checked = checked.filter(|(_, property)| property.kind != PropertyKind::Sometimes);
+        let least = checked.map(|(row, _)| row.verified_faults).min().flatten();
+        let proved = match (verdicts.rows.first(), least) {
+            (Some(Row { verdict: Verdict::Verified, title, any_faults, verified_faults: Some(faults), .. }), _) => {
+                let faults = proved_faults(*any_faults, *faults);
+                say!("“{title}” is verified {faults}. ", "“{title:#}”在{faults:#}时已验证。")
+            }
+            (_, Some(faults)) => {
+                let faults = proved_faults(false, faults);
+                say!("Verified {faults}. ", "{faults:#}时已验证。")
+            }
+            _ => Text::NONE,
+        };
+
+        let runs = counted(self.runs, "run");
+        let number = grouped(self.runs);
+        let faults = proved_faults(false, self.setup.space.budget.in_all());
+        let from = self.planner.scope.from.map(instant);
+        let after = from.map_or(Text::NONE, |from| say!(" after {from}", "{from} 之后"));
+        say!(
+            "{proved}Tried {runs} {faults}{after}.",
+            "{}已尝试 {number} 次运行（{}{}）。",
+            proved.zh,
+            after.zh,
+            faults.zh
+        )
+    }
+
+    fn first_beyond(&self) -> Option<Text> {
+        let Search { setup, findings, .. } = self;
+        let condition = findings.0.iter().find_map(|finding| match (&finding.beyond, &finding.with_more_faults) {
+            (Some((_, breach)), _) => Some(breach.condition(&setup.scenario, &setup.topology)),
+            (None, Some(found)) => {
+                let count = setup.space.count(&found.added);
+                let faults = counted(count.into(), "fault");
+                Some(say!("with {faults}", "如果发生 {count} 个故障"))
+            }
+            (None, None) => None,
+        })?;
+        Some(say!("Beyond its assumptions, it fails {condition}.", "在假设之外：{condition:#}，就有性质不成立。"))
+    }
+
+    fn next_step(&self, verdict: Verdict, verdicts: &Verdicts) -> Option<NextStep> {
+        if let Some(warning) = verdicts.warning_sentences().next() {
+            return Some(NextStep::Change(warning));
+        }
+
+        let longer = self.can_go_further().then_some(NextStep::SearchLonger);
+        match verdict {
+            Verdict::NotChecked => self.suspect_run(verdicts).map(NextStep::Change),
+            Verdict::NoViolationFound if self.status != Status::Complete => longer,
+            Verdict::NoViolationFound => self.why_no_proof(longer),
+            Verdict::Verified | Verdict::Violated => None,
+        }
+    }
+
+    /// Whether a larger budget may find a counterexample or a proof. The sampler never runs out of runs, but memory does.
+    pub(super) fn can_go_further(&self) -> bool {
+        let is_out_of_memory = self.checker.as_ref().is_some_and(|it| it.statistics().end == Some(End::Memory));
+        match self.status {
+            Status::Complete => !self.is_verified() && !is_out_of_memory,
+            Status::Incomplete => !self.is_verified(),
+            Status::Searching | Status::Found => false,
+        }
+    }
+
+    /// A longer search is the next step only if it may end in a proof.
+    fn why_no_proof(&self, longer: Option<NextStep>) -> Option<NextStep> {
+        let checker = self.checker.as_ref()?;
+        let reason = self.any_faults_obstacle().map(|reason| say!("No proof: {reason}", "未能证明：{}", reason.zh));
+        let reason = reason.or_else(|| checker.gap()).or_else(|| self.checker_limit()).unwrap_or(TOO_LARGE);
+        longer.filter(|_| checker.may_finish_with(LONGER_FACTOR)).or(Some(NextStep::Change(reason)))
+    }
+
+    fn omitted(&self, verdicts: &Verdicts) -> Vec<Text> {
+        let scenario = &self.setup.scenario;
+        let has_exceptions = verdicts.rows.iter().any(|row| row.exceptions != Text::NONE);
+        let has_unreached = !verdicts.has_violation() && !unreached_lines(scenario).is_empty();
+
+        let parts = [
+            (true, Text::new("each property", "各条性质")),
+            (has_exceptions, Text::new("bounds", "边界")),
+            (has_exceptions, Text::new("exceptions", "例外")),
+            (!verdicts.left_out.is_empty(), Text::new("what was not checked", "未检查的内容")),
+            (!verdicts.warnings.is_empty(), Text::new("warnings", "警告")),
+            (has_unreached, Text::new("unreached lines", "未执行到的行")),
+            (true, Text::new("assumptions", "假设")),
+            (!scenario.protocol.not_modelled().is_empty(), Text::new("what is not modelled", "未建模的内容")),
+        ];
+        parts.into_iter().filter(|(is_there, _)| *is_there).map(|(_, noun)| noun).collect()
+    }
+}
+
+fn proved_faults(is_unlimited: bool, count: u8) -> Text {
+    let faults = counted(count.into(), "fault");
+    match count {
+        _ if is_unlimited => Text::new("for any number of faults", "发生任意次故障"),
+        0 => Text::new("without faults", "没有故障"),
+        _ => say!("with up to {faults}", "最多发生 {count} 个故障"),
+    }
+}
