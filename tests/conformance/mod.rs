@@ -15,6 +15,7 @@ mod jute;
 mod memcached;
 mod process;
 mod program;
+mod proxy;
 mod redis;
 mod sequence;
 mod zookeeper;

@@ -130,8 +130,11 @@ fn fixed(source: &str) -> Link {
 
 #[test]
 fn it_reaches_the_sampled_states_of_small_examples() {
-    for file in ["cache.py", "commit.py", "oversell.py", "quorum.py"] {
-        assert!(assert_is_sound(file, &link_of(source_of(file), ""), 1_000_000, 100), "{file}");
+    // Each buyer that can crash can leave a late `COMMIT`, and two have too many states.
+    for (file, query) in
+        [("cache.py", ""), ("commit.py", ""), ("oversell.py", "assume.reliable=buyer2"), ("quorum.py", "")]
+    {
+        assert!(assert_is_sound(file, &link_of(source_of(file), query), 1_000_000, 100), "{file}");
     }
 }
 
@@ -168,7 +171,7 @@ fn a_narrow_proof_reaches_the_sampled_states_within_its_bounds() {
 }
 
 /// Whether the abstraction alone proves the first property.
-fn proves(source: &str, work: u64) -> bool {
+pub(super) fn proves(source: &str, work: u64) -> bool {
     let mut prover = prover(&link_of(source, "").scenario, 1, work, None);
     while !prover.is_done() {
         prover.advance();

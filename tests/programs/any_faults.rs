@@ -75,10 +75,81 @@ fn a_violation_with_three_faults_is_beyond_the_assumptions() {
 }
 
 #[test]
-fn a_proof_states_its_bound_on_crashes() {
+fn a_proof_that_bounds_crashes_is_not_for_any_number_of_faults() {
     let verdicts = verdicts_of(&rewritten(STARTS, "<= 3", ">= 0"), "", STEPS);
-    let detail = &verdicts.rows[0].detail.en;
-    assert!(detail.starts_with("verified for any number of faults (with at most 9 crashes among them)"), "{detail}");
+    assert!(headline(&verdicts) == Verdict::Verified && !verdicts.rows[0].any_faults);
+    assert!(verdicts.assumptions.is_some_and(|it| it.en.starts_with("Assumes up to 2 faults")));
+}
+
+#[test]
+fn a_violation_in_a_state_that_exceeds_a_bound_withdraws_the_proof() {
+    let verdicts = verdicts_of(&design("burst-at-the-bound.py"), "", STEPS);
+    assert!(!verdicts.rows[0].any_faults && !verdicts.beyond.is_empty(), "{verdicts:#?}");
+}
+
+#[test]
+fn bounds_that_no_run_has_tested_are_not_claimed() {
+    let verdicts = verdicts_of(&design("pool-beyond-bound.py"), "", STEPS);
+    assert!(!verdicts.rows[0].any_faults);
+    assert_eq!(verdicts.assumptions.expect("a sentence").en, "Assumes no faults.");
+}
+
+#[test]
+fn the_reason_for_no_proof_names_a_queue_that_is_read_and_a_sequence() {
+    assert!(reason(&design("queue-handover.py")).starts_with("a property reads "));
+    let sequence = "\
+class Api(Node):
+    def create(self):
+        db.next_id()
+class Client(Node):
+    is_done = False
+    def main(self):
+        api.create()
+        self.is_done = True
+client, api, db = Client(), Api(), Database()
+@always
+def known():
+    return client.is_done in (False, True)
+";
+    assert!(reason(sequence).starts_with("next_id() on line 3"), "{}", reason(sequence));
+}
+
+#[test]
+fn a_timestamp_that_mysql_only_stores_costs_no_proof() {
+    let source = "\
+class Worker(Node):
+    def main(self):
+        with db.transaction() as tx:
+            tx.update('jobs', 1, {'state': 'done', 'at': now()}, where={'state': 'new'})
+worker, db = Worker(), Database(jobs={1: {'state': 'new', 'at': None}}, engine='mysql')
+assume(faults=1)
+@always
+def known():
+    return db.jobs[1]['state'] in ('new', 'done')
+";
+    assert!(verdicts_of(source, "", STEPS).rows[0].any_faults);
+
+    let repeated = rewritten(source, ", where={'state': 'new'}", "");
+    assert!(reason(&repeated).starts_with("a repeated update on line 4 changes only a timestamp"));
+}
+
+#[test]
+fn a_stored_timestamp_costs_a_liveness_property_no_proof_unless_a_property_compares_it() {
+    let source = "\
+class Worker(Node):
+    finished_at = durable(None)
+    def main(self):
+        sleep(seconds(1))
+        self.finished_at = now()
+worker = Worker()
+@eventually
+def finishes():
+    return worker.finished_at is not None
+";
+    assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Verified);
+
+    let compared = rewritten(source, "is not None", "is not None and worker.finished_at < days(300)");
+    assert_eq!(headline(&verdicts_of(&compared, "", STEPS)), Verdict::NoViolationFound);
 }
 
 #[test]

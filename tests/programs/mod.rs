@@ -3,6 +3,7 @@
 mod abstraction;
 mod any_faults;
 mod assumptions;
+mod briefs;
 mod broken;
 mod command_line;
 mod corpus;
@@ -12,7 +13,9 @@ mod documents;
 mod examples;
 mod folder;
 mod grades;
+mod late_requests;
 mod links;
+mod long_runs;
 mod mutation;
 mod outcomes;
 mod outlines;

@@ -36,7 +36,7 @@ fn the_sql_example_deadlocks_at_repeatable_read_but_not_at_read_committed() {
     for readme in READMES {
         let file = folder.write("orders.sql", block(readme, "sql"));
         for (level, verdict) in [("repeatable-read", "✗ no-deadlock"), ("read-committed", "✓ no-deadlock")] {
-            let (_, output) = cli(&["check", &format!("{file}?engine=mysql&isolation={level}")]);
+            let (_, output) = cli(&["check", &format!("{file}?engine=mysql&isolation={level}"), "--verbose"]);
             assert!(output.contains(verdict), "{output}");
         }
     }

@@ -6,7 +6,9 @@ use faultline::search::default_search::{Options, STEPS_DEFAULT};
 /// A design, its settings, and faults inside its assumptions that violate its first property.
 type Case = (&'static str, &'static str, &'static str);
 
-const ONE_FAULT: [Case; 6] = [
+const ONE_FAULT: [Case; 8] = [
+    ("unknown-commit.py", "", "client.connections=pooled&delay=writer:update:metastore+6s"),
+    ("stored-offset.py", "", "do=broker@6s:rebalance&do=broker@16s:rebalance&drop=consumer1:fetch_offset:broker*2"),
     ("partial-partition.py", "", "cut=primary/standby@500ms+30s"),
     ("recovery-latency.py", "warm-up=50ms", "crash=cache@40s&restart=cache@41s&until=1min"),
     ("retries-pile-up.py", "", "pause=server@500us+17s&until=1min"),
@@ -15,7 +17,12 @@ const ONE_FAULT: [Case; 6] = [
     ("bounded-drift.py", "assume.clocks=bounded-drift", "rate=new@0ms+5000&until=2min"),
 ];
 
-const SEVERAL_FAULTS: [Case; 6] = [
+const SEVERAL_FAULTS: [Case; 7] = [
+    (
+        "stored-offset.py",
+        "fix=on",
+        "do=broker@40us:rebalance&crash=consumer2@after:commit:broker&restart=consumer2@5.002s&twice=consumer2:commit:broker+5.1s",
+    ),
     ("snowflake.py", "", "crash=generator@1s&restart=generator@1.5s&jump=generator@1.6s-3s"),
     ("logout-denylist.py", "", "do=browser@10s:logout&crash=redis@20s&restart=redis@30s&until=5min"),
     (
@@ -93,6 +100,20 @@ fn a_proof_names_what_it_leaves_out_and_its_workload() {
 }
 
 #[test]
+fn a_proof_for_loops_that_drift_apart_says_so() {
+    let exceptions = |source: &str| {
+        let request = Request { steps_max: 1, ..Request::of(&link_of(source, "assume.faults=0")) };
+        let mut options = Options::of(&request);
+        options.checker.work_max = 100_000;
+        Search::with(&request, options, KNOWN).expect("a search").run().rows.remove(0).exceptions.en
+    };
+
+    let source = design("staggered-loops.py");
+    assert_eq!(exceptions(&source), " (except for latency that adds up)");
+    assert_eq!(exceptions(&rewritten(&source, r#"redis.get("paused", timeout=seconds(30))"#, "pass")), "");
+}
+
+#[test]
 fn deliberate_repeats_are_not_taken_for_retries() {
     assert_eq!(headline(&checked("identical-events.py", "")), Verdict::Verified);
 }
@@ -141,6 +162,21 @@ fn foreign_keys_lists_and_key_changes_take_effect() {
 fn the_default_search_finds_every_witnessed_bug() {
     for (file, query, _) in ONE_FAULT.into_iter().chain(SEVERAL_FAULTS) {
         assert_eq!(headline(&searched(file, query)), Verdict::Violated, "{file}");
+    }
+}
+
+#[test]
+fn assuming_more_faults_finds_what_fewer_do() {
+    // Without a proof, only the timed runs can find it.
+    for query in ["assume.faults=1", "assume.faults=3"] {
+        let request = Request::of(&link_of(&design("stored-offset.py"), query));
+        let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+        options.checker.work_max = 0;
+        assert_eq!(
+            headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
+            Verdict::Violated,
+            "{query}"
+        );
     }
 }
 

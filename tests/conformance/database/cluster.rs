@@ -2,7 +2,10 @@
 
 use super::client::{Dialect, POLL, Server, Session, output, wait_for};
 use crate::conformance::process::{Folder, skip};
+use crate::conformance::proxy::Proxy;
+use std::net::Shutdown;
 use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
+use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -77,9 +80,27 @@ impl Running {
         Running::start_with(&[])
     }
 
-    /// With the collation that SQL files assume. It is ICU's, because the system may have no locales.
+    /// With an English collation. It is ICU's, because the system may have no locales.
     pub fn start_in_english() -> Option<Running> {
         Running::start_with(&["--encoding=UTF8", "--locale-provider=icu", "--icu-locale=en-US"])
+    }
+
+    /// A connection through a proxy that can delay its statements.
+    pub fn connect_through_proxy(&self) -> (Session, Proxy) {
+        let socket = UnixStream::connect(self.cluster.folder.0.join(".s.PGSQL.5432")).expect("the server listens");
+        let proxy = Proxy::start(socket.try_clone().expect("a socket"), socket, |it| it.shutdown(Shutdown::Write));
+
+        let mut command = self.client();
+        command.env("PGHOST", proxy.address.ip().to_string()).env("PGPORT", proxy.address.port().to_string());
+        command.env("PGSSLMODE", "disable").env("PGGSSENCMODE", "disable");
+        (Session::open(command, &DIALECT), proxy)
+    }
+
+    fn client(&self) -> Command {
+        let mut command = self.cluster.command("psql");
+        command.args(["--no-psqlrc", "--no-align", "--tuples-only", "--pset=null=NULL"]);
+        command.env("PGOPTIONS", "-c client_min_messages=error");
+        command
     }
 
     fn start_with(options: &[&str]) -> Option<Running> {
@@ -102,10 +123,7 @@ impl Running {
 
 impl Server for Running {
     fn connect(&self) -> Session {
-        let mut command = self.cluster.command("psql");
-        command.args(["--no-psqlrc", "--no-align", "--tuples-only", "--pset=null=NULL"]);
-        command.env("PGOPTIONS", "-c client_min_messages=error");
-        Session::open(command, &DIALECT)
+        Session::open(self.client(), &DIALECT)
     }
 }
 

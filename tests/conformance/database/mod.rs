@@ -8,6 +8,7 @@ mod client;
 mod cluster;
 mod examples;
 mod exports;
+mod late_requests;
 mod mysql;
 mod participant;
 mod postgres;
@@ -16,6 +17,7 @@ mod recordings;
 mod replay;
 mod schedule;
 mod store;
+mod witnesses;
 
 use postgres::Postgres;
 use schedule::Outcome::{Changed, Done, Id, Raised, RolledBack, Row, Rows};

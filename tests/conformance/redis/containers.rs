@@ -1,4 +1,4 @@
-//! Hashes, lists and sorted sets, which only the language's `Redis` has.
+//! Hashes, lists, sets, sorted sets, counters, TTLs in seconds and `MULTI`, which only the language's `Redis` has.
 
 use super::program::{Recording, boolean};
 use super::resp::{Connection, Response};
@@ -17,15 +17,20 @@ enum Returns {
     Dict,
     /// A list, or a tuple that is `None` if the response is empty.
     List,
+    /// A set, whose order the server does not define.
+    Set,
+    /// A TTL, which is compared in hundreds of seconds.
+    Seconds,
 }
 
 /// A method call, the same as a command, and the form of its result. Keys mostly have the command's type.
 fn random_call(choices: &mut Choices) -> (String, String, Returns) {
     use Returns::*;
-    let mut key = |own| if choices.below(12) == 0 { choices.one_of(&["h", "l", "z"]) } else { own };
-    let [h, l, z, other] = ["h", "l", "z", "5"].map(&mut key);
+    let mut key = |own| if choices.below(12) == 0 { choices.one_of(&["h", "l", "z", "s"]) } else { own };
+    let [h, l, z, s, other] = ["h", "l", "z", "s", "5"].map(&mut key);
     let [word, field] = [["a", "b", "10", "9"], ["f", "F", "-1", "1"]].map(|all| choices.one_of(&all));
     let [n, m] = [(); 2].map(|()| choices.below(7) as i64 - 3);
+    let time = n * 1_000;
     let all = [
         (format!("hset('{h}', '{field}', '{word}')"), format!("HSET {h} {field} {word}"), Boolean),
         (format!("hget('{h}', '{field}')"), format!("HGET {h} {field}"), Same),
@@ -51,6 +56,22 @@ fn random_call(choices: &mut Choices) -> (String, String, Returns) {
         (format!("zcard('{z}')"), format!("ZCARD {z}"), Same),
         (format!("delete('{other}')"), format!("DEL {other}"), Boolean),
         (format!("incr('{other}')"), format!("INCR {other}"), Same),
+        (format!("decr('{other}')"), format!("DECR {other}"), Same),
+        (format!("incrby('{other}', {n})"), format!("INCRBY {other} {n}"), Same),
+        (format!("decrby('{other}', {n})"), format!("DECRBY {other} {n}"), Same),
+        (format!("exists('{other}')"), format!("EXISTS {other}"), Boolean),
+        (format!("setnx('{other}', '{word}')"), format!("SETNX {other} {word}"), Boolean),
+        (format!("set('{other}', '{word}', ex={time})"), format!("SET {other} {word} EX {time}"), Boolean),
+        (format!("setex('{other}', {time}, '{word}')"), format!("SETEX {other} {time} {word}"), Boolean),
+        (format!("expire('{other}', {time})"), format!("EXPIRE {other} {time}"), Boolean),
+        (format!("expire('{other}', {time}, nx=True)"), format!("EXPIRE {other} {time} NX"), Boolean),
+        (format!("ttl('{other}')"), format!("TTL {other}"), Seconds),
+        (format!("sadd('{s}', '{word}')"), format!("SADD {s} {word}"), Boolean),
+        (format!("sadd('{other}', '{word}')"), format!("SADD {other} {word}"), Boolean),
+        (format!("srem('{s}', '{word}')"), format!("SREM {s} {word}"), Boolean),
+        (format!("sismember('{s}', '{word}')"), format!("SISMEMBER {s} {word}"), Boolean),
+        (format!("smembers('{s}')"), format!("SMEMBERS {s}"), Set),
+        (format!("scard('{s}')"), format!("SCARD {s}"), Same),
     ];
     let (mut call, command, returns) = all[choices.below(all.len() as u64) as usize].clone();
 
@@ -74,7 +95,7 @@ fn literal(response: &Response) -> String {
 }
 
 #[test]
-fn hashes_lists_and_sorted_sets_agree_with_the_server() {
+fn containers_counters_and_expiries_agree_with_the_server() {
     let Some(program) = installed("redis-server") else { return };
     let folder = Folder::new();
     let server = start(&program, &folder, &["--appendonly", "no"]);
@@ -89,6 +110,15 @@ fn hashes_lists_and_sorted_sets_agree_with_the_server() {
             // The server has only strings, whereas the model keeps a number a number.
             let (call, result) = match (returns, &response) {
                 (Returns::Boolean, Response::Integer(count)) => (format!("redis.{call}"), boolean(*count == 1)),
+                (Returns::Boolean, Response::Simple(_)) => (format!("redis.{call}"), boolean(true)),
+                (Returns::Set, Response::Array(members)) => {
+                    let mut members: Vec<String> = members.iter().map(literal).collect();
+                    members.sort();
+                    (format!("sorted(str(it) for it in redis.{call})"), format!("[{}]", members.join(", ")))
+                }
+                (Returns::Seconds, Response::Integer(left @ 0..)) => {
+                    (format!("(redis.{call} + 50) // 100"), ((left + 50) / 100).to_string())
+                }
                 (Returns::Dict, _) => {
                     (format!("[str(it) for pair in redis.{call}.items() for it in pair]"), literal(&response))
                 }
@@ -99,4 +129,32 @@ fn hashes_lists_and_sorted_sets_agree_with_the_server() {
         }
         recording.assert_conforms("redis = Redis()", &[]);
     }
+}
+
+#[test]
+fn multi_agrees_with_the_server_and_undoes_nothing_after_an_error() {
+    let Some(program) = installed("redis-server") else { return };
+    let folder = Folder::new();
+    let server = start(&program, &folder, &["--appendonly", "no"]);
+    let mut real = Connection::new(server.connect());
+    let mut recording = Recording::default();
+
+    for (calls, commands) in [
+        ("incr('n').decr('m').rpush('l', 'a')", ["INCR n", "DECR m", "RPUSH l a"]),
+        ("incr('n').incr('l').incr('n')", ["INCR n", "INCR l", "INCR n"]),
+        ("incr('n').llen('l').scard('s')", ["INCR n", "LLEN l", "SCARD s"]),
+    ] {
+        for command in ["MULTI"].into_iter().chain(commands) {
+            real.call_raw(&command.split(' ').collect::<Vec<_>>());
+        }
+        let Response::Array(results) = real.call_raw(&["EXEC"]) else { panic!("{calls} was not executed") };
+
+        // Like redis-py, the model raises the first error.
+        let error = results.iter().find(|result| matches!(result, Response::Error(_))).cloned();
+        recording.push_call(
+            format!("redis.pipeline().{calls}.execute()"),
+            literal(&error.unwrap_or(Response::Array(results))),
+        );
+    }
+    recording.assert_conforms("redis = Redis()", &[]);
 }

@@ -3,6 +3,7 @@
 
 mod commands;
 mod containers;
+mod late_requests;
 mod model;
 mod program;
 mod resp;
