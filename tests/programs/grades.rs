@@ -111,8 +111,8 @@ fn every_wrong_answer_gets_its_grade() {
 }
 
 #[test]
-fn the_correct_answers_to_the_first_exercise_of_each_track_pass() {
-    assert_grades(TRACKS.iter().map(|track| &track.exercises[0]), |expected| expected == "pass");
+fn the_correct_answers_to_the_first_exercise_of_every_other_track_pass() {
+    assert_grades(TRACKS.iter().step_by(2).map(|track| &track.exercises[0]), |expected| expected == "pass");
 }
 
 /// A correct answer takes the whole search, for every workload.
@@ -121,7 +121,8 @@ mod release {
 
     #[test]
     #[ignore = "release"]
-    fn the_correct_answers_to_the_later_exercises_pass() {
-        assert_grades(TRACKS.iter().flat_map(|track| &track.exercises[1..]), |expected| expected == "pass");
+    fn the_correct_answers_to_the_other_exercises_pass() {
+        let others = TRACKS.iter().enumerate().flat_map(|(index, track)| &track.exercises[(index + 1) % 2..]);
+        assert_grades(others, |expected| expected == "pass");
     }
 }

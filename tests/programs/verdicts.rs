@@ -130,17 +130,10 @@ mod release {
     #[ignore = "release"]
     fn small_designs_are_verified_with_two_faults() {
         assert_passes(&design("orders.py"), "save-first=on", Some(2));
+        assert_passes(&design("task-limit.py"), "conditional=on", Some(2));
         assert_passes(source_of("cache.py"), "set-nx=on", Some(2));
         assert_passes(source_of("oversell.py"), "for-update=on", Some(2));
         assert_passes(source_of("quorum.py"), "overlap=on", Some(2));
-    }
-
-    #[test]
-    #[ignore = "release"]
-    fn retries_that_overtake_each_other_take_a_longer_search() {
-        assert_passes(&design("task-limit.py"), "conditional=on", Some(1));
-        let verdicts = verdicts_of(&design("task-limit.py"), "conditional=on", 2 * STEPS_DEFAULT);
-        assert_eq!(headline(&verdicts), Verdict::Verified);
     }
 
     #[test]

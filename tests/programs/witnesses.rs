@@ -166,38 +166,46 @@ fn the_default_search_finds_every_witnessed_bug() {
 }
 
 #[test]
-fn assuming_more_faults_finds_what_fewer_do() {
-    // Without a proof, only the timed runs can find it.
-    for query in ["assume.faults=1", "assume.faults=3"] {
-        let request = Request::of(&link_of(&design("stored-offset.py"), query));
-        let mut options = Options { looks_beyond: false, ..Options::of(&request) };
-        options.checker.work_max = 0;
-        assert_eq!(
-            headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
-            Verdict::Violated,
-            "{query}"
-        );
-    }
-}
-
-#[test]
 fn a_violation_that_the_model_checker_finds_replays() {
     assert_eq!(headline(&checked("fenced-lease.py", "persist=off")), Verdict::Violated);
-}
-
-#[test]
-fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
-    let verdicts = searched("intermediate-queue.py", "grace=on");
-    assert!(verdicts.beyond[0].sentence.en.ends_with("any pause of 10 min or more."), "{verdicts:#?}");
-}
-
-#[test]
-fn a_limit_of_a_queue_is_not_a_violation() {
-    assert!(!searched("dead-letter-refund.py", "fix=on").has_violation());
 }
 
 #[test]
 fn short_pauses_break_no_connection() {
     assert_eq!(headline(&searched("pause-loses-reply.py", "")), Verdict::Verified);
     assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
+}
+
+/// These take the whole budget.
+mod release {
+    use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn a_fault_beyond_the_assumptions_states_the_threshold_that_was_found() {
+        let verdicts = searched("intermediate-queue.py", "grace=on");
+        assert!(verdicts.beyond[0].sentence.en.ends_with("any pause of 10 min or more."), "{verdicts:#?}");
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn a_limit_of_a_queue_is_not_a_violation() {
+        assert!(!searched("dead-letter-refund.py", "fix=on").has_violation());
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn assuming_more_faults_finds_what_fewer_do() {
+        // Without a proof, only the timed runs can find it.
+        for query in ["assume.faults=1", "assume.faults=3"] {
+            let request = Request::of(&link_of(&design("stored-offset.py"), query));
+            let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+            options.checker.work_max = 0;
+            assert_eq!(
+                headline(&Search::with(&request, options, KNOWN).expect("a search").run()),
+                Verdict::Violated,
+                "{query}"
+            );
+        }
+    }
 }

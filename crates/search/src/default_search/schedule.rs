@@ -141,9 +141,12 @@ impl Search {
         self.checker_work() >= self.options.checker.work_max / 5 * 2 && !is_converging
     }
 
-    /// Whether the model checker and the plan have together used the checker's budget.
+    /// Whether the model checker and the plan have together used the checker's budget. If the plan has not finished,
+    /// only a proof can complete the search, so the checker keeps its budget.
     pub(super) fn is_checker_spent(&self) -> bool {
-        self.checker_yields() && self.checker_work() + self.planned_steps() * STEP_COST >= self.options.checker.work_max
+        self.planner.is_complete()
+            && self.checker_yields()
+            && self.checker_work() + self.planned_steps() * STEP_COST >= self.options.checker.work_max
     }
 
     fn checker_work(&self) -> u64 {
