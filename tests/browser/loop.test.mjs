@@ -129,7 +129,7 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       await page.locator("#next-fix").click();
       await page.locator("#result[aria-busy=true]").waitFor();
       await concluded(page);
-      assert.ok(await isInView(page.locator("#result-details > summary")));
+      assert.ok(await isInView(page.locator(".result-details > summary")));
       assert.equal(await rows(page, "violated").filter({ hasText: /at most once|最多/ }).count(), 0);
       assert.equal(await page.getByText(/never triggered|未触发/).count(), 0);
       assert.ok(await page.getByRole("checkbox", { name: "SEND_KEY", includeHidden: true }).isChecked());

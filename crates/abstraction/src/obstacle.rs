@@ -152,8 +152,8 @@ fn largest(locals: &Locals) -> Text {
     if let Some(queue) = design.nodes().find(|node| design.is(*node, Component::Queue) && design.is_observed(*node)) {
         let name = &system.names[usize::from(queue)];
         return say!(
-            "a property reads {name}, so every message that it has ever held makes a new state. Check a field of the consumer instead.",
-            "有性质读取 {name}，因此它收到过的每条消息都会产生新的状态。请改为检查消费者的字段。"
+            "a property reads the queue {name}, so every message that the queue has ever held makes a new state.",
+            "有性质读取队列 {name}，因此该队列收到过的每条消息都会产生新的状态。"
         );
     }
 

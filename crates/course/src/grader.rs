@@ -47,7 +47,7 @@ pub struct Grader {
 pub enum Grade {
     Passed {
         /// The short verdict of the first workload, which has the largest budget.
-        brief: Brief,
+        brief: Box<Brief>,
         /// What the search has covered, for each workload.
         coverage: Vec<Text>,
         /// The faults that the searches were confined to, and what their words mean.
@@ -131,14 +131,14 @@ impl Grader {
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
             let cost = Program::serve_all(&programs)?;
             let mut coverage = Vec::new();
-            let mut first = None;
+            let mut briefs = Vec::new();
             let mut partition = Span::micros(u64::MAX);
             let mut undecided = None;
             for program in &programs {
                 match program.search(report) {
                     Ok((covered, brief, longest)) => {
-                        first.get_or_insert(brief);
                         coverage.push(covered);
+                        briefs.push(brief);
                         partition = partition.min(longest);
                     }
                     // A later workload may have a counterexample, which says more.
@@ -146,24 +146,25 @@ impl Grader {
                     Err(grade) => return Err(grade),
                 }
             }
+            if let Some(grade) = undecided {
+                return Err(grade);
+            }
+
+            let brief = Box::new(for_a_pass(&briefs));
             let scope = programs[0].scope(&coverage, partition)?;
             let coverage = coverage.into_iter().map(|row| row.detail).collect();
-            match (undecided, first) {
-                (None, Some(brief)) => {
-                    Ok(Grade::Passed { brief: for_a_pass(brief, programs.len()), coverage, scope, cost })
-                }
-                (undecided, _) => Err(undecided.unwrap_or_else(|| programs[0].undecided(Text::NONE))),
-            }
+            Ok(Grade::Passed { brief, coverage, scope, cost })
         });
         passed.unwrap_or_else(|grade| grade)
     }
 }
 
-/// A pass has no next step, and covers every workload.
-fn for_a_pass(first: Brief, workloads: usize) -> Brief {
-    let mut brief = Brief::new(first.verdict, first.result);
-    brief.scope.extend(first.scope.into_iter().take(1));
-    brief.scope.extend((workloads > 1).then_some(Text::new(
+/// A pass has no next step, and covers every workload. There is at least one.
+fn for_a_pass(workloads: &[Brief]) -> Brief {
+    let first = &workloads[0];
+    let mut brief = Brief::new(first.verdict, first.result.clone());
+    brief.scope.extend(first.scope.first().cloned());
+    brief.scope.extend((workloads.len() > 1).then_some(Text::new(
         "The other workloads had no violation in a shorter search.",
         "其余测试用例在较短的搜索中也未发现反例。",
     )));

@@ -59,7 +59,7 @@ enum Report {
 #[serde(untagged)]
 enum Outcome {
     Opened { exercise: Option<Box<Shown>>, answer: Option<String> },
-    Graded(Graded),
+    Graded(Box<Graded>),
     Shared { fragment: String },
     Attempted(Attempt),
 }
@@ -207,7 +207,7 @@ fn grade(file: &str, answer: &str, language: Language, report: &mut dyn FnMut(Re
             graded.errors = marks::of_errors(errors, language);
         }
     }
-    Ok(Outcome::Graded(graded))
+    Ok(Outcome::Graded(Box::new(graded)))
 }
 
 /// A workload's code, which has the inputs and often the expected results.

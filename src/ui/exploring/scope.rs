@@ -40,7 +40,7 @@ pub fn scope(app: &AppContext, inquiry: &Inquiry) -> Html {
     let is_running = inquiry.is_in_progress();
     html! {
         <>
-            <details id="result-details">
+            <details class="result-details">
                 <summary>{ app.text(&label) }</summary>
                 if let Some(verdicts) = verdicts {
                     { verdicts::table(app, verdicts, &|row| !verdicts::is_violated(row, is_running), is_running) }

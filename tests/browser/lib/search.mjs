@@ -34,7 +34,7 @@ export async function concluded(page) {
 }
 
 /** Opens what the short verdict leaves out. */
-export const openDetails = (page) => page.locator("#result-details > summary").click();
+export const openDetails = (page) => page.locator(".result-details > summary").click();
 
 /** The default search's rows with this verdict. */
 export const rows = (page, verdict) => page.locator(`#result tr[data-verdict=${verdict}]`);

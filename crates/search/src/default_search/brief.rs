@@ -34,10 +34,10 @@ impl Search {
         let result = match is_own_run {
             true => say!(
                 "This run already violates a property. {violation}.",
-                "这次运行本身已经违反性质：{}。",
+                "这次运行本身已有性质不成立。{}。",
                 violation.zh
             ),
-            false => say!("Counterexample found. {violation}.", "找到反例：{}。", violation.zh),
+            false => say!("Counterexample found. {violation}.", "找到反例。{}。", violation.zh),
         };
 
         let cause = (!is_own_run).then(|| self.cause(found));

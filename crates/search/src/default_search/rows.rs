@@ -235,9 +235,12 @@ impl Search {
         let scenario = &self.setup.scenario;
         let topology = &self.setup.topology;
         scenario.protocol.source()?;
-        let mut all = verdicts.rows.iter().zip(&self.findings.0);
-        let (_, finding) =
-            all.find(|(row, finding)| row.verdict == Verdict::NotChecked && !finding.pending_example.is_empty())?;
+        let is_pending = |(index, (row, finding)): &(usize, (&Row, &Finding))| {
+            row.verdict == Verdict::NotChecked
+                && self.obstacle(*index, finding, row.verified_faults) == Some(Row::PENDING)
+        };
+        let mut pending = verdicts.rows.iter().zip(&self.findings.0).enumerate().filter(is_pending);
+        let (_, (_, finding)) = pending.find(|(_, (_, finding))| !finding.pending_example.is_empty())?;
 
         let notation = Notation::new(scenario.protocol, topology);
         let faults = finding.pending_example.iter().map(|fault| notation.write(fault)).collect::<Vec<_>>().join("&");
