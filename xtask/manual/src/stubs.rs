@@ -41,7 +41,7 @@ const DECLARED: [(&str, &str); 12] = [
     ("peers", "@property\n    def peers(self) -> _Group[Self]"),
 ];
 /// Python has them, the prelude imports them, or a program defines them.
-const UNDECLARED: [&str; 5] = ["print", "Enum", "dataclass", "main", "consume"];
+const UNDECLARED: [&str; 6] = ["print", "logging", "Enum", "dataclass", "main", "consume"];
 
 #[derive(Deserialize)]
 struct Section {
