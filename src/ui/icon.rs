@@ -21,7 +21,6 @@ pub const UNFOLD: &str = "M3 8h10M8 3v10";
 pub const FOLD: &str = "M3 8h10";
 pub const BACK: &str = "M11 3 5 8l6 5";
 pub const ON: &str = "M5 3l6 5-6 5";
-pub const EXPAND: &str = "M3 5.500l5 5 5-5";
 pub const FAULT: &str = "M9 1.500 3.500 9H8l-1 5.500L12.500 7H8z";
 pub const FIX: &str =
     "M8 1.500 13.500 3.500V8c0 3-2.300 5.300-5.500 6.500C4.800 13.300 2.500 11 2.500 8V3.500zM5.500 8l2 2 3-3.500";
@@ -33,6 +32,7 @@ pub const LEGEND: &str = "M5.500 5.500a2.500 2.500 0 1 1 3.700 2.200C8.400 8.200
 pub const SUBJECT: &str = "M2 2h5v5H2zM9 2h5v5H9zM2 9h5v5H2zM9 9h5v5H9z";
 pub const STEPS: &str = "M2 1v14M14 1v14M2 5h9M9 3l2 2-2 2M14 11H5M7 9l-2 2 2 2";
 pub const LIVE: &str = "M6 1.500h4v4H6zM1.500 10.500h4v4h-4zM10.500 10.500h4v4h-4zM6.500 5.500l-3 5M9.500 5.500l3 5";
+pub const PAIR: &str = "M1.500 2h5v12h-5zM9.500 2h5v12h-5zM1.500 6h5M9.500 10h5";
 pub const TIMELINE: &str = "M1 3h14M1 13h14M3 3l4 10M9 13l4-10";
 /// The logo's fault line.
 pub const BREAK: &str = "M1 5h7l-2 6h9M8 1v4M6 11v4";

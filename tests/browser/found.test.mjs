@@ -22,7 +22,7 @@ test("a counterexample opens at its violation with its faults, and can be compar
     assert.match(await page.locator("#speech").innerText(), /is violated/);
     assert.equal(await page.locator(".flow svg.paper").count(), 1);
     await page.locator("#compare-found").click();
-    await page.locator(".flow.theirs svg.paper").waitFor();
+    await page.locator("#flow .pair li").first().waitFor();
     await section(page, "faults");
     await faults(page).first().waitFor();
     assert.equal(await faults(page).count(), added, "each is a line that can be edited");
@@ -136,7 +136,7 @@ test("on a phone, both runs can be compared and nothing scrolls sideways", async
     await page.locator("#explore-start").click();
     await found(page);
     await page.locator("#compare-found").click();
-    await page.locator(".flow.theirs svg.paper").waitFor();
+    await page.locator("#flow .pair li").first().waitFor();
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= 360, `the page is ${wide} px wide`);
     await page.locator("#leave-found").click();

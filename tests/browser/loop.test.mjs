@@ -123,7 +123,7 @@ test("without a worker, a fix is not checked, and can still be applied", () =>
   }, laptop));
 
 for (const [name, screen] of Object.entries({ laptop, phone })) {
-  test(`on a ${name}, the short verdict is above the fold, and the fix leaves no trace of the counterexample`, async () => {
+  test(`on a ${name}, the short verdict is above the fold, and the fix survives the counterexample's fault`, async () => {
     await visiting("1/own", async (page) => {
       await page.locator("#default-search").click();
       await page.locator("#next-fix").click();
@@ -132,6 +132,8 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
       assert.ok(await isInView(page.locator(".result-details > summary")));
       assert.equal(await rows(page, "violated").filter({ hasText: /at most once|最多/ }).count(), 0);
       assert.equal(await page.getByText(/never triggered|未触发/).count(), 0);
+      assert.equal(await page.locator(".fault-chip").count(), 1);
+      assert.equal(await page.locator(".verdict-line.is-held").count(), 1);
       assert.ok(await page.getByRole("checkbox", { name: "SEND_KEY", includeHidden: true }).isChecked());
     }, screen);
   });

@@ -130,8 +130,7 @@ test("question, answer, verdict, picture and controls share one screen", async (
     }
     const { height } = await page.locator("#flow").boundingBox();
     assert.ok(height >= 400, `${locale}: the picture is ${height} px high`);
-    await page.locator("#expand-answer").tap();
-    assert.ok(await page.locator(".expanded .answer-text").evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+    assert.ok(await page.locator(".answer-box").evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
     visit.assertQuiet();
     await visit.close();
   }

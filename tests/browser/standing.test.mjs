@@ -8,7 +8,7 @@ import { visiting } from "./lib/search.mjs";
 test("a change says what it has mended, and what is still broken", () =>
   visiting("1/redis-lock-pause", async (page) => {
     await page.getByRole("button", { name: /fenc/i }).first().click();
-    await page.locator("main", { hasText: /Now holds: .+\. Remaining problem: / }).waitFor();
+    await page.locator(".variation", { hasText: /^Changed: .+ off → on\. Verdict: .+ → / }).waitFor();
     await page.locator(".verdict-line .holds").waitFor();
     await page.locator(".verdict-also .violated").waitFor();
   }));
@@ -33,10 +33,11 @@ test("the question and its answer stay when a setting changes", () =>
     const asked = await question(page).innerText();
     await page.locator("#parameter-depth").fill("4");
     await page.locator("#parameter-depth").press("Enter");
-    await page.locator(".variation", { hasText: ": 4" }).waitFor();
+    await page.locator(".variation", { hasText: "→ 4" }).waitFor();
     assert.equal(await question(page).innerText(), asked);
     await page.locator(".verdict-line .violated").waitFor();
-    await page.locator(".original-answer").waitFor();
+    const original = page.locator(".answer-box details", { hasText: "Answer before the change" });
+    assert.equal(await original.evaluate((details) => details.open), false);
   }));
 
 test("a setting without effect is disabled, and a choice that is refused or undone is reset", () =>

@@ -142,22 +142,50 @@ test("a locked gap, a shard's rows and a log's entries are large, and a ring fit
     { viewport: { width: 1366, height: 768 } },
   ));
 
-test("the next timer, the previous run and the source are one click away", () =>
+test("the next timer and the source are one click away", () =>
   visiting("1/2pc-coordinator-dies", async (page) => {
-    const answer = page.locator(".answer-text");
+    const answer = page.locator(".answer-box");
     assert.doesNotMatch(await answer.innerText(), /Next:/);
     await answer.getByText("Simulated time").click();
     assert.match(await answer.innerText(), /Next:/);
-
-    await page.getByRole("button", { name: "Restart the coordinator" }).click();
-    await page.locator("#previous-run").click();
-    await address(page, /beside=/);
 
     await follow(page, "1/database-gap-locks-deadlock");
     await page.locator("#source").waitFor();
     await page.locator("#show-source").click();
     assert.ok((await page.locator("#source").boundingBox()).y < page.viewportSize().height / 2);
   }));
+
+for (const [name, options] of Object.entries({ laptop: {}, phone: { ...phone, locale: "en" } })) {
+  test(`on a ${name}, a fix marks its first difference, and one click shows the whole pair`, () =>
+    visiting(
+      "1/redis-lock-pause",
+      async (page) => {
+        await page.locator(".fixes-run").first().click();
+        await page.locator(".variation", { hasText: /^Changed: .+ → .+ Verdict: / }).waitFor();
+        await page.locator(".sequence li", { hasText: "first difference" }).waitFor({ state: "attached" });
+
+        await page.locator("#before-and-after").click();
+        const pair = page.locator("#flow .pair", { hasText: /Before: [^]*After: / });
+        await pair.waitFor();
+        await address(page, /picture=pair/);
+        assert.ok((await pair.boundingBox()).y < page.viewportSize().height / 2);
+        assert.ok(await pair.evaluate((box) => box.scrollHeight <= box.clientHeight + 1));
+      },
+      options,
+    ));
+}
+
+test("a figure that opens past its beginning says how many steps are above", () =>
+  visiting(
+    "1/3pc-ready-decides-alone",
+    async (page) => {
+      const earlier = page.locator("#earlier-steps", { hasText: /\d earlier steps?/ });
+      await earlier.click();
+      await earlier.waitFor({ state: "detached" });
+      assert.equal(await page.locator(".sequence").evaluate((box) => box.scrollTop), 0);
+    },
+    { viewport: { width: 1280, height: 640 } },
+  ));
 
 test("Share copies the figure as an image, and its Markdown has the same figure", () =>
   visiting(

@@ -29,7 +29,7 @@ test("the step bar and the buttons go from key step to key step", async () => {
   const visit = await laboratory(browser, site, "1/redis-lock-pause");
   const { page } = visit;
   await page.locator(".step-bar button").nth(1).click();
-  await page.locator(".step-bar small", { hasText: "Step 2 of" }).waitFor();
+  await page.locator(".step-bar small", { hasText: "Key event 2/" }).waitFor();
   await page.getByRole("button", { name: "Next step" }).click();
   await page.locator(".step-bar button:nth-child(3)[aria-current=step]").waitFor();
   await page.getByRole("button", { name: "Previous step" }).click();

@@ -127,21 +127,13 @@ test("the panels beside the flow are whole, however many there are: nothing of o
   });
 });
 
-test("a comparison stands on one axis, marks the first difference and says what each cost", async () => {
+test("a comparison shows both runs as a pair, and says what each cost", async () => {
   await visiting("#1/2pc-coordinator-dies?t=5ms&view=compare", {}, async (page) => {
     await page.click(".compare .choose .button");
-    await page.waitForSelector(".compare .side:nth-of-type(2) .paper");
     await page.waitForFunction(() => location.hash.includes("compare="));
-    const ticks = await page.$$eval(".compare .side", (sides) =>
-      sides.map((side) => [...side.querySelectorAll(".ruler text")].map((tick) => tick.textContent).join(" ")),
-    );
-    assert.equal(ticks.length, 2);
-    assert.equal(ticks[0], ticks[1], "the same instants stand on both rulers");
-    const pens = await page.$$eval(".compare .side .pen", (pens) => pens.map((pen) => pen.getAttribute("transform")));
-    assert.equal(pens[0], pens[1], "the pens stand together");
+    await page.locator("#flow .pair", { hasText: /Two-phase commit[^]*Three-phase commit/ }).waitFor();
     const costs = await page.$$eval(".measures tbody tr", (rows) => rows.map((row) => row.children.length));
     assert.deepEqual(costs, Array(9).fill(3), "nine costs of two runs");
-    assert.match(await page.textContent(".compare .first"), /diverge|same/);
   });
 });
 

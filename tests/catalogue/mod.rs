@@ -4,6 +4,7 @@ mod aliases;
 mod assumptions;
 mod chapters;
 mod comparisons;
+mod edits;
 mod exports;
 mod faults;
 mod flow_picture;
@@ -27,6 +28,7 @@ mod side_by_side;
 mod steps;
 mod subject_state;
 mod subjects;
+mod suggestions;
 mod table_of_events;
 mod windows;
 

@@ -4,8 +4,8 @@ use crate::catalogue::{KNOWN, run, runs};
 use faultline::chapters::CHAPTERS;
 use faultline::export::{Export, Form};
 use faultline::picture::flow::Area;
-use faultline::picture::steps::Steps;
 use faultline::picture::steps::stage::suited_to;
+use faultline::picture::steps::{Steps, Strip};
 use faultline::scenario::catalogue::Listed;
 use faultline::scenario::link::{Diagram, Link};
 use faultline::scenario::outline::{Arrow, Leg, Outline, Row, RowKind};
@@ -13,7 +13,7 @@ use faultline::scenario::run::Run;
 use faultline::sim::fault::Fault;
 use faultline::sim::trace::{EventIndex, MessageIndex, NodeId, StepIndex, StepKind};
 use faultline::text::{Language, Text};
-use faultline_protocol::annotation::Annotation;
+use faultline_protocol::annotation::{Annotation, Figure, Name, Names};
 use faultline_protocol::card::BandKind;
 use std::sync::OnceLock;
 
@@ -21,14 +21,24 @@ fn sentences(outline: &Outline) -> Vec<String> {
     outline.rows.iter().map(|row| row.sentence.to_string()).collect()
 }
 
-/// A run whose rows the rules choose, as they do after any edit.
+/// A run whose rows the rules choose, as they do if it has no origin.
 fn plain(link: &str) -> Run {
-    run(link).with_annotations(&[])
+    drawn(link, [])
+}
+
+fn drawn(link: &str, annotations: impl IntoIterator<Item = Annotation>) -> Run {
+    run(link).with_figure(&annotations.into_iter().collect())
+}
+
+fn names(names: &[&str]) -> Names {
+    names.iter().map(|name| Name::from((*name).to_owned())).collect()
 }
 
 fn plain_runs() -> &'static [(Listed, Run)] {
     static RUNS: OnceLock<Vec<(Listed, Run)>> = OnceLock::new();
-    RUNS.get_or_init(|| KNOWN.scenarios().map(|it| (it, Run::of(it.scenario()).with_annotations(&[]))).collect())
+    RUNS.get_or_init(|| {
+        KNOWN.scenarios().map(|it| (it, Run::of(it.scenario()).with_figure(&Figure::default()))).collect()
+    })
 }
 
 /// Every scenario with its annotations, and without.
@@ -193,9 +203,9 @@ fn every_column_reads_in_its_true_order() {
 }
 
 fn is_omitted(listed: &Listed, run: &Run, step: StepIndex) -> bool {
-    let is_its_name = |name: &&str| run.find_event(name, 0) == Some(run.trace.event_of(step));
+    let is_its_name = |name: &Name| run.find_event(name, 0) == Some(run.trace.event_of(step));
     let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
-    let mut annotations = written.flat_map(|(_, annotations)| *annotations);
+    let mut annotations = written.flat_map(|(_, figure)| figure.annotations());
     run.outline().annotations().has_rows()
         && annotations.any(|it| matches!(it, Annotation::Omit(names) if names.iter().any(is_its_name)))
 }
@@ -238,19 +248,9 @@ fn four_outlines_of_five_have_at_most_fourteen_rows() {
 }
 
 #[test]
-fn annotations_apply_only_to_their_own_run() {
-    let is_annotated = |query: &str| run(&format!("1/redis-lock-pause?{query}")).outline().annotations().has_rows();
-    assert!(is_annotated("lang=zh"));
-    for edit in ["seed=2", "until=35s", "clients=3", "crash=c2@50s"] {
-        assert!(!is_annotated(edit), "{edit}");
-    }
-}
-
-#[test]
 fn annotations_hide_neither_a_fault_nor_a_violation() {
-    static EVASIVE: [Annotation; 2] =
-        [Annotation::Keep(&["c1 sends set to m", "c9 starts"]), Annotation::Results(&["only-the-owner-releases"])];
-    let run = run("1/redis-lock-pause").with_annotations(&EVASIVE);
+    let kept = Annotation::Keep(names(&["c1 sends set to m", "c9 starts"]));
+    let run = drawn("1/redis-lock-pause", [kept, Annotation::Results(names(&["only-the-owner-releases"]))]);
     let rows = sentences(run.outline()).join("\n");
     for phrase in ["Paused for 40 s", "Client 1 to Storage", "✗ Newer data was overwritten"] {
         assert!(rows.contains(phrase), "{rows}");
@@ -261,9 +261,11 @@ fn annotations_hide_neither_a_fault_nor_a_violation() {
 #[test]
 fn a_harmful_fault_cannot_be_omitted() {
     let run = run("1/redis-lock-pause");
-    let pause: &str = run.event_names(run.trace.event_of(run.trace.struck[0][0]))[0].clone().leak();
-    let run = run
-        .with_annotations(vec![Annotation::Keep(&["c1 sends set to m"]), Annotation::Omit(vec![pause].leak())].leak());
+    let pause: &str = &run.event_names(run.trace.event_of(run.trace.struck[0][0]))[0];
+    let run = drawn(
+        "1/redis-lock-pause",
+        [Annotation::Keep(names(&["c1 sends set to m"])), Annotation::Omit(names(&[pause]))],
+    );
 
     assert!(sentences(run.outline()).join("\n").contains("Paused for 40 s"));
     assert_eq!(run.outline().annotations().unknown, [pause]);
@@ -295,10 +297,10 @@ fn every_hidden_tag_is_one_that_its_protocol_shows() {
         let written = listed.protocol.annotations().iter().filter(|(id, _)| *id == listed.entry.id);
         let siblings = || runs().iter().filter(|(other, _)| other.protocol.id() == listed.protocol.id());
 
-        for annotation in written.flat_map(|(_, annotations)| *annotations) {
+        for annotation in written.flat_map(|(_, figure)| figure.annotations()) {
             let Annotation::HideTags(tags) = annotation else { continue };
             let unused = tags.iter().filter(|tag| !siblings().any(|(_, run)| can_have_tag(run, tag)));
-            stale.extend(unused.map(|tag| (listed.entry.id, *tag)));
+            stale.extend(unused.map(|tag| (listed.entry.id, tag)));
         }
     }
     assert!(stale.is_empty(), "{stale:?}");
@@ -325,25 +327,23 @@ fn overlap(one: &Area, other: &Area) -> bool {
     shared(one.x, one.width, other.x, other.width) && shared(one.y, one.height, other.y, other.height)
 }
 
+pub fn assert_fits<'a>(strips: impl Iterator<Item = &'a Strip>, width: f64, place: &str) {
+    for (number, strip) in strips.enumerate() {
+        for (index, area) in strip.boxes.iter().enumerate() {
+            let is_inside = area.x >= 0.0 && area.x + area.width <= width && area.y + area.height <= strip.height;
+            let is_clear = !strip.boxes[..index].iter().any(|other| overlap(area, other));
+            assert!(is_inside && is_clear, "{place}, strip {number}: {area:?}");
+        }
+    }
+}
+
 #[test]
 fn nothing_overlaps_or_leaves_the_picture() {
     for (listed, run) in both_ways() {
         for width in [360.0, 390.0, 680.0, 1366.0] {
             for language in [Language::English, Language::SimplifiedChinese] {
                 let steps = Steps::of(run.outline(), width, language);
-                for (number, strip) in steps.strips().enumerate() {
-                    let place = || format!("{} at {width} px in {language:?}, strip {number}", listed.entry.id);
-                    for (index, area) in strip.boxes.iter().enumerate() {
-                        let is_inside =
-                            area.x >= 0.0 && area.x + area.width <= width && area.y + area.height <= strip.height;
-                        assert!(is_inside, "{}: {area:?}", place());
-                        assert!(
-                            !strip.boxes[..index].iter().any(|other| overlap(area, other)),
-                            "{}: {area:?}",
-                            place()
-                        );
-                    }
-                }
+                assert_fits(steps.strips(), width, &format!("{} at {width} px in {language:?}", listed.entry.id));
             }
         }
     }
@@ -447,17 +447,16 @@ fn remapped_keys_are_drawn_before_and_after() {
 
 #[test]
 fn a_reworded_message_keeps_its_response() {
-    static LABEL: [Annotation; 1] = [Annotation::Label("c1 sends set to m", Text::new("acquire", "加锁"))];
-    let run = run("1/redis-lock-calm").with_annotations(&LABEL);
+    let run = drawn("1/redis-lock-calm", [Annotation::Label("c1 sends set to m".into(), Text::new("acquire", "加锁"))]);
     assert!(sentences(run.outline()).iter().any(|row| row.contains("acquire → OK")));
 }
 
 #[test]
 fn an_authors_heading_keeps_the_computed_verdict() {
-    static HEADING: [Annotation; 1] = [Annotation::Label("verdict", Text::new("Data is lost", "数据丢失"))];
+    let heading = Annotation::Label("verdict".into(), Text::new("Data is lost", "数据丢失"));
     let computed = plain("1/redis-lock-pause").outline().verdict().unwrap().label.clone();
 
-    let run = run("1/redis-lock-pause").with_annotations(&HEADING);
+    let run = drawn("1/redis-lock-pause", [heading]);
     assert!(run.outline().verdict().unwrap().sentence.en.starts_with(&format!("✗ Data is lost. {computed}")));
 }
 

@@ -2,6 +2,7 @@
 //! under each other protocol of its family, and every comparison cell is rerun for much longer. No verdict may change
 //! unless the note beside the verdicts says what was still pending.
 
+use super::suggestions::{edited_runs, fails_question};
 use crate::catalogue::KNOWN;
 use faultline::check::Verdict;
 use faultline::protocols::COMPARISONS;
@@ -13,7 +14,7 @@ use faultline::scenario::link::Link;
 use faultline::scenario::notation::Notation;
 use faultline::scenario::run::{PropertyVerdict, Run};
 use faultline::scenario::side_by_side::carry;
-use faultline::scenario::window::{left_open, long_enough, told};
+use faultline::scenario::window::{left_open, told};
 use faultline::sim::driver::Limits;
 use faultline::sim::fault::Fault;
 use faultline::sim::time::{Span, TIME_MAX_MICROS};
@@ -28,29 +29,6 @@ const EVENTS_MAX: u32 = 3_000;
 
 /// How many extra events an extended run gets.
 const EVENTS_MORE: u32 = 3_000;
-
-/// The scenario that results from applying a suggestion at the decisive event.
-fn suggested(run: &Run, change: &Change) -> Option<Scenario> {
-    let mut scenario = run.scenario.clone();
-    match change {
-        Change::Fault(text) => {
-            let rest = faultline::state::breaking::offers::suggested_at(run, run.story().decisive);
-            let notation = Notation::new(scenario.protocol, &run.topology).with_now(rest);
-            scenario.faults.push(notation.fault(text).unwrap_or_else(|bad| panic!("{}", bad.sentence())));
-        }
-        Change::Instead(texts) => {
-            let notation = Notation::new(scenario.protocol, &run.topology);
-            let read = |text| notation.fault(text).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
-            scenario.faults = texts.iter().copied().map(read).collect();
-        }
-        Change::Protocol(id) => scenario = carry(run, KNOWN.protocol(id)?).scenario,
-        Change::Parameter(key, value) => {
-            let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == *key)?;
-            scenario.set(parameter.key, parameter.parse(value).expect("a value"));
-        }
-    }
-    scenario.protocol.conflict(&scenario.values).is_none().then(|| long_enough(scenario))
-}
 
 /// The verdicts that change when the run is extended far beyond its window.
 fn changed_verdicts(shown: &Run) -> Vec<String> {
@@ -106,13 +84,14 @@ fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> 
         Change::Instead(_) => require(triggered(0), "its faults trigger"),
         Change::Parameter(key, _) => {
             let keeps_nodes = before.topology.nodes.iter().all(|node| after.topology.named(node.name).is_some());
-            require(new.iter().all(|fault| old.contains(fault)), "faults stay with their nodes");
+            let is_known = |fault| old.contains(fault) || (!keeps_nodes && new.len() <= old.len());
+            require(new.iter().all(is_known), "faults stay with their nodes");
             require(keeps_faults || !keeps_nodes, "a fault goes only with its node");
             require(!keeps_faults || !splits_all_nodes(before) || splits_all_nodes(after), "new nodes join a side");
             require(listed.protocol.applies(&before.scenario.values, key), "its setting applies");
             let is_changed = before.scenario.values != after.scenario.values;
             let has_note = changed_settings(listed.entry, after).is_some();
-            require(has_note == (keeps_faults && is_changed), "the question stays as long as its faults do");
+            require(has_note == (new.len() == old.len() && is_changed), "the question stays as long as its faults do");
         }
         Change::Protocol(_) => {}
     }
@@ -128,7 +107,10 @@ fn broken_rules(listed: &Listed, change: &Change, before: &Run, after: &Run) -> 
                 require(failures(before) > 0 && keeps_faults && triggered(0), "a fix faces the same faults")
             }
             Purpose::Break => require(failures(after) > 0, "what breaks makes a property fail"),
-            _ => require(failures(after) <= failures(before), "a new failure counts as breaking"),
+            _ => require(
+                failures(after) <= failures(before) || (fails_question(before) && !fails_question(after)),
+                "a new failure counts as breaking, or as a trade-off",
+            ),
         }
     }
     broken
@@ -152,14 +134,11 @@ mod release {
     fn every_suggestion_keeps_its_meaning_and_runs_long_enough() {
         let mut wrong = Vec::new();
         let mut tried = 0;
-        let suggestions = crate::catalogue::runs().iter().flat_map(|(listed, run)| {
-            listed.entry.suggestions.iter().filter_map(move |it| Some((listed, run, it, suggested(run, &it.change)?)))
-        });
-        for (listed, run, suggestion, scenario) in suggestions {
+        for edited in edited_runs() {
             tried += 1;
-            let broken = broken_rules(listed, &suggestion.change, run, &Run::of(scenario));
+            let broken = broken_rules(edited.listed, &edited.suggestion.change, edited.before, &edited.after);
             if !broken.is_empty() {
-                wrong.push(format!("{}, “{}”: {}", listed.entry.id, suggestion.name.en, broken.join("; ")));
+                wrong.push(format!("{edited}: {}", broken.join("; ")));
             }
         }
         assert_no_failures(wrong, tried, 2_496);

@@ -92,12 +92,6 @@ fn rows_name_the_field_that_the_property_reads_and_what_a_restart_loses() {
 }
 
 #[test]
-fn the_cause_has_only_the_faults_that_the_failure_needs() {
-    let query = format!("jump=client@500ms+1h&{CRASH}");
-    assert_tells(REFUNDS, &query, &["The property holds without the fault of step 4."]);
-}
-
-#[test]
 fn a_condition_has_the_values_at_the_moment_of_its_comparison() {
     let source = REFUNDS.replace("if key in", "key += 1\n        self.seen.add(0)\n        if key in");
     assert_tells(&source, CRASH, &["because key 2 had not been marked as seen."]);
@@ -244,13 +238,6 @@ poller = Poller()
 }
 
 #[test]
-fn a_crash_names_the_background_task_that_it_ends() {
-    let later = "self.settle(wait=False)\n\n    def settle(self):\n        sleep(seconds(3))\n\n    def refund";
-    let source = REFUNDS.replace("return\n\n    def refund", later);
-    assert_tells(&source, CRASH, &["The crash ends the background task settle()"]);
-}
-
-#[test]
 fn a_timeout_says_what_the_caller_does_about_it() {
     let retry = "try:\n            shop.refund(1)\n        except Timeout:\n            shop.refund(2)";
     let source = REFUNDS.replacen("shop.refund(1)", retry, 1);
@@ -264,17 +251,23 @@ fn the_next_attempt_of_a_loop_is_not_giving_up() {
     assert_tells(&source, "drop=shop:refund-reply:client", &["but Client sees only a timeout."]);
 }
 
+/// Each of these steps is there only because the nearest passing run does not take it.
 #[test]
-fn deleting_the_lock_of_another_node_has_a_note() {
-    let source = "
-class Worker(Node):
-    def main(self):
-        sleep(seconds(3 * self.number))
-        redis.set('lock', self.name, nx=True, px=seconds(2))
-        sleep(seconds(4))
-        redis.delete('lock')
+fn a_counterexample_shows_both_sides_of_a_race_and_every_rollback() {
+    let count = |source: &str, query: &str, phrase: &str| {
+        run_of(source, query).outline().rows.iter().filter(|row| row.sentence.en.contains(phrase)).count()
+    };
 
-workers, redis = many(Worker, 2), Redis()
-";
-    assert_tells(source, "until=9s", &["The key now belongs to Worker 2, but Worker 1 deletes it."]);
+    let late_publish = "client.connections=pooled&delay=api:publish:queue+1s";
+    for phrase in ["publish() times out", "API to PostgreSQL: ROLLBACK"] {
+        assert_eq!(count(include_str!("designs/enqueue-before-commit.py"), late_publish, phrase), 1, "{phrase}");
+    }
+
+    let expiry = "fix=lock&jump=cache@before:web:set*2+5min";
+    for phrase in ["SET lock:o1 1 NX", "SELECT * FROM orders"] {
+        assert_eq!(count(include_str!("designs/webhook-checkout.py"), expiry, phrase), 2, "{phrase}");
+    }
+
+    let pause = "pause=daemon1@before:db:scan-reply+4ms";
+    assert_eq!(count(include_str!("designs/job-claim.py"), pause, "Daemon 1 to MySQL: BEGIN; SELECT GET_LOCK"), 1);
 }

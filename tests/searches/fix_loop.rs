@@ -3,7 +3,7 @@
 use faultline::protocols::Value;
 use faultline::scenario::Scenario;
 use faultline::scenario::assumed::Assumed;
-use faultline::scenario::link::Link;
+use faultline::scenario::link::{Diagram, Link};
 use faultline::scenario::program::{EXAMPLES, carried, compile};
 use faultline::search::Verdict;
 use faultline::search::share::Share;
@@ -13,6 +13,7 @@ use faultline::state::exploring::design::{own_run, without_counterexample};
 use faultline::state::exploring::fixes::FixStatus;
 use faultline::state::exploring::inquiry::{SubmittedTask, Trigger, for_worker};
 use faultline::state::program::rerun;
+use faultline::state::verdict::fails;
 use faultline::state::{Action, Browser, Change, State, Theme};
 use faultline::text::Language;
 use faultline::worker::work::{Task, Work};
@@ -61,15 +62,26 @@ fn is_searching_the_run(state: &State) -> bool {
 }
 
 #[test]
-fn a_fix_changes_the_design_drops_the_counterexample_and_survives_a_reload() {
+fn a_fix_replays_the_counterexample_while_the_design_is_searched() {
     let shown = charged_twice();
+    let faults = shown.bench.run.scenario.faults.clone();
     for state in [after(&shown, Command::Keep), shown] {
-        let fixed = state.after(Action::Change(Change::Set("send-key", Value::Choice("on"))));
-        let fixed = fixed.unwrap();
-        assert!(fixed.bench.beside.is_none() && fixed.bench.run.scenario.faults.is_empty());
-        assert!(is_searching_the_run(&fixed));
+        let fixed = state.after(Action::Change(Change::Set("send-key", Value::Choice("on")))).unwrap();
+        let run = &fixed.bench.run;
+        assert!(fixed.bench.beside.is_none() && run.scenario.faults == faults && run.trace.applied(0));
+        assert!(!run.verdicts.iter().any(fails) && run.origin().unwrap().verdicts.iter().any(fails));
+
+        let search = fixed.default_search().unwrap();
+        assert!(search.is_in_progress() && search.asked.scenario.faults.is_empty());
+        assert_eq!(search.asked.scenario.values, run.scenario.values);
+
+        let paired = fixed.after(Action::Picture(Diagram::Pair)).unwrap();
+        assert_eq!(paired.default_search().unwrap().number, search.number);
+        let shared = page(&address::to_share(&paired, false).to_string());
+        assert!(shared.bench.run.scenario == run.scenario && shared.diagram() == Diagram::Pair);
+
         let reloaded = page(&address::of(&fixed));
-        assert!(reloaded.bench.run.scenario == fixed.bench.run.scenario && is_searching_the_run(&reloaded));
+        assert!(reloaded.bench.run.scenario == search.asked.scenario && is_searching_the_run(&reloaded));
     }
 }
 

@@ -27,7 +27,8 @@ pub(super) fn command() -> Command {
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
-             event, unless the link's `play=` selects a time range. A sandbox, or a link with `picture=live`, \
+             event, unless the link's `play=` selects a time range. With `picture=pair`, an image shows the run \
+             before and after its edit, or beside the run that `beside=` names. A sandbox, or a link with `picture=live`, \
              shows Live. The link's `lang=` selects the language. `sql` gives \
              the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.\n\n\
              A SQL file exports as `svg`, `png`, `sql` or `json`: the run of its `order=`, or else its first counterexample, or else an example run.",

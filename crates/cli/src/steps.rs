@@ -34,22 +34,26 @@ pub(super) fn write(run: &Run, out: &mut dyn Write) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Of a message, that is the last line of its handler.
+/// Of a message, that is the last line of its handler. A built-in component has no lines, so it is that of the call.
 fn last_line(run: &Run, row: &Row) -> Option<(u16, &'static str)> {
     let source = run.scenario.protocol.source()?;
     let trace = &run.trace;
+    let text = |line: u16| Some((line, source.text().lines().nth(usize::from(line).saturating_sub(1))?));
+    if let Some(line) = run.outline().component_call_line(run, row) {
+        return text(line);
+    }
+
     let handled = match &row.kind {
         RowKind::Messages(arrow) if arrow.leg == Leg::Whole => trace.message(arrow.messages[0]).ends.first(),
         RowKind::Fold => return None,
         _ => None,
     };
 
-    // A built-in component has no lines, so its caller's are shown.
     let events = handled.map(|step| trace.event_of(*step)).into_iter().chain([row.event]);
     let mut events = events.filter(|event| !matches!(trace.event(*event).kind, StepKind::Durable(_)));
     let line = events.find_map(|event| match &run.scene(event).panels[..] {
         [Panel::Program(marks), ..] => marks.ran.last().copied(),
         _ => None,
     })?;
-    Some((line, source.text().lines().nth(usize::from(line).saturating_sub(1))?))
+    text(line)
 }

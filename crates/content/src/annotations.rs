@@ -3,13 +3,15 @@
 use crate::document::{Document, Node, Result, list};
 
 const CHARTS_MAX: i64 = 16;
+const BORROWED: &str = "std::borrow::Cow::Borrowed";
+const FIGURE: &str = "faultline_protocol::annotation::Figure";
 
 /// `scenarios` is the `scenarios.toml` in the same folder.
 pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<String> {
     let known = scenarios.root().get("scenario")?;
     let entries = document.map_or(Ok(Vec::new()), |document| document.root().entries())?;
     let table = list(entries, |(id, node)| match known.optional(id) {
-        Some(_) => Ok(format!("({id:?}, &[{}])", scenario(node)?)),
+        Some(_) => Ok(format!("({id:?}, {FIGURE}::from_static(const {{ &[{}] }}))", scenario(node)?)),
         None => Err(node.error(format!("this protocol has no scenario `{id}`"))),
     })?;
     Ok(format!("pub static ANNOTATIONS: AnnotationTable = &[{table}];\n"))
@@ -17,6 +19,7 @@ pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<Stri
 
 fn scenario(node: Node) -> Result<String> {
     node.with_keys(&[
+        "digest",
         "keep",
         "apart",
         "omit",
@@ -43,7 +46,7 @@ fn scenario(node: Node) -> Result<String> {
         ("results", "Results"),
     ] {
         if let Some(names) = node.optional(key) {
-            all.push(format!("{variant}(&[{}])", list(names.items()?, Node::literal)?));
+            all.push(format!("{variant}({BORROWED}(&[{}]))", list(names.items()?, name)?));
         }
     }
     if let Some(choice) = node.optional("show") {
@@ -54,11 +57,11 @@ fn scenario(node: Node) -> Result<String> {
     }
     if let Some(charts) = node.optional("charts") {
         let position = |number: Node| Ok((number.number_in(1..=CHARTS_MAX)? - 1).to_string());
-        all.push(format!("Charts(&[{}])", list(charts.items()?, position)?));
+        all.push(format!("Charts({BORROWED}(&[{}]))", list(charts.items()?, position)?));
     }
     for (key, variant) in [("subject-at", "SubjectAt"), ("culprit", "Culprit")] {
-        if let Some(name) = node.optional(key) {
-            all.push(format!("{variant}({})", name.literal()?));
+        if let Some(event) = node.optional(key) {
+            all.push(format!("{variant}({})", name(event)?));
         }
     }
 
@@ -66,11 +69,29 @@ fn scenario(node: Node) -> Result<String> {
         row.with_keys(&["fold", "label", "detail", "note"])?;
         for (key, variant) in [("fold", "Fold"), ("label", "Label"), ("detail", "Detail"), ("note", "Note")] {
             if let Some(words) = row.optional(key) {
-                all.push(format!("{variant}({name:?}, {})", words.text()?));
+                all.push(format!("{variant}({BORROWED}({name:?}), {})", words.text()?));
             }
         }
     }
-    list(all, |annotation| Ok(format!("Annotation::{annotation}")))
+
+    let mut all: Vec<String> = all.iter().map(|annotation| format!("Annotation::{annotation}")).collect();
+    all.extend(node.optional("digest").map(digest).transpose()?);
+    list(all, Ok)
+}
+
+fn name(node: Node) -> Result<String> {
+    Ok(format!("{BORROWED}({})", node.literal()?))
+}
+
+/// Only the tests read it, so the page is built without.
+fn digest(node: Node) -> Result<String> {
+    let digits = node.str()?;
+    match u32::from_str_radix(digits, 16) {
+        Ok(digest) if digits.len() == 8 => {
+            Ok(format!("#[cfg(not(target_family = \"wasm\"))] Annotation::Digest({digest})"))
+        }
+        _ => Err(node.error("expected the first eight hexadecimal digits of the run's digest")),
+    }
 }
 
 fn show(choice: Node) -> Result<&'static str> {

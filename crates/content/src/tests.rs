@@ -55,7 +55,12 @@ fn names_declared_in_rust_become_assertions_with_their_line() {
 fn a_wrong_annotation_is_an_error_on_its_line() {
     let compiled =
         |text| annotations::compile(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?);
-    assert!(compiled("[demo-crash]\ncharts = [1]").unwrap().contains("Annotation::Charts(&[0])"));
+    assert!(
+        compiled("[demo-crash]\ncharts = [1]")
+            .unwrap()
+            .contains("Annotation::Charts(std::borrow::Cow::Borrowed(&[0]))")
+    );
+    assert_error(compiled("[demo-crash]\ndigest = '12'"), "a.toml:2: expected the first eight");
     assert_error(compiled("[demo-crush]"), "a.toml:1: this protocol has no scenario `demo-crush`");
     assert_error(compiled("[demo-crash]\nshow = 'all'"), "a.toml:2: unknown picture `all`");
     assert_error(compiled("[demo-crash.row.'c starts']\nnote.en = 'Why'"), "a.toml:2: missing key `zh`");

@@ -4,14 +4,12 @@ use crate::decision::Decision;
 use crate::deed::Deed;
 use crate::log::{Evaluation, Log};
 use crate::syntax::{constant, own_field, receiver, updated_field};
-use crate::term::{Place, Term, fields_in, is_default};
+use crate::term::{Place, Term, fields_in};
 use faultline_lang::Report;
 use faultline_lang::tracing::ast::{Form, StatementKind};
 use faultline_lang::tracing::{Kind, Recorded, Site, walk};
 use faultline_sim::sorted::{SortedMap, SortedSet};
 use std::sync::Arc;
-
-const TUPLES_MAX: usize = 4;
 
 /// Empty if the event runs no code. A component has only a report.
 #[derive(Debug, Default)]
@@ -34,12 +32,8 @@ pub struct Activity {
     pub result: Vec<Term>,
     /// The fields that the result was computed from.
     pub result_sources: Vec<Place>,
-    /// Whether the result is the default for an entry that is missing.
-    pub is_default: bool,
     /// The methods that it starts in the background.
     pub started: Vec<String>,
-    /// The items of the first tuples that it builds.
-    pub tuples: Vec<Vec<Term>>,
     /// What `unique()` returns.
     pub ids: Vec<String>,
     /// What `now()` returns, in microseconds.
@@ -78,7 +72,6 @@ impl Activity {
         if let Some(result) = log.evaluations().next_back().filter(|last| is_result(*last)) {
             self.result = items(result);
             self.result_sources = fields_in(result).iter().filter_map(Term::place).cloned().collect();
-            self.is_default = is_default(result.resolved());
         }
     }
 
@@ -103,10 +96,6 @@ impl Activity {
         self.conditions.extend(code.role.map(|_| (Site::of(expression), evaluation.is_true())));
         if code.role.is_some() || matches!(code.statement.kind, StatementKind::For { .. }) || is_result(evaluation) {
             self.consults.extend(fields_in(evaluation).iter().filter_map(Term::place).map(|place| place.field.clone()));
-        }
-
-        if matches!(expression.form, Form::Collection(Kind::Tuple, _)) && self.tuples.len() < TUPLES_MAX {
-            self.tuples.push(items(evaluation));
         }
 
         let is_own = receiver(expression).is_some_and(|receiver| receiver.name() == Some("self"));

@@ -1,12 +1,11 @@
 //! The usual conditions on collections, each reduced to the element that decides it.
 
-use crate::change::Change;
 use crate::condition::{are_equal, behind};
 use crate::english::singular;
 use crate::fact::{Fact, Relation};
 use crate::log::Evaluation;
 use crate::syntax::is_projection;
-use crate::term::{Name, Place, Term, elements, fields_in};
+use crate::term::{Name, Term, elements, fields_in};
 use faultline_lang::tracing::ast::{Clause, Expression, Form, Item};
 use faultline_lang::tracing::{Kind, Recorded};
 
@@ -26,8 +25,6 @@ pub fn comparison([left, right]: [Evaluation; 2], relation: Relation) -> Option<
         |rule: fn(Evaluation, Evaluation) -> Option<Vec<Fact>>| rule(left, right).or_else(|| rule(right, left));
     match (relation, left.value(), right.value()) {
         (Relation::Different, Recorded::Set(_), Recorded::Set(_)) => either(missing),
-        (Relation::Different, Recorded::List(_), _) => either(unsorted),
-        (Relation::Different, Recorded::Dict(_), Recorded::Dict(_)) => differing_entry(Term::of(left), Term::of(right)),
         (Relation::Different, ..) => either(repeated).or_else(|| counted(left, relation)),
         _ => counted(left, relation),
     }
@@ -111,30 +108,6 @@ fn repeated(distinct: Evaluation, all: Evaluation) -> Option<Vec<Fact>> {
     let mut fields = fields_in(set);
     fields.retain(|field| has(&field.value, &item.value));
     (!fields.is_empty()).then(|| vec![Fact::Repeated { item: item.clone(), times: count(item), fields }])
-}
-
-/// `versions == sorted(versions)`.
-fn unsorted(list: Evaluation, sorted: Evaluation) -> Option<Vec<Fact>> {
-    sorted.resolved().argument_of(&["sorted"]).filter(|argument| argument.value() == list.value())?;
-    let order = elements(sorted.value())?;
-    let rank = |item: &Term| order.iter().position(|it| **it == item.value);
-
-    let items = produced(list)?;
-    let [earlier, later] = items.windows(2).find(|pair| rank(&pair[0]) > rank(&pair[1]))? else { return None };
-    let [field] = fields_in(list).try_into().ok()?;
-    has(&field.value, &later.value).then(|| vec![Fact::Unsorted { items: [earlier.clone(), later.clone()], field }])
-}
-
-/// The first entry in which two fields differ.
-fn differing_entry(one: Term, other: Term) -> Option<Vec<Fact>> {
-    let [Name::Field(own), Name::Field(others)] = [one.name, other.name] else { return None };
-    let Change { place, before, after } = Change::between(&own, &one.value, &other.value).into_iter().next()?;
-
-    let keys = [&others.keys, &place.keys[own.keys.len()..]].concat();
-    let fact = |place, value: Option<Recorded>| {
-        Fact::Is(Term { name: Name::Field(place), value: value.unwrap_or(Recorded::None) })
-    };
-    Some(vec![fact(place, before), fact(Place { keys, ..others }, after)])
 }
 
 /// `len([w for w in workers if w.holding]) <= 1`: the nodes that count, and if they are too few, the others too.

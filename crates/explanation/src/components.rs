@@ -2,15 +2,14 @@
 
 use crate::activity::Activity;
 use crate::term::{Place, elements};
-use faultline_database::{Engine, Event, Isolation};
+use faultline_database::{Event, Isolation};
 use faultline_lang::tracing::Recorded;
-use faultline_lang::{Component, System, client};
+use faultline_lang::{Body, Component, System, client};
 use faultline_program::{Item, ProgramNode};
 use faultline_sim::trace::Message;
 
 /// The field that holds a Redis's keys.
 pub const KEYS: &str = "data";
-const READS: [&str; 8] = ["get", "hget", "hgetall", "scan", "count", "sum", "min", "max"];
 
 /// The key, row or table that a request is about.
 #[non_exhaustive]
@@ -28,6 +27,16 @@ pub fn argument(system: &System, request: &Message, name: &str) -> Option<Record
     arguments(system, request).into_iter().find_map(|(own, value)| (own == name).then_some(value))
 }
 
+/// What a response returns, unless its handler has failed.
+pub fn result(system: &System, response: &Message) -> Option<Recorded> {
+    Recorded::result(system, Item::message(&*response.payload)?)
+}
+
+/// The message of the `Failed` that a response raises.
+pub fn failure(system: &System, response: &Message) -> Option<String> {
+    Recorded::failure(system, Item::message(&*response.payload)?)
+}
+
 /// The arguments of a request, or the result in a response.
 pub fn content(system: &System, message: &Message) -> Option<String> {
     Some(system.content(Item::message(&*message.payload)?, message.name.to.0))
@@ -37,6 +46,12 @@ pub fn content(system: &System, message: &Message) -> Option<String> {
 pub fn has_key(redis: &ProgramNode, key: &Recorded) -> bool {
     let fields = Recorded::fields(redis.system(), redis.me, redis.latest());
     fields.iter().any(|(name, value)| *name == KEYS && elements(value).is_some_and(|keys| keys.contains(&key)))
+}
+
+/// The line of the call that has sent a request.
+pub fn line(request: &Message) -> Option<u16> {
+    let Body::Request { line, .. } = Item::message(&*request.payload)?.body else { return None };
+    Some(line)
 }
 
 /// The method that a message calls or responds for.
@@ -53,17 +68,12 @@ pub fn access(system: &System, request: &Message) -> Option<Access> {
     };
 
     place.keys.extend(argument(system, request, "key"));
-    Some(Access { place, is_read: READS.contains(&method(system, request)) })
+    Some(Access { place, is_read: system.is_read(Item::message(&*request.payload)?, node) })
 }
 
 /// "PostgreSQL" or "MySQL".
 pub fn engine(system: &System, node: u8) -> Option<&'static str> {
     Some(system.nodes.get(usize::from(node))?.schema.as_ref()?.engine.name())
-}
-
-/// MySQL rolls a deadlock's victim back at once. PostgreSQL keeps its transaction open, and fails its statements.
-pub fn ends_victims(system: &System, node: u8) -> bool {
-    engine(system, node) == Some(Engine::InnoDb.name())
 }
 
 /// Whether any transaction among these messages may read uncommitted rows of a database.

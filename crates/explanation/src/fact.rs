@@ -28,11 +28,6 @@ pub enum Fact {
         times: usize,
         fields: Vec<Term>,
     },
-    /// The second item follows the first, although it is smaller.
-    Unsorted {
-        items: [Term; 2],
-        field: Term,
-    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +41,7 @@ pub enum Relation {
 impl Fact {
     pub fn terms(&self) -> Vec<&Term> {
         match self {
-            Fact::Is(term) | Fact::Involves(term) | Fact::Unsorted { field: term, .. } => vec![term],
+            Fact::Is(term) | Fact::Involves(term) => vec![term],
             Fact::Member { item: one, collection: other, .. } | Fact::Compared { left: one, right: other, .. } => {
                 vec![one, other]
             }
@@ -78,17 +73,6 @@ impl Fact {
             (Name::Count(_), _) | (_, Name::Count(_)) => *relation != Relation::Different,
             (_, Name::None) => !matches!(right.value, Recorded::Int(_)),
             _ => true,
-        }
-    }
-
-    /// Whether it finds that something is new: a check for duplicates, or one against a count.
-    pub fn is_lookup(&self) -> bool {
-        match self {
-            Fact::Compared { left, relation: Relation::Equal, right, .. } => {
-                matches!((&left.name, &right.name), (Name::Field(_) | Name::Count(_), Name::Constant(_)))
-            }
-            Fact::Compared { relation, .. } => *relation == Relation::Different,
-            fact => matches!(fact, Fact::Member { .. }),
         }
     }
 

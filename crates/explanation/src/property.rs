@@ -36,12 +36,6 @@ impl Reason {
         self.places.iter().any(|place| place.overlaps(&change.place)) && (facts.peek().is_none() || facts.any(touches))
     }
 
-    /// Whether this is the string that a collection lacks.
-    pub fn names(&self, value: &Recorded) -> bool {
-        let is_missing = |fact: &Fact| matches!(fact, Fact::Member { item, is_in: false, .. } if item.value == *value);
-        matches!(value, Recorded::Text(_)) && self.facts.iter().any(is_missing)
-    }
-
     pub fn finds_empty(&self, place: &Place) -> bool {
         self.facts.iter().flat_map(Fact::terms).any(|term| term.place() == Some(place) && is_empty(&term.value))
     }
@@ -85,7 +79,7 @@ impl Reason {
                 Name::Total(_) => false,
                 _ => matches!(right.value, Recorded::Int(0..=2) | Recorded::Text(_)),
             },
-            [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. } | Fact::Unsorted { .. }] => true,
+            [Fact::Is(_) | Fact::Involves(_) | Fact::Member { is_in: true, .. }] => true,
             facts
                 if facts.iter().any(|fact| matches!(fact, Fact::Involves(term) if elements(&term.value).is_some())) =>
             {

@@ -1,8 +1,8 @@
 //! A value, with what a sentence can call it.
 
 use crate::log::Evaluation;
-use crate::syntax::{constant, formula, is_projection};
-use faultline_lang::tracing::ast::{Clause, Expression, Form};
+use crate::syntax::{constant, formula};
+use faultline_lang::tracing::ast::{Expression, Form};
 use faultline_lang::tracing::{Binary, NODE_ATTRIBUTES, Recorded};
 use faultline_program::ProgramNode;
 
@@ -129,20 +129,8 @@ fn computed(evaluation: Evaluation) -> Option<Name> {
             .filter(|_| !is_default(evaluation))
             .map(Name::Field)
             .or_else(|| measured("len").map(Name::Count))
-            .or_else(|| measured("sum").or_else(|| summed_field(evaluation)).map(Name::Total)),
+            .or_else(|| measured("sum").map(Name::Total)),
     }
-}
-
-/// `sum(amount for key, amount in log)`.
-fn summed_field(sum: Evaluation) -> Option<Box<Term>> {
-    let amounts = sum.argument_of(&["sum"])?;
-    let Form::Comprehension(_, item, clauses) = &amounts.expression.form else { return None };
-    let [Clause::For { source, .. }] = &clauses[..] else { return None };
-    let source = amounts.operand(source)?;
-
-    let field = Term::of(source.receiver_of(&["items", "values"]).unwrap_or(source));
-    let is_own = is_projection(item.expressions().first()?) && fields_in(amounts) == [field.clone()];
-    is_own.then(|| Box::new(field))
 }
 
 fn written(expression: &Expression) -> Option<Name> {
@@ -177,7 +165,7 @@ fn place(evaluation: Evaluation) -> Option<Place> {
 }
 
 /// Whether it is a `get` that returns its second argument, because there is no such entry.
-pub(crate) fn is_default(get: Evaluation) -> bool {
+fn is_default(get: Evaluation) -> bool {
     let is_missing = || {
         let (_, [key, _]) = get.expression.call()? else { return None };
         Some(!elements(get.receiver_of(&["get"])?.value())?.contains(&get.operand(&key.value)?.value()))

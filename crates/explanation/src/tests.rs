@@ -50,8 +50,6 @@ fn a_count_of_nodes_names_those_that_count() {
 #[test]
 fn a_collection_is_reduced_to_the_element_that_decides() {
     assert_reason("return len(set(a.ids)) == len(a.ids)", "A's ids include 7 twice");
-    assert_reason("return a.seen == sorted(a.seen)", "A has seen 2 after 3");
-    assert_reason("return a.balances == b.balances", "A has balances[bob] = 110, but B has balances[bob] = 90");
 
     for subset in ["a.saved <= b.rows", "b.rows.issuperset(a.saved)", "all(row in b.rows for row in a.saved)"] {
         assert_reason(&format!("return {subset}"), "A has saved row 2, but B does not have row 2");

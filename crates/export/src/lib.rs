@@ -137,7 +137,7 @@ impl<'a> Export<'a> {
 
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
     pub fn write(&self, form: Form) -> Result<String, Text> {
-        let has_steps = matches!(self.link.picture, Some(Diagram::Steps | Diagram::Subject));
+        let has_steps = matches!(self.link.diagram(), Some(Diagram::Steps | Diagram::Subject | Diagram::Pair));
         match form {
             Form::Picture if self.is_live() => Ok(Live::of(self).still(steps::WIDTH_PX)),
             Form::Small if self.is_live() => Ok(Live::of(self).still(steps::SMALL_PX)),
@@ -157,7 +157,7 @@ impl<'a> Export<'a> {
     }
 
     fn is_live(&self) -> bool {
-        self.link.picture.map_or(self.run.scenario.values.is_sandbox(), |picture| picture == Diagram::Live)
+        self.link.diagram().map_or(self.run.scenario.values.is_sandbox(), |picture| picture == Diagram::Live)
     }
 
     /// The sandbox's title, the scenario's question, or else the protocol's name.

@@ -1,10 +1,13 @@
-//! The run's steps or its subject as a figure, with its question and its answer.
+//! The run's steps, its subject or its pair as a figure, with its question and its answer, or else what was changed.
 
 use super::Export;
 use faultline_picture::steps::figure::Figure;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
+use faultline_scenario::edits::Edit;
 use faultline_scenario::link::Diagram;
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::carry;
 
 /// The width of a blog's column of text, and of a phone.
 pub(super) const WIDTH_PX: f64 = 680.0;
@@ -19,12 +22,27 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
         |entry| Scenario { version: scenario.version, ..Listed { protocol: scenario.protocol, entry }.scenario() };
     let written = export.link.entry.filter(|entry| !scenario.values.is_sandbox() && original(*entry) == *scenario);
 
+    let is_pair = export.link.diagram() == Some(Diagram::Pair);
+    let named = is_pair.then(|| named_run(export)).flatten();
+    let other = named.as_ref().or_else(|| is_pair.then(|| export.run.counterpart())?);
+    let changed = Edit::of(export.run).filter(|_| named.is_none()).and_then(|edit| edit.sentence());
+
+    // Beside another run, an answer would seem to be about both.
+    let answer = written.map(|entry| &entry.answer).filter(|_| other.is_none()).or(changed.as_ref());
+
     let mut figure = Figure::of(export.run, export.language, width);
+    figure.other = other;
     figure.has_steps = export.link.picture != Some(Diagram::Subject);
     figure.colour_scheme = export.inks;
     figure.events = export.part.events();
     figure.question = &question;
-    figure.answer = written.map_or("", |entry| entry.answer.in_language(export.language));
+    figure.answer = answer.map_or("", |answer| answer.in_language(export.language));
     figure.address = &export.address;
     figure.write()
+}
+
+/// The run that the link compares its own with.
+fn named_run(export: &Export) -> Option<Run> {
+    let carried = || export.link.compare.first().map(|protocol| carry(export.run, *protocol).scenario);
+    export.link.beside.clone().or_else(carried).map(Run::of)
 }

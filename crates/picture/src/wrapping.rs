@@ -36,11 +36,6 @@ fn belong_together(word: &str, next: &str) -> bool {
     has_operator || is_key || is_quoted || (is_name && next.starts_with(is_digit)) || is_time(word, next)
 }
 
-/// Whether it has a number with a unit of time.
-pub(crate) fn has_time(text: &str) -> bool {
-    text.split(' ').zip(text.split(' ').skip(1)).any(|(word, next)| is_time(word, next))
-}
-
 fn is_time(number: &str, unit: &str) -> bool {
     number.ends_with(|letter: char| letter.is_ascii_digit())
         && UNITS.contains(&unit.trim_end_matches(|letter: char| !letter.is_alphabetic()))

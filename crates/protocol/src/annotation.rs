@@ -1,47 +1,74 @@
-//! An author's annotations of a scenario's picture, generated from `annotations.toml`.
+//! A figure: how to draw a run. A scenario's is generated from `annotations.toml`.
 //!
-//! They choose and explain. The arrows, the nodes' state and the verdicts always come from the run.
+//! It chooses and explains. The arrows, the nodes' state and the verdicts always come from the run.
 
 use faultline_text::Text;
+use std::borrow::Cow;
 
-/// The annotations of a protocol's scenarios, by scenario ID.
-pub type AnnotationTable = &'static [(&'static str, &'static [Annotation])];
+/// The figures of a protocol's scenarios, by scenario ID.
+pub type AnnotationTable = &'static [(&'static str, Figure)];
 
-/// A row is named by its event: `c1 sends set to m #2`. `docs/internals/content.md` has the names.
-#[derive(Debug)]
+/// The name of a node, a property or a row. A row is named by its event: `c1 sends set to m #2`.
+/// `docs/internals/content.md` has the names.
+pub type Name = Cow<'static, str>;
+pub type Names = Cow<'static, [Name]>;
+
+/// Plain data that says how to draw a run. Of two annotations that disagree, the later one wins.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Figure(Cow<'static, [Annotation]>);
+
+impl Figure {
+    pub const fn from_static(annotations: &'static [Annotation]) -> Figure {
+        Figure(Cow::Borrowed(annotations))
+    }
+
+    pub fn annotations(&self) -> &[Annotation] {
+        &self.0
+    }
+}
+
+impl FromIterator<Annotation> for Figure {
+    fn from_iter<I: IntoIterator<Item = Annotation>>(annotations: I) -> Figure {
+        Figure(annotations.into_iter().collect())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Annotation {
     /// The rows to show besides the faults and the violation.
-    Keep(&'static [&'static str]),
+    Keep(Names),
     /// The messages that share their row with no other.
-    Apart(&'static [&'static str]),
+    Apart(Names),
     /// The messages, operations and recoveries that would otherwise have a row, or share one.
-    Omit(&'static [&'static str]),
+    Omit(Names),
     /// The row to mark as the cause of the failure, if that is not where it is detected.
-    Culprit(&'static str),
+    Culprit(Name),
     /// Why a row matters.
-    Note(&'static str, Text),
+    Note(Name, Text),
     /// What the omitted events before a row achieve.
-    Fold(&'static str, Text),
+    Fold(Name, Text),
     /// The name of a fault, a local event or a message in this scenario.
-    Label(&'static str, Text),
+    Label(Name, Text),
     /// Content of a message that its label leaves out, and that matters in this scenario.
-    Detail(&'static str, Text),
+    Detail(Name, Text),
     /// What the verdict means in this run, in place of the checker's general wording.
     Reason(Text),
     /// The order of the nodes.
-    Columns(&'static [&'static str]),
+    Columns(Names),
     /// The nodes that have a column although they take part in no row.
-    Idle(&'static [&'static str]),
+    Idle(Names),
     /// The state tags to omit, by the beginning of their English text.
-    HideTags(&'static [&'static str]),
+    HideTags(Names),
     /// The IDs of the properties and measures that answer the question.
-    Results(&'static [&'static str]),
+    Results(Names),
     Show(Show),
     /// The positions of the charts to show, from 0.
-    Charts(&'static [usize]),
+    Charts(Cow<'static, [usize]>),
     /// The event at which a figure shows the subject.
-    SubjectAt(&'static str),
+    SubjectAt(Name),
+    /// The first eight digits of the digest of the run that the texts were written for.
+    Digest(u32),
 }
 
 /// What answers a scenario's question.

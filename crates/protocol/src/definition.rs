@@ -41,6 +41,7 @@ pub trait Definition: Sync {
     const SERVICE_PROPERTIES: &'static [&'static str] = &[];
     const EXPIRY_FREE_PROPERTIES: &'static [&'static str] = &[];
     const KEY_TIMEOUTS: &'static [&'static str] = &[];
+    const TIMEOUT_TIMERS: &'static [&'static str] = crate::protocol::TIMEOUT_TIMERS;
     const NATURAL_LIMITS: &'static [&'static str] = &[];
     /// The scenarios.
     #[doc(alias = "SCENARIOS")]
@@ -123,6 +124,9 @@ pub trait Definition: Sync {
         None
     }
     fn hashing() -> Option<&'static Hashing> {
+        None
+    }
+    fn hashed_key(_message: &Message) -> Option<u32> {
         None
     }
 }
@@ -213,6 +217,9 @@ impl<D: Definition> Protocol for D {
     fn entries(&self) -> &'static [ScenarioSpec] {
         D::ENTRIES
     }
+    fn timeout_timers(&self) -> &'static [&'static str] {
+        D::TIMEOUT_TIMERS
+    }
     fn annotations(&self) -> AnnotationTable {
         D::ANNOTATIONS
     }
@@ -264,6 +271,9 @@ impl<D: Definition> Protocol for D {
     }
     fn hashing(&self) -> Option<&'static Hashing> {
         D::hashing()
+    }
+    fn hashed_key(&self, message: &Message) -> Option<u32> {
+        D::hashed_key(message)
     }
 }
 

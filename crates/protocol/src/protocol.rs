@@ -161,6 +161,9 @@ pub struct Reading<'a> {
 /// A constructor for the accumulator that turns a run into charts.
 pub type BeginsCharting = fn(&Reading) -> Box<dyn Charting>;
 
+/// The default of [`Protocol::timeout_timers`].
+pub(crate) const TIMEOUT_TIMERS: &[&str] = &["timeout"];
+
 /// A glossary entry, shown where the term first appears: 准备（prepare）.
 pub struct Term {
     /// The message, record, timer or custom fault kind.
@@ -345,10 +348,18 @@ pub trait Protocol: Sync {
     fn hashing(&self) -> Option<&'static Hashing> {
         None
     }
+    /// The index among [`Hashing::keys`] of the key that a request is for.
+    fn hashed_key(&self, _message: &Message) -> Option<u32> {
+        None
+    }
     /// Its scenarios.
     #[doc(alias = "scenarios")]
     fn entries(&self) -> &'static [ScenarioSpec];
-    /// The annotations of its scenarios' pictures.
+    /// The kinds of its timers that are timeouts, and not pauses between two requests.
+    fn timeout_timers(&self) -> &'static [&'static str] {
+        TIMEOUT_TIMERS
+    }
+    /// The figures of its scenarios.
     fn annotations(&self) -> AnnotationTable {
         &[]
     }

@@ -45,6 +45,7 @@ pub mod next {
 
 pub mod run {
     use crate::run::{IncrementalRun, PropertyVerdict, Run};
+    use faultline_protocol::annotation::{Annotation, Figure};
     use faultline_sim::trace::EventIndex;
     use faultline_text::Text;
 
@@ -54,6 +55,13 @@ pub mod run {
     pub type Making = crate::run::IncrementalRun;
 
     impl Run {
+        #[deprecated = "use `with_figure`"]
+        #[doc(hidden)]
+        #[must_use]
+        pub fn with_annotations(self, annotations: &'static [Annotation]) -> Run {
+            self.with_figure(&Figure::from_static(annotations))
+        }
+
         #[deprecated = "renamed to `verdict_text`"]
         #[doc(hidden)]
         pub fn says(&self, result: &PropertyVerdict, event: EventIndex) -> &'static Text {

@@ -6,6 +6,7 @@ pub mod assumptions;
 pub mod catalogue;
 mod deprecated;
 pub mod durations;
+pub mod edits;
 mod event_name;
 pub mod figures;
 #[cfg(test)]
@@ -15,6 +16,7 @@ pub mod link;
 pub mod live;
 pub mod monitors;
 pub mod narration;
+mod neighbours;
 pub mod next;
 pub mod node_map;
 pub mod notation;
@@ -114,6 +116,12 @@ impl Scenario {
         (self.protocol.id() == program::ID).then(|| self.protocol.source()).flatten()
     }
 
+    /// Whether both are of one protocol or of one program, so that a name means the same in their runs.
+    pub fn shares_names_with(&self, other: &Scenario) -> bool {
+        let source = |scenario: &Scenario| scenario.own_source().map(|source| source.text());
+        self.protocol.id() == other.protocol.id() && source(self) == source(other)
+    }
+
     /// Whether both have the same run and the same assumptions. `==` ignores assumptions, which affect only searches.
     pub fn eq_with_assumptions(&self, other: &Scenario) -> bool {
         self == other && self.assumed == other.assumed
@@ -157,9 +165,7 @@ impl Scenario {
 /// Protocols are compared by ID, and programs by source.
 impl PartialEq for Scenario {
     fn eq(&self, other: &Scenario) -> bool {
-        let source = |scenario: &Scenario| scenario.own_source().map(|source| source.text());
-        self.protocol.id() == other.protocol.id()
-            && source(self) == source(other)
+        self.shares_names_with(other)
             && self.version == other.version
             && self.values == other.values
             && self.seed == other.seed

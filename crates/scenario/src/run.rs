@@ -3,12 +3,13 @@
 use super::Scenario;
 use super::key_event::{KeyEvent, key_events};
 use super::monitors::RunMonitors;
+use super::neighbours::Neighbours;
 use super::outline::Outline;
 use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
 use faultline_check::{Measure, Property, Verdict};
-use faultline_protocol::annotation::Annotation;
+use faultline_protocol::annotation::Figure;
 use faultline_protocol::card::Card;
 use faultline_protocol::{self as protocols, Reading};
 use faultline_sim::clock::Clock;
@@ -52,6 +53,7 @@ pub struct Run {
     /// Derived when a picture first asks for it: searches never do.
     pub(super) story: OnceLock<Story>,
     pub(super) outline: OnceLock<Outline>,
+    pub(super) neighbours: Neighbours,
 }
 
 /// Results that need the message payloads, which the worker does not send to the page.
@@ -171,10 +173,10 @@ impl Run {
         self.outline.get_or_init(|| Outline::of(self))
     }
 
-    /// The same run with these annotations in place of its scenario's. With none, the rules alone choose its steps.
+    /// The same run with this figure in place of its own. With an empty one, the rules alone choose its steps.
     #[must_use]
-    pub fn with_annotations(mut self, annotations: &'static [Annotation]) -> Run {
-        self.outline = OnceLock::from(Outline::annotated(&self, annotations));
+    pub fn with_figure(mut self, figure: &Figure) -> Run {
+        self.outline = OnceLock::from(Outline::drawn_as(&self, figure));
         self
     }
 
@@ -396,6 +398,7 @@ impl IncrementalRun {
             precomputed: None,
             story: OnceLock::new(),
             outline: OnceLock::new(),
+            neighbours: Neighbours::default(),
             trace,
             ending,
             verdicts,

@@ -186,6 +186,7 @@ impl WireRun {
             precomputed: Some(self.precomputed),
             story: OnceLock::new(),
             outline: OnceLock::new(),
+            neighbours: Default::default(),
             scenario,
         })
     }

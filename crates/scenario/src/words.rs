@@ -258,6 +258,20 @@ pub fn span(span: Span) -> String {
     format!("{number} {unit}")
 }
 
+/// The resolution of the most exact time that an English text quotes: 100 ms for "after 1.5 s".
+pub fn finest_time(text: &str) -> Option<Span> {
+    const UNITS: [(&str, u64); 5] =
+        [("µs", 1), ("ms", 1_000), ("s", 1_000_000), ("min", 60_000_000), ("h", 3_600_000_000)];
+    let resolution = |(number, unit): (&str, &str)| {
+        let unit = unit.trim_end_matches(|letter: char| !letter.is_alphabetic());
+        let (_, micros) =
+            UNITS.iter().find(|(own, _)| *own == unit && number.ends_with(|it: char| it.is_ascii_digit()))?;
+        let decimals = number.rsplit_once('.').map_or(0, |(_, fraction)| fraction.len());
+        Some(Span::micros((0..decimals).fold(*micros, |micros, _| micros / 10)))
+    };
+    text.split(' ').zip(text.split(' ').skip(1)).filter_map(resolution).min()
+}
+
 /// An instant, rounded for display: `12 ms`, `31.8 s`.
 pub fn instant(at: Instant) -> String {
     if at == Instant::START { "0 ms".to_owned() } else { at.since(Instant::START).short() }

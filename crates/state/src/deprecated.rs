@@ -19,8 +19,20 @@ pub mod player {
 }
 
 pub mod exploring_saved_run {
+    use crate::exploring::saved_run::SavedRun;
+    use crate::shared::Shared;
+    use faultline_picture::axis::{Axis, Scale};
+    use faultline_scenario::run::Run;
+
     #[deprecated = "renamed to `SavedRun`"]
-    pub type Beside = crate::exploring::saved_run::SavedRun;
+    pub type Beside = SavedRun;
+
+    impl SavedRun {
+        #[deprecated = "use `Axis::shared`"]
+        pub fn axis_with(&self, run: &Run, scale: Scale) -> Shared<Axis> {
+            Shared::new(Axis::shared(&[run, &self.run], scale))
+        }
+    }
 }
 
 pub mod exploring_inquiry {

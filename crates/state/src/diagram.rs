@@ -2,9 +2,10 @@
 
 use crate::selection::Target;
 use crate::shared::Shared;
-use crate::{PlayerState, Route, State};
+use crate::{PlayerState, Route, Section, State};
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::{Outline, Row, RowKind};
+use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use std::ops::Range;
 
@@ -15,12 +16,11 @@ impl State {
     /// The picture on the screen.
     pub fn diagram(&self) -> Diagram {
         let player = &self.bench;
-        let is_compared = player.beside.as_ref().is_some_and(|saved| saved.is_compared);
         if self.place == Route::Front {
             return Diagram::Live;
         }
         // These need the time axis, or the messages in flight.
-        if self.place != Route::Scenario || self.stage.is_some() || is_compared || player.choosing.is_some() {
+        if self.place != Route::Scenario || self.stage.is_some() || player.choosing.is_some() {
             return Diagram::Timeline;
         }
         self.chosen_diagram()
@@ -28,7 +28,10 @@ impl State {
 
     /// The picture that a link to this run names. An embed has the one that its author saw, and older ones name none.
     pub fn chosen_diagram(&self) -> Diagram {
+        let player = &self.bench;
         match self.picture {
+            _ if player.beside.as_ref().is_some_and(|saved| saved.is_compared) => Diagram::Pair,
+            Some(Diagram::Pair) if player.other_run().is_none() => player.suited_picture,
             Some(picture) => picture,
             None if self.bench.is_sandbox() => Diagram::Live,
             None if self.frame.embedded => Diagram::Timeline,
@@ -51,6 +54,12 @@ impl State {
         if player.is_live() {
             player.pause();
         }
+        if picture != Diagram::Pair {
+            player.section = player.section.filter(|section| *section != Section::Compare);
+            if let Some(saved) = &player.beside {
+                player.beside = Some(saved.comparing(false));
+            }
+        }
 
         self.picture = Some(picture);
         self.prefer(self.preference(picture));
@@ -70,9 +79,9 @@ impl State {
     }
 
     /// What switching to a picture says about other runs. Going back to the one that suits this run clears the preference,
-    /// and so does a look at its subject. Playing with a system says nothing.
+    /// and so does a look at its subject. Playing with a system says nothing, nor does a comparison.
     pub fn preference(&self, picture: Diagram) -> Option<Diagram> {
-        if [picture, self.bench.suited_picture].contains(&Diagram::Live) {
+        if [picture, self.bench.suited_picture].contains(&Diagram::Live) || picture == Diagram::Pair {
             return self.preferred_picture;
         }
         Some(picture).filter(|picture| ![self.bench.suited_picture, Diagram::Subject].contains(picture))
@@ -122,6 +131,22 @@ impl State {
 }
 
 impl PlayerState {
+    /// The run that a pair shows beside this one.
+    pub fn other_run(&self) -> Option<&Run> {
+        match (&self.compared, &self.beside) {
+            (Some(compared), _) => Some(compared),
+            _ if self.is_sandbox() => None,
+            (None, Some(saved)) => self.run.nearest_passing().or(Some(&saved.run)),
+            (None, None) => self.run.counterpart(),
+        }
+    }
+
+    /// Whether the page offers the pair. A catalogue scenario offers its fixes instead.
+    pub fn has_pair(&self) -> bool {
+        let is_own = self.compared.is_some() || self.beside.is_some() || self.run.scenario.own_source().is_some();
+        self.run.origin().is_some() || (is_own && self.other_run().is_some())
+    }
+
     /// The run's outline, with the folds that the user has opened.
     pub fn outline(&self) -> &Outline {
         self.unfolded.as_deref().unwrap_or_else(|| self.run.outline())

@@ -4,6 +4,7 @@ pub(crate) mod apply;
 
 use super::Change;
 use faultline_protocol::{Parameter, ParameterKind, Protocol, Value};
+use faultline_scenario::edits::carried_faults;
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::carry;
 use faultline_scenario::window::long_enough;
@@ -51,6 +52,9 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
         }
         Change::Set(key, value) => {
             scenario.set(key, *value);
+            if scenario.faults.len() < before.faults.len() && before.protocol.conflict(&scenario.values).is_none() {
+                scenario.faults = carried_faults(run, &before.protocol.topology(&scenario.values));
+            }
             keeps_past = false;
             let set = setting(before.protocol, key, &value.to_string());
             match before.faults.len() - scenario.faults.len() {

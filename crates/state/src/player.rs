@@ -351,15 +351,7 @@ impl PlayerState {
 
     /// Compresses the time axis, or shows it to scale.
     pub fn rescale(&mut self, scale: Scale) {
-        self.axis = self.axis_of(&self.run, scale);
-    }
-
-    /// A run's time axis, shared with any run beside it.
-    fn axis_of(&self, run: &Run, scale: Scale) -> Shared<Axis> {
-        match &self.beside {
-            Some(beside) if beside.is_compared => beside.axis_with(run, scale),
-            _ => own_axis(run, scale, self.picture),
-        }
+        self.axis = own_axis(&self.run, scale, self.picture);
     }
 
     /// Replaces a partial run with the complete one. A playhead that the user has placed stays.
@@ -379,7 +371,7 @@ impl PlayerState {
 
     /// Replaces the run; the caller places the playhead.
     pub fn replace_run(&mut self, run: Shared<Run>) {
-        self.axis = self.axis_of(&run, self.axis.scale());
+        self.axis = own_axis(&run, self.axis.scale(), self.picture);
         self.run = run;
         self.before = None;
         self.unfolded = None;

@@ -11,6 +11,7 @@ use super::shared::Shared;
 use super::{Announcement, Change, Route, Section, State, address, live, partial_run, playhead, scheduling, words};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
@@ -29,12 +30,14 @@ impl State {
         }
         state.acts += 1;
         // The conditions keep the code of searches out of the initial load.
-        if state.bench.beside.is_some() || !state.bench.kept.is_empty() {
-            design::prepare(&mut state, &action);
-        }
+        let has_counterexample = state.bench.beside.is_some() || !state.bench.kept.is_empty();
+        let refuting = has_counterexample.then(|| design::prepare(&mut state, &action)).flatten();
         state.act(action);
         if state.inquiry.is_some() {
             design::search_again(&mut state);
+        }
+        if let Some(counterexample) = refuting {
+            design::replay(&mut state, &counterexample);
         }
         state.follow_live();
         state.bench.keep_running();
@@ -171,13 +174,13 @@ impl State {
                 self.visits += 1;
                 player.playing = false;
                 player.compare_with(protocol);
-                player.section = Some(Section::Compare);
+                self.show_comparison();
             }
             Action::CompareEarlier(run) => {
                 self.visits += 1;
                 player.compared = Some(run);
                 player.has_settings = true;
-                player.section = Some(Section::Compare);
+                self.show_comparison();
             }
             Action::Picture(picture) => self.switch_to(picture),
             Action::Live(command) => live::act(self, command),
@@ -219,6 +222,14 @@ impl State {
             Action::Obey(order) => self.obey(&order),
             Action::Restore => self.restore(),
         }
+    }
+
+    /// Shows the pair, with the measures below it. Without a run to compare with, the run is alone again.
+    fn show_comparison(&mut self) {
+        let is_paired = self.bench.compared.is_some();
+        self.picture = if is_paired { Some(Diagram::Pair) } else { self.picture.filter(|it| *it != Diagram::Pair) };
+        self.bench.section = Some(Section::Compare);
+        self.follow_picture();
     }
 
     /// Announces a message in the live region.

@@ -9,6 +9,7 @@ use super::selection::Target;
 use super::verdict::PropertyStatus;
 use super::*;
 use faultline_protocol::Value;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::side_by_side::are_comparable;
 use faultline_sim::fault::InjectionPoint;
@@ -145,6 +146,36 @@ fn avoiding_a_fault_is_no_fix() {
 #[test]
 fn a_fix_may_cost_another_property() {
     assert_eq!(group(&page("1/leader-follower-degraded"), "Never fall back to async"), Purpose::Fix);
+}
+
+#[test]
+fn trading_lost_messages_for_duplicates_is_no_fix() {
+    assert_eq!(group(&page("1/kafka-consumer-commit-before"), "Commit after processing"), Purpose::WhatIf);
+}
+
+#[test]
+fn an_edited_run_has_a_pair_that_its_link_keeps() {
+    let opened = page("1/redis-lock-pause");
+    let fixed = after(&opened, Action::Change(Change::Set("fencing", Value::Choice("on"))));
+    assert!(!opened.bench.has_pair() && fixed.bench.has_pair());
+
+    let paired = after(&fixed, Action::Picture(Diagram::Pair));
+    assert_eq!(paired.preferred_picture, None);
+    let reopened = page(&address::of(&paired));
+    assert_eq!(reopened.diagram(), Diagram::Pair);
+    assert!(reopened.bench.other_run().unwrap().scenario == opened.bench.run.scenario);
+}
+
+#[test]
+fn a_comparison_opens_as_a_pair_until_another_picture_is_chosen() {
+    for link in ["1/2pc-coordinator-dies?compare=3pc", "1/2pc-all-yes?view=compare&beside=2pc-one-no&picture=steps"] {
+        let opened = page(link);
+        assert_eq!((opened.diagram(), opened.bench.section), (Diagram::Pair, Some(Section::Compare)));
+
+        let alone = after(&opened, Action::Picture(Diagram::Steps));
+        assert_eq!(page(&address::of(&alone)).diagram(), Diagram::Steps);
+    }
+    assert_eq!(page("1/2pc-all-yes?picture=pair").diagram(), Diagram::Steps);
 }
 
 #[test]

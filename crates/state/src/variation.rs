@@ -4,20 +4,19 @@ use super::PlayerState;
 use super::address::CATALOGUE;
 use super::edit::setting;
 use faultline_protocol::ScenarioSpec;
+use faultline_scenario::edits::{Edit, carried_faults};
 use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
 
-/// The question above a run. If it does not cover the changed settings, it stays with a note of them.
+/// The question above a run, and the line that says what was changed. The question stays as long as its faults do.
 pub fn heading(player: &PlayerState) -> (Text, Option<Text>) {
     if let Some(saved) = &player.beside {
         return saved.heading.clone();
     }
-    match variation(player).filter(|_| player.asks().is_none()) {
-        Some((spec, changed)) => (spec.question.clone(), Some(say!("With changes: {changed}", "已改动：{changed:#}"))),
-        None => (player.title(), None),
-    }
+    let question = variation(player).map_or_else(|| player.title(), |(spec, _)| spec.question.clone());
+    (question, Edit::of(&player.run).and_then(|edit| edit.sentence()))
 }
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.
@@ -47,5 +46,10 @@ pub fn changed_settings(spec: &'static ScenarioSpec, run: &Run) -> Option<Text> 
     // An edit moves a fault to the new topology; a link that names no faults reads the scenario's own text.
     let mut forms =
         base.faults.iter().zip(spec.faults).map(|(fault, text)| [map.fault(fault), notation.fault(text).ok()]);
-    forms.all(|forms| forms.iter().flatten().any(|fault| now.faults.contains(fault))).then_some(changed)
+    let is_carried = |origin: &Run| {
+        let carried = carried_faults(origin, &run.topology);
+        origin.scenario.faults == base.faults && carried.len() == base.faults.len() && carried == now.faults
+    };
+    let has_all = forms.all(|forms| forms.iter().flatten().any(|fault| now.faults.contains(fault)));
+    (has_all || run.origin().is_some_and(is_carried)).then_some(changed)
 }

@@ -21,6 +21,10 @@ const LIVE_PX: (u32, u32) = (640, 700);
 fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
     match state.chosen_diagram() {
         Diagram::Timeline => Layout::height(&state.bench.run, orientation, width),
+        Diagram::Pair => state
+            .bench
+            .other_run()
+            .map_or(0.0, |other| stage::pair_height(&state.bench.run, other, width - SCROLLBAR_PX, state.language)),
         picture => stage::height(&state.bench.run, picture, width - SCROLLBAR_PX, state.language),
     }
 }

@@ -1,19 +1,16 @@
-//! An opened counterexample: its cause and added faults, its buttons, and the user's run for comparison.
+//! An opened counterexample: its cause and added faults, and its buttons.
 
 use super::next_steps::fix_button;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
-use crate::ui::views::flow::Flow;
-use crate::ui::views::{ViewContext, use_scene};
 use faultline::say;
+use faultline::scenario::link::Diagram;
 use faultline::sim::trace::EventIndex;
 use faultline::state::Action;
 use faultline::state::exploring::command::Command;
-use faultline::state::exploring::saved_run::{SavedRun, differences};
-use faultline::state::selection::Selection;
-use faultline::state::shared::Shared;
+use faultline::state::exploring::saved_run::differences;
 use faultline::text::Text;
 use yew::prelude::*;
 
@@ -48,7 +45,7 @@ pub fn Cause(AppProps { app }: &AppProps) -> Html {
 /// They replace the fault chips and the suggestions.
 #[component]
 pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
-    let is_compared = app.state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
+    let is_compared = app.state.diagram() == Diagram::Pair;
     let compare = app.dispatcher.on(move |_: MouseEvent| Action::Explore(Command::Compare(!is_compared)));
     let end_with = |command: Command| {
         app.dispatcher.on(move |_: MouseEvent| {
@@ -65,7 +62,7 @@ pub fn CounterexampleActions(AppProps { app }: &AppProps) -> Html {
                 { icon(icon::BACK) }<span>{ back }</span>
             </button>
             <button class="button" id="compare-found" aria-pressed={is_compared.to_string()} onclick={compare}
-                title={translate("Show your run below the counterexample", "在反例下方显示你的运行")}>
+                title={translate("Show it beside the nearest run that passes", "与最接近的正确运行并排显示")}>
                 { translate("Compare", "对比") }
             </button>
             <button class="button" id="keep-found" onclick={end_with(Command::Keep)}>
@@ -88,45 +85,4 @@ fn difference(app: &AppContext, what: &Text, event: Option<EventIndex>) -> Html 
     let Some(event) = event else { return html! { { what } } };
     let on_press = app.dispatcher.on(move |_: MouseEvent| Action::Go(event));
     html! { <button type="button" class="quiet" onclick={on_press}>{ what }</button> }
-}
-
-/// The user's run, read-only.
-#[component]
-pub fn OriginalRun(AppProps { app }: &AppProps) -> Html {
-    let player = &app.state.bench;
-    let Some(beside) = &player.beside else { return Html::default() };
-    let title = app.text(&Text::new("Your run", "你的运行"));
-    html! {
-        <>
-            <h2 class="theirs">{ title.clone() }</h2>
-            <div class="flow theirs" role="group" aria-label={title}>
-                <Side ctx={app.view_context()} beside={beside.clone()} />
-            </div>
-        </>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct SideProps {
-    ctx: ViewContext,
-    beside: Shared<SavedRun>,
-}
-
-#[component]
-fn Side(SideProps { ctx, beside }: &SideProps) -> Html {
-    let run = &beside.run;
-    let cursor = run.trace.event_at(ctx.at());
-    let scene = use_scene(run, cursor);
-    let ctx = ViewContext {
-        run: run.clone(),
-        scene,
-        cursor,
-        preview: None,
-        compared: None,
-        selection: Selection::None,
-        choosing: false,
-        read_only: true,
-        ..ctx.clone()
-    };
-    html! { <Flow {ctx} /> }
 }

@@ -1,6 +1,8 @@
 //! Thumbnails of earlier runs, to reopen or to compare with the current run.
 
+use super::targets::FLOW_ID;
 use crate::ui::context::AppContext;
+use crate::ui::environment;
 use crate::ui::page::thumbnail::thumbnail;
 use faultline::picture::thumbnail::Thumbnail;
 use faultline::scenario::run::Run;
@@ -31,7 +33,10 @@ fn card(app: &AppContext, run: &Shared<Run>, picture: &Rc<Thumbnail>) -> Html {
     let reopened = run.clone();
     let beside = run.clone();
     let reopen = app.dispatcher.on(move |_: MouseEvent| Action::Reopen(reopened.clone()));
-    let compare = app.dispatcher.on(move |_: MouseEvent| Action::CompareEarlier(beside.clone()));
+    let compare = app.dispatcher.on(move |_: MouseEvent| {
+        environment::go_to(FLOW_ID);
+        Action::CompareEarlier(beside.clone())
+    });
     html! {
         <figure key={run.digest.to_string()}>
             { thumbnail(picture) }

@@ -20,6 +20,7 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
     let topic =
         use_memo(app.state.bench.run.clone(), |run| (!run.scenario.values.is_sandbox()).then(|| Topic::of(run)));
     let shown = app.state.diagram();
+    let has_pair = shown == Diagram::Pair || app.state.bench.has_pair();
     let button = |(picture, name, sign): (Diagram, Text, &'static str)| {
         let preference = app.state.preference(picture);
         let onclick = app.dispatcher.on(move |_: MouseEvent| {
@@ -39,6 +40,7 @@ fn PictureSwitch(AppProps { app }: &AppProps) -> Html {
         Some((Diagram::Live, LIVE, icon::LIVE)),
         topic.map(|topic| (Diagram::Subject, topic.name(), icon::SUBJECT)),
         Some((Diagram::Timeline, Text::new("Timeline", "时间线"), icon::TIMELINE)),
+        has_pair.then_some((Diagram::Pair, Text::new("Pair", "对比"), icon::PAIR)),
     ];
     html! {
         <div class="picture-switch" role="group" aria-label={app.text(&Text::new("Picture", "视图"))}>

@@ -15,16 +15,24 @@ const BUTTONS_MAX: usize = 20;
 
 pub fn step_bar(app: &AppContext) -> Html {
     let player = &app.state.bench;
-    let name = |number: usize, count: usize| app.text(&say!("Step {number} of {count}", "第 {number} / {count} 步"));
+
+    // Each side of a pair has its own numbers.
+    if app.state.diagram() == Diagram::Pair {
+        return html! { <div class="step-bar brief"></div> };
+    }
 
     // The steps are their own buttons.
     if app.state.diagram() != Diagram::Timeline {
         let outline = player.outline();
         let numbered = |rows: &[Row]| rows.iter().filter(|row| row.number.is_some()).count();
         let reached = numbered(&outline.rows[..outline.reached(player.cursor)]);
-        return html! { <div class="step-bar brief"><small>{ name(reached, numbered(&outline.rows)) }</small></div> };
+        let count = numbered(&outline.rows);
+        let name = app.text(&say!("Step {reached} of {count}", "第 {reached} / {count} 步"));
+        return html! { <div class="step-bar brief"><small>{ name }</small></div> };
     }
 
+    // The timeline stops at other events than the steps, so it does not share their name.
+    let name = |number: usize, count: usize| app.text(&say!("Key event {number}/{count}", "关键事件 {number}/{count}"));
     let steps = &player.run.story().steps;
     let reached = steps.partition_point(|step| *step <= player.cursor);
     let count = steps.len();

@@ -98,8 +98,10 @@ impl Settings {
         }
         // A file has one language and a bitmap one theme, which default to the page's.
         let language = self.language.unwrap_or(state.language);
-        let mut drawn =
-            Link { language: Some(language), view: Vec::new(), compare: Vec::new(), beside: None, ..link.clone() };
+        let mut drawn = Link { language: Some(language), view: Vec::new(), ..link.clone() };
+        if drawn.picture != Some(Diagram::Pair) {
+            drawn = Link { compare: Vec::new(), beside: None, ..drawn };
+        }
         if matches!(self.format, Format::Link | Format::Png | Format::Gif) {
             drawn.theme = Some(self.theme.unwrap_or_else(|| theme_on_screen(state.theme)));
         }

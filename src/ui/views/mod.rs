@@ -19,7 +19,6 @@ use super::context::Dispatcher;
 use super::playhead::Playhead;
 use details::{events, ledger, modelled, parameters, side_by_side};
 use faultline::picture::axis::Axis;
-use faultline::scenario::replay::Replay;
 use faultline::scenario::run::{Run, Scene};
 use faultline::sim::show::Panel;
 use faultline::sim::time::Instant;
@@ -28,7 +27,6 @@ use faultline::state::Section;
 use faultline::state::selection::Selection;
 use faultline::state::shared::Shared;
 use faultline::text::{Language, Text};
-use std::cell::RefCell;
 use yew::prelude::*;
 
 /// The responsive layout class of the window.
@@ -99,17 +97,6 @@ impl ViewContext {
     pub fn only_playhead_moved(&self, before: &ViewContext) -> bool {
         *self == ViewContext { scene: self.scene.clone(), cursor: self.cursor, ..before.clone() }
     }
-}
-
-/// The scene after an event of a secondary run, replayed from its previous position.
-#[hook]
-pub fn use_scene(run: &Shared<Run>, event: EventIndex) -> Shared<Scene> {
-    let replay = use_memo(run.clone(), |_| RefCell::new(Replay::default()));
-    let scene = use_memo((run.clone(), event), |(run, event)| {
-        let scene = run.approach(&mut replay.borrow_mut(), *event, EventIndex::MAX);
-        Shared::new(scene.unwrap_or_else(|| run.sketch(*event)))
-    });
-    (*scene).clone()
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -1,8 +1,11 @@
 //! Steps: the run's outline as a numbered sequence diagram. It is an ordered list, with a picture and a sentence in each item.
 
+mod pair;
 mod rows;
+mod scrolling;
 mod subject;
 
+pub use pair::PairView;
 pub use rows::point_at_playhead;
 pub use subject::SubjectAlone;
 
@@ -13,7 +16,7 @@ use crate::ui::resize::ResizeListener;
 use faultline::picture::panel::Subject;
 use faultline::picture::path::written;
 use faultline::picture::steps::Strip;
-use faultline::picture::steps::stage::{SCROLL_MARGIN_PX, Stage};
+use faultline::picture::steps::stage::Stage;
 use faultline::say;
 use faultline::scenario::outline::Column;
 use faultline::sim::trace::EventIndex;
@@ -21,10 +24,10 @@ use faultline::state::selection::Target;
 use faultline::state::shared::Shared;
 use faultline::state::{Action, Pointing};
 use faultline::text::Text;
+use scrolling::{EarlierSteps, scroll_to_playhead};
 use std::ops::Range;
 use subject::SubjectView;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The ID of the row at the playhead.
@@ -75,7 +78,11 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
         html! {
             <div class={classes!("sequence-stage", stage.is_subject_beside.then_some("has-subject-beside"))}>
                 <div class="sequence-diagram">
-                    <div class="sequence-header">{ drawn.header.clone() }{ nodes(app, &stage.steps.edges) }</div>
+                    <div class="sequence-header">
+                        { drawn.header.clone() }
+                        { nodes(app, &stage.steps.edges) }
+                        <EarlierSteps container={container.clone()} language={app.language()} />
+                    </div>
                     { rows::list(app, &drawn.rows) }
                 </div>
                 if let Some(subject) = drawn.subject.clone() { <SubjectView app={app.clone()} {subject} {room} {docks_up_to} /> }
@@ -130,19 +137,6 @@ fn on_fold(app: &AppContext, events: Option<Range<EventIndex>>) -> Callback<Mous
         environment::focus(FLOW_ID);
         Action::OpenFold(events.clone())
     })
-}
-
-/// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.
-fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
-    let Some((container, header_px)) = container.cast::<Element>().zip(header_px) else { return };
-    let Some(row) = environment::element(CURRENT_ID).and_then(|row| row.dyn_into::<HtmlElement>().ok()) else {
-        return container.set_scroll_top(0);
-    };
-
-    let docked = container.query_selector(".docked").ok().flatten().map_or(0, |subject| subject.client_height());
-    let least = row.offset_top() + row.offset_height() + SCROLL_MARGIN_PX as i32 + docked - container.client_height();
-    let most = row.offset_top() - header_px as i32;
-    container.set_scroll_top(container.scroll_top().max(least).min(most));
 }
 
 /// An element's inner width and height, once it is mounted.

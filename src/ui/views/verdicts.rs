@@ -48,8 +48,8 @@ pub fn headline(ctx: &ViewContext) -> Html {
 /// The ID of the list of all properties below the run.
 pub const VERDICT_LIST_ID: &str = "verdicts";
 
-/// Every property with its status after an event. With `on_go`, a click seeks to the deciding event.
-pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: Option<&Callback<EventIndex>>) -> Html {
+/// Every property with its status after an event. A click seeks to the deciding event.
+pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: &Callback<EventIndex>) -> Html {
     let translate = |text: &Text| text.in_language(language).to_string();
     let item = |result: &PropertyVerdict| {
         let (status, word, why) = verdict::at(run, result, at);
@@ -71,13 +71,8 @@ pub fn verdict_list(run: &Run, at: EventIndex, language: Language, on_go: Option
             </>
         };
         let event = verdict::decided_at(run, result);
-        match on_go {
-            Some(go) => {
-                let press = go.reform(move |_: MouseEvent| event);
-                html! { <li key={result.property.id}><button type="button" class="verdict-item" onclick={press}>{ content }</button></li> }
-            }
-            None => html! { <li key={result.property.id}><div class="verdict-item">{ content }</div></li> },
-        }
+        let press = on_go.reform(move |_: MouseEvent| event);
+        html! { <li key={result.property.id}><button type="button" class="verdict-item" onclick={press}>{ content }</button></li> }
     };
     html! { <ul class="verdict-list">{ for run.verdicts.iter().map(item) }</ul> }
 }

@@ -68,9 +68,7 @@ impl Words<'_> {
         let last = &news[news.len().saturating_sub(FACTS_MAX)..];
 
         let clauses = last.iter().map(|fact| self.ground(fact));
-        let all =
-            self.neither(last).or_else(|| clauses.reduce(|all, next| say!("{all} and {next}", "{all:#}，且{next:#}")));
-        all.unwrap_or(Text::NONE)
+        clauses.reduce(|all, next| say!("{all} and {next}", "{all:#}，且{next:#}")).unwrap_or(Text::NONE)
     }
 
     /// "its highest token", "its entry for ann". A name such as `last` borrows the `noun` of what it is compared with.
@@ -87,19 +85,6 @@ impl Words<'_> {
             ([], _) => english::phrase(field).map_or_else(|| format!("“{field}”"), |phrase| format!("its {phrase}")),
             _ => self.path(place),
         }
-    }
-
-    fn neither(&self, facts: &[&Fact]) -> Option<Text> {
-        let sides = |fact: &Fact| match fact {
-            Fact::Compared { left, relation: Relation::Different, right, .. } => {
-                Some((self.valued(left, None), self.valued(right, noun(left))))
-            }
-            _ => None,
-        };
-        let [first, second] = facts else { return None };
-        let (own, one) = sides(first)?;
-        let (_, other) = sides(second).filter(|(same, _)| *same == own)?;
-        Some(say!("{own} was neither {one} nor {other}", "{own:#}既不等于{one:#}，也不等于{other:#}"))
     }
 
     fn ground(&self, fact: &Fact) -> Text {
@@ -121,10 +106,6 @@ impl Words<'_> {
             Fact::Repeated { item, .. } => {
                 let item = self.item(item);
                 say!("{item} occurred more than once", "{item} 出现了不止一次")
-            }
-            Fact::Unsorted { field, .. } => {
-                let name = self.own(field, None);
-                say!("{name} was out of order", "{name:#}是乱序的")
             }
         }
     }
@@ -164,12 +145,6 @@ impl Words<'_> {
                 let noun = formula.strip_prefix("2 * ").filter(|noun| ["acks", "votes"].contains(noun))?;
                 let count = value / 2;
                 say!("it had {count} of {all} {noun}", "{noun} 为 {count}，总数为 {all}")
-            }
-            (Name::Count(inner), _) if is_by_node(inner) => {
-                say!(
-                    "it had a result from only {value} of the {needed} nodes needed",
-                    "只有 {value} 个节点有结果，不足 {needed} 个"
-                )
             }
             (Name::Count(inner), _) => {
                 let name = self.own(inner, None);
@@ -287,10 +262,4 @@ fn noun(term: &Term) -> Option<&str> {
     } else {
         None
     }
-}
-
-/// Whether it looks like the responses to a broadcast.
-fn is_by_node(term: &Term) -> bool {
-    term.place().is_none()
-        && matches!(&term.value, Recorded::Dict(entries) if matches!(entries[..], [(Recorded::Node(_), _), ..]))
 }

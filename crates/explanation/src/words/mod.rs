@@ -114,11 +114,6 @@ impl<'a> Words<'a> {
         say!("Updates {names}", "更新{names:#}")
     }
 
-    /// "version=2", or a value that means something by itself.
-    pub fn argument(&self, item: &Term) -> String {
-        self.name_of(item).map_or(String::new(), |name| name + "=") + &self.value(&item.value)
-    }
-
     fn name_of(&self, item: &Term) -> Option<String> {
         match (&item.name, &item.value) {
             (_, Recorded::None | Recorded::Text(_) | Recorded::Dict(_) | Recorded::Unknown) => None,

@@ -12,17 +12,11 @@ const SINGULAR_VERBS: &str =
     "commits earns exceeds follows gets goes has holds is leads loses receives runs sees serves stays takes was";
 /// None of them is likely to be a noun.
 const PLAIN_VERBS: &str = "applies contains equals gets includes keeps remains returns sees stays survives";
-const TRANSITIVE_VERBS: &str = "covers gets holds keeps knows lists receives reflects returns sees serves shows stores";
 const MASS_NOUNS: &str = "cash data information inventory memory money progress stock traffic work";
 
 /// "An ID is issued twice" for "No ID is issued twice".
 pub fn negation(title: &str) -> Option<String> {
-    let mut words: Vec<&str> = title.split(' ').collect();
-    // What returns neither does not return the first.
-    if matches!(words[..], [.., "or", "a", "later" | "newer", "one"]) && !has_any(&words, QUANTIFIERS) {
-        words.truncate(words.len() - 4);
-    }
-
+    let words: Vec<&str> = title.split(' ').collect();
     let is_plain = title.chars().all(|letter| letter.is_ascii_alphanumeric() || " '’-_".contains(letter))
         && !title.contains("n't");
     let connects = |pair: &[&str]| is_among(CONNECTIVES, pair[1]) && pair != ["most", "once"];
@@ -42,7 +36,6 @@ pub fn negation(title: &str) -> Option<String> {
         }
         ["All" | "Every" | "Each", ref rest @ ..] if has_any(rest, "never no not") => return None,
         ["Every" | "Each", ref rest @ ..] => exception(rest).unwrap_or_else(|| spliced(&[], "not every", rest)),
-        ["A" | "An" | "The", ..] if with_negated_universal(&words).is_some() => with_negated_universal(&words)?,
         ["All", ref rest @ ..] => spliced(&[], "not all", rest),
         ["The" | "Both", plural, verb, "the", "same", ..]
             if plural.ends_with('s') && !verb.ends_with('s') && verb != "are" =>
@@ -68,15 +61,6 @@ fn exception(words: &[&str]) -> Option<String> {
     is_plain.then(|| spliced(&[article(subject[0]), &subject.join(" ")], "is not", &predicate))
 }
 
-/// "A page does not show every edit that …", if the verb follows a plain subject.
-fn with_negated_universal(words: &[&str]) -> Option<String> {
-    let (before, after) = words.split_at(words.iter().position(|word| *word == "every")?);
-    let (verb, subject) = before.split_last()?;
-    let is_plain = [RELATIVES, QUANTIFIERS, SINGULAR_VERBS].iter().all(|among| !has_any(subject, among));
-    (is_plain && is_among(TRANSITIVE_VERBS, verb))
-        .then(|| spliced(subject, &format!("does not {}", verb.trim_end_matches('s')), after))
-}
-
 /// Of a sentence whose subject has no quantifier.
 fn with_negated_predicate(words: &[&str]) -> Option<String> {
     let quantifiers: Vec<usize> =
@@ -86,10 +70,6 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
             words.iter().position(|word| is_among("are has is", word) || is_among(PLAIN_VERBS, word))?
         }
         [position] if position > 0 => position,
-        // "is never reported as not found"
-        [position, ..] if position > 0 && words[position] == "never" && words[position + 1..].contains(&"as") => {
-            position
-        }
         _ => return None,
     };
 
@@ -123,11 +103,11 @@ fn with_negated_predicate(words: &[&str]) -> Option<String> {
     })
 }
 
-/// Whether the next word belongs to the main clause. A relative clause must have its own verb and no subject: "that went live".
+/// Whether the next word belongs to the main clause. A relative clause must have its own verb and no subject: "that serves reads".
 fn is_whole_subject(words: &[&str]) -> bool {
     match words.iter().position(|word| is_among(RELATIVES, word)).map(|start| &words[start..]) {
         Some(["that" | "who", verb, rest @ ..]) => {
-            is_among("fails reports serves went", verb)
+            is_among("fails reports serves", verb)
                 && !rest.is_empty()
                 && !has_any(rest, "a an it that the they which who")
         }
@@ -177,9 +157,6 @@ mod tests {
             ("Every acknowledged record is on some broker", "An acknowledged record is not on any broker"),
             ("Every job that is queued runs", "Not every job that is queued runs"),
             ("Every chunk is on at least two nodes", "Not every chunk is on at least two nodes"),
-            ("A page shows every saved edit", "A page does not show every saved edit"),
-            ("A product is never reported as not found", "A product is reported as not found"),
-            ("A read returns the last write or a later one", "A read does not return the last write"),
             ("A cancelled job does not run", "A cancelled job runs"),
             ("The user is never logged out", "The user is logged out"),
             ("A backup has every acknowledged key", "A backup is missing an acknowledged key"),
@@ -203,6 +180,7 @@ mod tests {
             "The value the client has is current",
             "Some replica never falls behind",
             "No lost updates",
+            "A read returns the last write or a later one",
             "Ensure the order is never charged twice",
             "No fewer than two seats are free",
             "The bank never charges anyone twice",

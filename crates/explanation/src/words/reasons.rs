@@ -111,15 +111,6 @@ impl Words<'_> {
                 [field] => self.repetition(&self.item(item), *times, field),
                 _ => return fields.iter().map(|field| self.membership(&self.item(item), field, true)).collect(),
             },
-            Fact::Unsorted { items, field } => {
-                let [earlier, later] = items.each_ref().map(|item| self.item(item));
-                let noun = self.noun(field);
-                self.done(field, &format!("{later} after {earlier}"), true, format!("中 {later} 排在 {earlier} 之后"))
-                    .unwrap_or(Clause::Other(say!(
-                        "in {noun}, {later} comes after {earlier}",
-                        "{noun:#}中 {later} 排在 {earlier} 之后"
-                    )))
-            }
         }]
     }
 

@@ -17,7 +17,10 @@ const CONNECTION_SHIFT: u32 = limits::TASKS.ilog2();
 const CONNECTIONS: u32 = 1 << (u8::BITS - CONNECTION_SHIFT);
 /// Marks the transaction number of a statement that is bound to its session.
 const BOUND: u32 = 1 << 22;
-const REDIS_READS: &str = "get exists hget hgetall lrange llen sismember smembers scard zscore zrangebyscore zcard";
+const REDIS_READS: &str =
+    "get exists ttl pttl hget hgetall lrange llen sismember smembers scard zscore zrangebyscore zcard";
+const CLOCK_READS: [&str; 2] = ["ttl", "pttl"];
+const DATABASE_READS: &str = "get scan count sum min max";
 
 /// A session whose statement is still on its way.
 #[derive(Clone, Copy, Debug)]
@@ -63,12 +66,21 @@ impl System {
         self.transaction_of(message, to).is_some_and(|number| number & BOUND != 0)
     }
 
+    /// Whether a request only asks a Redis or a database for data. It may still take locks.
+    pub fn is_read(&self, message: &Message, to: u8) -> bool {
+        let reads = match self.component(to) {
+            Some(Component::Redis) => REDIS_READS,
+            Some(Component::Database) => DATABASE_READS,
+            _ => return false,
+        };
+        reads.split(' ').any(|read| read == self.module.name(message.method))
+    }
+
     /// Whether a request has no effect once its client has stopped waiting.
     pub fn is_plain_read(&self, message: &Message, to: u8) -> bool {
         let Body::Request { arguments, .. } = &message.body else { return false };
         let Some(schema) = &self.nodes[usize::from(to)].schema else {
-            let name = self.module.name(message.method);
-            return self.component(to) == Some(Component::Redis) && REDIS_READS.split(' ').any(|read| read == name);
+            return self.is_read(message, to) && !CLOCK_READS.contains(&self.module.name(message.method));
         };
 
         let mut heap = self.heap(limits::STEPS);

@@ -1,6 +1,7 @@
 //! A copy of a value, of bounded size.
 
 use crate::process::{Body, Message};
+use crate::runtime::exception::ExceptionKind;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use crate::system::{Snapshot, System};
@@ -47,6 +48,22 @@ impl Recorded {
 
         let passed = system.parameters_of(request, to).zip(values).filter(|(_, value)| *value != Value::Unset);
         passed.map(|((name, _), value)| (system.module.name(*name), Recorded::counting(&heap, value, &mut 0))).collect()
+    }
+
+    /// What a response returns. `None` for any other message, such as a failure.
+    pub fn result(system: &System, response: &Message) -> Option<Recorded> {
+        let Body::Response { value, .. } = &response.body else { return None };
+        let mut heap = system.heap(0);
+        let value = *heap.unpack(value).first()?;
+        Some(Recorded::counting(&heap, value, &mut 0))
+    }
+
+    /// The message of the `Failed` that a response raises, if it has one.
+    pub fn failure(system: &System, response: &Message) -> Option<String> {
+        let Body::Failure { kind: ExceptionKind::Failed, message, .. } = &response.body else { return None };
+        let mut heap = system.heap(0);
+        let message = *heap.unpack(message).first()?;
+        Some(heap.shown(message)).filter(|message| !message.is_empty())
     }
 
     /// Adds the number of elements that it visits to `total`.

@@ -230,12 +230,13 @@ fn angles(run: &Run, ring: &HashRing, gap: f64) -> Option<Vec<(NodeId, f64)>> {
     Some(arcs.iter().map(|arc| ring.owners[usize::from(arc.owner)].node).zip(spread).collect())
 }
 
-/// The key of a request on its way to the key's owner. A request's short label ends in the number of its key.
+/// The key of a request on its way to the key's owner.
 fn lookup(source: &Source, Placed { ring, placement, .. }: Placed) -> Option<usize> {
     source.moment.flights.iter().rev().find_map(|flight| {
-        let key: usize = flight.label.short.en.rsplit(' ').next()?.parse().ok()?;
+        let message = source.run.trace.message(flight.message);
+        let key = source.run.scenario.protocol.hashed_key(message)? as usize;
         let owner = ring.owners.get(usize::from((*placement.now.get(key)?)?))?;
-        (owner.node == source.run.trace.message(flight.message).name.to).then_some(key)
+        (owner.node == message.name.to).then_some(key)
     })
 }
 

@@ -1,5 +1,6 @@
 //! The diagram as a standalone figure, under its question and answer, and with the run's subject.
 
+use super::pair::PairPicture;
 use super::stage::subject_strip;
 use super::{Steps, Strip, moved, verdict};
 use crate::flow::Area;
@@ -7,7 +8,7 @@ use crate::panel::{Subject, Topic};
 use crate::svg::{self, ColourScheme, Document};
 use crate::text_metrics::BOLD;
 use crate::wrapping::wrapped_by_phrase;
-use faultline_scenario::outline::{Row, RowKind};
+use faultline_scenario::outline::{Pair, Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, say};
@@ -19,6 +20,8 @@ const MARGIN_PX: f64 = 14.0;
 #[non_exhaustive]
 pub struct Figure<'a> {
     pub run: &'a Run,
+    /// The run to show beside it, as a pair.
+    pub other: Option<&'a Run>,
     pub language: Language,
     pub colour_scheme: ColourScheme,
     pub width: f64,
@@ -38,6 +41,7 @@ impl<'a> Figure<'a> {
         let colour_scheme = ColourScheme::Both;
         Figure {
             run,
+            other: None,
             language,
             colour_scheme,
             width,
@@ -69,6 +73,16 @@ impl<'a> Figure<'a> {
     /// From top to bottom.
     fn strips(&self) -> Vec<Strip> {
         let outline = self.run.outline();
+        if let Some(other) = self.other {
+            let PairPicture { width, bands } =
+                PairPicture::of(&Pair::of(self.run, outline, other), self.width, self.language);
+            let left = ((self.width - width) / 2.0).floor();
+            return bands
+                .into_iter()
+                .map(|band| Strip { svg: moved(&band.strip.svg, left, 0.0), ..band.strip })
+                .collect();
+        }
+
         let subject =
             if self.has_steps { Subject::of(self.run, self.width) } else { Subject::alone(self.run, self.width) };
         let event = outline.subject_event(self.run).clamp(*self.events.start(), *self.events.end());

@@ -4,10 +4,12 @@
 //! stacked, so nothing can overlap and a long label wraps. The page lists the strips, and a [`figure`] stacks them.
 
 mod arrow;
+mod difference;
 pub mod figure;
 mod grid;
 mod header;
 mod lifelines;
+pub mod pair;
 mod row;
 pub mod stage;
 mod strip;

@@ -1,12 +1,11 @@
 //! One row of the diagram: its number and time, its label, its arrow, its effects and its note.
 
 use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, PROSE, SMALL, SMALL_STRONG, STRONG};
-use super::{Grid, Strip, arrow, lifelines, moved, tags, verdict};
+use super::{Grid, Strip, arrow, difference, lifelines, moved, tags, verdict};
 use crate::flow::Area;
 use crate::svg::{self, Style};
-use crate::wrapping::has_time;
 use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
-use faultline_scenario::words::instant;
+use faultline_scenario::words::{finest_time, instant};
 use faultline_sim::payload::Tone;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::MessageIndex;
@@ -24,9 +23,43 @@ const BUTTON_PX: f64 = 16.0;
 /// The width of the bar at a note's left edge.
 const ACCENT_PX: f64 = 3.0;
 
+/// A row's strip, with what goes on below it.
+pub(super) struct Drawn {
+    pub strip: Strip,
+    lifelines: Vec<Lifeline>,
+    /// The positions of the messages in flight.
+    flights: Vec<f64>,
+}
+
+impl Drawn {
+    /// What is above the first row.
+    pub fn start(columns: usize) -> Drawn {
+        Drawn { strip: Strip::default(), lifelines: vec![Lifeline::IDLE; columns], flights: Vec::new() }
+    }
+
+    /// Its lifelines further down, between two heights.
+    pub fn continued(&self, grid: &Grid, heights: (f64, f64)) -> String {
+        let mut svg = String::new();
+        lifelines::draw(&mut svg, grid, &self.lifelines, &self.flights, heights);
+        svg
+    }
+}
+
 pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
+    let first = rows.iter().position(|row| row.is_first_difference);
+    let mut all = draw_on_band(grid, rows, first);
+    if let Some(first) = first {
+        let start = Drawn::start(rows[first].lifelines.len());
+        let above = all[..first].last().unwrap_or(&start).continued(grid, (0.0, difference::LABEL_PX));
+        difference::mark(&mut all[first].strip, &above, (0.0, grid.width_in_all()), grid.language);
+    }
+    all.into_iter().map(|drawn| drawn.strip).collect()
+}
+
+/// The row at `first` is going to lie on the band of the first difference.
+pub(super) fn draw_on_band(grid: &Grid, rows: &[Row], first: Option<usize>) -> Vec<Drawn> {
     let mut flights: Vec<(MessageIndex, f64)> = Vec::new();
-    let mut strips = Vec::new();
+    let mut all: Vec<Drawn> = Vec::new();
 
     for (index, (row, time)) in rows.iter().zip(times(grid, rows)).enumerate() {
         let idle = vec![Lifeline::IDLE; row.lifelines.len()];
@@ -34,7 +67,8 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
         let wall = before.iter().zip(&row.lifelines).position(|(old, new)| old.has_wall != new.has_wall);
         let wall = wall.filter(|_| row.kind != RowKind::Fold).map(|column| grid.edges[column + 1]);
 
-        let mut drawing = Drawing { grid, row, time, wall, strip: Strip::default() };
+        let ground = if first == Some(index) { "difference" } else { "ground" };
+        let mut drawing = Drawing { grid, row, time, wall, ground, strip: Strip::default() };
         let anchor = drawing.contents();
         drawing.effects(anchor);
         drawing.note(row.note.as_ref(), ("column", if row.is_culprit { "number culprit" } else { "fault" }));
@@ -48,14 +82,15 @@ pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
         let mut behind = String::new();
         lifelines::draw(&mut behind, grid, before, &positions(&flights), (0.0, anchor));
         update_flights(grid, &mut flights, row);
-        if index + 1 < rows.len() || !matches!(row.kind, RowKind::Verdict(_)) {
-            lifelines::draw(&mut behind, grid, &row.lifelines, &positions(&flights), (anchor, strip.height));
+        let mut drawn =
+            Drawn { strip: Strip::default(), lifelines: row.lifelines.clone(), flights: positions(&flights) };
+        if index + 1 == rows.len() && row.is_verdict() {
+            drawn = Drawn::start(0);
         }
-
-        strip.svg.insert_str(0, &behind);
-        strips.push(strip);
+        strip.svg.insert_str(0, &(behind + &drawn.continued(grid, (anchor, strip.height))));
+        all.push(Drawn { strip, ..drawn });
     }
-    strips
+    all
 }
 
 /// The time that each row shows: in the gutter whenever it changes, and without a gutter only after a long wait that may matter.
@@ -81,7 +116,8 @@ fn times(grid: &Grid, rows: &[Row]) -> Vec<Option<String>> {
 
 /// Whether it is a timer, or names a time or a duration.
 fn involves_time(row: &Row) -> bool {
-    matches!(row.kind, RowKind::Local(_)) || row.note.iter().chain([&row.sentence]).any(|text| has_time(&text.en))
+    matches!(row.kind, RowKind::Local(_))
+        || row.note.iter().chain([&row.sentence]).any(|text| finest_time(&text.en).is_some())
 }
 
 /// Draws a row's number at the left edge.
@@ -110,6 +146,8 @@ struct Drawing<'a> {
     time: Option<String>,
     /// The position of the partition that it begins or heals.
     wall: Option<f64>,
+    /// The class of what lies behind it.
+    ground: &'static str,
     strip: Strip,
 }
 
@@ -139,6 +177,7 @@ impl Drawing<'_> {
             RowKind::Fault(columns) if row.is_operation => self.pill(columns, STRONG, ("operation", "")),
             RowKind::Fault(columns) => self.pill(columns, STRONG, ("fault", "fault")),
             RowKind::Local(columns) if row.is_culprit => self.pill(columns, LABEL, ("culprit", "culprit")),
+            RowKind::Local(columns) if row.is_quiet => self.pill(columns, LABEL, ("idle", "idle")),
             RowKind::Local(columns) => self.pill(columns, LABEL, ("timer", "waiting")),
             RowKind::Verdict(ending) => {
                 verdict::draw(&mut self.strip, (self.grid.left, self.grid.right), (row, *ending), self.grid.language)
@@ -162,6 +201,7 @@ impl Drawing<'_> {
         let tone = match arrow.tone {
             Tone::Reply if is_culprit => "culprit response",
             _ if is_culprit => "culprit",
+            Tone::Request | Tone::Decision(_) if self.row.is_quiet => "equal",
             Tone::Reply => "reply",
             Tone::Request | Tone::Decision(_) => "request",
         };
@@ -171,7 +211,12 @@ impl Drawing<'_> {
         let top = self.strip.height.max(PADDING_PX);
 
         // The label hides the lifelines that it crosses.
-        svg::rect(&mut self.strip.svg, "ground", Area { x, y: top, width: block.width, height: block.height() }, 3.0);
+        svg::rect(
+            &mut self.strip.svg,
+            self.ground,
+            Area { x, y: top, width: block.width, height: block.height() },
+            3.0,
+        );
         self.strip.write(&block, tone, x + block.width / 2.0, top);
 
         self.strip.height = top + block.height();
@@ -295,7 +340,7 @@ impl Drawing<'_> {
         strip.boxes.iter_mut().for_each(|area| area.y += shift);
         strip.height += shift;
 
-        svg::rect(&mut strip.svg, "ground", Area { x: PADDING_PX, y: 2.0, width: block.width, height: shift }, 0.0);
+        svg::rect(&mut strip.svg, self.ground, Area { x: PADDING_PX, y: 2.0, width: block.width, height: shift }, 0.0);
         strip.write(&block, "key", PADDING_PX + block.width / 2.0, 0.0);
         shift
     }

@@ -1,13 +1,14 @@
 //! The steps and the subject on a page: which picture suits a run, and how the two share the width.
 
 use super::grid::GUTTER_PX;
+use super::pair::PairPicture;
 use super::{Steps, Strip, WIDTH_PX_MIN, moved};
 use crate::flow::Area;
 use crate::panel::{Subject, Topic};
 use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::Outline;
+use faultline_scenario::outline::{Outline, Pair};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
@@ -64,6 +65,12 @@ pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f6
     let steps: f64 = steps.strips().map(|strip| strip.height).sum();
     let subject = subject.map_or(0.0, height_of);
     (if is_subject_beside { steps.max(subject) } else { steps + subject } + SCROLL_MARGIN_PX).min(EMBED_PX_MAX)
+}
+
+/// The same for a pair.
+pub fn pair_height(run: &Run, other: &Run, width: f64, language: Language) -> f64 {
+    let picture = PairPicture::of(&Pair::of(run, run.outline(), other), width, language);
+    (picture.height() + SCROLL_MARGIN_PX).min(EMBED_PX_MAX)
 }
 
 /// The subject at one event, centred in this width.

@@ -117,6 +117,13 @@ fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
 }
 
 impl Strip {
+    /// Adds another strip, with its top left corner at this point.
+    pub(super) fn add(&mut self, other: &Strip, (x, y): (f64, f64)) {
+        self.svg += &svg::moved(&other.svg, x, y);
+        self.boxes.extend(other.boxes.iter().map(|area| Area { x: area.x + x, y: area.y + y, ..*area }));
+        self.height = self.height.max(y + other.height);
+    }
+
     /// Writes a block that is anchored at `x`, from `top` down. `tone` is the class of its colour.
     pub(super) fn write(&mut self, block: &Block, tone: &str, x: f64, top: f64) {
         let class = format!("{tone} {}", block.style.class);

@@ -59,6 +59,9 @@ pub enum Picture {
     Panel,
 }
 
+/// The `view` of two runs' measures.
+const COMPARISON_VIEW: &str = "compare";
+
 /// How a run is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -71,10 +74,12 @@ pub enum Diagram {
     Subject,
     /// The system at the playhead: its nodes, timers and messages in flight.
     Live,
+    /// The run beside another: the link's `beside`, or else its [counterpart](Run::counterpart).
+    Pair,
 }
 
 impl Diagram {
-    pub const ALL: [Diagram; 4] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject, Diagram::Live];
+    pub const ALL: [Diagram; 5] = [Diagram::Steps, Diagram::Timeline, Diagram::Subject, Diagram::Live, Diagram::Pair];
 
     /// Its key in links. It is not reserved: a parameter with this name takes precedence.
     pub const KEY: &str = "picture";
@@ -85,6 +90,7 @@ impl Diagram {
             Diagram::Timeline => "timeline",
             Diagram::Subject => "subject",
             Diagram::Live => "live",
+            Diagram::Pair => "pair",
         }
     }
 }
@@ -178,6 +184,13 @@ impl Link {
         let mut scenario = run.scenario.clone();
         scenario.version = scenario.protocol.version();
         Link { scenario, at, digest: Some(run.digest.short()), note: None, ..self }
+    }
+
+    /// The picture that it names. One that opens a comparison shows the pair.
+    pub fn diagram(&self) -> Option<Diagram> {
+        let has_other = self.beside.is_some() || !self.compare.is_empty();
+        let compares = has_other && (self.picture.is_none() || self.view.iter().any(|view| view == COMPARISON_VIEW));
+        if compares { Some(Diagram::Pair) } else { self.picture }
     }
 
     /// The same link without its embed options.

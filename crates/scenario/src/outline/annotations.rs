@@ -1,115 +1,132 @@
-//! A scenario's annotations, with their names resolved in its run.
+//! A figure, with its names resolved in a run.
 
 use super::Source;
 use super::order::{Item, Part, is_late};
 use crate::event_name::numbered;
 use crate::run::Run;
-use faultline_protocol::annotation::{Annotation, Show};
+use faultline_protocol::annotation::{Annotation, Figure, Name, Show};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Text;
 
 /// The name of the closing row.
 const VERDICT: &str = "verdict";
 
-/// Texts by the row that they belong to.
-#[derive(Debug, Default)]
-pub(super) struct Texts(Vec<(Item, &'static Text)>);
+/// Texts by the row that they belong to. A later one replaces an earlier one.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Texts(pub Vec<(Item, Text)>);
 
 impl Texts {
-    pub fn of(&self, part: &Part) -> Option<&'static Text> {
+    pub fn of(&self, part: &Part) -> Option<&Text> {
         part.items.iter().find_map(|item| self.at(*item))
     }
 
-    pub fn at(&self, item: Item) -> Option<&'static Text> {
-        self.0.iter().find(|(own, _)| *own == item).map(|(_, text)| *text)
+    pub fn at(&self, item: Item) -> Option<&Text> {
+        self.0.iter().rfind(|(own, _)| *own == item).map(|(_, text)| text)
     }
 }
 
-/// See [`Annotation`] for the fields. A run that is not a catalogue scenario has none.
-#[derive(Debug, Default)]
+/// See [`Annotation`] for the fields. Without any, the rules alone choose the rows.
+#[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Annotations {
     pub show: Option<Show>,
-    pub charts: Option<&'static [usize]>,
+    pub charts: Option<Vec<usize>>,
     /// The names that match nothing in the run, or nothing that can be omitted. They are ignored, and fail the protocol's tests.
-    pub unknown: Vec<&'static str>,
+    pub unknown: Vec<Name>,
     pub(super) subject_at: Option<EventIndex>,
     pub(super) kept: Vec<Item>,
+    /// The rows that it has only because the other run of a pair has them.
+    pub(super) paired: Vec<Item>,
     pub(super) apart: Vec<MessageIndex>,
-    omitted: Vec<Item>,
+    pub(super) omitted: Vec<Item>,
     pub(super) culprit: Option<Item>,
     pub(super) notes: Texts,
     pub(super) folds: Texts,
+    /// The rows that follow a fold whose text the rules supply.
+    pub(super) plain_folds: Vec<Item>,
     pub(super) labels: Texts,
-    pub(super) heading: Option<&'static Text>,
+    pub(super) heading: Option<Text>,
     pub(super) details: Texts,
-    pub(super) reason: Option<&'static Text>,
+    pub(super) reason: Option<Text>,
     pub(super) columns: Vec<NodeId>,
     pub(super) idle: Vec<NodeId>,
-    pub(super) hidden_tags: &'static [&'static str],
-    pub(super) results: Option<&'static [&'static str]>,
+    /// The columns of another run's figure, which this one keeps.
+    pub(super) groups: Vec<Vec<NodeId>>,
+    pub(super) hidden_tags: Vec<Name>,
+    pub(super) results: Option<Vec<Name>>,
 }
 
-/// Annotations are true only of the run that they were written for.
-pub(super) fn written_for(run: &Run) -> &'static [Annotation] {
-    let listed = run.scenario.listed().filter(|listed| listed.entry.until == run.scenario.until);
-    let own = listed.and_then(|listed| listed.protocol.annotations().iter().find(|(id, _)| *id == listed.entry.id));
-    own.filter(|_| !run.ending.is_limit()).map_or(&[], |(_, annotations)| annotations)
+/// The figure of the catalogue scenario that a run is.
+pub(super) fn written_for(run: &Run) -> Option<&'static Figure> {
+    let listed = run.scenario.listed().filter(|listed| listed.entry.until == run.scenario.until)?;
+    let (_, figure) = listed.protocol.annotations().iter().find(|(id, _)| *id == listed.entry.id)?;
+    (!run.ending.is_limit()).then_some(figure)
 }
 
 impl Annotations {
-    pub(super) fn resolve(source: Source, written: &'static [Annotation]) -> Annotations {
-        let mut all = Annotations::default();
-        for annotation in written {
+    /// Adds a layer, which wins over those before it.
+    pub(super) fn apply<'f>(&mut self, source: Source, layer: impl IntoIterator<Item = &'f Annotation>) {
+        for annotation in layer {
             match annotation {
                 Annotation::Keep(names) => {
-                    for name in *names {
-                        all.keep(source, name);
+                    for name in names.iter() {
+                        self.keep(source, name);
                     }
                 }
                 Annotation::Apart(names) => {
-                    for name in *names {
-                        if let Some(Item::Send(message) | Item::End(message, _)) = all.keep(source, name) {
-                            all.apart.push(message);
+                    for name in names.iter() {
+                        if let Some(Item::Send(message) | Item::End(message, _)) = self.keep(source, name) {
+                            self.apart.push(message);
                         }
                     }
                 }
-                Annotation::Label(VERDICT, text) => all.heading = Some(text),
+                Annotation::Label(name, text) if name == VERDICT => self.heading = Some(text.clone()),
                 Annotation::Note(name, text)
                 | Annotation::Fold(name, text)
                 | Annotation::Label(name, text)
                 | Annotation::Detail(name, text) => {
-                    let item = all.keep(source, name);
+                    let item = self.keep(source, name);
                     let Texts(texts) = match annotation {
-                        Annotation::Note(..) => &mut all.notes,
-                        Annotation::Fold(..) => &mut all.folds,
-                        Annotation::Detail(..) => &mut all.details,
-                        _ => &mut all.labels,
+                        Annotation::Note(..) => &mut self.notes,
+                        Annotation::Fold(..) => &mut self.folds,
+                        Annotation::Detail(..) => &mut self.details,
+                        _ => &mut self.labels,
                     };
-                    texts.extend(item.map(|item| (item, text)));
+                    texts.extend(item.map(|item| (item, text.clone())));
                 }
                 Annotation::Omit(names) => {
-                    let omissible = |name| source.item_named(name).filter(|item| source.is_omissible(*item));
-                    all.omitted = names.iter().filter_map(|name| all.known(name, omissible(name))).collect();
+                    for name in names.iter() {
+                        let item = self.known(name, source.item_named(name).filter(|it| source.is_omissible(*it)));
+                        self.omitted.extend(item);
+                    }
                 }
-                Annotation::Columns(names) => all.columns = all.nodes(source, names),
-                Annotation::Idle(names) => all.idle = all.nodes(source, names),
-                Annotation::SubjectAt(name) => all.subject_at = all.known(name, source.run.find_event(name, 0)),
-                Annotation::Culprit(name) => all.culprit = all.keep(source, name),
-                Annotation::Reason(text) => all.reason = Some(text),
-                Annotation::HideTags(tags) => all.hidden_tags = tags,
-                Annotation::Results(ids) => all.results = Some(ids),
-                Annotation::Show(show) => all.show = Some(*show),
-                Annotation::Charts(charts) => all.charts = Some(charts),
+                Annotation::Columns(names) => self.columns = self.nodes(source, names),
+                Annotation::Idle(names) => self.idle = self.nodes(source, names),
+                Annotation::SubjectAt(name) => self.subject_at = self.known(name, source.run.find_event(name, 0)),
+                Annotation::Culprit(name) => self.culprit = self.keep(source, name),
+                Annotation::Reason(text) => self.reason = Some(text.clone()),
+                Annotation::HideTags(tags) => self.hidden_tags = tags.to_vec(),
+                Annotation::Results(ids) => self.results = Some(ids.to_vec()),
+                Annotation::Show(show) => self.show = Some(*show),
+                Annotation::Charts(charts) => self.charts = Some(charts.to_vec()),
                 _ => {}
             }
         }
-        all
     }
 
-    /// Whether the author has chosen the rows.
+    /// Whether the rows are chosen: by an author, or by the run that this one was edited from.
     pub fn has_rows(&self) -> bool {
         !self.kept.is_empty()
+    }
+
+    /// The IDs of the properties and measures that answer the question.
+    pub(crate) fn result_ids(&self) -> impl Iterator<Item = &str> {
+        self.results.iter().flatten().map(|id| &**id)
+    }
+
+    /// Whether an author wrote this note. Any other is the protocol's narration, or derived from a program.
+    pub fn has_note(&self, note: &Text) -> bool {
+        self.notes.0.iter().any(|(_, own)| own == note)
     }
 
     /// Whether one row has room for what the author says of two.
@@ -117,33 +134,43 @@ impl Annotations {
         self.folds.of(second).is_none() && self.notes.of(first).and(self.notes.of(second)).is_none()
     }
 
-    /// The last event of the chosen rows. A late message's arrival counts only if it is named.
+    /// The last event of the chosen rows.
     pub(super) fn last(&self, source: Source) -> Option<EventIndex> {
-        let end = |item: &Item| match *item {
-            Item::Send(it) => source.ends(it).next().filter(|_| !is_late(source, it)).unwrap_or(source.sent(it)),
-            Item::End(_, event) | Item::Local(event) | Item::Verdict(event) => event,
-            Item::Expiry(index) => source.story.expiries[index].event,
-        };
-        self.kept.iter().map(end).max()
+        self.kept.iter().map(|item| source.end_of(*item)).max()
     }
 
-    fn nodes(&mut self, source: Source, names: &[&'static str]) -> Vec<NodeId> {
+    fn nodes(&mut self, source: Source, names: &[Name]) -> Vec<NodeId> {
         names.iter().filter_map(|name| self.known(name, source.run.topology.named(name))).collect()
     }
 
-    fn keep(&mut self, source: Source, name: &'static str) -> Option<Item> {
+    fn keep(&mut self, source: Source, name: &Name) -> Option<Item> {
         let item = self.known(name, source.item_named(name));
         self.kept.extend(item);
         item
     }
 
-    fn known<T>(&mut self, name: &'static str, found: Option<T>) -> Option<T> {
-        self.unknown.extend(found.is_none().then_some(name));
+    fn known<T>(&mut self, name: &Name, found: Option<T>) -> Option<T> {
+        self.unknown.extend(found.is_none().then(|| name.clone()));
         found
     }
 }
 
 impl Source<'_> {
+    /// The event at which an item begins.
+    pub fn event_of(self, item: Item) -> EventIndex {
+        match item {
+            Item::Send(message) => self.sent(message),
+            Item::End(_, event) | Item::Local(event) | Item::Verdict(event) => event,
+            Item::Expiry(index) => self.story.expiries[index].event,
+        }
+    }
+
+    /// The event at which its row ends. A late message's arrival counts only if it is named.
+    pub fn end_of(self, item: Item) -> EventIndex {
+        let arrival = item.message().and_then(|it| self.ends(it).next().filter(|_| !is_late(self, it)));
+        self.event_of(item).max(arrival.unwrap_or(0))
+    }
+
     /// The author's red row. It may come long before the failure, and would give away a guess that a host page asks for
     /// before it narrates the failure.
     pub fn named_culprit(self) -> Option<Item> {
@@ -153,12 +180,11 @@ impl Source<'_> {
 
     /// Either end of a message stands for the whole. A host page may narrate anything, so it gets every row.
     pub fn omits(self, item: Item) -> bool {
-        let whole = |item| if let Item::End(message, _) = item { Item::Send(message) } else { item };
-        self.narrated.is_empty() && self.annotations.omitted.iter().any(|own| whole(*own) == whole(item))
+        self.narrated.is_empty() && self.annotations.omitted.iter().any(|own| own.whole() == item.whole())
     }
 
     /// Anything but a harmful fault, or a message that a fault hits.
-    fn is_omissible(self, item: Item) -> bool {
+    pub fn is_omissible(self, item: Item) -> bool {
         match item {
             Item::Send(message) | Item::End(message, _) => {
                 self.run.scenario.faults.iter().all(|fault| fault.message() != Some(self.message(message).name))

@@ -12,7 +12,12 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
     let mut nodes: Vec<NodeId> = (0..source.run.topology.nodes.len() as u8).map(NodeId).collect();
     let history = |node: NodeId| parts.iter().map(|part| involvement(source, part, node)).collect::<Vec<_>>();
     let is_small = source.is_own_program() && nodes.len() <= UNMERGED_MAX + 1;
-    let is_named = |node| source.annotations.idle.contains(&node) || (is_small && source.diagnosis.names(node));
+    let inherited = |node: NodeId| source.annotations.groups.iter().position(|group| group.contains(&node));
+    let is_named = |node| {
+        source.annotations.idle.contains(&node)
+            || inherited(node).is_some()
+            || (is_small && source.diagnosis.names(node))
+    };
     nodes.retain(|node| is_named(*node) || history(*node).iter().any(|involvement| *involvement != 0));
     if nodes.is_empty() {
         nodes.push(source.run.trace.event(source.decisive).node);
@@ -43,11 +48,16 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Vec<Column> {
     for &node in &nodes {
         let is_alike = |group: &&mut Vec<NodeId>| {
             let other = group[0];
-            source.role(other) == source.role(node)
+            let may_share = match (inherited(other), inherited(node)) {
+                (Some(one), Some(own)) => one == own,
+                _ => nodes.len() > UNMERGED_MAX,
+            };
+            may_share
+                && source.role(other) == source.role(node)
                 && sides_of(other) == sides_of(node)
                 && history(other) == history(node)
         };
-        match groups.iter_mut().find(is_alike).filter(|_| nodes.len() > UNMERGED_MAX) {
+        match groups.iter_mut().find(is_alike) {
             Some(group) => group.push(node),
             None => groups.push(vec![node]),
         }

@@ -130,11 +130,6 @@ impl<'a> Effects<'a> {
 
         let mut events = Vec::new();
         for &(node, Moment { event, phase }) in &part.moments {
-            let has_request = || moments().any(|(_, it)| *it == Moment { event, phase: Phase::Sending });
-            if phase == Phase::During && self.source.prepares_request(event) && has_request() {
-                continue;
-            }
-
             let synced =
                 self.source.synced(event).filter(|synced| phase == Phase::During && !has_row(node, event, *synced));
             let trigger = self.source.trigger_at_node(event);
@@ -184,7 +179,7 @@ impl<'a> Effects<'a> {
         for (index, column) in self.columns.iter().enumerate() {
             for &node in &column.nodes {
                 let Some(state) = state_of(self, node) else { continue };
-                if self.source.annotations.hidden_tags.iter().any(|tag| state.1.en.starts_with(tag)) {
+                if self.source.annotations.hidden_tags.iter().any(|tag| state.1.en.starts_with(&**tag)) {
                     continue;
                 }
                 match found.iter_mut().find(|(other, ..)| *other == state) {

@@ -25,7 +25,7 @@ pub(super) struct Gap {
     /// How long it lasts, if it is long.
     pub lasts: Option<Span>,
     /// What it achieves, in the author's words.
-    pub summary: Option<&'static Text>,
+    pub summary: Option<Text>,
     pub has_row: bool,
 }
 
@@ -72,9 +72,13 @@ pub(super) fn between(source: Source, traffic: &Traffic, parts: &[Part]) -> Vec<
         // A fault or a timeout explains the wait before it, and the rows' times show a moderate one.
         let is_unexplained = lasts > Some(long.times(2)) && next.is_some_and(|part| !part.messages().is_empty());
         let is_in_story = next.is_some_and(|part| !part.is_verdict()) && ended < source.last;
-        let summary = next.and_then(|part| source.annotations.folds.of(part));
-        let has_row =
-            if source.annotations.has_rows() { summary.is_some() } else { is_in_story && (is_full || is_unexplained) };
+        let summary = next.and_then(|part| source.annotations.folds.of(part)).cloned();
+        let is_plain_fold =
+            next.is_some_and(|part| part.items.iter().any(|it| source.annotations.plain_folds.contains(it)));
+        let has_row = match source.annotations.has_rows() {
+            true => summary.is_some() || (is_plain_fold && (halves > 0 || lasts.is_some())),
+            false => is_in_story && (is_full || is_unexplained),
+        };
         let unshared = if is_first { 0..to } else { ended + 1..to };
         gaps.push(Gap { events: from..to, unshared, hidden, lasts, summary, has_row });
 

@@ -47,8 +47,8 @@ impl Source<'_> {
                 _ => Text::new("Latency is back to normal", "网络延迟恢复正常"),
             },
             // A program's timers have no names of their own.
-            StepKind::Fire(timer) if run.scenario.protocol.source().is_none() => {
-                Some(term(run, run.trace.local(timer).name.kind)).filter(names_timeout)?
+            StepKind::Fire(timer) if run.scenario.protocol.source().is_none() && self.is_timeout(event) => {
+                term(run, run.trace.local(timer).name.kind)
             }
             StepKind::Disconnected(peer) => {
                 let peer = self.name(peer);
@@ -61,7 +61,7 @@ impl Source<'_> {
     /// Whether a timer is a timeout, and not a pause between two requests.
     pub fn is_timeout(self, event: EventIndex) -> bool {
         let StepKind::Fire(timer) = self.kind(event) else { return false };
-        names_timeout(&term(self.run, self.run.trace.local(timer).name.kind))
+        self.run.scenario.protocol.timeout_timers().contains(&self.run.trace.local(timer).name.kind)
     }
 
     /// "4 × create → created lock-1 … lock-4", "commit (lost: partition)".
@@ -117,12 +117,20 @@ impl Source<'_> {
         let label = match (call, self.component(self.message(messages[0]).name.to)) {
             (_, Some(Component::Database)) if arrow.leg == Leg::Arrival => self.recalled(label),
             (None, _) | (_, Some(Component::Queue)) => label,
-            (Some(call), _) => result(&call, &label),
+            (Some(call), _) => self.outcome(&call, messages[0], &label),
         };
         let label = if self.has_one_sender(messages) { label } else { times(messages.len(), &label) };
         match self.remark(arrow) {
             Some(remark) => say!("{label} ({remark})", "{}（{}）", label.zh, remark.zh),
             None => label,
+        }
+    }
+
+    /// "pay returns 7", "pay fails: no stock".
+    pub fn outcome(self, call: &Text, response: MessageIndex, label: &Text) -> Text {
+        match self.failure_reason(response) {
+            Some(reason) => say!("{call} fails: {reason}", "{call:#}失败：{reason}"),
+            None => say!("{call} returns {label}", "{call:#}返回{label:#}"),
         }
     }
 
@@ -213,9 +221,6 @@ impl Source<'_> {
             Loss::Dropped => Text::new("dropped", "丢失"),
             Loss::Partitioned => Text::new("lost: partition", "因分区丢失"),
             Loss::ReceiverDown => Text::new("lost: receiver is down", "接收方已宕机"),
-            Loss::ConnectionBroken if self.dies_with_sender(message) => {
-                Text::new("lost: the sender crashes", "因发送方随即宕机而丢失")
-            }
             Loss::ConnectionBroken => Text::new("lost: connection broken", "连接已断开"),
         })
     }
@@ -310,19 +315,6 @@ impl Source<'_> {
 /// "Client 1: holds the lock".
 pub fn titled(names: &Text, label: &Text) -> Text {
     if *names == Text::NONE { label.clone() } else { say!("{names}: {label}", "{}：{}", names.zh, label.zh) }
-}
-
-/// "pay returns 7", "pay fails: no stock".
-pub(super) fn result(call: &Text, response: &Text) -> Text {
-    match response.en.strip_prefix("Failed: ") {
-        Some(reason) => say!("{call} fails: {reason}", "{call:#}失败：{reason}"),
-        None => say!("{call} returns {response}", "{call:#}返回{response:#}"),
-    }
-}
-
-fn names_timeout(label: &Text) -> bool {
-    let label = label.en.to_ascii_lowercase();
-    ["timeout", "times out", "timed out", "expir", "deadline"].iter().any(|word| label.contains(word))
 }
 
 fn times(count: usize, label: &Text) -> Text {

@@ -3,27 +3,32 @@
 //! It has no geometry, so the sequence diagram, Mermaid and the terminal all show the same rows. It takes four stages:
 //!
 //! 1. [`exchanges`] pairs requests with responses, and gathers those that happen together, such as a broadcast.
-//! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit. In a catalogue scenario, it
-//!    keeps those that the [`annotations`] name.
+//! 2. [`weights`] ranks them by how much they tell, and [`selection`] keeps as many as fit. If the run has a figure, it
+//!    keeps those that the [`annotations`] name. An edited run has its origin's by [`inheritance`], and its [`differences`].
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
-//! A user's [`program`] has further rules in each stage. `docs/internals/page.md` has the rules as a reader sees them.
+//! A user's [`program`] has further rules in each stage. A [`Pair`] puts two outlines into [`alignment`].
 
+mod alignment;
 mod annotations;
 mod arrangement;
 mod columns;
 mod culprit;
+mod differences;
 mod effects;
 mod exchanges;
 mod faults;
 mod gaps;
+mod identity;
+mod inheritance;
 mod labels;
 mod lifelines;
 mod names;
 mod notes;
 mod novelty;
 mod order;
+mod pair;
 mod playhead;
 mod program;
 mod relevance;
@@ -33,13 +38,15 @@ mod selection;
 mod verdict;
 mod weights;
 
+pub use alignment::Line;
 pub use annotations::Annotations;
 pub use labels::titled;
+pub use pair::{Pair, Side};
 
 use crate::link::Diagram;
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
-use faultline_protocol::annotation::Annotation;
+use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::driver::Limits;
 use faultline_sim::payload::Tone;
@@ -47,10 +54,13 @@ use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
 use faultline_text::{Text, say};
+use identity::Identities;
+use inheritance::Inheritance;
+use order::Item;
 use program::Diagnosis;
 use relevance::Relevance;
 use std::ops::Range;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
@@ -78,6 +88,9 @@ struct Basis {
     relevance: Relevance,
     diagnosis: Diagnosis,
     annotations: Annotations,
+    identities: OnceLock<Identities>,
+    /// Whether the annotations come from another run, and the edit shows in them.
+    is_inherited: bool,
 }
 
 /// One node, or several that take the same part in every row.
@@ -124,6 +137,30 @@ pub struct Row {
     pub effects: Vec<Effect>,
     /// The messages that it stands for without showing each, or that follow it and have no row.
     pub fold: Option<Fold>,
+    /// Whether the run first differs from its origin here.
+    pub is_first_difference: bool,
+    /// In a pair: whether the other run does the same.
+    pub is_quiet: bool,
+    /// What it shows. Folds and the verdict have none.
+    items: Vec<Item>,
+}
+
+impl Row {
+    pub fn is_verdict(&self) -> bool {
+        matches!(self.kind, RowKind::Verdict(_))
+    }
+
+    fn leg(&self) -> Option<Leg> {
+        if let RowKind::Messages(arrow) = &self.kind { Some(arrow.leg) } else { None }
+    }
+
+    /// Its items without the responses, which come with their requests.
+    fn named_items(&self) -> impl Iterator<Item = Item> {
+        let responses = if let RowKind::Messages(arrow) = &self.kind { &arrow.responses[..] } else { &[] };
+        let is_end = move |item: &Item| matches!(item, Item::End(..)) && self.items.contains(&item.whole());
+        let is_named = move |item: &Item| item.message().is_none_or(|it| !responses.contains(&it)) && !is_end(item);
+        self.items.iter().copied().filter(is_named)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -251,7 +288,17 @@ struct Source<'a> {
     relevance: &'a Relevance,
     diagnosis: &'a Diagnosis,
     annotations: &'a Annotations,
+    identities: &'a OnceLock<Identities>,
     narrated: &'a [EventIndex],
+}
+
+impl<'a> Source<'a> {
+    /// The same with other annotations, whose rows may end later.
+    fn showing(self, annotations: &'a Annotations) -> Source<'a> {
+        let paired = annotations.paired.iter().map(|item| self.end_of(*item));
+        let last = if annotations.has_rows() { paired.fold(self.last, EventIndex::max) } else { self.last };
+        Source { annotations, last, ..self }
+    }
 }
 
 /// How much of a run is replayed if the whole is too long for a story.
@@ -260,7 +307,8 @@ const BEGINNING_EVENTS: EventIndex = EVENTS_MAX / 4;
 const NARRATED_MAX: usize = 12;
 
 impl Basis {
-    fn of(run: &Run, annotations: &'static [Annotation]) -> Basis {
+    /// Without a figure, and without any further run.
+    fn bare(run: &Run) -> Basis {
         let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
         let beginning = (!run.story().is_detailed).then(|| Run::within(run.scenario.clone(), limits).story().clone());
         let story = beginning.as_ref().unwrap_or(run.story());
@@ -271,40 +319,113 @@ impl Basis {
         let last = if failure.is_some() { decisive } else { observed.max(decisive) };
 
         let icons = run.scene(0).cards.iter().map(|card| card.icon).collect();
-        let mut basis = Basis { beginning, decisive, last, icons, ..Basis::default() };
-        basis.annotations = Annotations::resolve(basis.source(run, &[]), annotations);
-        let source = basis.source(run, &[]);
-        match basis.annotations.last(source) {
-            Some(last) => basis.last = last.max(source.violation().unwrap_or(0)),
-            None if source.is_own_program() => {
-                let attempt = source.last_attempt();
-                basis.last = source.end_of_last_exchange().max(attempt.unwrap_or(0));
-                basis.decisive = attempt.unwrap_or(decisive);
-                basis.diagnosis = Diagnosis::of(basis.source(run, &[]));
+        Basis { beginning, decisive, last, icons, ..Basis::default() }
+    }
+
+    /// Of two layers, the figure wins over what the run inherits from `origin`.
+    fn of(run: &Run, origin: Option<&Run>, figure: Option<&Figure>) -> Basis {
+        let mut basis = Basis::bare(run);
+        let layer = figure.map_or(&[][..], Figure::annotations);
+        if let Some(origin) = origin.filter(|origin| !origin.is_empty()) {
+            basis.inherit(run, origin, layer);
+        } else {
+            let mut annotations = Annotations::default();
+            annotations.apply(basis.source(run, &[]), layer);
+            basis.annotations = annotations;
+            if !basis.annotations.has_rows() {
+                basis.analyse(run);
             }
-            None => basis.relevance = Relevance::of(run, last),
+        }
+
+        let source = basis.source(run, &[]);
+        if let Some(last) = basis.annotations.last(source) {
+            basis.last = last.max(source.violation().unwrap_or(0));
         }
         basis
     }
 
-    fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
-        let Basis { beginning, decisive, last, icons, relevance, diagnosis, annotations } = self;
-        let story = beginning.as_ref().unwrap_or(run.story());
-        Source { run, story, decisive: *decisive, last: *last, icons, relevance, diagnosis, annotations, narrated }
+    /// Finds out what the rules need in order to rank the run's events.
+    fn analyse(&mut self, run: &Run) {
+        let source = self.source(run, &[]);
+        if !source.is_own_program() {
+            self.relevance = Relevance::of(run, self.last);
+            return;
+        }
+
+        self.last = source.end_of_last_exchange();
+        self.diagnosis = Diagnosis::of(self.source(run, &[]));
     }
+
+    /// An edit may lead to another catalogue scenario. Its `own` figure then explains the rows, but does not choose them.
+    fn inherit(&mut self, run: &Run, origin: &Run, own: &[Annotation]) {
+        let inheritance = Inheritance::of(origin, self.source(run, &[]));
+        let mut annotations = inheritance.annotations();
+        self.is_inherited = !inheritance.is_invisible();
+
+        let explains = |annotation: &&Annotation| {
+            use Annotation::{Culprit, Detail, Label, Note, Reason, Results, SubjectAt};
+            matches!(annotation, Note(..) | Label(..) | Detail(..) | Reason(_) | Culprit(_) | Results(_) | SubjectAt(_))
+        };
+        annotations.apply(self.source(run, &[]), own.iter().filter(explains));
+        if self.is_inherited || run.scenario.own_source().is_some() {
+            self.analyse(run);
+            differences::add(origin, self.source(run, &[]), &mut annotations);
+        }
+        self.annotations = annotations;
+    }
+
+    fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
+        let Basis { beginning, decisive, last, icons, relevance, diagnosis, annotations, identities, .. } = self;
+        let story = beginning.as_ref().unwrap_or(run.story());
+        Source {
+            run,
+            story,
+            decisive: *decisive,
+            last: *last,
+            icons,
+            relevance,
+            diagnosis,
+            annotations,
+            identities,
+            narrated,
+        }
+    }
+}
+
+/// The columns and the rows of a plan.
+fn compose(source: Source, traffic: &exchanges::Traffic, plan: &arrangement::Plan) -> (Vec<Column>, Vec<Row>) {
+    let columns = columns::of(source, &plan.parts);
+    let mut rows = rows::write(source, traffic, plan, &columns);
+    notes::write(source, &plan.parts, &mut rows);
+    if let Some(own) = source.run.scenario.own_source() {
+        program::round_times(&mut rows, own.text());
+    }
+    (columns, rows)
 }
 
 impl Outline {
     /// [`Run::outline`] keeps it.
     pub(crate) fn of(run: &Run) -> Outline {
-        Outline::annotated(run, annotations::written_for(run))
+        Outline::layered(run, run.origin(), annotations::written_for(run))
     }
 
-    pub(crate) fn annotated(run: &Run, annotations: &'static [Annotation]) -> Outline {
+    pub(crate) fn drawn_as(run: &Run, figure: &Figure) -> Outline {
+        Outline::layered(run, None, Some(figure))
+    }
+
+    fn inheriting(run: &Run, origin: &Run) -> Outline {
+        Outline::layered(run, Some(origin), None)
+    }
+
+    fn layered(run: &Run, origin: Option<&Run>, figure: Option<&Figure>) -> Outline {
         if run.is_empty() {
             return Outline::default();
         }
-        Outline::build(run, &Arc::new(Basis::of(run, annotations)), &[], &[])
+        Outline::build(run, &Arc::new(Basis::of(run, origin, figure)), &[], &[])
+    }
+
+    fn source<'a>(&'a self, run: &'a Run) -> Source<'a> {
+        self.basis.source(run, &self.narrated)
     }
 
     /// The same outline with one more fold open.
@@ -324,11 +445,13 @@ impl Outline {
         let source = basis.source(run, narrated);
         let traffic = exchanges::Traffic::of(source);
         let plan = selection::plan(source, &traffic, opened);
-        let columns = columns::of(source, &plan.parts);
-        let mut rows = rows::write(source, &traffic, &plan, &columns);
-        notes::write(source, &plan.parts, &mut rows);
-        if let Some(own) = run.scenario.own_source() {
-            program::round_times(&mut rows, own.text());
+        let (columns, mut rows) = compose(source, &traffic, &plan);
+
+        // A host page tells its own story, in which the origin has no part.
+        if let Some(origin) = run.origin().filter(|_| basis.is_inherited && narrated.is_empty()) {
+            let before = origin.outline();
+            let first = alignment::first_different_row((before.source(origin), &before.rows), (source, &rows));
+            first.into_iter().for_each(|row| rows[row].is_first_difference = true);
         }
 
         let mut steps: Vec<EventIndex> =
@@ -361,13 +484,33 @@ impl Outline {
         self.annotations().subject_at.unwrap_or_else(|| self.resting_event(run))
     }
 
+    /// The label of the last step, and its time in both runs, if another run ends with the same step much earlier or later.
+    pub(crate) fn last_step_in(&self, run: &Run, other: &Run) -> Option<(Text, [Instant; 2])> {
+        let [own, twin] = [self, other.outline()].map(|outline| outline.rows.iter().rfind(|row| row.number.is_some()));
+        let (own, twin) = own.zip(twin).filter(|_| self.annotations().has_rows())?;
+
+        let source = self.source(run);
+        let is_same = source.shares_name(*own.items.first()?, other.outline().source(other), *twin.items.first()?);
+        let times = [own.at?, twin.at?];
+        (is_same && own.label == twin.label && !source.is_near(times[0], times[1])).then(|| (twin.label.clone(), times))
+    }
+
+    /// The line of a program that calls a built-in component, if a row shows that request or its response.
+    pub fn component_call_line(&self, run: &Run, row: &Row) -> Option<u16> {
+        let source = self.source(run);
+        let message = row.items.first()?.message()?;
+        let request = source.message(source.request_of(message).unwrap_or(message));
+        source.component(request.name.to).filter(|_| source.component(request.name.from).is_none())?;
+        faultline_explanation::components::line(request)
+    }
+
     pub fn verdict(&self) -> Option<&Row> {
-        self.rows.iter().find(|row| matches!(row.kind, RowKind::Verdict(_)))
+        self.rows.iter().find(|row| row.is_verdict())
     }
 
     /// For a report that states the verdict in its own way.
     pub fn rows_without_verdict(&self) -> impl Iterator<Item = &Row> {
-        self.rows.iter().filter(|row| !matches!(row.kind, RowKind::Verdict(_)))
+        self.rows.iter().filter(|row| !row.is_verdict())
     }
 
     /// How many rows have happened when the playhead is at this event.

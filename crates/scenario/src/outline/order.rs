@@ -3,6 +3,9 @@
 //! It starts with one part for each send, delivery and local event, in the run's order. Two parts merge only if everything
 //! between them can move out of the way. A part never moves past another that shares a node with it and happens earlier
 //! there, so every column reads in its true order, and the rows respect happens-before.
+//!
+//! A response may share its request's row out of order if it changes little and its receiver does not wait for it. In a
+//! program, one that waits only for its fsync, or for the end of a pause in which it changes nothing, is drawn early too.
 
 use super::exchanges::Traffic;
 use super::{Ending, Source};
@@ -55,6 +58,17 @@ pub(super) enum Item {
     Verdict(EventIndex),
 }
 
+impl Item {
+    pub fn message(self) -> Option<MessageIndex> {
+        if let Item::Send(message) | Item::End(message, _) = self { Some(message) } else { None }
+    }
+
+    /// The same for either end of a message.
+    pub fn whole(self) -> Item {
+        self.message().map_or(self, Item::Send)
+    }
+}
+
 /// A future row.
 #[derive(Clone)]
 pub(super) struct Part {
@@ -101,7 +115,7 @@ impl Part {
         };
         let cuts = matches!(item, Item::Local(_) if source.partition(event).is_some() || source.is_crash(event))
             .then_some(event);
-        let is_cut = matches!(item, Item::End(message, _) if !source.dies_with_sender(message))
+        let is_cut = matches!(item, Item::End(..))
             && matches!(source.kind(event), StepKind::Lose(_, Loss::Partitioned | Loss::ConnectionBroken));
         let moments = vec![(node, Moment { event, phase })];
         Part {
@@ -237,10 +251,7 @@ impl<'a> Order<'a> {
         // That a late message arrives after the violation, or after the author's last row, explains nothing.
         let is_cut_short = source.ending() == Some(Ending::Violated) || source.annotations.has_rows();
         let is_moot = move |message, end| {
-            is_cut_short
-                && (source.is_aftermath(end) || source.is_futile(message, end))
-                && is_late(source, message)
-                && !source.is_narrated(message)
+            is_cut_short && source.is_aftermath(end) && is_late(source, message) && !source.is_narrated(message)
         };
         let ends = |message: MessageIndex| {
             source.ends(message).filter(move |end| !is_moot(message, *end)).map(move |end| Item::End(message, end))
@@ -440,20 +451,6 @@ impl<'a> Source<'a> {
         if is_prompt { handler } else { sent }
     }
 
-    /// Whether a program's read arrives after its timeout.
-    fn is_futile(self, request: MessageIndex, end: EventIndex) -> bool {
-        let is_read = || match self.component(self.message(request).name.to) {
-            Some(_) => {
-                ["SELECT", "GET"].contains(&&*self.call_name(request)) && !self.full_label(request).en.contains(" FOR ")
-            }
-            None => !self.assigns(end) && !self.is_in_slice(end),
-        };
-        self.is_own_program()
-            && self.kind(end) == StepKind::Deliver(request)
-            && is_read()
-            && (self.sent(request)..end).any(|event| self.timed_out(event) == Some(request))
-    }
-
     pub fn start_of(self, part: &Part) -> Instant {
         match part.items[0] {
             Item::Expiry(index) => self.story.expiries[index].at,
@@ -482,15 +479,6 @@ impl<'a> Source<'a> {
             && self.awaits_resume(index)
             && self.run.trace.stretches.iter().any(begins_pause)
             && !self.ends(index).any(|end| self.assigns(end))
-    }
-
-    /// Whether a program's message is lost because its sender crashes just after sending it. One row can say that.
-    pub fn dies_with_sender(self, index: MessageIndex) -> bool {
-        let Some(end) = self.ends(index).next().filter(|_| self.is_own_program()) else { return false };
-        let crashes = |event| self.is_crash(event) && self.node_of(event) == Some(self.message(index).name.from);
-        self.kind(end) == StepKind::Lose(index, Loss::ConnectionBroken)
-            && !is_late(self, index)
-            && (self.sent(index)..end).any(crashes)
     }
 
     /// The sides of the partition that begins at this event.

@@ -4,7 +4,7 @@ use super::arrangement::Plan;
 use super::effects::Effects;
 use super::exchanges::Traffic;
 use super::gaps::Gap;
-use super::labels::{joined, result, titled};
+use super::labels::{joined, titled};
 use super::lifelines::{self, Lifelines};
 use super::order::{Item, Part};
 use super::verdict::Summary;
@@ -77,7 +77,7 @@ impl Writer<'_> {
         let previous = self.rows.last().map_or(0, |row| row.event);
         let event = last.min(next.unwrap_or(last)).max(previous);
         let state = (self.lifelines.after_fold(position, last), self.effects.of_fold(&gap.unshared));
-        let label = gap.summary.cloned().unwrap_or_else(|| self.source.fold_label(self.traffic, gap));
+        let label = gap.summary.clone().unwrap_or_else(|| self.source.fold_label(self.traffic, gap));
         let row = self.row(RowKind::Fold, event, label, Text::NONE, state);
         self.rows.push(Row { fold: gap.fold(), ..row });
     }
@@ -120,7 +120,8 @@ impl Writer<'_> {
 
         let state = self.state_after(position, part, after);
         let row = self.row(kind, event, label, subject, state);
-        self.rows.push(Row { is_culprit, is_operation, at, begins: source.start_of(part), fold, ..row });
+        let items = part.items.clone();
+        self.rows.push(Row { is_culprit, is_operation, at, begins: source.start_of(part), fold, items, ..row });
     }
 
     fn state_after(&mut self, position: usize, part: &Part, after: &Gap) -> (Vec<Lifeline>, Vec<Effect>) {
@@ -142,7 +143,7 @@ impl Writer<'_> {
 
     /// Ends with the verdict, unless that has a row at the failure.
     fn close(&mut self) {
-        let has_verdict = self.rows.iter().any(|row| matches!(row.kind, RowKind::Verdict(_)));
+        let has_verdict = self.rows.iter().any(Row::is_verdict);
         let Some(last) = self.rows.last_mut().filter(|_| !has_verdict) else { return };
         last.event = playhead::of_last_row(self.source, last, &self.effects);
 
@@ -169,7 +170,7 @@ impl Writer<'_> {
         let sentence = details.iter().chain(&fix).fold(ending.signed(&label), append);
 
         let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));
-        self.rows.push(Row { details, sentence, note: self.source.causes_note(self.parts), fix, ..row });
+        self.rows.push(Row { details, sentence, fix, ..row });
     }
 
     /// With its label, and the names of its senders and receivers.
@@ -249,7 +250,7 @@ impl Writer<'_> {
             let nodes: usize = arrow.from.iter().map(|column| self.columns[*column].nodes.len()).sum();
             let label = source.response_label(&arrow.messages, arrow.messages.len() < nodes);
             let call = source.is_own_program().then(|| source.call_label(request.messages[0]));
-            let label = call.map_or_else(|| label.clone(), |call| result(&call, &label));
+            let label = call.map_or_else(|| label.clone(), |call| source.outcome(&call, arrow.messages[0], &label));
 
             let is_ignored = arrow.messages.iter().all(|it| source.is_ignored(*it));
             (
@@ -316,6 +317,9 @@ impl Writer<'_> {
             lifelines,
             effects,
             fold: None,
+            is_first_difference: false,
+            is_quiet: false,
+            items: Vec::new(),
         }
     }
 }

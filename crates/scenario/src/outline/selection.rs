@@ -30,10 +30,10 @@ pub(super) fn plan(source: Source, traffic: &Traffic, opened: &[Range<EventIndex
     if source.annotations.has_rows() { by_name(source, traffic, opened) } else { by_weight(source, traffic, opened) }
 }
 
-fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
+pub(super) fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
     let mut named = Vec::new();
     let mut others = Vec::new();
-    for item in source.annotations.kept.iter().copied().chain(required(source)) {
+    for item in source.annotations.kept.iter().chain(&source.annotations.paired).copied().chain(required(source)) {
         match item {
             Item::Send(message) | Item::End(message, _) => named.push(message),
             _ if others.contains(&item) => {}
@@ -126,7 +126,11 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
         }
     }
 
-    // Narrated events come last, so that they never displace a row.
+    // Narrated events and the rows of a pair come last, so that they never displace a row.
+    let candidate = |item: &Item| {
+        item.message().map_or(Candidate::Other(*item), |it| Candidate::Wave(traffic.wave_of[it as usize]))
+    };
+    kept.extend(source.annotations.paired.iter().map(candidate));
     kept.extend(source.narrated.iter().flat_map(|event| planner.showing(*event)));
     Planner { source, ..planner }.plan(&kept, opened)
 }
@@ -216,7 +220,7 @@ impl Planner<'_> {
         // Who acknowledges a broadcast decides its quorum.
         let is_plain = !self.is_broadcast(request) && !source.is_lost(response) && !is_late(source, response);
         let is_idle = is_plain && !source.ends(response).any(|end| source.assigns(end));
-        let is_empty = ["OK", "1 row"].contains(&&*source.full_label(response).en) && (sent >= source.last || is_idle);
+        let is_empty = source.is_acknowledgement(response) && (sent >= source.last || is_idle);
 
         let is_ignored =
             is_late(source, request) && (source.sent(request)..sent).any(|it| source.timed_out(it) == Some(request));

@@ -3,8 +3,9 @@
 use super::{Ending, Source};
 use crate::figures::{LOAD_EVENTS_MIN, answering, named};
 use crate::run::PropertyVerdict;
-use crate::untriggered::untriggered;
+use crate::untriggered::{untriggered, warning};
 use faultline_check::{PropertyKind, Verdict};
+use faultline_protocol::annotation::Name;
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, StepKind};
 use faultline_text::{Text, say};
@@ -19,7 +20,7 @@ impl Summary {
     /// An author's heading goes above the computed one, which is never hidden.
     pub fn of(source: Source) -> Option<Summary> {
         let mut summary = Summary::computed(source)?;
-        if let Some(heading) = source.annotations.heading {
+        if let Some(heading) = &source.annotations.heading {
             summary.details.insert(0, std::mem::replace(&mut summary.label, heading.clone()));
         }
         Some(summary)
@@ -27,12 +28,13 @@ impl Summary {
 
     fn computed(source: Source) -> Option<Summary> {
         let run = source.run;
-        let ending = source.ending()?;
+        let Some(ending) = source.ending() else { return Summary::inconclusive(source) };
         let label = source.verdict_label();
-        let mut reason = source.annotations.reason.map_or_else(|| source.reason(), |written| vec![written.clone()]);
+        let mut reason =
+            source.annotations.reason.as_ref().map_or_else(|| source.reason(), |written| vec![written.clone()]);
         reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
 
-        let Some(ids) = source.annotations.results else {
+        let Some(ids) = &source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.
             let measures =
                 if run.story().note.is_none() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
@@ -48,7 +50,7 @@ impl Summary {
 
         // Measures only support the author's conclusion.
         let has_verdict = results.first().is_some_and(|(ending, _)| *ending != Ending::Measured);
-        if let Some(conclusion) = source.annotations.reason.filter(|_| !has_verdict) {
+        if let Some(conclusion) = source.annotations.reason.as_ref().filter(|_| !has_verdict) {
             return Some(Summary { ending: Ending::Measured, label: conclusion.clone(), details: lines.collect() });
         }
 
@@ -56,6 +58,18 @@ impl Summary {
         let has_failure = results.iter().any(|(ending, _)| matches!(ending, Ending::Violated | Ending::Unmet));
         let (ending, label) = if has_failure { (Ending::Measured, first) } else { results[0].clone() };
         Some(Summary { ending, label, details: reason.into_iter().chain(lines).collect() })
+    }
+
+    /// An edit that has avoided its fault must not look like a fix.
+    fn inconclusive(source: Source) -> Option<Summary> {
+        let run = source.run;
+        let fault =
+            untriggered(run).next().filter(|_| !source.annotations.groups.is_empty() && !run.ending.is_limit())?;
+        Some(Summary {
+            ending: Ending::Measured,
+            label: Text::new("Inconclusive", "无法下结论"),
+            details: vec![warning(run, fault)],
+        })
     }
 }
 
@@ -82,15 +96,15 @@ impl Source<'_> {
             Verdict::Holds if result.property.kind == PropertyKind::Sometimes => Some(Ending::Reached),
             _ if untriggered(self.run).next().is_some() || self.run.ending.is_limit() => None,
             Verdict::Holds => Some(Ending::Holds),
-            Verdict::NotSeen => self.annotations.results.map(|_| Ending::Measured),
+            Verdict::NotSeen => self.annotations.results.as_ref().map(|_| Ending::Measured),
         }
     }
 
     /// The verdicts and the measures that have these IDs.
-    fn results(self, ids: &[&str]) -> Vec<(Ending, Text)> {
+    fn results(self, ids: &[Name]) -> Vec<(Ending, Text)> {
         let run = self.run;
         let measures = run.measures();
-        let result = |id: &&str| match run.verdicts.iter().find(|result| result.property.id == *id) {
+        let result = |id: &Name| match run.verdicts.iter().find(|result| result.property.id == *id) {
             Some(result) => Some((self.ending_of(result)?, run.verdict_text(result, run.len() - 1).clone())),
             None => measures.iter().find(|measure| measure.id == *id).map(|it| (Ending::Measured, named(it))),
         };
@@ -107,12 +121,7 @@ impl Source<'_> {
         {
             return sentences;
         }
-
-        // A picture has no source beside it, so a program's reason keeps only its values, unless they are cut short.
-        let is_of_program = note.text.en.starts_with("Line ") && note.text.en.contains(" is false");
-        let values = note.text.en.split_once(": ").zip(note.text.zh.split_once('：'));
-        let values = values.filter(|((_, en), _)| !en.contains('…')).map(|((_, en), (_, zh))| say!("{en}", "{zh}"));
-        if is_of_program { values.into_iter().collect() } else { vec![note.text.clone()] }
+        vec![note.text.clone()]
     }
 
     /// A sentence for each timer that a scheduling choice holds back at this event. Nothing else would show that.

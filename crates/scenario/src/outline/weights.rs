@@ -81,11 +81,11 @@ impl<'a> Weights<'a> {
         for event in (0..=source.last).filter(|event| source.is_deliberate_wait(*event)) {
             weights.events[event as usize] += NOTABLE;
         }
+        for item in source.contrast().filter(|item| item.message().is_none()) {
+            weights.events[source.event_of(item) as usize] += CAUSE;
+        }
         weights.add_writes();
         weights.add_expiries();
-        if let Some(event) = (0..=source.last).find(|event| source.discards_response(*event)) {
-            weights.events[event as usize] += CAUSE;
-        }
         let noted = source.run.story().note.as_ref().map(|note| note.event).filter(|event| *event < source.decisive);
         for end in [source.decisive].into_iter().chain(noted).filter(|event| source.is_in_slice(*event)) {
             weights.add_chain(end);
@@ -198,6 +198,10 @@ impl<'a> Weights<'a> {
             self.messages[call as usize] += CAUSE;
         }
 
+        for request in source.contrast().filter_map(|item| item.message()) {
+            self.messages[request as usize] += CAUSE;
+        }
+
         // A slow link means nothing without a message on it.
         for fault in &source.run.scenario.faults {
             let Fault::SlowLink { from, to, .. } = *fault else { continue };
@@ -276,9 +280,12 @@ impl<'a> Weights<'a> {
     /// Whether a program's wave, whose heaviest message has this weight, tells nothing.
     fn is_noise(&self, wave: &Wave, heaviest: u32) -> bool {
         let source = self.source;
+        if wave.messages().any(|message| source.contrast().any(|item| item == Item::Send(message))) {
+            return source.is_idle(self.traffic, wave) && heaviest < ESSENTIAL;
+        }
+
         (heaviest < CAUSE && source.is_distant(wave))
-            || (heaviest < ESSENTIAL
-                && (source.is_idle(self.traffic, wave) || source.is_middle_round(wave) || source.is_unrelated(wave)))
+            || (heaviest < ESSENTIAL && (source.is_idle(self.traffic, wave) || source.is_unrelated(wave)))
             || (heaviest < CAUSE && (source.is_poll(self.traffic, wave) || self.is_warm_up(wave)))
     }
 
@@ -315,8 +322,7 @@ impl<'a> Weights<'a> {
 
         // A recovery after the violation explains nothing.
         let is_moot = |event: EventIndex| {
-            let is_late = source.is_aftermath(event) || source.is_unused_healing(event);
-            source.is_recovery(event) && is_late && source.ending() == Some(Ending::Violated)
+            source.is_recovery(event) && source.is_aftermath(event) && source.ending() == Some(Ending::Violated)
         };
         for event in self.faults.iter().filter(|event| source.is_fault(**event) && !is_moot(**event)) {
             locals.insert(*event, ESSENTIAL);
@@ -346,12 +352,14 @@ impl<'a> Weights<'a> {
 
         match source.kind(event) {
             StepKind::Fire(_) if is_expiry => false,
-            StepKind::Fire(_) if source.is_own_program() => source.is_notable_timer(event),
+            StepKind::Fire(_) if source.is_own_program() => {
+                source.is_notable_timer(event) || source.contrast().any(|item| item == Item::Local(event))
+            }
             StepKind::Fire(_) => !acts || stores || source.is_timeout(event),
             StepKind::Start => {
                 source.is_own_program()
-                    && (source.at(event) > Instant::START || source.sets_quoted(event))
-                    && (source.writes(event) || source.diagnosis.is_key(event) || source.sets_quoted(event))
+                    && source.at(event) > Instant::START
+                    && (source.writes(event) || source.diagnosis.is_key(event))
                     && source.is_notable_timer(event)
             }
             StepKind::Disconnected(_) => true,

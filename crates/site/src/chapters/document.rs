@@ -51,7 +51,7 @@ impl Page<'_> {
             html lang=(self.edition.tag) data-chapter=(id) {
                 (self.document.head(&metadata, &script)?)
                 body {
-                    (self.document.bar(&format!("{} {}", number(self.chapter), self.words(name)), &actions))
+                    (self.document.bar(&self.words(name), &actions))
                     main.page.chapter {
                         p.chapter-name.small.muted { (self.words(name)) }
                         h1.question { (self.words(question)) }

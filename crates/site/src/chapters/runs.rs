@@ -27,6 +27,15 @@ impl Staged {
         Staged { id, link, run }
     }
 
+    /// As a pair, if it has steps that the other run's can be level with.
+    fn beside(mut self, other: &Staged) -> Staged {
+        if self.link.picture == Some(Diagram::Steps) && self.link.scenario.shares_names_with(&other.link.scenario) {
+            self.link.picture = Some(Diagram::Pair);
+            self.link.beside = Some(other.link.scenario.clone());
+        }
+        self
+    }
+
     /// The link for a frame without controls or narration, which the chapter provides.
     pub fn bare(&self) -> Link {
         Link { readonly: true, only: self.link.only.or(Some(Picture::Messages)), ..self.link.clone() }
@@ -50,10 +59,11 @@ impl Runs {
     pub fn of(chapter: &Chapter, catalogue: Catalogue, thumbnails: &BTreeMap<&str, Thumbnail>) -> Read<Runs> {
         let Chapter { calm, guess, cure: fix, further, task, follow_ups, .. } = chapter;
         let (property, _) = guess.shown_by;
+        let guess = Staged::of("guess", asking(guess.story.run, property, catalogue)?);
         Ok(Runs {
             calm: Staged::of("calm", Link::read(calm.run, catalogue)?),
-            guess: Staged::of("guess", asking(guess.story.run, property, catalogue)?),
-            fix: Staged::of("cure", asking(fix.run, property, catalogue)?),
+            fix: Staged::of("cure", asking(fix.run, property, catalogue)?).beside(&guess),
+            guess,
             task: Staged::of("task", asking(task.search.run, task.search.property, catalogue)?),
             attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,
             searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,

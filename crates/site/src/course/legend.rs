@@ -36,7 +36,7 @@ const PUZZLE: [Text; 5] = [
         "“宕机”会丢失节点内存中的数据；“断电”还会丢失已经写入、但尚未刷盘的数据。",
     ),
     Text::new(
-        "If you tap near several arrows, the fault menu's first list chooses among them.",
+        "If you select a spot near several arrows, the fault menu's first list chooses among them.",
         "如果点到的位置附近有多个箭头，可以在故障菜单的第一个下拉框里选择。",
     ),
 ];

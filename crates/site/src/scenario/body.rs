@@ -76,22 +76,19 @@ fn lead(page: &Page, run: &Run) -> Markup {
         div.lead {
             h1.question { (page.question) }
             div.answer-box {
-                div.answer-text {
-                    p.answer { b { (edition.words(&words::ANSWER)) } " " (page.answer) }
-                    @if let Some(settings) = non_default(&run.scenario) {
-                        details.small.settings { summary { (edition.words(&words::SETTINGS_USED)) } (edition.words(&settings)) }
-                    }
-                    @if let Some(window) = left_open(run) {
-                        details.small.settings { summary { (edition.words(&words::SIMULATED_TIME)) } (edition.words(&window)) }
-                    }
-                    @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
-                    @if let Some(id) = chapter {
-                        a.topic-link href={ (edition.up()) (CHAPTERS_FOLDER) "/" (id) "/" (edition.under) } {
-                            (edition.words(&words::READ_TOPIC))
-                        }
+                p.answer { b { (edition.words(&words::ANSWER)) } " " (page.answer) }
+                @if let Some(settings) = non_default(&run.scenario) {
+                    details.small.settings { summary { (edition.words(&words::SETTINGS_USED)) } (edition.words(&settings)) }
+                }
+                @if let Some(window) = left_open(run) {
+                    details.small.settings { summary { (edition.words(&words::SIMULATED_TIME)) } (edition.words(&window)) }
+                }
+                @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
+                @if let Some(id) = chapter {
+                    a.topic-link href={ (edition.up()) (CHAPTERS_FOLDER) "/" (id) "/" (edition.under) } {
+                        (edition.words(&words::READ_TOPIC))
                     }
                 }
-                button.quiet data-for="expand-answer" aria-hidden="true" tabindex="-1" {}
             }
             @if run.scenario.schedule.is_some() { p.muted.small { (edition.words(&words::ORDER_ONLY_HINT)) } }
         }

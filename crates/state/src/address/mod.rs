@@ -2,6 +2,7 @@
 
 mod comparison;
 
+use super::exploring::design;
 use super::exploring::inquiry::{self, SubmittedTask};
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
@@ -274,11 +275,13 @@ fn set_appearance(state: &mut State, language: Option<Language>, theme: Option<l
 }
 
 fn open(state: &mut State, mut link: Link) {
+    let opens_comparison = link.diagram() != link.picture;
+    link.picture = link.diagram();
     if link.view.iter().any(|key| key == Section::Topology.key()) {
         link.picture.get_or_insert(Diagram::Live);
     }
 
-    let same_run = state.place == Route::Scenario && state.bench.run.scenario == link.scenario;
+    let same_run = state.place == Route::Scenario && state.bench.run.scenario == link.scenario && link.beside.is_none();
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
@@ -306,7 +309,7 @@ fn open(state: &mut State, mut link: Link) {
     player.run_to(link.at.max(player.range.from).max(player.range.to));
     player.compare_with(link.compare.first().copied());
     player.compare_settings(link.beside);
-    if player.compared.is_some() {
+    if opens_comparison && player.compared.is_some() {
         player.section = Some(Section::Compare);
     }
     state.bench = player;
@@ -381,6 +384,12 @@ pub fn of(state: &State) -> String {
             if player.is_endless() && at.is_none() && !player.history.is_edited() {
                 link.scenario.until = player.author.until;
             }
+            // Like a counterexample, its replay under a fix leaves the address to the design and its search.
+            if !player.kept.is_empty()
+                && let Some(design) = design::searched_design(state)
+            {
+                link = Link { scenario: design.clone(), at: None, ..link };
+            }
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
             link.to_string()
         }
@@ -397,6 +406,11 @@ fn link_of(state: &State) -> Link {
     match player.has_settings {
         true => link.beside = compared.map(|run| run.scenario.clone()).next(),
         false => link.compare = compared.map(|run| run.scenario.protocol).collect(),
+    }
+    // The recipient of a counterexample has no run of their own to compare it with.
+    if player.beside.is_some() && state.chosen_diagram() == Diagram::Pair {
+        let is_implied = |other: &&Run| player.run.counterpart().is_some_and(|it| it.scenario == other.scenario);
+        link.beside = player.other_run().filter(|other| !is_implied(other)).map(|other| other.scenario.clone());
     }
     link.play = (player.range != link::Range::default()).then_some(player.range);
     link.embed = state.frame.embedded;
@@ -429,7 +443,9 @@ pub fn to_share(state: &State, from_here: bool) -> Link {
     let at = from_here.then(|| state.bench.at());
     let mut link = Link { picture: Some(state.chosen_diagram()), ..link_of(state) };
 
-    // The recipient gets the same verdicts by running the same search. A counterexample is shared as a plain run.
-    link.view.extend(state.default_search().filter(|_| state.bench.beside.is_none()).map(|_| SEARCH.to_owned()));
+    // The recipient gets the same verdicts by running the same search. A counterexample, or its replay under a fix, is
+    // shared as a plain run.
+    let search = state.default_search().filter(|it| state.bench.beside.is_none() && it.asked.scenario == link.scenario);
+    link.view.extend(search.map(|_| SEARCH.to_owned()));
     link.sharing(&state.bench.run, at).unframed()
 }

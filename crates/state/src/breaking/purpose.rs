@@ -5,8 +5,10 @@ use super::offers::{read, suggested_at};
 use crate::edit::edit;
 use crate::verdict::{PropertyStatus, at_end, changes, fails};
 use crate::{PlayerState, ScenarioHandle, partial_run, playhead, words};
+use faultline_protocol::Value;
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::Scenario;
+use faultline_scenario::edits::Edit;
 use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
@@ -104,8 +106,9 @@ fn simulated_purpose(run: &Run, suggestion: &Suggestion) -> Purpose {
     edited.map_or(Purpose::WhatIf, |edited| by_effect(run, &partial_run::begin(edited.scenario)))
 }
 
-/// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of another,
-/// which the headline then names; removing, weakening or avoiding a fault is not.
+/// Classifies an edit by its effect on the verdicts. Making the asked property hold is a fix even at the cost of
+/// availability, which the headline then names. At the cost of data it is only a trade-off, and removing, weakening or
+/// avoiding a fault is no fix either.
 pub fn by_effect(before: &Run, after: &Run) -> Purpose {
     let earlier = |result: &PropertyVerdict| before.verdicts.iter().find(|was| was.property.id == result.property.id);
     let is_worse = |is: &PropertyVerdict| fails(is) && earlier(is).is_none_or(|was| at_end(is) < at_end(was));
@@ -115,13 +118,25 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
         let counts = asked.map_or(!harms, |asked| asked.property.id == was.property.id);
         counts && fails(was) && at_end(is) == PropertyStatus::Holds
     };
+    let is_about_data =
+        |result: &PropertyVerdict| !after.scenario.protocol.service_properties().contains(&result.property.id);
     if changes(before, after).iter().any(is_fixed) && has_same_faults(before, after) {
-        Purpose::Fix
+        let is_trade_off =
+            Edit::between(before, after).new_problems().any(is_about_data) || adds_mistake(before, after);
+        if is_trade_off { Purpose::WhatIf } else { Purpose::Fix }
     } else if harms {
         Purpose::Break
     } else {
         Purpose::WhatIf
     }
+}
+
+/// One mistake may hide another.
+fn adds_mistake(before: &Run, after: &Run) -> bool {
+    after.scenario.protocol.parameters().iter().any(|parameter| {
+        let [old, new] = [before, after].map(|run| run.scenario.values.get(parameter.key));
+        old != new && parameter.mistakes().any(|mistake| new == Some(Value::Choice(mistake.key)))
+    })
 }
 
 /// Whether an edited run is complete and was hit by every fault of the original.

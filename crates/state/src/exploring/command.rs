@@ -24,7 +24,7 @@ pub enum Command {
     CloseStrip,
     /// Shows a counterexample in place of the user's run.
     Open(Box<Opening>),
-    /// Draws the user's run under the counterexample, or hides it.
+    /// Shows the counterexample in a pair, or alone.
     Compare(bool),
     /// On a narrow screen, shows the default search's result or the run.
     ShowResult(bool),

@@ -1,14 +1,23 @@
 //! The user's design: their settings, program and own faults, apart from any counterexample on the screen. While the
 //! default search's result is open, every change of the design is searched again.
 
-use super::inquiry::{self, SubmittedTask, Trigger};
+use super::inquiry::{self, Inquiry, SubmittedTask, Trigger};
 use super::saved_run::{self, without_untriggered};
 use crate::program::text_of;
+use crate::shared::Shared;
 use crate::{Action, Change, PlayerState, Route, ScenarioHandle, State, live, partial_run};
 use faultline_scenario::Scenario;
+use faultline_scenario::edits::carried_faults;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::untriggered;
+use faultline_scenario::window::long_enough;
 use faultline_text::Text;
+
+const FAULT_AVOIDED: Text = Text::new(
+    "Removed a fault that can no longer trigger after this change",
+    "这项改动之后有故障不会再触发，已将其移除",
+);
 
 /// The user's own run, and the catalogue scenario that it began as.
 pub fn own_run(player: &PlayerState) -> (&Run, Option<ScenarioHandle>) {
@@ -22,11 +31,13 @@ pub fn without_counterexample(player: &PlayerState) -> Scenario {
     scenario
 }
 
-/// Decides which run an action changes: a fix belongs to the design, and a fault to the run on the screen.
-pub(crate) fn prepare(state: &mut State, action: &Action) {
+/// Decides which run an action changes: a fix belongs to the design, and a fault to the run on the screen. For a change of a
+/// setting, it returns the counterexample to [`replay`].
+pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>> {
     match action {
         Action::Change(change) | Action::Inject(change) | Action::Try(_, change) => match change {
-            Change::Set(..) | Change::Assume(_) | Change::Seed(_) => drop_counterexample(state),
+            Change::Set(..) => return drop_counterexample(state),
+            Change::Assume(_) | Change::Seed(_) => drop(drop_counterexample(state)),
             _ => saved_run::keep(state),
         },
         Action::Choose(_) | Action::Compare(_) | Action::CompareEarlier(_) => saved_run::keep(state),
@@ -35,17 +46,72 @@ pub(crate) fn prepare(state: &mut State, action: &Action) {
         Action::Undo | Action::Redo | Action::Reopen(_) | Action::Restore => saved_run::leave(state),
         _ => {}
     }
+    None
 }
 
-fn drop_counterexample(state: &mut State) {
+/// Returns it, if only its faults distinguish it from the design.
+fn drop_counterexample(state: &mut State) -> Option<Shared<Run>> {
+    let shown = state.bench.run.clone();
+    if state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared) {
+        state.picture = Some(Diagram::Pair);
+    }
     saved_run::leave(state);
+
+    let design = searched_design(state).cloned().unwrap_or_else(|| without_counterexample(&state.bench));
+    let Scenario { values, seed, schedule, faults, .. } = &shown.scenario;
+    let is_replayable =
+        (values, *seed) == (&design.values, design.seed) && schedule.is_none() && *faults != design.faults;
+
     let player = &mut state.bench;
-    let design = without_counterexample(player);
     player.kept.clear();
     if design != player.run.scenario {
         player.replace_run(partial_run::begin(design));
         player.rest();
     }
+    is_replayable.then_some(shown)
+}
+
+/// Shows the changed design under the faults of its last counterexample, so that the user sees whether it survives them.
+/// A fault that can no longer trigger is left out.
+pub(crate) fn replay(state: &mut State, counterexample: &Run) {
+    let design = state.bench.run.scenario.clone();
+    let mut added = carried_faults(counterexample, &state.bench.run.topology);
+    added.retain(|fault| !design.faults.contains(fault));
+
+    let until = design.until.max(counterexample.scenario.until);
+    let faults = [&design.faults[..], &added].concat();
+    let run = partial_run::begin(long_enough(Scenario { faults, until, ..design.clone() }));
+    let run = without_untriggered(&run).unwrap_or(run);
+    let Some(kept) = run.scenario.faults.strip_prefix(&design.faults[..]) else { return };
+    if kept.len() < added.len() {
+        state.notify(FAULT_AVOIDED);
+    }
+    if kept.is_empty() {
+        return;
+    }
+
+    let player = &mut state.bench;
+    let before = player.before.take();
+    player.kept = kept.to_vec();
+    player.replace_run(run.clone());
+    player.before = before;
+    player.rest();
+
+    // The search's next counterexample opens only if the user has not moved on.
+    if let Some(search) = state.default_search() {
+        state.inquiry = Some(Shared::new(Inquiry { run, ..Inquiry::clone(search) }));
+    }
+}
+
+/// What the default search is about, if the user's run is that design's [`replay`].
+pub(crate) fn searched_design(state: &State) -> Option<&Scenario> {
+    let search = state.default_search()?;
+    let player = &state.bench;
+    let is_unchanged = player.beside.is_some() || player.run == search.run;
+
+    let searched = &search.asked.scenario;
+    let design = Scenario { until: searched.until, ..without_counterexample(player) };
+    (is_unchanged && !player.kept.is_empty() && searched.eq_with_assumptions(&design)).then_some(searched)
 }
 
 /// Starts the default search again if the design is no longer the one that it searched.
@@ -58,7 +124,7 @@ pub(crate) fn search_again(state: &mut State) {
         state.inquiry = None;
         return;
     }
-    if searched.eq_with_assumptions(design) {
+    if searched.eq_with_assumptions(design) || searched_design(state).is_some() {
         return;
     }
     let is_same_design = searched.protocol.id() == design.protocol.id()
@@ -78,9 +144,6 @@ fn drop_avoided_faults(state: &mut State) {
     let had_none = player.before.as_ref().is_some_and(|before| untriggered(before).next().is_none());
     if let Some(run) = without_untriggered(&player.run).filter(|_| had_none) {
         player.replace_run(run);
-        state.notify(Text::new(
-            "Removed a fault that can no longer trigger after this change",
-            "这项改动之后有故障不会再触发，已将其移除",
-        ));
+        state.notify(FAULT_AVOIDED);
     }
 }

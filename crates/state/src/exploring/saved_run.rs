@@ -7,8 +7,7 @@ use crate::variation::heading;
 use crate::verdict::fails;
 use crate::{Route, ScenarioHandle, State, address, partial_run};
 use faultline_check::{Property, Verdict};
-use faultline_picture::axis::{Axis, Scale};
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_scenario::{About, Scenario};
@@ -37,14 +36,13 @@ pub struct SavedRun {
     pub heading: (Text, Option<Text>),
     /// The reason for the violation.
     pub why: Text,
-    /// Whether the run is drawn under the counterexample.
+    /// Whether the counterexample is shown in a pair.
     pub is_compared: bool,
 }
 
 impl SavedRun {
-    /// One axis for a run on the screen and the one beside it.
-    pub fn axis_with(&self, run: &Run, scale: Scale) -> Shared<Axis> {
-        Shared::new(Axis::shared(&[run, &self.run], scale))
+    pub(crate) fn comparing(&self, is_compared: bool) -> Shared<SavedRun> {
+        Shared::new(SavedRun { is_compared, ..self.clone() })
     }
 }
 
@@ -146,11 +144,12 @@ pub fn open(state: &mut State, opening: Opening) {
     state.say(say!("Counterexample: {why}", "反例：{why:#}"));
 }
 
-/// Draws the user's run under the counterexample, or hides it.
+/// Shows the counterexample in a pair, or alone.
 pub(super) fn compare(state: &mut State, is_compared: bool) {
     let player = &mut state.bench;
-    player.beside = player.beside.as_deref().map(|saved| Shared::new(SavedRun { is_compared, ..saved.clone() }));
-    player.rescale(player.axis.scale());
+    player.beside = player.beside.as_deref().map(|saved| saved.comparing(is_compared));
+    state.picture = state.picture.filter(|picture| *picture != Diagram::Pair);
+    state.follow_picture();
 }
 
 /// Makes the counterexample the user's run; undo restores the previous one.
@@ -163,7 +162,6 @@ pub fn keep(state: &mut State) {
     let edit = Text::new("Keep the counterexample", "保留反例");
     player.history.edited(UndoEntry { scenario, at: beside.at, event: beside.event, edit });
     player.remember(&beside.run);
-    player.rescale(player.axis.scale());
     state.visits += 1;
     state.notify(Text::new("Your run was replaced by the counterexample", "已用反例替换当前运行"));
 }

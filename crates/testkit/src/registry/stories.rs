@@ -1,7 +1,7 @@
 //! Checks of the event on which a scenario opens, and of its annotations.
 
 use crate::runs;
-use faultline_protocol::annotation::Annotation;
+use faultline_protocol::annotation::{Annotation, Name};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_sim::trace::StepKind;
 use std::collections::BTreeSet;
@@ -30,11 +30,18 @@ pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
         let unknown = &outline.annotations().unknown;
         assert!(unknown.is_empty(), "{id}: the run has no {unknown:?}. Its trace is in tests/golden/{id}.txt");
 
-        let is_result = |name: &&str| {
+        let is_result = |name: &Name| {
             run.verdicts.iter().any(|it| it.property.id == *name) || run.measures().iter().any(|it| it.id == *name)
         };
         let written = listed.protocol.annotations().iter().filter(|(own, _)| *own == id);
-        for annotation in written.flat_map(|(_, annotations)| *annotations) {
+        let annotations: Vec<&Annotation> = written.flat_map(|(_, figure)| figure.annotations()).collect();
+
+        let digest = run.digest.short();
+        assert!(
+            annotations.is_empty() || annotations.contains(&&Annotation::Digest(digest)),
+            "{id}: its run has changed. Check its texts in annotations.toml against it, and set `digest = \"{digest:08x}\"`"
+        );
+        for annotation in annotations {
             let is_shown = match annotation {
                 Annotation::Note(_, text) => outline.rows.iter().any(|row| row.note.as_ref() == Some(text)),
                 Annotation::Fold(_, text) => outline.rows.iter().any(|row| row.label == *text),

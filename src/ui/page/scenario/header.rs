@@ -1,42 +1,39 @@
 //! The top of a scenario's page: the question, its answer and the verdicts of the whole run.
 
-use super::SECTION_ID;
 use super::summary::{figures, folded, summary, untriggered_faults};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::exploring::counterexample::Cause;
-use crate::ui::icon::{self, icon};
+use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
-use faultline::protocols::ScenarioSpec;
 use faultline::protocols::subjects::subject_of;
 use faultline::say;
 use faultline::scenario::link::Diagram;
+use faultline::scenario::run::Run;
 use faultline::scenario::settings::non_default;
 use faultline::scenario::window::left_open;
 use faultline::scenario::words::span;
 use faultline::sim::time::Span;
+use faultline::state::shared::Shared;
 use faultline::state::variation::{heading, variation};
 use faultline::state::{Action, PlayerState, partial_run, words};
 use faultline::text::Text;
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-const PREVIOUS_RUN: Text = Text::new("Compare with the previous run", "与上次运行对比");
-const WHOLE_ANSWER: Text = Text::new("Show the full answer", "展开完整答案");
+const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改动前后");
+const ORIGINAL_ANSWER: Text = Text::new("Answer before the change", "改动前的答案");
 
 /// An embed has only the question and the verdicts: the post around it gives the answer. A subject alone tells no story,
 /// so it has the answer as its caption.
 pub fn header(app: &AppContext) -> Html {
     let player = &app.state.bench;
-    let (title, note) = heading(player);
     html! {
         <div class="opening">
             <div class="lead">
-                <h1 class="question">{ app.text(&title) }</h1>
-                if let Some(note) = note { <p class="muted small variation">{ app.text(&note) }</p> }
+                <Question app={app.clone()} />
                 if !app.state.frame.embedded && player.beside.is_none() {
-                    <AnswerBox app={app.clone()} />
+                    { answer_box(app) }
                     { caveats(app) }
                 } else if let Some(spec) = player.written().filter(|_| app.state.diagram() == Diagram::Subject) {
                     <p class="answer muted small">{ app.text(&spec.0.answer) }</p>
@@ -49,23 +46,30 @@ pub fn header(app: &AppContext) -> Html {
     }
 }
 
-/// The answer with the link to its chapter. A phone shows two lines of it until it is expanded.
+/// The question, and what was changed. That takes the measures of two runs, so it is computed once.
 #[component]
-fn AnswerBox(AppProps { app }: &AppProps) -> Html {
-    let expanded = use_state(|| false);
-    let is_expanded = *expanded;
-    let onclick = Callback::from(move |_: MouseEvent| expanded.set(!is_expanded));
+fn Question(AppProps { app }: &AppProps) -> Html {
+    let player = &app.state.bench;
+    let (title, changed) = &*use_memo((player.run.clone(), player.beside.clone()), |_| heading(player));
+    html! {
+        <>
+            <h1 class="question">{ app.text(title) }</h1>
+            if let Some(changed) = changed.as_ref().filter(|_| player.beside.is_none()) {
+                <p class="variation">{ app.text(changed) }</p>
+            }
+        </>
+    }
+}
+
+/// The answer with the link to its chapter.
+fn answer_box(app: &AppContext) -> Html {
     let subject = app.state.bench.entry.and_then(|spec| subject_of(spec.0.id));
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
     html! {
-        <div class={classes!("answer-box", is_expanded.then_some("expanded"))}>
-            <div class="answer-text">
-                { answer(app) }
-                { figures(app) }
-                if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
-            </div>
-            <button class="quiet" id="expand-answer" aria-expanded={is_expanded.to_string()}
-                aria-label={app.text(&WHOLE_ANSWER)} {onclick}>{ icon(icon::EXPAND) }</button>
+        <div class="answer-box">
+            { answer(app) }
+            { figures(app) }
+            if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
         </div>
     }
 }
@@ -74,11 +78,9 @@ fn AnswerBox(AppProps { app }: &AppProps) -> Html {
 fn answer(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let Some(spec) = player.written() else {
-        let original = variation(player).map(|(ScenarioSpec { answer, .. }, _)| {
-            let text = say!("With the original settings: {answer}", "原参数下的答案：{answer:#}");
-            html! { <p class="original-answer">{ app.text(&text) }</p> }
-        });
-        return html! { <>{ summary(app) }{ original }{ compare_button(app) }</> };
+        let original = variation(player).map(|(spec, _)| spec).or(player.asks().map(|spec| spec.0));
+        let original = original.map(|spec| folded(&ORIGINAL_ANSWER, &spec.answer, app.language()));
+        return html! { <>{ compare_button(app) }{ summary(app) }{ original }</> };
     };
     html! {
         <>
@@ -89,16 +91,22 @@ fn answer(app: &AppContext) -> Html {
     }
 }
 
-/// Opens the run before the last edit beside this one.
+/// Shows the pair. A run under another protocol has no origin, so it is compared with the run before the switch.
 fn compare_button(app: &AppContext) -> Option<Html> {
     let player = &app.state.bench;
-    let before = player.before.clone().filter(|_| player.run.scenario.own_source().is_none() && !player.is_live())?;
+    let is_switched = |before: &Shared<Run>| before.scenario.protocol.id() != player.run.scenario.protocol.id();
+    let action = match player.before.clone().filter(is_switched) {
+        _ if app.state.diagram() == Diagram::Pair || player.is_live() => return None,
+        Some(before) => Action::CompareEarlier(before),
+        None => player.run.origin().map(|_| Action::Picture(Diagram::Pair))?,
+    };
+
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
-        // The section exists only after this action has been rendered.
-        Timeout::new(0, || environment::go_to(SECTION_ID)).forget();
-        Action::CompareEarlier(before.clone())
+        // The button goes away.
+        environment::focus(FLOW_ID);
+        action.clone()
     });
-    Some(html! { <button class="topic-link" id="previous-run" {onclick}>{ app.text(&PREVIOUS_RUN) }</button> })
+    Some(html! { <button class="topic-link" id="before-and-after" {onclick}>{ app.text(&BEFORE_AND_AFTER) }</button> })
 }
 
 /// Warnings that qualify the verdicts.

@@ -12,7 +12,6 @@ mod summary;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
-use crate::ui::exploring::counterexample::OriginalRun;
 use crate::ui::exploring::default_search::ResultPanel;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
@@ -26,7 +25,7 @@ use crate::ui::playground::source::SourcePane;
 use crate::ui::views::Breakpoint;
 use crate::ui::views::companion::Companion;
 use crate::ui::views::flow::Flow;
-use crate::ui::views::steps::{StepsView, SubjectAlone};
+use crate::ui::views::steps::{PairView, StepsView, SubjectAlone};
 use actions::actions;
 use drawer::Drawer;
 use faultline::scenario::link::{Diagram, Picture};
@@ -126,14 +125,13 @@ fn stage(app: &AppContext) -> Html {
     }
 }
 
-/// The picture. A counterexample can be compared with the user's own run below it.
 fn picture(app: &AppContext) -> Html {
     let state = &app.state;
     let breaking = state.bench.breaking;
-    let is_compared = state.bench.beside.as_ref().is_some_and(|saved| saved.is_compared);
-    let has_room = !is_compared && (!state.frame.embedded || state.frame.only == Some(Picture::Panel));
+    let has_room = !state.frame.embedded || state.frame.only == Some(Picture::Panel);
     let (view, hint) = match state.diagram() {
         Diagram::Steps => (html! { <StepsView app={app.clone()} /> }, STEPS_HINT),
+        Diagram::Pair => (html! { <PairView app={app.clone()} /> }, STEPS_HINT),
         Diagram::Subject => (html! { <SubjectAlone app={app.clone()} /> }, STEPS_HINT),
         _ => (html! { <Flow ctx={app.view_context()} touch_draws={breaking} /> }, words::FLOW_HINT),
     };
@@ -146,7 +144,6 @@ fn picture(app: &AppContext) -> Html {
             </div>
             if has_room { <Companion app={app.clone()} /> }
             <p id="flow-keys" class="unseen">{ app.text(&hint) }</p>
-            if is_compared { <OriginalRun app={app.clone()} /> }
         </div>
     }
 }

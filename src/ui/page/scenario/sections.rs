@@ -107,7 +107,7 @@ fn expanded(app: &AppContext, group: &'static SectionGroup, section: Section) ->
         Section::Modelled => html! {
             <>
                 <div id={VERDICT_LIST_ID} tabindex="-1">
-                    { verdict_list(&ctx.run, ctx.cursor, ctx.language, Some(&seek_callback(&ctx))) }
+                    { verdict_list(&ctx.run, ctx.cursor, ctx.language, &seek_callback(&ctx)) }
                 </div>
                 { content(app, section) }
             </>

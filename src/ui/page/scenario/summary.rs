@@ -1,5 +1,5 @@
-//! The generated summary of a run that has no written answer: the cause of its verdict, what the last edit fixed or
-//! broke, untriggered faults, and the simulated duration.
+//! The generated summary of a run that has no written answer: the cause of its verdict, untriggered faults, and the
+//! simulated duration.
 
 use crate::ui::context::AppContext;
 use faultline::check::Verdict;
@@ -11,23 +11,13 @@ use faultline::scenario::words::instant;
 use faultline::state::figures::answering;
 use faultline::state::partial_run::is_begun;
 use faultline::state::shared::Shared;
-use faultline::state::verdict::{changes, fails};
 use faultline::state::words;
 use faultline::text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 pub fn summary(app: &AppContext) -> Html {
-    let player = &app.state.bench;
-    html! { <Summary run={player.run.clone()} before={player.before.clone()} language={app.language()} /> }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct SummaryProps {
-    run: Shared<Run>,
-    /// The run before the last edit.
-    before: Option<Shared<Run>>,
-    language: Language,
+    html! { <Summary run={app.state.bench.run.clone()} language={app.language()} /> }
 }
 
 /// Why a user's program fails, as its steps say it. The monitor has only a line and all the values that it has read.
@@ -40,8 +30,7 @@ fn reason(run: &Run) -> Option<&Text> {
 const WAIT_MS: u32 = 120;
 
 #[component]
-fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
-    let changed = use_memo((run.clone(), before.clone()), |(run, before)| changed(before.as_ref()?, run));
+fn Summary(RunProps { run, language }: &RunProps) -> Html {
     let told = use_memo(run.clone(), |run| told(run));
     let cycle = use_state(|| None);
     {
@@ -64,7 +53,9 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
             explained().or_else(|| Some(say!("At {at}: {why}.", "{at} 时：{why:#}。")))
         }
         Verdict::NotYet { why } => explained().or_else(|| Some(say!("At the end: {why}.", "运行结束时：{why:#}。"))),
-        Verdict::Holds if is_settled && changed.is_none() && !is_begun(run) && untriggered(run).next().is_none() => {
+        Verdict::Holds
+            if is_settled && run.origin().is_none() && !is_begun(run) && untriggered(run).next().is_none() =>
+        {
             let holds = run.verdict_text(asked, run.len().saturating_sub(1));
             Some(say!("In this run: {holds}.", "本次运行：{}。", holds.zh))
         }
@@ -73,7 +64,6 @@ fn Summary(SummaryProps { run, before, language }: &SummaryProps) -> Html {
     html! {
         <div class="standing">
             { for cause.iter().map(line) }
-            { for changed.iter().map(line) }
             if let Some(window) = window {
                 { if run.ending.is_limit() { line(window) } else { folded(&words::SIMULATED_TIME, window, *language) } }
             }
@@ -104,40 +94,6 @@ struct RunProps {
 fn Figures(RunProps { run, language }: &RunProps) -> Html {
     let line = |text: Text| html! { <li>{ text.in_language(*language).to_owned() }</li> };
     html! { <ul class="figures-asked">{ for answering(run).into_iter().map(line) }</ul> }
-}
-
-/// The verdicts that the last edit changed, if any.
-fn changed(before: &Run, run: &Run) -> Option<Text> {
-    let mut holds = Vec::new();
-    let mut broken = Vec::new();
-    // A fault that never triggered may be the only reason why a property holds.
-    let is_tested = untriggered(run).next().is_none();
-    for (was, is) in changes(before, run) {
-        match (fails(was), fails(is)) {
-            (true, false) if is_tested => holds.push(&is.property.title),
-            (false, true) => broken.push(&is.property.says.broken),
-            _ => {}
-        }
-    }
-    let still: Vec<&Text> = match holds.is_empty() {
-        // Don't repeat the headline unless something was fixed.
-        true => Vec::new(),
-        false => {
-            run.verdicts.iter().filter(|result| fails(result)).map(|result| &result.property.says.broken).collect()
-        }
-    };
-    let still = still.into_iter().filter(|sentence| !broken.contains(sentence)).collect();
-    let groups =
-        [("Now holds", "现在成立", holds), ("New problem", "新问题", broken), ("Remaining problem", "仍有问题", still)];
-    let mut content = (String::new(), String::new());
-    for (en, zh, titles) in groups.into_iter().filter(|(.., titles)| !titles.is_empty()) {
-        let all = |language| titles.iter().map(|title| title.in_language(language)).collect::<Vec<_>>();
-        content.0 += &format!("{en}: {}. ", all(Language::English).join("; "));
-        content.1 += &format!("{zh}：{}。", all(Language::SimplifiedChinese).join("；"));
-    }
-    let en = content.0.trim_end();
-    let zh = content.1;
-    (!en.is_empty()).then(|| say!("{en}", "{zh}"))
 }
 
 /// The faults that never triggered, each with its reason. For an incomplete run they are not known yet.

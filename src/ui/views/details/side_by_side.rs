@@ -1,19 +1,14 @@
-//! Two runs side by side with the same seed and faults, on one axis with one playhead. The view marks their first
-//! difference, lists the faults that did not carry over, and compares their measures.
+//! What goes with a pair: the choice of another protocol, the faults that did not carry over, and the measures of both runs.
 
-use crate::ui::playhead::Playhead;
-use crate::ui::views::flow::Flow;
-use crate::ui::views::verdicts::verdict_list;
-use crate::ui::views::{ViewContext, ViewProps, measures, use_scene};
-use faultline::picture::axis::Axis;
+use crate::ui::environment;
+use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::views::{ViewContext, ViewProps, measures};
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::say;
-use faultline::scenario::run::{Run, Scene};
-use faultline::scenario::side_by_side::{Difference, LeftBehind, are_comparable, carry, first_difference, told_apart};
+use faultline::scenario::run::Run;
+use faultline::scenario::side_by_side::{LeftBehind, are_comparable, carry, told_apart};
 use faultline::scenario::window::{longer, outlook};
-use faultline::scenario::words::{Words, instant, span};
-use faultline::sim::trace::EventIndex;
-use faultline::state::selection::Selection;
+use faultline::scenario::words::{Words, span};
 use faultline::state::shared::Shared;
 use faultline::state::{Action, Change, words};
 use faultline::text::Text;
@@ -22,9 +17,6 @@ use yew::prelude::*;
 #[component]
 pub fn SideBySide(props: &ViewProps) -> Html {
     let ctx = &props.ctx;
-    let difference = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
-        other.as_ref().and_then(|other| first_difference(run, other))
-    });
     let left = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
         other.as_ref().map(|other| left_behind(run, other)).unwrap_or_default()
     });
@@ -38,10 +30,8 @@ pub fn SideBySide(props: &ViewProps) -> Html {
         <div class="compare">
             { choose(ctx) }
             if let Some(other) = &ctx.compared {
-                { draw_difference(ctx, other, *difference) }
                 { draw_window(ctx, other, &outlooks) }
                 { draw_left(ctx, other, &left) }
-                <Sides ctx={ctx.clone()} other={other.clone()} difference={*difference} />
                 <div class="scroll" tabindex="0" role="region" aria-label={ctx.text(&Text::new("Metrics", "指标"))}>
                     { measures::measures(&costs, &names(ctx, &[&ctx.run, other]), ctx.language) }
                 </div>
@@ -70,16 +60,15 @@ fn choose(ctx: &ViewContext) -> Html {
         are_comparable(mine, **other) || (compared == Some(other.id()) && other.id() != mine.id())
     };
     if !CATALOGUE.iter().any(|other| is_other(&other)) {
-        let hint = Text::new(
-            "No other protocol here solves the same problem. Edit this run to compare it with an earlier one.",
-            "暂无同类协议可供对比。修改本次运行后，可以和之前的运行对比。",
-        );
-        return html! { <p class="muted">{ ctx.text(&hint) }</p> };
+        return Html::default();
     }
     let others = CATALOGUE.iter().filter(is_other).map(|protocol| {
         let protocol: &'static dyn Protocol = *protocol;
         let pressed = compared == Some(protocol.id());
-        let press = ctx.dispatcher.on(move |_: MouseEvent| Action::Compare((!pressed).then_some(protocol)));
+        let press = ctx.dispatcher.on(move |_: MouseEvent| {
+            environment::go_to(FLOW_ID);
+            Action::Compare((!pressed).then_some(protocol))
+        });
         html! {
             <button type="button" class="button" onclick={press} aria-pressed={pressed.to_string()}>
                 { ctx.text(&protocol.name()) }
@@ -105,29 +94,6 @@ fn choose(ctx: &ViewContext) -> Html {
         }
     };
     html! { <p class="choose"><span>{ ctx.text(&same) }</span>{ for others }</p> }
-}
-
-fn draw_difference(ctx: &ViewContext, other: &Run, difference: Option<Difference>) -> Html {
-    let Some(difference) = difference else {
-        return html! { <p class="first">{ ctx.text(&Text::new("The two runs are identical.", "两次运行从头到尾完全相同。")) }</p> };
-    };
-    let at = instant(difference.at);
-    let (ours, _) = difference.events(&ctx.run, other);
-    let event = ours.unwrap_or_else(|| ctx.run.trace.event_at(difference.at));
-    let press = ctx.dispatcher.on(move |_: MouseEvent| Action::Go(event));
-    let content = match difference.only_in_time {
-        false => say!("They diverge at {at}.", "两者从 {at} 起出现差异。"),
-        true => say!(
-            "Both runs take the same steps, but their timing diverges at {at}.",
-            "两者步骤相同，但从 {at} 起，各步骤发生的时刻不同。"
-        ),
-    };
-    html! {
-        <p class="first">
-            <span>{ ctx.text(&content) }</span>
-            <button type="button" class="button" onclick={press}>{ ctx.text(&Text::new("Go to the divergence", "跳到差异处")) }</button>
-        </p>
-    }
 }
 
 /// The run length of each run that had not settled, with a button to extend both.
@@ -185,76 +151,5 @@ fn draw_left(ctx: &ViewContext, other: &Run, left: &[LeftBehind]) -> Html {
                 }) }
             </ul>
         </section>
-    }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct SidesProps {
-    ctx: ViewContext,
-    other: Shared<Run>,
-    difference: Option<Difference>,
-}
-
-/// The two runs stacked on a shared axis, with a playhead that follows the page's.
-#[component]
-fn Sides(props: &SidesProps) -> Html {
-    let ctx = &props.ctx;
-    let other = &props.other;
-    let axis = use_memo((ctx.run.clone(), other.clone(), ctx.axis.scale()), |(run, other, scale)| {
-        Shared::new(Axis::shared(&[run, other], *scale))
-    });
-    let playhead = use_memo((), |()| Playhead::default());
-    {
-        let playhead = playhead.clone();
-        let shared = axis.clone();
-        let page_axis = ctx.axis.clone();
-        let now = page_axis.instant(ctx.playhead.position()).max(ctx.at());
-        let page_playhead = ctx.playhead.clone();
-        use_effect_with((ctx.axis.clone(), (*axis).clone(), ctx.cursor), move |_| {
-            playhead.set(shared.px(now));
-            let subscription = page_playhead.subscribe(move |px| playhead.set(shared.px(page_axis.instant(px))));
-            move || drop(subscription)
-        });
-    }
-    // At the end of this run, show all of the other too, even if it is longer.
-    let ended = ctx.cursor + 1 >= ctx.run.len();
-    let cursor = if ended { other.len().saturating_sub(1) } else { other.trace.event_at(ctx.at()) };
-    let scene = use_scene(other, cursor);
-    let events = props.difference.map(|difference| difference.events(&ctx.run, other)).unwrap_or_default();
-    let side = |run: &Shared<Run>, scene: &Shared<Scene>, cursor: EventIndex, marked: Option<EventIndex>| ViewContext {
-        run: run.clone(),
-        axis: (*axis).clone(),
-        scene: scene.clone(),
-        cursor,
-        preview: None,
-        compared: None,
-        // The first difference is outlined in both.
-        selection: marked.map_or(Selection::None, Selection::Event),
-        choosing: false,
-        read_only: true,
-        playhead: (*playhead).clone(),
-        ..ctx.clone()
-    };
-    let sides = [side(&ctx.run, &ctx.scene, ctx.cursor, events.0), side(other, &scene, cursor, events.1)];
-    let names = names(ctx, &[&ctx.run, other]);
-    html! {
-        <>
-            <div class="sides">
-                { for sides.iter().zip(&names).map(|(side, name)| html! {
-                    <section class="side">
-                        <h2>{ name.clone() }</h2>
-                        <div class="flow"><Flow ctx={side.clone()} /></div>
-                    </section>
-                }) }
-            </div>
-            <div class="halves">
-                { for sides.iter().zip(&names).map(|(side, name)| html! {
-                    <section>
-                        <h2>{ name.clone() }</h2>
-                        { verdict_list(&side.run, side.cursor, ctx.language, None) }
-                    </section>
-                }) }
-            </div>
-        </>
     }
 }

@@ -27,7 +27,8 @@ pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
     let item = |(index, (row, picture)): (usize, (&Row, &Html))| {
         // That a property holds is about the whole run, like the verdict above the picture.
         let is_ahead = index >= reached && row.kind != RowKind::Verdict(Ending::Holds);
-        let class = classes!(is_ahead.then_some("to-come"), (row.kind == RowKind::Fold).then_some("fold"));
+        let kind = if row.kind == RowKind::Fold { Some("fold") } else { row.number.map(|_| "step") };
+        let class = classes!(is_ahead.then_some("to-come"), kind);
         let id = (index + 1 == reached).then_some(CURRENT_ID);
         html! {
             <li {class} {id} aria-current={(Some(index) == current).then_some("step")} onclick={on_click(&app.dispatcher, index)}>
@@ -51,7 +52,7 @@ fn current_row(player: &PlayerState) -> Option<usize> {
     outline.rows[..outline.reached(player.cursor)].iter().rposition(|row| row.number.is_some())
 }
 
-fn spoken(app: &AppContext, row: &Row) -> String {
+pub(super) fn spoken(app: &AppContext, row: &Row) -> String {
     let number = row.number.map(|number| format!("{number}."));
     let time = row.at.map(|at| format!("({})", instant(at)));
     let note = row.note.as_ref().map(|note| format!("({})", app.text(note)));

@@ -30,12 +30,49 @@ const TICK_GAP_PX: f64 = 64.0;
 const COLOURS: [usize; 8] = [0, 4, 3, 1, 5, 6, 7, 2];
 const VALUE: Style = Style { class: "key tiny end", ..MUTED };
 
-/// The charts that the scenario names, or else the first that show anything.
+/// The charts of the run's origin, or those that its scenario names, or else the first that show anything.
 pub(super) fn of(run: &Run) -> Vec<Chart> {
     let all = run.charts();
-    match run.outline().annotations().charts {
-        Some(named) => named.iter().filter_map(|position| all.get(*position)).cloned().collect(),
-        None => all.into_iter().filter(|chart| chart.has_lines() && chart.greatest() > 0).take(CHARTS_MAX).collect(),
+    let chosen: Option<Vec<Chart>> = match (run.origin(), &run.outline().annotations().charts) {
+        (Some(origin), _) => {
+            let same = |chart: &Chart| all.iter().find(|own| own.id == chart.id).cloned();
+            Some(of(origin).iter().filter_map(same).collect()).filter(|charts: &Vec<Chart>| !charts.is_empty())
+        }
+        (None, Some(named)) => Some(named.iter().filter_map(|position| all.get(*position)).cloned().collect()),
+        (None, None) => None,
+    };
+    chosen
+        .unwrap_or_else(|| all.into_iter().filter(|it| it.has_lines() && it.greatest() > 0).take(CHARTS_MAX).collect())
+}
+
+/// The ends of the axes.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Axes {
+    /// In microseconds.
+    end: u64,
+    /// By the ID of each chart.
+    greatest: Vec<(String, u64)>,
+}
+
+impl Axes {
+    pub fn of(charts: &[Chart], notes: &[Note]) -> Axes {
+        let points = charts.iter().flat_map(|chart| &chart.series).filter_map(|series| series.points.last());
+        let end = points.map(|point| point.at).chain(notes.iter().map(|note| note.at)).map(Instant::as_micros).max();
+        Axes {
+            end: end.unwrap_or(0).max(1),
+            greatest: charts.iter().map(|it| (it.id.clone(), it.greatest())).collect(),
+        }
+    }
+
+    pub fn widen(&mut self, other: &Axes) {
+        self.end = self.end.max(other.end);
+        for (id, greatest) in &mut self.greatest {
+            *greatest = other.greatest_of(id).max(*greatest);
+        }
+    }
+
+    fn greatest_of(&self, chart: &str) -> u64 {
+        self.greatest.iter().find(|(id, _)| id == chart).map_or(0, |(_, greatest)| *greatest)
     }
 }
 
@@ -50,16 +87,14 @@ fn is_by_node(chart: &Chart) -> bool {
 }
 
 /// Returns the height.
-pub(super) fn draw(canvas: &mut Canvas, width: f64, charts: &[Chart], notes: &[Note], scene: &Scene) -> f64 {
-    let points = charts.iter().flat_map(|chart| &chart.series).filter_map(|series| series.points.last());
-    let end = points
-        .map(|point| point.at)
-        .chain(notes.iter().map(|note| note.at))
-        .map(Instant::as_micros)
-        .max()
-        .unwrap_or(0)
-        .max(1);
-    let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, end, notes, now: scene.at };
+pub(super) fn draw(
+    canvas: &mut Canvas,
+    width: f64,
+    (charts, axes): (&[Chart], &Axes),
+    notes: &[Note],
+    scene: &Scene,
+) -> f64 {
+    let mut plots = Plots { canvas, right: width - 2.0 * MARGIN_PX, top: 0.0, axes, notes, now: scene.at };
     for chart in charts {
         plots.chart(chart);
     }
@@ -85,15 +120,14 @@ struct Plots<'a, 'run> {
     canvas: &'a mut Canvas<'run>,
     right: f64,
     top: f64,
-    /// Of the time axis, in microseconds.
-    end: u64,
+    axes: &'a Axes,
     notes: &'a [Note],
     now: Instant,
 }
 
 impl Plots<'_, '_> {
     fn x(&self, at: Instant) -> f64 {
-        AXIS_PX + (self.right - AXIS_PX) * (at.as_micros() as f64 / self.end as f64).min(1.0)
+        AXIS_PX + (self.right - AXIS_PX) * (at.as_micros() as f64 / self.axes.end as f64).min(1.0)
     }
 
     fn paragraph(&mut self, style: Style, text: &Text) {
@@ -128,7 +162,7 @@ impl Plots<'_, '_> {
     fn bars(&mut self, chart: &Chart) {
         let names = chart.series.iter().map(|series| self.canvas.width(MUTED, &series.name)).fold(0.0, f64::max);
         let left = names.min(self.right / 2.0) + 2.0 * MARGIN_PX;
-        let scale = (self.right - AXIS_PX / 2.0 - left) / chart.greatest().max(1) as f64;
+        let scale = (self.right - AXIS_PX / 2.0 - left) / self.axes.greatest_of(&chart.id).max(1) as f64;
 
         for Series { name, points, .. } in &chart.series {
             let count =
@@ -201,7 +235,7 @@ impl Plots<'_, '_> {
     fn plot(&mut self, chart: &Chart, series: &[(usize, &Series)], height: f64) {
         let area = Area { x: AXIS_PX, y: self.top + 4.0, width: self.right - AXIS_PX, height };
         let bottom = area.y + height;
-        let most = chart.greatest();
+        let most = self.axes.greatest_of(&chart.id);
 
         let mut levels = Path::default();
         for (y, value) in [(area.y, most), (bottom, 0)] {
@@ -231,10 +265,10 @@ impl Plots<'_, '_> {
 
     /// Ticks at multiples of 1, 2 or 5.
     fn time_axis(&mut self) {
-        let least = (self.end as f64 * TICK_GAP_PX / (self.right - AXIS_PX)) as u64 + 1;
+        let least = (self.axes.end as f64 * TICK_GAP_PX / (self.right - AXIS_PX)) as u64 + 1;
         let unit = 10_u64.pow(least.ilog10());
         let step = [unit, 2 * unit, 5 * unit].into_iter().find(|step| *step >= least).unwrap_or(10 * unit);
-        for at in (0..=self.end / step).map(|number| Instant::from_micros(number * step)) {
+        for at in (0..=self.axes.end / step).map(|number| Instant::from_micros(number * step)) {
             let x = self.x(at);
             svg::words(&mut self.canvas.svg, "tick", x, self.top + 14.0, &instant(at));
         }

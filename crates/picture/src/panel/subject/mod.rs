@@ -9,6 +9,7 @@ mod owners;
 use super::canvas::Canvas;
 use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, tables, views_per_row};
 use crate::flow::Area;
+use charts::Axes;
 use faultline_check::chart::{Chart, Shape};
 use faultline_protocol::annotation::Show;
 use faultline_scenario::figures::LOAD_EVENTS_MIN;
@@ -46,7 +47,10 @@ pub enum Topic {
 impl Topic {
     pub fn of(run: &Run) -> Topic {
         let kind = Kind::of(run).filter(|kind| !kind.is_optional(run));
-        let has_charts = run.outline().annotations().charts.map(|charts| !charts.is_empty());
+        let has_charts = match run.origin() {
+            Some(origin) => Some(Topic::of(origin) == Topic::Charts && run.has_charts()),
+            None => run.outline().annotations().charts.as_ref().map(|charts| !charts.is_empty()),
+        };
         if has_charts.unwrap_or_else(|| kind != Some(Kind::Ring) && is_about_load(run)) {
             return Topic::Charts;
         }
@@ -64,6 +68,9 @@ impl Topic {
     pub(crate) fn stands_alone(self, run: &Run) -> bool {
         if let Some(show) = run.outline().annotations().show {
             return show == Show::Subject;
+        }
+        if let Some(origin) = run.origin() {
+            return Topic::of(origin).stands_alone(origin);
         }
 
         let is_about_placement = |panel: &Panel| matches!(panel, Panel::Shards(shards) if shards.tells_all);
@@ -127,6 +134,7 @@ pub struct Subject {
     ring_px: f64,
     /// They take the whole trace, so they are computed once.
     charts: Vec<Chart>,
+    axes: Axes,
     ring_form: Option<Form>,
     /// They are the same at every step. Empty if nothing shows them.
     notes: Vec<Note>,
@@ -170,6 +178,7 @@ impl Subject {
             size: Size::Compact,
             scale,
             ring_px,
+            axes: Axes::of(&charts, &notes),
             charts,
             ring_form,
             notes,
@@ -192,6 +201,12 @@ impl Subject {
         Subject { width: subject.width + NOTES_PX, notes, notes_place: NotesPlace::Beside, ..subject }
     }
 
+    /// Gives the charts of two subjects the same axes.
+    pub(crate) fn share_axes(&mut self, other: &mut Subject) {
+        self.axes.widen(&other.axes);
+        other.axes.widen(&self.axes);
+    }
+
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.
     #[must_use]
     pub fn within(self, height: f64) -> Subject {
@@ -209,7 +224,7 @@ impl Subject {
                 let large = if size == Size::Large { large_panel(&mut canvas, kind, width, scene) } else { None };
                 large.unwrap_or_else(|| panel(&mut canvas, painter, kind, (width, self.ring_px), scene))
             }
-            Topic::Charts => charts::draw(&mut canvas, width, &self.charts, &self.notes, scene),
+            Topic::Charts => charts::draw(&mut canvas, width, (&self.charts, &self.axes), &self.notes, scene),
             Topic::Lists => lists::draw(&mut canvas, width, scene, size),
             Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene, size),
         };

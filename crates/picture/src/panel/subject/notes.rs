@@ -30,7 +30,7 @@ pub(super) fn of(run: &Run, is_alone: bool) -> Vec<Note> {
     let words = |row: &Row| {
         let fault = matches!(row.kind, RowKind::Fault(_)).then(|| fault_sentence(row));
         // Narration is about a single message, which a subject does not show.
-        match (fault, row.note.clone().filter(|_| outline.annotations().has_rows())) {
+        match (fault, row.note.clone().filter(|note| outline.annotations().has_note(note))) {
             (Some(fault), Some(note)) => Some(say!("{fault} {note}", "{}{}", fault.zh, note.zh)),
             (fault, note) => fault.or(note),
         }

@@ -49,6 +49,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
 use faultline_sim::trace::{self, Ending, Trace};
 use layout::BALANCER_NAMES;
+use message::Message;
 use provider::Provider;
 use settings::{PROVIDERS_MAX, STANDBY_MAX, Settings};
 use std::sync::Arc;
@@ -116,6 +117,7 @@ impl Definition for LoadBalancer {
     const NATURAL_LIMITS: &'static [&'static str] = &["ejected-percent"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["unanswered", "try-again"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {
@@ -208,5 +210,12 @@ impl Definition for LoadBalancer {
 
     fn hashing() -> Option<&'static Hashing> {
         Some(&hashing::HASHING)
+    }
+
+    fn hashed_key(message: &trace::Message) -> Option<u32> {
+        match *message.payload.get()? {
+            Message::Request { key, .. } | Message::Call { key, .. } => Some(key),
+            _ => None,
+        }
     }
 }

@@ -124,6 +124,7 @@ impl Definition for Raft {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[REQUEST];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["election", "handover", "patience"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -120,6 +120,7 @@ impl Definition for RedisLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["waited", "no-reply", "lease-end"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

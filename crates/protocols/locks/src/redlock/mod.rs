@@ -74,6 +74,7 @@ impl Definition for RedLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["lease"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["no-reply", "lease-end"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -94,6 +94,7 @@ impl Definition for ZooKeeperLock {
     const KEY_TIMEOUTS: &'static [&'static str] = &["session"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["silence", "session-expiry"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     /// The session timeout plays the role of the other locks' lease.

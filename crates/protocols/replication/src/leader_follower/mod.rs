@@ -83,6 +83,7 @@ impl Definition for LeaderFollower {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER), BURST];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "wait-limit", "read-wait", "silence"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

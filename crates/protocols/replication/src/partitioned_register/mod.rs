@@ -79,6 +79,7 @@ impl Definition for PartitionedRegister {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(&[]), write(&[])];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "patience", "suspect", "lease-ends"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

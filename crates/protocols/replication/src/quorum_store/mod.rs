@@ -74,6 +74,7 @@ impl Definition for QuorumStore {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = &[read(SERVER), write(SERVER)];
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "silence"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -74,6 +74,7 @@ impl Definition for SearchIndex {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["timeout", "replica-timeout"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -80,6 +80,7 @@ impl Definition for ServiceChain {
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const OPERATIONS: &'static [CustomFault] = operations::OPERATIONS;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["time-out"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn applies(settings: &Settings, key: &str) -> bool {

@@ -167,6 +167,7 @@ impl Definition for WebSession {
     const KEY_TIMEOUTS: &'static [&'static str] = &["time-out", "store-wait"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["no-store"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -87,6 +87,7 @@ impl Definition for BestEffortNotification {
         &["keeps-to-its-schedule", "told-or-given-up", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["no-answer", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

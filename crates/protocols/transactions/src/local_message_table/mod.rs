@@ -75,6 +75,7 @@ impl Definition for LocalMessageTable {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["the-table-empties", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -107,6 +107,7 @@ impl Definition for TryConfirmCancel {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["nothing-stays-reserved", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["call", "global"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -73,6 +73,7 @@ impl Definition for TransactionalMessage {
     const SERVICE_PROPERTIES: &'static [&'static str] = &["every-message-is-settled", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["send-timeout", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

@@ -101,6 +101,7 @@ impl Definition for TwoPhaseCommit {
         &["abort-has-a-reason", "nobody-stays-in-doubt", "every-order-is-answered"];
     const ENTRIES: &'static [ScenarioSpec] = scenarios::ENTRIES;
     const SANDBOXES: &'static [Sandbox] = scenarios::SANDBOXES;
+    const TIMEOUT_TIMERS: &'static [&'static str] = &["votes", "answer"];
     const ANNOTATIONS: AnnotationTable = scenarios::ANNOTATIONS;
 
     fn conflict(settings: &Settings) -> Option<Text> {

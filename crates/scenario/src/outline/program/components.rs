@@ -6,7 +6,7 @@ use crate::outline::order::is_late;
 use faultline_explanation::Component;
 use faultline_explanation::components::{self, Access, KEYS};
 use faultline_protocol::card::literal;
-use faultline_sim::trace::{EventIndex, Loss, MessageIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
 impl Source<'_> {
@@ -67,12 +67,5 @@ impl Source<'_> {
         let fate = |message| (self.message(message).name.to, self.is_lost(message), is_late(self, message));
         let sent = self.sent(begin);
         Some(begin + 1).filter(|next| self.sent_in(sent..sent + 1).contains(next) && fate(*next) == fate(begin))
-    }
-
-    /// Whether a queue tries a consumer that is down. It will try again.
-    pub(super) fn is_vain_redelivery(self, message: MessageIndex) -> bool {
-        self.is(self.message(message).name.from, Component::Queue)
-            && self.is_timeout(self.trigger_at_node(self.sent(message)))
-            && self.ends(message).any(|end| self.kind(end) == StepKind::Lose(message, Loss::ReceiverDown))
     }
 }

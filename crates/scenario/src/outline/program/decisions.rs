@@ -19,8 +19,6 @@ enum Interest {
     Harmful,
     /// It is the first to read a field that a crash has reset.
     Misled,
-    /// A handler finds nothing where the bug has removed something.
-    Consequence,
     /// Without the faults, it always goes the other way.
     Reversed,
     Timed,
@@ -28,23 +26,21 @@ enum Interest {
     New,
     /// A lookup decides the response that violates the property.
     Response,
-    /// It lets the harm happen.
-    Final,
 }
 
-/// The most telling decisions that follow from the bug, or of which a further run confirms that the property holds if they
-/// go the other way. `calm` is the run without faults.
+/// The most telling decisions of which a further run confirms that the property holds if they go the other way.
+/// `calm` is the run without faults.
 pub(super) fn deciding(source: Source, program: &TracedProgram, calm: &[Activity]) -> Vec<(EventIndex, Decision)> {
     let Some(property) = failed_property(source.run) else { return Vec::new() };
     let until = source.at(source.last);
 
     let has_mistake = source.diagnosis.mistake().is_some_and(|mistake| mistake.sentence.is_some());
     let mut chosen: Vec<(EventIndex, Decision)> = Vec::new();
-    for (interest, event, decision) in candidates(source, calm) {
-        let room = if interest == Interest::Final { 1 } else { DECISIONS_MAX } - usize::from(has_mistake);
+    for (_, event, decision) in candidates(source, calm) {
+        let room = DECISIONS_MAX - usize::from(has_mistake);
         let is_new = chosen.iter().all(|(own, other)| *own != event && !other.has_same_condition(decision));
         let is_critical = || program.is_critical(driver(program, source.run), (event, decision), property, until);
-        if chosen.len() < room && is_new && (interest == Interest::Consequence || is_critical()) {
+        if chosen.len() < room && is_new && is_critical() {
             chosen.push((event, decision.clone()));
         }
     }
@@ -80,10 +76,10 @@ fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
     let diagnosis = source.diagnosis;
     let falls_back = source.activity(event).is_some_and(|it| matches!(it.recovery, Some(Deed::FallsBack(..))));
     let is_news = match &decision.outcome {
-        Outcome::Skips(field) => {
+        Outcome::Skips(_) => {
             let is_idle = !source.assigns(event) && source.handled(event).is_some() && !source.calls(event);
             let is_flag = matches!(&decision.facts[..], [Fact::Is(term)] if matches!(term.value, Recorded::Bool(_)));
-            !is_flag && (is_idle || field.as_ref().is_some_and(|it| diagnosis.quotes(it) && leaves(source, event, it)))
+            is_idle && !is_flag
         }
         // A program that checks its own property only repeats the verdict.
         _ if decision.changed_place().is_some_and(|place| diagnosis.quotes(&place.field)) => {
@@ -96,12 +92,6 @@ fn is_telling(source: Source, event: EventIndex, decision: &Decision) -> bool {
     is_news && !is_of_mistake && !falls_back && decision.facts.iter().any(Fact::is_informative)
 }
 
-fn leaves(source: Source, event: EventIndex, field: &str) -> bool {
-    let settled = source.synced(event).unwrap_or(event);
-    let mut changes = source.story.changes_between(settled.checked_sub(1), settled).iter();
-    changes.all(|change| source.changed_fields(change).all(|own| own != field))
-}
-
 fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&Decision]) -> Option<Interest> {
     let facts = &decision.facts;
     let is_unusual = !usual.iter().any(|other| other.repeats(decision));
@@ -110,8 +100,6 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
     let mistake = source.diagnosis.mistake();
     let mut harmful = source.violation().into_iter().chain(mistake.map(|it| it.event));
     let is_harmful = harmful.any(|it| source.trigger_at_node(it) == event);
-    let is_consequence = mistake.is_some_and(|it| it.event < event && facts.iter().any(|fact| it.has_emptied(fact)));
-    let is_handler = source.handles_request(event);
 
     let changes_quoted = decision.changed_place().is_some_and(|place| source.diagnosis.quotes(&place.field));
     let is_timed = facts.iter().any(Fact::is_about_time);
@@ -122,8 +110,6 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
         Some(Interest::Harmful)
     } else if facts.iter().any(|fact| source.is_misled(event, fact)) {
         Some(Interest::Misled)
-    } else if is_handler && is_consequence {
-        Some(Interest::Consequence)
     } else if facts.iter().all(Fact::is_state) && !is_refusal {
         None
     } else if is_unusual && usual.iter().any(|other| other.has_same_condition(decision)) {
@@ -135,7 +121,7 @@ fn interest(source: Source, event: EventIndex, decision: &Decision, usual: &[&De
     } else if source.responds_with_harm(event) && matches!(facts[..], [Fact::Member { .. }]) {
         Some(Interest::Response)
     } else {
-        (is_harmful && is_handler && facts.iter().any(Fact::is_lookup)).then_some(Interest::Final)
+        None
     }
 }
 

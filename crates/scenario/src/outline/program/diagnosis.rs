@@ -3,7 +3,7 @@
 use super::fix::{self, Fix};
 use super::losses::{self, Loss};
 use super::mistake::Mistake;
-use super::{aftermath, causes, decisions, slice, verdict};
+use super::{causes, contrast, decisions, slice, verdict};
 use crate::outline::Source;
 use crate::outline::order::Item;
 use crate::run::Run;
@@ -16,7 +16,7 @@ use faultline_text::Text;
 use std::sync::OnceLock;
 
 /// Of a replay, and of each further run.
-pub(super) const EVENTS_MAX: EventIndex = 3000;
+pub(super) const EVENTS_MAX: EventIndex = crate::neighbours::EVENTS_MAX;
 const PRINTED_MAX: usize = 5;
 
 /// Empty for any other run.
@@ -33,7 +33,8 @@ pub struct Diagnosis {
     pub(super) decisions: Vec<(EventIndex, Decision)>,
     pub(super) slice: Vec<bool>,
     pub(super) causes: Vec<Item>,
-    pub(super) aftermath: Vec<EventIndex>,
+    pub(super) causal_past: Vec<bool>,
+    pub(super) contrast: Vec<Item>,
     pub(super) fix: Option<Fix>,
     /// The request that a liveness failure waits for in vain.
     pub(super) omission: Option<Text>,
@@ -58,10 +59,10 @@ impl Diagnosis {
             return known;
         }
 
-        let actions = run.scenario.faults.iter().filter(|fault| causes::is_action(run, fault));
-        let calm = causes::rerun(run, actions.cloned().collect());
+        let actions = run.scenario.faults.iter().filter(|fault| run.is_action(fault));
+        let calm = run.with_faults(actions.cloned().collect());
         known.fix = fix::confirmed(Source { diagnosis: &known, ..source });
-        known.aftermath = aftermath::of(Source { diagnosis: &known, ..source });
+        known.causal_past = contrast::causal_past(Source { diagnosis: &known, ..source });
         known.decisions =
             decisions::deciding(Source { diagnosis: &known, ..source }, &program, &replay(&program, &calm));
 
@@ -69,6 +70,7 @@ impl Diagnosis {
         Diagnosis {
             slice: slice::of(source),
             causes: causes::of(source),
+            contrast: contrast::of(source),
             omission: verdict::omission(source, &calm),
             ..known
         }

@@ -30,24 +30,6 @@ impl Source<'_> {
         })
     }
 
-    /// Why a timer is not early or late, although its node's clock has jumped during the wait.
-    pub(super) fn despite_jump(self, fires: EventIndex) -> Option<Text> {
-        let set = self.timer_set(fires)?;
-        let is_jump = |event| {
-            let StepKind::Strike(index) = self.kind(event) else { return false };
-            let fault = self.run.scenario.faults.get(usize::from(index));
-            matches!(fault, Some(Fault::ClockJump { node, .. }) if Some(*node) == self.node_of(fires))
-        };
-
-        let wait = self.at(fires).since(self.at(set)).short();
-        (set..fires).any(is_jump).then(|| {
-            say!(
-                "This timer fires after {wait}: timers are monotonic, and ignore the jump.",
-                "定时器在 {wait} 后触发：它使用单调时钟，不受跳变影响。"
-            )
-        })
-    }
-
     /// The drift of the next timer of each node whose clock runs slow, if it is pending at this event.
     pub fn slow_timers(self, event: EventIndex) -> Vec<Text> {
         let slowed = |fault: &Fault| {

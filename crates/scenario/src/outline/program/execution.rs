@@ -74,6 +74,30 @@ impl<'a> Source<'a> {
         self.system().map_or("", |system| components::method(system, self.message(message)))
     }
 
+    /// What a response returns, unless its handler has failed.
+    pub fn result(self, response: MessageIndex) -> Option<Recorded> {
+        components::result(self.system()?, self.message(response))
+    }
+
+    /// The message of the `Failed` that a response raises.
+    pub fn raised(self, response: MessageIndex) -> Option<String> {
+        components::failure(self.system()?, self.message(response))
+    }
+
+    /// Whether a response only says that its request has been executed.
+    pub fn is_acknowledgement(self, response: MessageIndex) -> bool {
+        let is_read = self.request_of(response).and_then(|request| self.access(request)).is_some_and(|it| it.is_read);
+        match (self.component(self.message(response).name.from), self.result(response)) {
+            (None, Some(Recorded::None)) => self.responding(response).is_none_or(|it| it.result.is_empty()),
+            (Some(_), Some(Recorded::None)) => !is_read,
+            (Some(Component::Redis), Some(Recorded::Bool(true))) => matches!(self.method(response), "set" | "setex"),
+            (Some(Component::Database), Some(Recorded::Bool(true) | Recorded::Int(1))) => {
+                !is_read && !matches!(self.method(response), "next_id" | "try_advisory_lock" | "advisory_unlock")
+            }
+            _ => false,
+        }
+    }
+
     pub fn is_request(self, message: MessageIndex) -> bool {
         self.message(message).payload.tone() == Tone::Request
     }
@@ -126,11 +150,6 @@ impl<'a> Source<'a> {
     pub fn changes(self, event: EventIndex) -> Vec<Change> {
         let compute = || changes(self.run, event);
         self.diagnosis.changes.get(event as usize).map_or_else(compute, |known| known.get_or_init(compute).clone())
-    }
-
-    /// Whether every event has its activity, so that what none of them does never happens.
-    pub fn is_fully_traced(self) -> bool {
-        self.diagnosis.activities.len() == self.run.len() as usize
     }
 
     /// Whether an event sends a request, at once or after its fsync.

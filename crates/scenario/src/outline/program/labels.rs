@@ -2,7 +2,7 @@
 
 use crate::outline::Source;
 use faultline_explanation::components::{argument, arguments};
-use faultline_explanation::{Component, Recorded, Term};
+use faultline_explanation::{Component, Recorded};
 use faultline_protocol::card::literal;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{MessageIndex, NodeId};
@@ -15,17 +15,24 @@ const STATEMENT_BYTES_MIN: usize = 40;
 impl<'a> Source<'a> {
     /// A message without what goes without saying.
     pub fn brief_label(self, message: MessageIndex, label: Text) -> Text {
-        if label.en.starts_with("Failed: Timeout: ") {
-            return literal("Failed: timeout");
+        if let Some(reason) = self.failure_reason(message) {
+            return literal(format!("Failed: {reason}"));
         }
 
         // A bare number would read as a count of rows.
         let is_row = self.is(self.message(message).name.from, Component::Database) && self.method(message) == "get";
-        if is_row && label.en.parse::<i64>().is_ok() {
+        if is_row && matches!(self.result(message), Some(Recorded::Int(_))) {
             return literal(format!("value = {label}"));
         }
 
         self.upsert(message).or_else(|| self.queued(message)).map_or(label, literal)
+    }
+
+    /// Why a handler of the program has failed. Which of its own calls has timed out is in the rows.
+    pub fn failure_reason(self, response: MessageIndex) -> Option<String> {
+        let reason =
+            self.raised(response).filter(|_| !self.is(self.message(response).name.from, Component::Database))?;
+        Some(if reason.starts_with("Timeout: ") { "timeout".to_owned() } else { reason })
     }
 
     /// A database's `put`, whose SQL has every value twice. It must not look like SQL that a server accepts.
@@ -45,22 +52,13 @@ impl<'a> Source<'a> {
 
         let words = self.words()?;
         let parts: Vec<String> = match content {
-            Recorded::Tuple(items) => match self.origin_of(items) {
-                Some(terms) => terms.iter().map(|term| words.argument(term)).collect(),
-                None => items.iter().map(|item| words.value(item)).collect(),
-            },
+            Recorded::Tuple(items) => items.iter().map(|item| words.value(item)).collect(),
             Recorded::Dict(entries) => {
                 entries.iter().map(|(key, it)| format!("{}={}", words.value(key), words.value(it))).collect()
             }
             _ => return None,
         };
         (parts.len() <= 4).then(|| format!("{}({})", self.method(request), parts.join(", ")))
-    }
-
-    /// The expressions from which the program first builds this tuple.
-    fn origin_of(self, items: &[Recorded]) -> Option<&'a Vec<Term>> {
-        let mut tuples = self.diagnosis.activities.iter().flat_map(|activity| &activity.tuples);
-        tuples.find(|terms| terms.iter().map(|term| &term.value).eq(items))
     }
 
     /// A response with the names that its handler has for its values.
@@ -93,7 +91,8 @@ impl<'a> Source<'a> {
         };
         let time =
             lasts.map(|span| rounded(span).short()).map_or(Text::NONE, |span| say!(" for {span}", "在 {span} 内"));
-        let is_refused = |it: &MessageIndex| self.response_to(*it).is_some_and(|it| self.label(it).long.en == "False");
+        let is_refused =
+            |it: &MessageIndex| self.response_to(*it).and_then(|it| self.result(it)) == Some(Recorded::Bool(false));
         let fate = match requests.iter().all(|it| self.is_lost(*it)) {
             true => Text::new("; all are lost", "，全部丢失"),
             false if requests.iter().all(is_refused) => Text::new(", without success", "，均未成功"),

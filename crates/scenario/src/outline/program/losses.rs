@@ -4,7 +4,7 @@ use crate::outline::Source;
 use faultline_explanation::components::KEYS;
 use faultline_explanation::{Change, Component, Place, Recorded};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StretchKind};
-use faultline_text::{Text, say};
+use faultline_text::Text;
 
 /// Of one field.
 #[derive(Debug)]
@@ -19,16 +19,6 @@ pub(super) struct Loss {
 }
 
 impl Loss {
-    /// The event that gave the field the value that is lost.
-    pub fn last_write(&self, source: Source) -> Option<EventIndex> {
-        source.writes_to(&self.changes[0].place).take_while(|event| *event < self.crash).last()
-    }
-
-    fn is_copy_of(&self, other: &Loss) -> bool {
-        let content = |Change { place, before, .. }: &Change| (place.field.clone(), place.keys.clone(), before.clone());
-        self.changes.iter().map(content).eq(other.changes.iter().map(content))
-    }
-
     pub fn has(&self, place: &Place) -> bool {
         self.changes.iter().any(|change| change.place.overlaps(place))
     }
@@ -89,15 +79,7 @@ impl<'a> Source<'a> {
 
     /// The most important field that a node has lost, if this event restarts it.
     pub fn loss_note(self, event: EventIndex) -> Option<Text> {
-        let loss = self.main_loss(event)?;
-        let earlier = self.diagnosis.losses.iter().filter(|other| other.noticed < event && other.node != loss.node);
-        let mut said = earlier.filter_map(|other| self.main_loss(other.noticed));
-        if self.component(loss.node).is_none() && said.any(|other| other.is_copy_of(loss)) {
-            let name = self.name(loss.node);
-            return Some(say!("{name} loses the same data from its memory.", "{name:#}内存中同样的数据也丢失了。"));
-        }
-
-        self.words()?.loss(&loss.changes)
+        self.words()?.loss(&self.main_loss(event)?.changes)
     }
 
     /// Whether a note says that it is lost.

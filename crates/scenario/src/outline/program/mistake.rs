@@ -1,11 +1,11 @@
 //! The bug itself: the step that a program takes differently with its author's fix, and what the difference is.
 
+use super::diagnosis;
 use super::difference::{self, Difference, Fixed};
-use super::{causes, diagnosis};
 use crate::outline::Source;
 use crate::run::Run;
 use faultline_explanation::{Change, Component, Decision, Deed, Fact, Place, Recorded, TracedProgram};
-use faultline_sim::trace::{EventIndex, NodeId, StepKind};
+use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
 
 #[derive(Debug)]
@@ -15,14 +15,6 @@ pub(super) struct Mistake {
     pub sentence: Option<Text>,
     /// The fields that the sentence is about.
     pub places: Vec<Place>,
-}
-
-impl Mistake {
-    /// Whether a fact finds `None` in one of its fields.
-    pub fn has_emptied(&self, fact: &Fact) -> bool {
-        let Fact::Is(term) = fact else { return false };
-        term.value == Recorded::None && term.place().is_some_and(|place| self.places.contains(place))
-    }
 }
 
 /// It is the first difference since the first fault that the fix makes by a check, or else the first that can be put into words.
@@ -36,7 +28,7 @@ pub(super) fn of(source: Source, fixed: &Run, switch: &str) -> Option<Mistake> {
     let activities = &diagnosis::replay(&TracedProgram::of(&fixed.topology)?, fixed);
     let differences = difference::all(source, Fixed { run: fixed, activities }, switch);
 
-    let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| causes::is_harmful(run, fault));
+    let faults = run.scenario.faults.iter().zip(&run.trace.struck).filter(|(fault, _)| run.is_harmful(fault));
     let injected = faults.filter_map(|(_, steps)| Some(run.trace.event_of(*steps.first()?)));
     let (earlier, later): (Vec<_>, Vec<_>) = differences.iter().partition(|it| Some(it.event) < injected.clone().min());
 
@@ -70,14 +62,7 @@ impl Difference<'_> {
     }
 
     fn described(&self) -> Option<Mistake> {
-        let kinds = [
-            Self::omitted_change,
-            Self::omitted_call,
-            Self::premature,
-            Self::wrong_value,
-            Self::wrong_argument,
-            Self::reloaded,
-        ];
+        let kinds = [Self::omitted_change, Self::omitted_call, Self::premature, Self::wrong_argument];
         kinds.iter().find_map(|kind| kind(self))
     }
 
@@ -135,35 +120,6 @@ impl Difference<'_> {
             None => matches!(Deed::of(change), Deed::Removes(..)).then_some(action)?,
         };
         self.mistake(words, places)
-    }
-
-    /// Its startup code adds an item that the fix leaves out.
-    fn reloaded(&self) -> Option<Mistake> {
-        let (action, places) = self.action().filter(|_| self.source.kind(self.event) == StepKind::Start)?;
-        let adds = self.own.changes_beyond(&self.fixed).any(|change| !change.added().is_empty());
-        adds.then(|| self.mistake(say!("{action} at startup", "在启动时{action:#}"), places))?
-    }
-
-    /// It gives a field another number or time than the fix does, or forgets what the fix keeps.
-    fn wrong_value(&self) -> Option<Mistake> {
-        let words = self.source.words()?;
-        self.own.changes.iter().find_map(|own| {
-            let is_same = |other: &&Change| (&other.place, &other.before) == (&own.place, &own.before);
-            let fixed = self.fixed.changes.iter().find(is_same).filter(|fixed| fixed.after != own.after)?;
-            let action = words.deed(&Deed::of(own));
-            let value = words.quoted(fixed.after.as_ref()?);
-
-            let predicate = match (own.after.as_ref()?, fixed.after.as_ref()?) {
-                (Recorded::None, Recorded::Text(_)) => {
-                    say!("{action} instead of keeping {value}", "{action:#}，而没有保留 {value}")
-                }
-                (Recorded::Int(_), Recorded::Int(_)) | (Recorded::Time(_), Recorded::Time(_)) => {
-                    say!("{action} instead of {value}", "{action:#}，而不是 {value}")
-                }
-                _ => return None,
-            };
-            self.mistake(predicate, vec![own.place.clone()])
-        })
     }
 
     /// It makes the same call as the fix, with one other argument.

@@ -1,8 +1,8 @@
 //! The rules for a user's program, which has no annotations and no narration. They rest on a traced replay of its run.
 
-mod aftermath;
 mod causes;
 mod components;
+mod contrast;
 mod decisions;
 mod diagnosis;
 mod difference;

@@ -4,11 +4,8 @@ use super::diagnosis::EVENTS_MAX;
 use crate::outline::Source;
 use crate::outline::exchanges::{Traffic, Wave, route};
 use crate::outline::order::is_late;
-use faultline_explanation::Fact;
-use faultline_sim::trace::{EventIndex, MessageIndex, StepKind};
+use faultline_sim::trace::{EventIndex, MessageIndex};
 
-/// Fewer renewals all have rows.
-const ROUNDS_MIN: usize = 5;
 /// In a run that is too long to trace, only this many events before the failure are examined.
 const NEAR_EVENTS: EventIndex = 300;
 
@@ -18,7 +15,7 @@ impl Source<'_> {
         self.run.len() > EVENTS_MAX && self.sent(wave.exchanges[0].request) + NEAR_EVENTS < self.decisive
     }
 
-    /// Whether a wave comes too late to matter, is a component's routine, or is the second response to a duplicated request.
+    /// Whether a wave is a component's routine, or is the second response to a duplicated request.
     pub fn is_idle(self, traffic: &Traffic, wave: &Wave) -> bool {
         let is_idle = |message: MessageIndex| {
             let is_answered =
@@ -26,11 +23,7 @@ impl Source<'_> {
             let is_second = self.parent(message).is_some_and(|it| self.is_of_call(message, it) && is_answered(it))
                 && !self.ends(message).any(|end| self.assigns(end));
 
-            let mut events = self.ends(message).chain([self.sent(message)]);
-            is_second
-                || self.is_implied(message)
-                || self.is_vain_redelivery(message)
-                || events.all(|event| self.diagnosis.aftermath.contains(&event))
+            is_second || self.is_implied(message)
         };
         wave.exchanges.iter().all(|it| is_idle(it.request))
     }
@@ -62,43 +55,11 @@ impl Source<'_> {
         self.recurs(wave.exchanges[0].request, self.last + 1) && wave.messages().all(is_inert)
     }
 
-    /// Whether a failure is about flags such as `leading`, and a wave is one of many renewals: it succeeds or fails like the
-    /// previous one, and is not the last.
-    pub fn is_middle_round(self, wave: &Wave) -> bool {
-        let facts = self.diagnosis.reason.as_ref().map_or(&[][..], |reason| &reason.facts);
-        let is_of_flags = facts.len() > 1 && facts.iter().all(Fact::is_set_flag);
-        let is_plain = |message| {
-            let is_key = |end| self.diagnosis.is_key(end);
-            !self.is_lost(message) && !is_late(self, message) && !self.ends(message).any(is_key)
-        };
-        if !is_of_flags || self.diagnosis.slice.is_empty() || !wave.messages().all(is_plain) {
-            return false;
-        }
-
-        let request = wave.exchanges[0].request;
-        let is_refused =
-            |it| self.response_to(it).map(|response| ["False", "None"].contains(&&*self.label(response).long.en));
-        let calls =
-            self.sent_in(0..self.last + 1).filter(|it| route(self.message(*it)) == route(self.message(request)));
-        let mut rounds = calls.filter(|it| self.ends(*it).any(|end| end <= self.last));
-        let previous = rounds.clone().rfind(|it| *it < request);
-        rounds.clone().count() >= ROUNDS_MIN
-            && rounds.next_back() > Some(request)
-            && previous.is_some_and(|it| is_refused(it) == is_refused(request))
-    }
-
     /// Whether a failing program calls the same method of the same node again before an event.
     pub fn recurs(self, request: MessageIndex, end: EventIndex) -> bool {
         let call = |index| route(self.message(index));
         let mut later = self.sent_in(self.sent(request) + 1..end);
         self.violation().is_some() && later.any(|it| call(it) == call(request))
-    }
-
-    /// Whether the network recovers at this event, and delivers nothing more before a program violates an invariant.
-    pub fn is_unused_healing(self, event: EventIndex) -> bool {
-        let delivers = |later| matches!(self.kind(later), StepKind::Deliver(_)) && self.is_in_slice(later);
-        let violation = self.invariant_violation().filter(|_| self.is_own_program() && self.node_of(event).is_none());
-        violation.is_some_and(|violation| !(event..=violation).any(delivers))
     }
 
     /// Whether a timer deserves a row. The row of a request names what its sender assigns with it.

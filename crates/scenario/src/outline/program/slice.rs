@@ -100,9 +100,6 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
 
     // What a crash loses or interrupts has no later event that would depend on it.
     seeds.extend(source.recovery_calls().flat_map(|call| source.ends(call)));
-    for loss in &source.diagnosis.losses {
-        seeds.extend(loss.last_write(source));
-    }
     for crash in (0..=source.last).filter(|event| source.is_crash(*event)) {
         seeds.extend(
             (0..crash).rfind(|it| {

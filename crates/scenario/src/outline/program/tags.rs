@@ -3,7 +3,7 @@
 use super::execution::compare;
 use crate::outline::Source;
 use crate::outline::labels::joined;
-use faultline_explanation::components::{KEYS, arguments};
+use faultline_explanation::components::KEYS;
 use faultline_explanation::{Activity, Change, Component, Place, Recorded};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
@@ -11,8 +11,6 @@ use faultline_text::Text;
 
 /// How many changes of one node a row names.
 const CHANGES_MAX: usize = 2;
-/// A list of more results only repeats their arrows.
-const HISTORY_MAX: usize = 3;
 /// A read and a durable write.
 const RENEWAL_LATENCIES: u64 = 6;
 
@@ -49,9 +47,7 @@ impl Source<'_> {
             (Some(Component::Redis), _) => place.field == KEYS && (is_quoted || !self.is_plain_command(event)),
             (Some(_), Some(_)) => is_quoted || self.handled(event).is_some_and(|it| self.method(it) == "add"),
             (_, None) => true,
-            (None, Some(reason)) if is_quoted => {
-                !reason.is_flag() && !self.is_history(change, event) && !self.is_momentary(change, event)
-            }
+            (None, Some(reason)) if is_quoted => !reason.is_flag() && !self.is_momentary(change, event),
             (None, Some(_))
                 if self.is_noted(place)
                     || self.activity(event).and_then(|it| it.recovery.as_ref()?.place()) == Some(place) =>
@@ -59,12 +55,7 @@ impl Source<'_> {
                 true
             }
             (None, Some(_)) if self.is_uncontended(change) => false,
-            (None, Some(reason)) => {
-                self.is_shared(place, event)
-                    || self.is_recovered_from(place, event)
-                    || self.may_prevent_progress(place, event)
-                    || [change.added(), change.removed()].concat().iter().any(|it| reason.names(it))
-            }
+            (None, Some(_)) => self.is_shared(place, event) || self.may_prevent_progress(place, event),
         }
     }
 
@@ -90,19 +81,6 @@ impl Source<'_> {
         readers.any(|(other, it)| it.task() != task && is_alike(other) && is_rival(other) && matters(other))
     }
 
-    /// Whether the node later restarts, and computes a field of the verdict while it reads this one from its disk.
-    fn is_recovered_from(self, place: &Place, event: EventIndex) -> bool {
-        let later = self.later_activities(NodeId(place.node), event).take_while(|(start, _)| *start <= self.last);
-        let mut starts =
-            later.filter(|(start, it)| self.kind(*start) == StepKind::Start && it.uses.contains(&place.field));
-        self.is_durable(place) && starts.any(|(start, _)| self.sets_quoted(start))
-    }
-
-    /// Whether an event sets a field of the verdict.
-    pub fn sets_quoted(self, event: EventIndex) -> bool {
-        self.changes(event).iter().any(|change| self.diagnosis.quotes(&change.place.field))
-    }
-
     /// Whether a flag is cleared only for the moment that it takes to renew it.
     fn is_momentary(self, Change { place, after, .. }: &Change, event: EventIndex) -> bool {
         let is_soon =
@@ -111,16 +89,6 @@ impl Source<'_> {
         is_timer
             && *after == Some(Recorded::Bool(false))
             && self.writes_to(place).find(|next| *next > self.synced(event).unwrap_or(event)).is_some_and(is_soon)
-    }
-
-    /// Whether the handler of a response only assigns what its next request carries. The tag then belongs to that.
-    pub fn prepares_request(self, event: EventIndex) -> bool {
-        let Some((system, response)) = self.system().zip(self.handled(event)) else { return false };
-        let Some(request) = self.sent_in(event..event + 1).find(|it| self.is_request(*it)) else { return false };
-        let arguments = arguments(system, self.message(request));
-
-        let is_carried = |change: &Change| arguments.iter().any(|(_, value)| Some(value) == change.after.as_ref());
-        self.label(response).long.en == "OK" && self.changes(event).iter().all(is_carried)
     }
 
     /// Whether it is a flag such as `busy`, which is set for a while, and which no task finds set.
@@ -138,16 +106,6 @@ impl Source<'_> {
     fn may_prevent_progress(self, place: &Place, event: EventIndex) -> bool {
         let mut later = self.later_activities(NodeId(place.node), event);
         self.invariant_violation().is_none() && later.any(|(_, it)| it.consults.contains(&place.field))
-    }
-
-    /// Whether a caller only appends the result that its arrow shows, with nothing or too much to compare it with.
-    fn is_history(self, change: &Change, event: EventIndex) -> bool {
-        let response = self.handled(event).filter(|message| !self.is_request(*message));
-        let activity = response.and_then(|response| self.responding(response));
-        let is_result =
-            activity.is_some_and(|it| matches!(&it.result[..], [result] if change.added() == [&result.value]));
-        let count = self.writes_to(&change.place).take_while(|event| *event <= self.last).count();
-        is_result && (count > HISTORY_MAX || (count == 1 && self.diagnosis.verdict_places().count() == 1))
     }
 
     /// Whether a Redis's arrow already says what it stores.

@@ -3,19 +3,16 @@
 use crate::outline::Source;
 use crate::outline::exchanges::route;
 use crate::outline::order::is_late;
+use faultline_explanation::components::arguments;
 use faultline_sim::payload::Tone;
 use faultline_sim::trace::{EventIndex, MessageIndex};
 
 impl Source<'_> {
-    /// How many equal calls of a task have timed out in a row before this event, if it makes no more.
-    pub(super) fn failed_attempts(self, event: EventIndex) -> Option<usize> {
-        let task = self.activity(event).filter(|_| self.is_fully_traced())?.task()?;
-        let calls = self.sent_in(0..self.run.len()).rev();
-        let mut calls = calls.filter(|it| self.is_request(*it) && self.task_of(*it) == Some(task)).peekable();
-        let last = self.full_label(*calls.peek().filter(|last| self.sent(**last) < event)?);
-
-        let is_failed = |call: &MessageIndex| (self.sent(*call)..event).any(|it| self.timed_out(it) == Some(*call));
-        Some(calls.take_while(|call| self.full_label(*call) == last && is_failed(call)).count())
+    /// A liveness failure settles with a last change, but what the caller makes of the response may be its cause.
+    pub fn end_of_last_exchange(self) -> EventIndex {
+        let request = self.handled(self.last).filter(|_| self.violation() != self.invariant_violation());
+        let response = request.and_then(|request| self.response_to(request)).filter(|it| !is_late(self, *it));
+        response.and_then(|response| self.ends(response).next()).unwrap_or(0).max(self.last)
     }
 
     /// Whether a request that arrives on time repeats its task's previous one, which has arguments and has timed out.
@@ -27,7 +24,7 @@ impl Source<'_> {
             route(self.message(previous)) == route(self.message(request))
                 && self.component(self.message(request).name.from).is_none()
                 && self.full_label(previous) == label
-                && !label.en.ends_with("()")
+                && self.system().is_some_and(|system| !arguments(system, self.message(request)).is_empty())
                 && (self.sent(previous)..=self.sent(request)).any(|event| self.timed_out(event) == Some(previous))
         })
     }
@@ -60,20 +57,5 @@ impl Source<'_> {
         let calls: Vec<MessageIndex> = sent.filter(is_unanswered).collect();
         let call = |index: &MessageIndex| self.message(*index).payload.call();
         calls.last().copied().filter(|last| calls.iter().all(|other| call(other) == call(last)))
-    }
-
-    /// Whether this is the timeout of a write whose response then arrives. Without its row, the call would seem to succeed.
-    pub fn discards_response(self, event: EventIndex) -> bool {
-        let Some(request) = self.is_own_program().then(|| self.timed_out(event)).flatten() else { return false };
-        let arrives = |it: MessageIndex| {
-            it != request
-                && self.is_of_call(it, request)
-                && !self.is_lost(it)
-                && self.ends(it).any(|end| end < self.last)
-        };
-        let is_applied = self.ends(request).any(|end| self.applies(request, end));
-        is_applied
-            && (!is_late(self, request) || self.awaits_resume(request))
-            && self.sent_in(self.sent(request)..self.last).any(arrives)
     }
 }

@@ -48,9 +48,6 @@ impl Source<'_> {
 
     /// A timer that the program does not name is labelled by what follows it.
     fn unnamed_timer(self, event: EventIndex, node: NodeId) -> Option<Text> {
-        if let Some(attempts @ 2..) = self.failed_attempts(event) {
-            return Some(say!("Gives up after {attempts} attempts", "尝试 {attempts} 次后放弃"));
-        }
         if let Some(update) = self.local_update(event) {
             return Some(update);
         }
@@ -91,12 +88,7 @@ impl Source<'_> {
         };
         let is_unexplained = self.diagnosis.mistake().is_some_and(|it| it.event == event && it.sentence.is_none());
         let has_note = self.diagnosis.is_key(event) && !is_unexplained;
-        if !is_nameless
-            || has_note
-            || !self.has_own_labels()
-            || self.calls(event)
-            || self.failed_attempts(event) > Some(1)
-        {
+        if !is_nameless || has_note || !self.has_own_labels() || self.calls(event) {
             return None;
         }
 

@@ -1,6 +1,5 @@
 //! The words for a program's failure.
 
-use super::causes;
 use crate::outline::Source;
 use crate::outline::exchanges::route;
 use crate::run::Run;
@@ -58,7 +57,7 @@ fn capitalised(mut text: Text) -> Text {
 /// Only liveness is about the final state. A run that misses one of the actions is no fair comparison.
 fn is_comparable(run: &Run, calm: &Run) -> bool {
     let is_liveness = run.failed().is_some_and(|failed| failed.property.kind == PropertyKind::Eventually);
-    is_liveness && causes::holds_in(run, calm) && untriggered(calm).next().is_none()
+    is_liveness && run.is_passed_by(calm) && untriggered(calm).next().is_none()
 }
 
 /// The first call that one of the program's own nodes makes only without the faults.

@@ -28,8 +28,8 @@ impl Event<'_> {
             ToClient::Connected { timeout, .. } => {
                 let timeout = format_timeout(*timeout);
                 say!(
-                    "{here} establishes a session, which expires after {timeout} without a heartbeat",
-                    "{here:#}建立会话；{timeout} 内没有心跳，会话就过期"
+                    "{here} establishes a session, which expires at the first tick after {timeout} without a heartbeat",
+                    "{here:#}建立会话；{timeout} 内没有心跳，会话就在下一个 tick 过期"
                 )
             }
             ToClient::Expired if holds => say!(

@@ -15,14 +15,10 @@ impl Step<'_> {
         match item {
             Item::Local(event) => Some((Rank::Cause, self.failover(event)?)),
             Item::Send(message) => Some((Rank::Context, self.redelivered(message)?)),
-            Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => {
-                let cause = [Self::at_old_primary, Self::expired, Self::foreign_delete]
-                    .iter()
-                    .find_map(|it| it(self, message, end));
-                cause
-                    .map(|words| (Rank::Cause, words))
-                    .or_else(|| Some((Rank::Context, self.ignored_replication(message, end)?)))
-            }
+            Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => self
+                .expired(message, end)
+                .map(|words| (Rank::Cause, words))
+                .or_else(|| Some((Rank::Context, self.ignored_replication(message, end)?))),
             _ => None,
         }
     }
@@ -46,21 +42,6 @@ impl Step<'_> {
         ))
     }
 
-    /// A write to a Redis whose replica has been promoted.
-    fn at_old_primary(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let primary = (0..end).rev().find_map(|event| self.promoted(event))?;
-        let sending = source.synced(end).unwrap_or(end);
-        let is_replicated = source.sent_in(sending..sending + 1).any(|it| source.message(it).name.to == primary);
-        source.access(request).filter(|_| is_replicated && source.applies(request, end))?;
-
-        let [client, old] = self.ends(request);
-        Some(say!(
-            "Neither {client} nor {old} knows of the failover yet, so this write succeeds.",
-            "{client:#}和{old:#}都还不知道已经发生故障转移，所以写入成功。"
-        ))
-    }
-
     /// A `SET NX` that finds its key expired before a timer has removed it, as after a clock jump.
     fn expired(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
         let source = self.source;
@@ -77,34 +58,15 @@ impl Step<'_> {
         })
     }
 
-    /// A `DEL` of a key that its sender has once taken with `NX`, and another node since.
-    fn foreign_delete(self, request: MessageIndex, end: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let place = (source.method(request) == "delete" && source.assigns(end)).then(|| source.access(request))??.place;
-        let is_of_key = |it: &MessageIndex| source.access(*it).is_some_and(|access| access.place == place);
-        let mut claims = source
-            .sent_in(0..end)
-            .filter(|it| self.is_claim(*it) && source.ends(*it).any(|own| own < end))
-            .filter(is_of_key);
-
-        let [owner, _] = self.ends(claims.next_back()?);
-        let [name, _] = self.ends(request);
-        (owner != name && claims.any(|claim| self.ends(claim)[0] == name)).then(|| {
-            say!(
-                "The key now belongs to {owner}, but {name} deletes it.",
-                "这个 key 此时已属于{owner:#}，{name:#}却删除了它。"
-            )
-        })
-    }
-
     /// Whether it is a `SET NX` that succeeds.
     pub(super) fn is_claim(self, request: MessageIndex) -> bool {
         let source = self.source;
         let nx = source.system().and_then(|system| argument(system, source.message(request), "nx"));
 
         // Replacing an expired key with the same value changes no field that a picture shows.
-        let is_granted =
-            || source.response_to(request).is_some_and(|response| source.label(response).long.en == "True");
+        let is_granted = || {
+            source.response_to(request).is_some_and(|response| source.result(response) == Some(Recorded::Bool(true)))
+        };
         nx == Some(Recorded::Bool(true))
             && (source.ends(request).any(|end| source.applies(request, end)) || is_granted())
     }

@@ -4,7 +4,7 @@ use super::{Note, Rank, Step};
 use crate::outline::order::Item;
 use crate::words::instant;
 use faultline_explanation::Component;
-use faultline_explanation::components::{argument, ends_victims, has_dirty_reads};
+use faultline_explanation::components::{argument, has_dirty_reads};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
@@ -12,12 +12,9 @@ impl Step<'_> {
     pub(super) fn of_database(self, item: Item) -> Option<Note> {
         let cause = match item {
             Item::Local(event) => self.deadlock(event),
-            Item::Send(message) => self.preempted(message).or_else(|| self.rolled_back(message)),
+            Item::Send(message) => self.preempted(message),
             Item::End(message, end) if self.source.kind(end) == StepKind::Deliver(message) => {
-                let cause = self
-                    .deadlock(end)
-                    .or_else(|| self.uncommitted(message, end))
-                    .or_else(|| self.after_deadlock(message));
+                let cause = self.deadlock(end).or_else(|| self.uncommitted(message, end));
                 return cause
                     .map(|words| (Rank::Cause, words))
                     .or_else(|| Some((Rank::Context, self.blocked(message, end)?)));
@@ -32,17 +29,6 @@ impl Step<'_> {
         Some(say!(
             "This statement is preempted until {end}, while other sessions run.",
             "这条语句被抢占，到 {end} 才继续；其他会话在此期间照常执行。"
-        ))
-    }
-
-    /// Of PostgreSQL's response to the `COMMIT` of a failed transaction.
-    fn rolled_back(self, response: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let is_of_commit =
-            source.is(source.message(response).name.from, Component::Database) && source.method(response) == "commit";
-        (is_of_commit && source.full_label(response).en == "ROLLBACK").then_some(Text::new(
-            "In PostgreSQL, an error aborts the whole transaction, even if the application catches it. COMMIT then rolls back.",
-            "在 PostgreSQL 中，即使应用捕获了错误，整个事务也已失效，COMMIT 实际执行的是回滚。",
         ))
     }
 
@@ -62,23 +48,6 @@ impl Step<'_> {
         Some(say!(
             "{database} detects a deadlock, and rolls back {victim}'s whole transaction.",
             "{database:#}检测到死锁，回滚了{victim:#}的整个事务。"
-        ))
-    }
-
-    /// The first statement that a deadlock's victim sends to MySQL for the same transaction.
-    fn after_deadlock(self, request: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let system = source.system()?;
-        let name = source.message(request).name;
-        let failure =
-            source.parent(request).filter(|_| ends_victims(system, name.to.0) && source.access(request).is_some())?;
-
-        let is_victim = source.activity(source.sent(failure))?.victim() == Some(name.from.0);
-        let is_new =
-            source.sent_in(source.sent(request)..source.sent(request) + 1).any(|it| source.method(it) == "begin");
-        (is_victim && !is_new).then_some(Text::new(
-            "The transaction is over, so this statement commits by itself, without the earlier ones.",
-            "事务已经结束，所以这条语句会单独提交，不包含之前的修改。",
         ))
     }
 

@@ -20,13 +20,8 @@ impl Source<'_> {
             Outcome::Does(Deed::Adds(_, added)) if looked_up == Some(added) => {
                 Text::new("treats it as new", "把它当作新的来处理")
             }
-            Outcome::Does(removal @ Deed::Removes(place, item)) => {
-                let addition = if self.handled(event).is_none() { self.harmful_addition(event) } else { None };
-                match addition {
-                    Some(addition) => words.deed(&addition),
-                    None if decision.facts.iter().any(Fact::is_about_time) => words.expiry(place, item),
-                    None => self.action(event, removal)?,
-                }
+            Outcome::Does(Deed::Removes(place, item)) if decision.facts.iter().any(Fact::is_about_time) => {
+                words.expiry(place, item)
             }
             Outcome::Does(deed) => self.action(event, deed)?,
             Outcome::GoesAhead if is_handler && self.assigns(event) => Text::new("accepts it", "接受了请求"),
@@ -53,13 +48,6 @@ impl Source<'_> {
         let misled: Vec<Fact> = decision.facts.iter().filter(|fact| self.is_misled(event, fact)).cloned().collect();
         let grounds = words.grounds(if misled.is_empty() { &decision.facts } else { &misled });
         Some(say!("{name} {outcome}, because {grounds}.", "{name:#}{outcome:#}，因为当时{grounds:#}。"))
-    }
-
-    /// What an event adds to a field of the verdict. A job that is due is removed too, but that says less.
-    fn harmful_addition(self, event: EventIndex) -> Option<Deed> {
-        let changes = self.changes(event);
-        let mut deeds = changes.iter().filter(|change| self.diagnosis.quotes(&change.place.field)).map(Deed::of);
-        deeds.find(|deed| matches!(deed, Deed::Adds(..)))
     }
 
     /// A handler that stores an argument accepts its request.

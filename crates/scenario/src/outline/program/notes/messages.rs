@@ -2,12 +2,11 @@
 
 use super::{Note, Rank, Step};
 use crate::outline::exchanges::route;
-use crate::outline::order::{LATE_LATENCIES, is_late};
+use crate::outline::order::is_late;
 use crate::outline::program::overtaking::Overtaking;
-use crate::words::instant;
 use faultline_explanation::Recorded;
 use faultline_explanation::components::arguments;
-use faultline_sim::trace::{EventIndex, MessageIndex, StretchKind};
+use faultline_sim::trace::{EventIndex, MessageIndex};
 use faultline_text::{Text, say};
 
 impl Step<'_> {
@@ -22,8 +21,7 @@ impl Step<'_> {
         let words = (!undoes)
             .then(|| self.reapplied(message).or_else(|| self.outdated(message)))
             .flatten()
-            .or_else(|| overtaking.filter(|_| undoes || self.is_key()).map(|it| self.overtaken(message, &it)))
-            .or_else(|| self.superseded(message, end));
+            .or_else(|| overtaking.filter(|_| undoes || self.is_key()).map(|it| self.overtaken(message, &it)));
 
         let rank = if self.is_key() { Rank::Cause } else { Rank::Minor };
         words.map(|words| (rank, words)).or_else(|| self.abandoned(message, end))
@@ -34,15 +32,7 @@ impl Step<'_> {
         let is_harmful = self.row.is_culprit && self.part.is_whole(message);
         let harm = is_harmful
             .then(|| self.reapplied(message).or_else(|| self.retried(message)).or_else(|| self.outdated(message)));
-        let cause = self
-            .hasty(all)
-            .or_else(|| self.recovering(message))
-            .or(harm.flatten())
-            .or_else(|| self.write_skew(*all.get(1)?, self.source.ends(message).next()?))
-            .or_else(|| self.outvoted(message))
-            .or_else(|| self.presumed(message))
-            .or_else(|| all.iter().find_map(|read| self.interleaved(*read)));
-        cause.map(|words| (Rank::Cause, words)).or_else(|| Some((Rank::Context, self.held_back(message)?)))
+        Some((Rank::Cause, self.hasty(all).or(harm.flatten())?))
     }
 
     fn overtaken(self, message: MessageIndex, &Overtaking { newer, step, undoes }: &Overtaking) -> Text {
@@ -143,72 +133,5 @@ impl Step<'_> {
             )),
             _ => None,
         }
-    }
-
-    /// A response that takes effect after a newer one to an equal request.
-    fn superseded(self, response: MessageIndex, end: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let request = |index| {
-            let request = source.message(source.request_of(index)?);
-            Some((route(request), arguments(source.system()?, request)))
-        };
-        let own = request(response).filter(|_| source.assigns(end))?;
-        let mut later = self.earlier_messages().filter(|it| *it > response && request(*it).as_ref() == Some(&own));
-        let step =
-            self.step_of(later.rfind(|it| source.ends(*it).any(|arrival| arrival < end && source.assigns(arrival)))?)?;
-
-        let [_, receiver] = self.ends(response);
-        Some(say!(
-            "This response is older than that of step {step}, but {receiver} applies it.",
-            "这个响应比第 {step} 步的更旧，{receiver:#}却采用了它。"
-        ))
-    }
-
-    /// A request that has waited for a stalled disk, or for the end of a pause.
-    fn held_back(self, message: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let sent = source.sent(message);
-        let handler = source.trigger_at_node(sent);
-        if source.at(sent).since(source.at(handler)) <= source.latencies(LATE_LATENCIES)
-            || source.run.scenario.schedule.is_some()
-        {
-            return None;
-        }
-
-        let sender = source.message(message).name.from;
-        let mut pauses =
-            source.run.trace.stretches.iter().filter(|it| it.node == sender && it.what == StretchKind::Paused);
-        let reason = match pauses.any(|it| (handler..sent).contains(&it.from)) {
-            true => Text::new("before its pause", "但随即停顿"),
-            false => Text::new("but sends it only once its last write is on disk", "但必须等之前的写入落盘"),
-        };
-
-        let name = source.name(sender);
-        let ready = instant(source.at(handler));
-        Some(say!(
-            "{name} prepared this message at {ready}, {reason}.",
-            "{name:#}在 {ready} 时就要发出它，{reason:#}。"
-        ))
-    }
-
-    /// At the violation: the first delayed message that is still on its way to a node that the verdict names.
-    pub(super) fn in_flight(self) -> Option<Note> {
-        let source = self.source;
-        let violation = source.violation().filter(|event| self.part.is_at(source, *event))?;
-        let is_pending = |message: &MessageIndex| {
-            is_late(source, *message)
-                && source.diagnosis.names(source.message(*message).name.to)
-                && !source.awaits_resume(*message)
-                && source.ends(*message).all(|end| end > violation)
-        };
-        let message = self.earlier_messages().find(is_pending)?;
-
-        let step = self.step_of(message)?;
-        let [_, receiver] = self.ends(message);
-        let words = say!(
-            "The message of step {step} has not reached {receiver} yet.",
-            "第 {step} 步的消息此时还没到达{receiver:#}。"
-        );
-        Some((Rank::Context, words))
     }
 }

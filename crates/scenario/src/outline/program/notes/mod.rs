@@ -114,7 +114,7 @@ impl Step<'_> {
             (None, Some((_, decision))) if is_stale => [None, Some((Rank::Cause, decision))],
             (bug, decision) => [self.of_row(), bug.or(decision).map(|(_, words)| (Rank::Cause, words))],
         };
-        own.into_iter().chain([self.skewed(), self.in_flight()]).flatten().chain(self.prolonged()).collect()
+        own.into_iter().chain([self.skewed()]).flatten().chain(self.prolonged()).collect()
     }
 
     fn is_duplicate(self) -> bool {

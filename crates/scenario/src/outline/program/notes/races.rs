@@ -21,10 +21,6 @@ impl Step<'_> {
             Some((read, self.invalidation(read, &places)?))
         })?;
 
-        if let Some(words) = self.write_skew(request, event) {
-            return Some(words);
-        }
-
         let step = self.step_of(read)?;
         let [name, _] = self.ends(request);
         Some(match source.is_expiry(event) {
@@ -41,48 +37,6 @@ impl Step<'_> {
                 "{name:#}依据的是第 {step} 步读到的数据，而它已在第 {changed} 步被修改。"
             ),
         })
-    }
-
-    /// In a failure, a read of what its task has just written, if another node has changed that in between.
-    pub(super) fn interleaved(self, read: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let place = source.access(read).filter(|access| access.is_read && source.violation().is_some())?.place;
-        let write = source.request_of(source.parent(read)?)?;
-        source.access(write).filter(|access| !access.is_read && access.place == place)?;
-
-        let (step, event) = self.invalidation(write, &[place])?;
-        let other = source.handled(event)?;
-        let [[name, _], [rival, _]] = [read, other].map(|it| self.ends(it));
-        let [write, other, read] = [write, other, read].map(|it| source.call_noun(it));
-        Some(say!(
-            "{rival}'s {other} (step {step}) has come between {name}'s {write} and its {read}.",
-            "{rival:#}的 {other}（第 {step} 步）插在了{name:#}的 {write} 和 {read} 之间。"
-        ))
-    }
-
-    /// If a `COMMIT` and the earlier one at this event write different rows, each of which the other transaction has read.
-    pub(super) fn write_skew(self, commit: MessageIndex, earlier: EventIndex) -> Option<Text> {
-        let source = self.source;
-        let own = source
-            .ends(commit)
-            .next()
-            .filter(|end| source.method(commit) == "commit" && source.assigns(*end) && source.assigns(earlier))?;
-
-        let accesses = |end: EventIndex, is_read: bool| -> Vec<Place> {
-            let own = self.earlier_messages().filter(|it| self.commit_of(*it) == Some(end));
-            own.filter_map(|it| source.access(it)).filter(|it| it.is_read == is_read).map(|it| it.place).collect()
-        };
-        let overlap = |one: &[Place], other: &[Place]| one.iter().any(|own| other.iter().any(|it| it.overlaps(own)));
-
-        let ends = [own, earlier];
-        let reads = ends.map(|end| accesses(end, true));
-        let writes = ends.map(|end| accesses(end, false));
-        let is_skew =
-            overlap(&reads[0], &writes[1]) && overlap(&reads[1], &writes[0]) && !overlap(&writes[0], &writes[1]);
-        is_skew.then_some(Text::new(
-            "Neither transaction saw the other's write, and they change different rows, so both commit. This is write skew.",
-            "两个事务都没看到对方的写入，修改的又是不同的行，所以都能提交。这就是写偏斜（write skew）。",
-        ))
     }
 
     /// What a request's response has told its caller about. `SET NX` tells it who has the key.
@@ -114,22 +68,5 @@ impl Step<'_> {
             is_candidate
                 && source.changes(event).iter().any(|change| places.iter().any(|it| it.overlaps(&change.place)))
         })
-    }
-
-    /// A request that a restarted node decides on while it waits for its first call.
-    pub(super) fn recovering(self, request: MessageIndex) -> Option<Text> {
-        let source = self.source;
-        let node = source.message(request).name.to;
-        let arrival = source.ends(request).next().filter(|_| source.is_request(request))?;
-        source.diagnosis.decisions.iter().find(|(event, _)| *event == arrival)?;
-
-        let is_open = |call| source.response_to(call).is_some_and(|it| source.ends(it).all(|end| end > arrival));
-        let call = source.recovery_calls().find(|call| source.message(*call).name.from == node && is_open(*call))?;
-        let step = self.step_of(call)?;
-        let call = source.call_noun(call);
-        Some(say!(
-            "This arrives before the {call} of step {step} has returned.",
-            "它到达时，第 {step} 步的 {call} 还没返回。"
-        ))
     }
 }

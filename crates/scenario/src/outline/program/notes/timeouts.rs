@@ -12,9 +12,6 @@ impl Step<'_> {
         if let Some(words) = source.drift(event).filter(|_| self.is_key() || source.local_update(event).is_none()) {
             return Some((Rank::Cause, say!("{words}.", "{words:#}。")));
         }
-        if let Some(words) = source.local_update(event).and_then(|_| source.despite_jump(event)) {
-            return Some((Rank::Context, words));
-        }
 
         let request = source.timed_out(event)?;
         let [caller, callee] = self.ends(request);

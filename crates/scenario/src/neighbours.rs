@@ -1,0 +1,182 @@
+//! The runs that a run is compared with. They follow from its link alone, never from how the user got there.
+
+use crate::edits::carried_faults;
+use crate::run::Run;
+use crate::untriggered::untriggered;
+use crate::{Scenario, variants};
+use faultline_check::Verdict;
+use faultline_protocol::{Parameter, ParameterKind, Value, Values};
+use faultline_sim::driver::Limits;
+use faultline_sim::fault::Fault;
+use std::cell::RefCell;
+use std::sync::{Arc, OnceLock};
+
+/// Of a run that is only tried.
+pub(crate) const EVENTS_MAX: u32 = 3_000;
+/// Each takes a run.
+const SWITCHES_MAX: usize = 3;
+const FAULTS_MAX: usize = 4;
+const FIX_PREFIXES: [&str; 3] = ["Fix:", "修复：", "修复:"];
+
+/// Each is computed on first use.
+#[derive(Default)]
+pub(crate) struct Neighbours {
+    origin: OnceLock<Option<Arc<Run>>>,
+    fixed: OnceLock<Option<(&'static Parameter, Box<Run>)>>,
+    spared: OnceLock<Option<Box<Run>>>,
+}
+
+thread_local! {
+    /// The latest catalogue scenario that was an origin. Dragging a slider edits the same one many times.
+    static LATEST: RefCell<Option<Arc<Run>>> = const { RefCell::new(None) };
+}
+
+impl Run {
+    /// The run that this one was edited from: its catalogue scenario, or else the counterexample that its settings fix.
+    pub fn origin(&self) -> Option<&Run> {
+        self.neighbours.origin.get_or_init(|| origin(self)).as_deref()
+    }
+
+    /// The nearest run that passes, if this one fails: the same faults with the fix, or else the same design without the last
+    /// fault that the failure needs.
+    pub fn nearest_passing(&self) -> Option<&Run> {
+        self.with_fix().map(|(_, run)| run).or_else(|| self.without_last_cause())
+    }
+
+    /// What a pair shows beside this run if its link names no other.
+    pub fn counterpart(&self) -> Option<&Run> {
+        self.origin().or_else(|| self.nearest_passing())
+    }
+
+    /// The switch that a program's author offers as its fix, or a deliberate mistake, with the run that confirms it.
+    pub(crate) fn with_fix(&self) -> Option<(&'static Parameter, &Run)> {
+        self.neighbours.fixed.get_or_init(|| with_fix(self)).as_ref().map(|(switch, run)| (*switch, &**run))
+    }
+
+    pub(crate) fn without_last_cause(&self) -> Option<&Run> {
+        self.neighbours.spared.get_or_init(|| without_last_cause(self)).as_deref()
+    }
+
+    /// The same scenario with only these faults.
+    pub(crate) fn with_faults(&self, faults: Vec<Fault>) -> Run {
+        bounded(Scenario { faults, schedule: None, ..self.scenario.clone() })
+    }
+
+    /// Whether the property that fails in this run holds to the end of another.
+    pub(crate) fn is_passed_by(&self, other: &Run) -> bool {
+        let id = self.failed().map(|failed| failed.property.id);
+        let result = other.verdicts.iter().find(|result| Some(result.property.id) == id);
+        !other.ending.is_limit() && result.is_some_and(|result| matches!(result.verdict, Verdict::Holds))
+    }
+
+    /// Whether a fault is neither a recovery nor one of a program's own actions, which are its workload.
+    pub(crate) fn is_harmful(&self, fault: &Fault) -> bool {
+        !self.is_action(fault) && !fault.is_recovery()
+    }
+
+    pub(crate) fn is_action(&self, fault: &Fault) -> bool {
+        matches!(fault, Fault::Intervention { key, .. } if self.scenario.protocol.requests().contains(key))
+    }
+}
+
+fn bounded(scenario: Scenario) -> Run {
+    Run::within(scenario, Limits { events_max: EVENTS_MAX, ..Limits::default() })
+}
+
+fn origin(run: &Run) -> Option<Arc<Run>> {
+    let scenario = &run.scenario;
+    if scenario.values.is_sandbox() || scenario.schedule.is_some() {
+        return None;
+    }
+
+    let listed =
+        scenario.origin.filter(|origin| origin.protocol.id() == scenario.protocol.id()).map(|it| it.scenario());
+    let Some(listed) = listed else {
+        return scenario.own_source().and_then(|_| unfixed(run, Values::defaults(scenario.protocol.parameters())));
+    };
+
+    let headline = |scenario: &Scenario| scenario.about.as_ref().map(|about| about.property);
+    if (Scenario { version: scenario.version, ..listed.clone() }) == *scenario
+        && headline(&listed) == headline(scenario)
+    {
+        return None;
+    }
+
+    let values = listed.values.clone();
+    let has_others = variants::with_values(run, values.clone()).faults.iter().any(|it| !listed.faults.contains(it));
+    let listed = listed_run(listed);
+    let has_own_faults = has_others && carried_faults(&listed, &run.topology) != scenario.faults;
+    has_own_faults.then(|| unfixed(run, values)).flatten().or(Some(listed))
+}
+
+/// The same faults without the changed settings, if that fails and the run does not.
+fn unfixed(run: &Run, original: Values) -> Option<Arc<Run>> {
+    let variants = if run.failed().is_none() { variants::undone(run, original) } else { Vec::new() };
+    variants.into_iter().map(bounded).find(|variant| variant.is_passed_by(run)).map(Arc::new)
+}
+
+fn listed_run(scenario: Scenario) -> Arc<Run> {
+    let id = |scenario: &Scenario| scenario.origin.map(|origin| origin.entry.id);
+    let latest = LATEST.take().filter(|run| run.scenario == scenario && id(&run.scenario) == id(&scenario));
+    let run = latest.unwrap_or_else(|| Arc::new(Run::of(scenario)));
+    LATEST.set(Some(run.clone()));
+    run
+}
+
+fn with_fix(run: &Run) -> Option<(&'static Parameter, Box<Run>)> {
+    let scenario = &run.scenario;
+    // A fixed interleaving fits no other design.
+    run.failed().filter(|_| scenario.schedule.is_none())?;
+
+    let offered = scenario.protocol.parameters().iter().filter_map(|switch| Some((switch, remedy(scenario, switch)?)));
+    offered.take(SWITCHES_MAX).find_map(|(switch, value)| {
+        let mut values = scenario.values.clone();
+        values.set(switch.key, value);
+
+        let is_valid = scenario.protocol.conflict(&values).is_none();
+        let fixed = is_valid.then(|| bounded(variants::with_values(run, values)))?;
+        let has_violation = fixed.verdicts.iter().any(|it| matches!(it.verdict, Verdict::Violated { .. }));
+        let has_faults = fixed.scenario.faults.len() == scenario.faults.len() && untriggered(&fixed).next().is_none();
+        (has_faults && !has_violation && run.is_passed_by(&fixed)).then(|| (switch, Box::new(fixed)))
+    })
+}
+
+/// The value that turns a deliberate mistake off, or a program's fix on.
+fn remedy(scenario: &Scenario, parameter: &Parameter) -> Option<Value> {
+    let (ParameterKind::Choice(choices), Some(Value::Choice(chosen))) =
+        (&parameter.kind, scenario.values.get(parameter.key))
+    else {
+        return None;
+    };
+
+    if parameter.mistakes().any(|mistake| mistake.key == chosen) {
+        return choices.iter().find(|choice| choice.breaks.is_none()).map(|correct| Value::Choice(correct.key));
+    }
+    fix_description(parameter).filter(|_| chosen == "off").and_then(|_| parameter.parse("on").ok())
+}
+
+/// What a switch fixes, in its author's words. Any other switch may only turn the workload off.
+pub(crate) fn fix_description(switch: &Parameter) -> Option<&str> {
+    let comment = &*switch.help.en;
+    let marked = FIX_PREFIXES.iter().find_map(|prefix| comment.strip_prefix(prefix));
+    marked.or((switch.key == "fix").then_some(comment)).map(str::trim).filter(|words| !words.is_empty())
+}
+
+/// A restart goes with its crash.
+fn without_last_cause(run: &Run) -> Option<Box<Run>> {
+    run.failed().filter(|_| run.scenario.schedule.is_none())?;
+
+    let faults = &run.scenario.faults;
+    let mut suspects: Vec<usize> = (0..faults.len()).filter(|index| run.is_harmful(&faults[*index])).collect();
+    faultline_sim::sorted::sort_by_key(&mut suspects, |index| run.trace.struck[*index].first().copied());
+    suspects.into_iter().rev().take(FAULTS_MAX).find_map(|index| {
+        let mut others = faults.clone();
+        others.remove(index);
+
+        let spared = run.with_faults(others);
+        let triggered = (0..).zip(&spared.scenario.faults).filter(|(index, _)| spared.trace.applied(*index));
+        let triggered: Vec<Fault> = triggered.map(|(_, fault)| fault.clone()).collect();
+        let spared = if triggered.len() < spared.scenario.faults.len() { run.with_faults(triggered) } else { spared };
+        run.is_passed_by(&spared).then(|| Box::new(spared))
+    })
+}

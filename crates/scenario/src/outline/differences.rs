@@ -1,0 +1,138 @@
+//! The rows that an edited run has besides its origin's: the first difference, and the way from there to the verdict.
+
+use super::annotations::Annotations;
+use super::exchanges::Traffic;
+use super::order::{Item, is_late};
+use super::weights::{Candidate, ESSENTIAL, NOTABLE, Weights};
+use super::{RowKind, Source, columns, selection};
+use crate::edits::Edit;
+use crate::run::Run;
+use faultline_check::Verdict;
+use faultline_sim::trace::MessageIndex;
+
+/// How many more arrows than its origin a figure takes for what is merely telling: after a new fault, and otherwise.
+const ARROWS_AFTER_FAULT: usize = 6;
+const ARROWS_MORE: usize = 3;
+/// Each takes a plan.
+const CANDIDATES_MAX: usize = 24;
+
+/// Adds them to the `inherited` rows.
+pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
+    let outline = origin.outline();
+    let before = outline.source(origin);
+    let traffic = Traffic::of(source);
+    let ranked = Weights::of(source, &traffic).ranked();
+
+    let is_unknown = |item: &Item| source.is_unknown_to(*item, before);
+    // A broadcast brings no columns for the receivers that the origin has left out.
+    let shown = inherited.groups.concat();
+    let has_columns = |item: &Item| {
+        let name = item.message().map(|message| source.message(message).name);
+        let has_column =
+            |node| shown.contains(&node) || origin.topology.named(source.run.topology.name(node)).is_none();
+        name.is_none_or(|name| has_column(name.from) && has_column(name.to))
+    };
+    let differing = |&(weight, candidate): &(u32, Candidate)| {
+        let mut items = items_of(source, &traffic, candidate);
+        let is_decisive = weight >= ESSENTIAL && origin.failed().is_some() && source.run.failed().is_none();
+        items.retain(|it| is_decisive || is_unknown(it) || (weight >= NOTABLE && source.is_surplus_to(*it, before)));
+        if items.iter().any(has_columns) {
+            items.retain(|item| has_columns(item) || item.message().is_some_and(|it| is_hit(source, it)));
+        }
+        (!items.is_empty()).then_some((weight, items))
+    };
+    let candidates: Vec<(u32, Vec<Item>)> = ranked.iter().filter_map(differing).collect();
+
+    let first = candidates.iter().map(|(_, items)| items).filter(|items| items.iter().any(is_unknown));
+    let first = first.min_by_key(|items| source.event_of(items[0]));
+    let essential = candidates.iter().filter(|(weight, _)| *weight >= ESSENTIAL).map(|(_, items)| items);
+    for items in first.into_iter().chain(essential) {
+        show(source, &traffic, inherited, items);
+    }
+
+    for problem in Edit::between(origin, source.run).new_problems() {
+        if let Verdict::Violated { at, .. } = problem.verdict
+            && at <= source.last
+        {
+            show(source, &traffic, inherited, &[source.item_at(at).whole()]);
+        }
+    }
+
+    let has_new_fault = source.run.scenario.faults.iter().any(|fault| !origin.scenario.faults.contains(fault))
+        && source.run.scenario.values == origin.scenario.values;
+    let arrows = outline.rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
+    let mut size = size_of(source, &traffic, inherited);
+    let most = Size {
+        arrows: arrows + if has_new_fault { ARROWS_AFTER_FAULT } else { ARROWS_MORE },
+        rows: outline.rows.len() + if has_new_fault { ARROWS_AFTER_FAULT } else { ARROWS_MORE },
+        columns: outline.columns.len() + 1,
+    };
+    for (_, items) in candidates.iter().take(CANDIDATES_MAX) {
+        let mut larger = inherited.clone();
+        show(source, &traffic, &mut larger, items);
+
+        let grown = size_of(source, &traffic, &larger);
+        if grown.arrows <= most.arrows.max(size.arrows)
+            && grown.rows <= most.rows.max(size.rows)
+            && grown.columns <= most.columns.max(size.columns)
+        {
+            *inherited = larger;
+            size = grown;
+        }
+    }
+
+    // A fold's text may say which nodes are left out.
+    if size.columns > outline.columns.len() {
+        inherited.plain_folds.extend(inherited.folds.0.drain(..).map(|(item, _)| item));
+    }
+}
+
+fn is_hit(source: Source, message: MessageIndex) -> bool {
+    source.run.scenario.faults.iter().any(|fault| fault.message() == Some(source.message(message).name))
+}
+
+struct Size {
+    arrows: usize,
+    rows: usize,
+    columns: usize,
+}
+
+fn size_of(source: Source, traffic: &Traffic, annotations: &Annotations) -> Size {
+    let last = annotations.last(source).max(source.violation()).unwrap_or(0);
+    let source = Source { annotations, last, ..source };
+    let plan = selection::by_name(source, traffic, &[]);
+    Size {
+        arrows: plan.parts.iter().filter(|part| part.items[0].message().is_some()).count(),
+        rows: plan.parts.len() + plan.gaps.iter().filter(|gap| gap.has_row).count() + 1,
+        columns: columns::of(source, &plan.parts).len(),
+    }
+}
+
+fn items_of(source: Source, traffic: &Traffic, candidate: Candidate) -> Vec<Item> {
+    match candidate {
+        Candidate::Wave(index) => {
+            let requests = traffic.waves[index].exchanges.iter().map(|exchange| exchange.request);
+            requests.filter(|request| source.sent(*request) <= source.last).map(Item::Send).collect()
+        }
+        Candidate::Other(Item::Verdict(_)) => Vec::new(),
+        Candidate::Other(item) => vec![item],
+    }
+}
+
+/// A difference is never omitted. A response that cannot share its request's row gets its own.
+fn show(source: Source, traffic: &Traffic, annotations: &mut Annotations, items: &[Item]) {
+    for &item in items {
+        let response = item.message().and_then(|request| traffic.response(request));
+        let is_own_row = |response: &_| {
+            source.sent(*response) <= source.last
+                && (source.parent(*response) != item.message()
+                    || is_late(source, *response)
+                    || source.is_lost(*response))
+        };
+        annotations
+            .omitted
+            .retain(|omitted| omitted.whole() != item && Some(omitted.whole()) != response.map(Item::Send));
+        annotations.kept.push(item);
+        annotations.kept.extend(response.filter(is_own_row).map(Item::Send));
+    }
+}

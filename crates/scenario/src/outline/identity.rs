@@ -1,0 +1,193 @@
+//! What makes a message, a local event or an expiry the same in two runs of one protocol, whose indices and node IDs differ.
+
+use super::Source;
+use super::exchanges::Traffic;
+use super::order::{Item, is_late};
+use crate::notation::Notation;
+use crate::story::hash;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, StepKind};
+
+/// Two times are alike within this many latencies, or within this part of the earlier one.
+const NEAR_LATENCIES: u64 = 8;
+const NEAR_DIVISOR: u64 = 10;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Identity {
+    /// Of its name, such as `c1 sends set to m`.
+    name: u32,
+    /// Of that, and of all that its row could show: its label, its fate, its response and the states that they cause.
+    content: u32,
+}
+
+/// Those of a run's items: first the messages, by their index.
+#[derive(Debug)]
+pub(super) struct Identities(Vec<(Item, Identity)>);
+
+fn mixed(seed: u32, words: &[&str]) -> u32 {
+    words.iter().fold(seed, |seed, word| hash(seed, &mut word.bytes()))
+}
+
+impl Identities {
+    fn of(source: Source) -> Identities {
+        let traffic = Traffic::of(source);
+        let message = |index: MessageIndex| {
+            let name = source.name_of_message(index);
+            let exchange = [traffic.requests[index as usize], Some(index), traffic.response(index)];
+            let content = exchange.into_iter().flatten().fold(name, |seed, it| source.content_of_message(seed, it));
+            (Item::Send(index), Identity { name, content })
+        };
+        let local = |event: EventIndex| {
+            let name = source.name_of_event(event);
+            (Item::Local(event), Identity { name, content: source.content_of_event(name, event) })
+        };
+        let expiry = |index: usize| {
+            let expiry = &source.story.expiries[index];
+            let name = mixed(0, &[source.run.topology.name(expiry.node), "expiry"]);
+            (Item::Expiry(index), Identity { name, content: mixed(name, &[&expiry.label.en]) })
+        };
+
+        let is_local = |event: &EventIndex| !matches!(source.kind(*event), StepKind::Deliver(_) | StepKind::Lose(..));
+        let mut all: Vec<_> = source.sent_in(0..source.run.len()).map(message).collect();
+        all.extend((0..source.run.len()).filter(is_local).map(local));
+        all.extend((0..source.story.expiries.len()).map(expiry));
+        Identities(all)
+    }
+
+    fn position(&self, item: Item) -> Option<usize> {
+        match item.message() {
+            Some(message) => Some(message as usize),
+            None => self.0.iter().position(|(own, _)| *own == item),
+        }
+    }
+
+    fn get(&self, item: Item) -> Option<Identity> {
+        Some(self.0.get(self.position(item)?)?.1)
+    }
+
+    /// The item of another run that is the same occurrence of the same key: the third for the third.
+    fn matching(&self, item: Item, other: &Identities, key: fn(&Identity) -> u32) -> Option<(Item, Identity)> {
+        let position = self.position(item)?;
+        let wanted = key(&self.0.get(position)?.1);
+        let is_alike = |(_, identity): &&(Item, Identity)| key(identity) == wanted;
+        other.0.iter().filter(is_alike).nth(self.0[..position].iter().filter(is_alike).count()).copied()
+    }
+}
+
+impl<'a> Source<'a> {
+    fn identities(self) -> &'a Identities {
+        self.identities.get_or_init(|| Identities::of(self))
+    }
+
+    /// The item of another run that has the same name. If that one goes differently and another goes alike, it is the
+    /// other: the attempt that succeeds need not have the same number.
+    pub fn counterpart(self, item: Item, other: Source) -> Option<Item> {
+        let [ours, theirs] = [self.identities(), other.identities()];
+        let own = ours.get(item)?;
+        let named = ours.matching(item, theirs, |identity| identity.name);
+        let alike = || ours.matching(item, theirs, |identity| identity.content);
+        let (found, _) = named.filter(|(_, identity)| *identity == own).or_else(alike).or(named)?;
+
+        let (Item::End(message, end), Item::Send(twin)) = (item, found) else { return Some(found) };
+        let delivery = self.ends(message).position(|own| own == end)?;
+        Some(other.ends(twin).nth(delivery).map_or(found, |end| Item::End(twin, end)))
+    }
+
+    /// Whether an item goes like one of another run.
+    pub fn is_like(self, item: Item, other: Source, twin: Item) -> bool {
+        self.identities().get(item).is_some_and(|own| Some(own) == other.identities().get(twin))
+    }
+
+    pub fn shares_name(self, item: Item, other: Source, twin: Item) -> bool {
+        self.identities().get(item).zip(other.identities().get(twin)).is_some_and(|(own, twin)| own.name == twin.name)
+    }
+
+    /// Whether nothing in another run goes like this item.
+    pub fn is_unknown_to(self, item: Item, other: Source) -> bool {
+        let own = self.identities().get(item);
+        own.is_some_and(|own| other.identities().0.iter().all(|(_, identity)| *identity != own))
+    }
+
+    /// Whether this item goes as none does in another run, or does so once more than there.
+    pub fn is_surplus_to(self, item: Item, other: Source) -> bool {
+        self.identities().matching(item, other.identities(), |identity| identity.content).is_none()
+    }
+
+    /// Whether a reader would take two times for the same.
+    pub fn is_near(self, one: Instant, other: Instant) -> bool {
+        let [one, other] = [one, other].map(Instant::as_micros);
+        one.abs_diff(other) <= self.latencies(NEAR_LATENCIES).as_micros().max(one.min(other) / NEAR_DIVISOR)
+    }
+
+    /// How many of its first events another run has too, at the same times and with the same messages and states.
+    pub fn common_events(self, other: Source) -> EventIndex {
+        // Nodes that only one run has start too.
+        let events = |source: Source<'_>| {
+            let is_first_start =
+                |it: &EventIndex| source.kind(*it) == StepKind::Start && source.at(*it) == Instant::START;
+            (0..source.run.len()).find(|event| !is_first_start(event)).unwrap_or(source.run.len())..source.run.len()
+        };
+        let summary = |source: Source<'_>, event: EventIndex| {
+            let content = source.content_of_event(source.name_of_event(event), event);
+            let handled = source.handled(event).into_iter().chain(source.sent_in(event..event + 1));
+            let messages = handled.map(|it| mixed(source.name_of_message(it), &[&source.label(it).long.en]));
+            (source.at(event), messages.fold(content, u32::wrapping_add))
+        };
+
+        let common =
+            events(self).zip(events(other)).take_while(|(own, twin)| summary(self, *own) == summary(other, *twin));
+        common.last().map_or(0, |(event, _)| event + 1)
+    }
+
+    fn name_of_message(self, index: MessageIndex) -> u32 {
+        let name = self.message(index).name;
+        mixed(0, &[self.run.topology.name(name.from), name.kind, self.run.topology.name(name.to)])
+    }
+
+    fn name_of_event(self, event: EventIndex) -> u32 {
+        let run = self.run;
+        let node = self.node_of(event).map_or("", |node| run.topology.name(node));
+        let fault = |index: FaultIndex| {
+            let notation = Notation::new(run.scenario.protocol, &run.topology);
+            run.scenario.faults.get(usize::from(index)).map_or(String::new(), |fault| notation.write(fault))
+        };
+        // A fault is named by its key in a link, so that one of another length or time is its counterpart.
+        let key = |index| fault(index).split('=').next().unwrap_or_default().to_owned();
+
+        match self.kind(event) {
+            StepKind::Deliver(message) => mixed(self.name_of_message(message), &["receives"]),
+            StepKind::Lose(message, _) => mixed(self.name_of_message(message), &["misses"]),
+            StepKind::Fire(timer) => mixed(0, &[node, "fires", run.trace.local(timer).name.kind]),
+            StepKind::Durable(record) => mixed(0, &[node, "persists", run.trace.local(record).name.kind]),
+            StepKind::Disconnected(peer) => mixed(0, &[node, "disconnects", run.topology.name(peer)]),
+            StepKind::Strike(index) => mixed(0, &[node, &key(index), "begins"]),
+            StepKind::Heal(index) => mixed(0, &[node, &key(index), "ends"]),
+            _ => mixed(0, &[node, "starts"]),
+        }
+    }
+
+    fn content_of_message(self, seed: u32, index: MessageIndex) -> u32 {
+        let fate =
+            [u8::from(self.is_lost(index)), u8::from(is_late(self, index)), self.ends(index).count().max(1) as u8];
+        let seed = hash(mixed(seed, &[&self.label(index).long.en]), &mut fate.into_iter());
+        let events = self.ends(index).flat_map(|end| [Some(end), self.synced(end)]).flatten();
+        events.fold(seed, |seed, event| self.content_of_event(seed, event))
+    }
+
+    /// Adds the fault that an event injects, and what it changes at its node: a program's fields, or else the band.
+    fn content_of_event(self, seed: u32, event: EventIndex) -> u32 {
+        let node = self.run.trace.event(event).node;
+        let fault = self.is_fault(event).then(|| self.term_of(event)).flatten();
+        let seed = fault.map_or(seed, |label| mixed(seed, &[&label.en]));
+        if self.is_own_program() {
+            let changes = self.story.changes_between(event.checked_sub(1), event).iter();
+            return changes
+                .flat_map(|change| self.changed_fields(change))
+                .fold(seed, |seed, field| mixed(seed, &[field]));
+        }
+
+        let bands = &self.story.bands[self.story.bands.partition_point(|span| span.event < event)..];
+        let own = bands.iter().take_while(|span| span.event == event).filter(|span| span.node == node);
+        own.filter(|span| span.from == self.at(event)).fold(seed, |seed, span| mixed(seed, &[&span.band.label.en]))
+    }
+}

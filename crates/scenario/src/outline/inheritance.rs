@@ -1,0 +1,225 @@
+//! What an edited run keeps of its origin's figure.
+//!
+//! | From the origin | When |
+//! | --- | --- |
+//! | The picture, the columns, the hidden tags and the measures | always |
+//! | A kept, hidden or folded row | if its event has a counterpart |
+//! | A label or a fold's text | if both runs are the same up to its row, and it does not mention a changed setting |
+//! | A note | the same, if the edit changes no setting and no verdict, and removes no fault |
+//! | The reason and the red row | only if the edit changes nothing that the figure shows |
+//!
+//! The [`differences`](super::differences) then get rows of their own.
+
+use super::annotations::{Annotations, Texts};
+use super::order::Item;
+use super::relevance::stems;
+use super::{Outline, Row, RowKind, Source};
+use crate::edits::{Edit, Setting};
+use crate::figures::LOAD_EVENTS_MIN;
+use crate::run::Run;
+use crate::words::finest_time;
+use faultline_protocol::Value;
+use faultline_protocol::annotation::Name;
+use faultline_sim::time::Span;
+use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::Text;
+
+pub(super) struct Inheritance<'a> {
+    origin: Source<'a>,
+    outline: &'a Outline,
+    heir: Source<'a>,
+    edit: Edit<'a>,
+    /// How many of the origin's events the edited run has too.
+    common: EventIndex,
+    /// How far a row has moved at most, if the edit changes nothing else that the figure shows.
+    drift: Option<Span>,
+}
+
+impl<'a> Inheritance<'a> {
+    pub fn of(origin: &'a Run, heir: Source<'a>) -> Inheritance<'a> {
+        let outline = origin.outline();
+        let source = outline.source(origin);
+        let edit = Edit::between(origin, heir.run);
+        let inheritance =
+            Inheritance { origin: source, outline, heir, edit, common: source.common_events(heir), drift: None };
+        Inheritance { drift: inheritance.drift(), ..inheritance }
+    }
+
+    /// Whether only the seed or the length has changed, and the same rows lead to the same verdicts.
+    pub fn is_invisible(&self) -> bool {
+        self.drift.is_some()
+    }
+
+    fn drift(&self) -> Option<Span> {
+        if !self.edit.settings.is_empty() || !self.edit.keeps_faults_exactly() || !self.keeps_verdicts() {
+            return None;
+        }
+
+        let times = |item: Item| {
+            let twin = self.item(item).filter(|twin| self.origin.is_like(item, self.heir, *twin))?;
+            let was = self.origin.at(self.origin.event_of(item));
+            let is = self.heir.at(self.heir.event_of(twin));
+            self.origin.is_near(was, is).then_some((was, is))
+        };
+        let times: Vec<_> = self.leading_items().map(times).collect::<Option<_>>()?;
+        let is_in_order = times.windows(2).all(|pair| pair[0].0.cmp(&pair[1].0) == pair[0].1.cmp(&pair[1].1));
+        let shifts = times.iter().map(|(was, is)| was.max(is).since(*was.min(is)));
+        is_in_order.then(|| shifts.max().unwrap_or(Span::ZERO))
+    }
+
+    /// One for each numbered row of the origin.
+    fn leading_items(&self) -> impl Iterator<Item = Item> {
+        self.outline.rows.iter().filter_map(|row| row.items.first().copied())
+    }
+
+    pub fn annotations(&self) -> Annotations {
+        let written = self.origin.annotations;
+        let is_invisible = self.is_invisible();
+        let items = |items: &[Item]| -> Vec<Item> { items.iter().filter_map(|item| self.item(*item)).collect() };
+
+        let groups = self.outline.columns.iter().map(|column| self.nodes(&column.nodes));
+        let groups: Vec<Vec<NodeId>> = groups.filter(|nodes| !nodes.is_empty()).collect();
+        let apart = written.apart.iter().filter_map(|message| self.item(Item::Send(*message))?.message());
+        let folded = self.outline.rows.windows(2).filter(|rows| rows[0].kind == RowKind::Fold);
+        let mut omitted = items(&written.omitted);
+        omitted.retain(|item| self.heir.is_omissible(*item));
+
+        let is_true =
+            |item, text: &Text| if is_invisible { self.keeps_times(text) } else { self.is_still_true(item, text) };
+        let keeps_notes = self.edit.settings.is_empty() && self.edit.removed.is_empty() && self.keeps_verdicts();
+        let keeps_conclusion = is_invisible && self.has_same_results();
+        let conclusion = |text: &Option<Text>| text.clone().filter(|text| keeps_conclusion && self.keeps_times(text));
+
+        Annotations {
+            show: written.show,
+            subject_at: written.subject_at.map(|event| self.subject_event(event)),
+            kept: self.rows(),
+            apart: apart.collect(),
+            omitted,
+            culprit: written.culprit.filter(|_| is_invisible).and_then(|item| self.item(item)),
+            notes: self.texts(&written.notes, &|item, text| keeps_notes && is_true(item, text)),
+            folds: self.texts(&written.folds, &|item, text| is_true(item, text) && self.folds_as_many(item)),
+            plain_folds: folded.filter_map(|rows| self.item(*rows[1].items.first()?)).collect(),
+            labels: self.texts(&written.labels, &is_true),
+            details: self.texts(&written.details, &is_true),
+            heading: conclusion(&written.heading),
+            reason: conclusion(&written.reason),
+            columns: self.order(&groups),
+            groups,
+            hidden_tags: written.hidden_tags.clone(),
+            results: if conclusion(&written.reason).is_some() { written.results.clone() } else { Some(self.results()) },
+            ..Annotations::default()
+        }
+    }
+
+    fn item(&self, item: Item) -> Option<Item> {
+        self.origin.counterpart(item, self.heir)
+    }
+
+    fn nodes(&self, nodes: &[NodeId]) -> Vec<NodeId> {
+        nodes.iter().filter_map(|node| self.heir.run.topology.named(self.origin.run.topology.name(*node))).collect()
+    }
+
+    /// A row that has led up to the origin's verdict explains nothing after an earlier violation.
+    fn rows(&self) -> Vec<Item> {
+        let violation = self.origin.invariant_violation();
+        let is_in_time = |item: Item, twin: Item| {
+            violation.is_some_and(|event| self.origin.event_of(item) > event)
+                || self.heir.invariant_violation().is_none_or(|event| self.heir.event_of(twin) <= event)
+        };
+        let items =
+            self.outline.rows.iter().flat_map(Row::named_items).chain(self.origin.annotations.kept.iter().copied());
+        items.filter_map(|item| self.item(item).filter(|twin| is_in_time(item, *twin))).collect()
+    }
+
+    /// A node without a column in the origin follows the last one of its role.
+    fn order(&self, groups: &[Vec<NodeId>]) -> Vec<NodeId> {
+        let mut order = groups.concat();
+        for node in (0..self.heir.run.topology.nodes.len() as u8).map(NodeId) {
+            let peer = order.iter().rposition(|other| self.heir.role(*other) == self.heir.role(node));
+            if !order.contains(&node) {
+                order.insert(peer.map_or(order.len(), |peer| peer + 1), node);
+            }
+        }
+        order
+    }
+
+    /// A subject that shows the origin's last state shows the edited run's.
+    fn subject_event(&self, event: EventIndex) -> EventIndex {
+        let is_last = self.origin.story.changes.last().is_none_or(|change| change.event <= event);
+        match self.item(self.origin.item_at(event)) {
+            _ if is_last => self.heir.run.len() - 1,
+            Some(twin) if self.origin.is_like(self.origin.item_at(event), self.heir, twin) => {
+                let twin = self.heir.end_of(twin);
+                self.heir.synced(twin).filter(|_| self.origin.trigger_at_node(event) != event).unwrap_or(twin)
+            }
+            _ => self.heir.run.trace.event_at(self.origin.at(event)),
+        }
+    }
+
+    fn texts(&self, texts: &Texts, is_true: &dyn Fn(Item, &Text) -> bool) -> Texts {
+        let kept = texts.0.iter().filter(|(item, text)| is_true(*item, text));
+        Texts(kept.filter_map(|(item, text)| Some((self.item(*item)?, text.clone()))).collect())
+    }
+
+    fn is_still_true(&self, item: Item, text: &Text) -> bool {
+        self.origin.event_of(item) < self.common
+            && self.item(item).is_some_and(|twin| self.origin.is_like(item, self.heir, twin))
+            && !self.edit.settings.iter().any(|setting| mentions(text, setting))
+    }
+
+    /// Another seed moves every event a little, which a round figure does not show.
+    fn keeps_times(&self, text: &Text) -> bool {
+        finest_time(&text.en).is_none_or(|resolution| self.drift.is_some_and(|drift| drift.times(2) <= resolution))
+    }
+
+    /// A fold's text may count what it stands for.
+    fn folds_as_many(&self, item: Item) -> bool {
+        let sent_before = |source: Source, item| source.sent_in(0..source.event_of(item)).len();
+        self.item(item).is_some_and(|twin| sent_before(self.origin, item) == sent_before(self.heir, twin))
+    }
+
+    fn keeps_verdicts(&self) -> bool {
+        let verdicts =
+            |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
+        let asked = |run: &Run| run.asked().map(|asked| asked.property.id);
+        verdicts(self.origin.run) == verdicts(self.heir.run) && asked(self.origin.run) == asked(self.heir.run)
+    }
+
+    /// A reason may quote any count, and the length of whatever still goes on.
+    fn has_same_results(&self) -> bool {
+        self.heir.run.scenario.until >= self.origin.run.scenario.until
+            && self.edit.changed_measures().is_empty()
+            && self.leading_items().all(|item| self.folds_as_many(item))
+    }
+
+    /// The origin's results, after the headline property, and then any property that only the edited run fails.
+    fn results(&self) -> Vec<Name> {
+        let run = self.heir.run;
+        let written = self.origin.annotations.results.as_ref();
+        let has_verdict = self.origin.run.failed().is_some() || written.is_none_or(Vec::is_empty);
+        let asked = run.asked().map(|asked| asked.property.id);
+        let is_measured = written.is_none() && (run.failed().is_none() || run.len() >= LOAD_EVENTS_MIN);
+
+        let mut ids: Vec<Name> = asked.filter(|_| has_verdict).map(Name::from).into_iter().collect();
+        let answering = run.scenario.protocol.answering(&run.scenario.values).iter().filter(|_| is_measured);
+        let problems = self.edit.new_problems().map(|result| result.property.id);
+        for id in written.into_iter().flatten().cloned().chain(answering.copied().chain(problems).map(Name::from)) {
+            if !ids.contains(&id) {
+                ids.push(id);
+            }
+        }
+
+        // A failure has its own line.
+        ids.retain(|id| run.failed().is_none_or(|failed| failed.property.id != id));
+        ids
+    }
+}
+
+/// Whether a text may be about a setting: it shares a word with its name or its values, or has a number that may follow from it.
+fn mentions(text: &Text, setting: &Setting) -> bool {
+    let is_quantity = !matches!(setting.old, Value::Choice(_));
+    let own = stems(&text.en);
+    let mut words = setting.words().into_iter().flat_map(|words| stems(&words.en));
+    (is_quantity && text.en.contains(|letter: char| letter.is_ascii_digit())) || words.any(|stem| own.contains(&stem))
+}

@@ -1,0 +1,71 @@
+//! A list of steps that is taller than its box follows the playhead, and says how many steps are above.
+
+use super::CURRENT_ID;
+use crate::ui::environment;
+use crate::ui::faults::targets::FLOW_ID;
+use faultline::picture::steps::stage::SCROLL_MARGIN_PX;
+use faultline::say;
+use faultline::text::{Language, counted};
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+/// A row has this much blank space above its label.
+const BLANK_PX: i32 = 6;
+
+/// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.
+pub(super) fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
+    let Some((container, header_px)) = container.cast::<Element>().zip(header_px) else { return };
+    let Some(row) = environment::element(CURRENT_ID).and_then(|row| row.dyn_into::<HtmlElement>().ok()) else {
+        return container.set_scroll_top(0);
+    };
+
+    let docked = container.query_selector(".docked").ok().flatten().map_or(0, |subject| subject.client_height());
+    let least = row.offset_top() + row.offset_height() + SCROLL_MARGIN_PX as i32 + docked - container.client_height();
+    let most = row.offset_top() - header_px as i32;
+    container.set_scroll_top(container.scroll_top().max(least).min(most));
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EarlierStepsProps {
+    pub container: NodeRef,
+    pub language: Language,
+}
+
+/// A button that scrolls back to the first step. It belongs in the list's header.
+#[component]
+pub(super) fn EarlierSteps(EarlierStepsProps { container, language }: &EarlierStepsProps) -> Html {
+    let count = use_state_eq(|| 0);
+    use_effect_with(container.clone(), {
+        let count = count.clone();
+        move |container| {
+            let listener = container.cast::<Element>().map(|list| {
+                EventListener::new(&list.clone(), "scroll", move |_| count.set(steps_above(&list).unwrap_or(0)))
+            });
+            move || drop(listener)
+        }
+    });
+
+    let container = container.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        // The button goes away.
+        environment::focus(FLOW_ID);
+        container.cast::<Element>().inspect(|list| list.set_scroll_top(0));
+    });
+
+    let count = *count;
+    let steps = counted(count, "earlier step");
+    let label = say!("↑ {steps}", "↑ 上方还有 {count} 步");
+    html! { if count > 0 { <button id="earlier-steps" {onclick}>{ label.in_language(*language).to_owned() }</button> } }
+}
+
+/// How many numbered rows the header covers, even in part.
+fn steps_above(container: &Element) -> Option<u64> {
+    let header = container.query_selector(".sequence-header").ok()??;
+    let edge = container.scroll_top() + header.client_height() - BLANK_PX;
+
+    let rows = std::iter::successors(container.query_selector("li").ok()?, Element::next_element_sibling);
+    let covered = rows.take_while(|row| row.unchecked_ref::<HtmlElement>().offset_top() < edge);
+    Some(covered.filter(|row| row.class_name().contains("step")).count() as u64)
+}
