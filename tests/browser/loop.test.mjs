@@ -127,13 +127,13 @@ for (const [name, screen] of Object.entries({ laptop, phone })) {
     await visiting("1/own", async (page) => {
       await page.locator("#default-search").click();
       await page.locator("#next-fix").click();
-      await page.locator("#result[aria-busy=true]").waitFor();
+      await page.locator(".verdict-line.is-held").waitFor();
+      if (screen === phone) await page.locator("#show-result").click();
       await concluded(page);
       assert.ok(await isInView(page.locator(".result-details > summary")));
       assert.equal(await rows(page, "violated").filter({ hasText: /at most once|最多/ }).count(), 0);
       assert.equal(await page.getByText(/never triggered|未触发/).count(), 0);
       assert.equal(await page.locator(".fault-chip").count(), 1);
-      assert.equal(await page.locator(".verdict-line.is-held").count(), 1);
       assert.ok(await page.getByRole("checkbox", { name: "SEND_KEY", includeHidden: true }).isChecked());
     }, screen);
   });

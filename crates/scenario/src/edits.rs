@@ -235,6 +235,12 @@ impl<'a> Edit<'a> {
             {
                 None
             }
+            // A user's property has one sentence for all its results.
+            Some(was) if was.property.id == is.property.id && self.after.scenario.own_source().is_some() => {
+                let title = &is.property.title;
+                let [was, is] = [was, is].map(status);
+                Some(say!("“{title}”: {was} → {is}", "“{title:#}”：{was:#} → {is:#}"))
+            }
             Some(was) if was.property.id == is.property.id => {
                 let was = said(self.before, was);
                 Some(say!("Verdict: “{was}” → “{now}”", "结论：“{was:#}” → “{now:#}”"))
@@ -265,6 +271,21 @@ fn reanchored(run: &Run, index: usize, map: NodeMap) -> Option<Fault> {
 
 fn fails(result: &PropertyVerdict) -> bool {
     matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. })
+}
+
+fn status(result: &PropertyVerdict) -> Text {
+    match result.verdict {
+        Verdict::Holds => Text::new("holds", "成立"),
+        Verdict::Violated { .. } => Text::new("violated", "被违反"),
+        Verdict::NotYet { .. } => Text::new("not met", "未达成"),
+        Verdict::NotSeen => Text::new("not reached", "未出现"),
+    }
+}
+
+/// Whether the same properties fail in both runs.
+pub(crate) fn fail_alike(one: &Run, other: &Run) -> bool {
+    let failed = |run: &Run| run.verdicts.iter().filter(|it| fails(it)).map(|it| it.property.id).collect::<Vec<_>>();
+    failed(one) == failed(other)
 }
 
 /// The result of the same property in another run.

@@ -1,6 +1,7 @@
 //! Puts the rows of two runs of one protocol level with each other, by the names of their events.
 
 use super::{Row, RowKind, Source};
+use crate::edits::fail_alike;
 
 /// What two runs show at one height.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,7 +77,7 @@ fn line(sides: [Side; 2], rows: [Option<usize>; 2]) -> Line {
     let [(one, left), (other, right)] = sides;
     let is_equal =
         |(left, right): (&Row, &Row)| match (&left.kind, &right.kind, left.items.first(), right.items.first()) {
-            (RowKind::Verdict(_), RowKind::Verdict(_), ..) => left.sentence == right.sentence,
+            (RowKind::Verdict(_), RowKind::Verdict(_), ..) => fail_alike(one.run, other.run),
             (RowKind::Fold, RowKind::Fold, ..) => left.label == right.label,
             (.., Some(item), Some(twin)) => {
                 let is_alike =

@@ -97,9 +97,9 @@ pub(crate) fn replay(state: &mut State, counterexample: &Run) {
     player.before = before;
     player.rest();
 
-    // The search's next counterexample opens only if the user has not moved on.
+    // The search's next counterexample opens only if the user has not moved on. A narrow screen shows the replay first.
     if let Some(search) = state.default_search() {
-        state.inquiry = Some(Shared::new(Inquiry { run, ..Inquiry::clone(search) }));
+        state.inquiry = Some(Shared::new(Inquiry { run, is_in_front: false, ..Inquiry::clone(search) }));
     }
 }
 

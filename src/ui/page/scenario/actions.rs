@@ -19,7 +19,7 @@ use faultline::state::{Action, Change, Section, words};
 use faultline::text::Text;
 use yew::prelude::*;
 
-/// Further faults are counted; Settings lists them all.
+/// How many chips fit. The count of further faults takes the place of one, and Settings lists them all.
 const CHIPS_MAX: usize = 2;
 
 const HINT: Text = Text::new("Click any node or arrow to add a fault", "点击节点或箭头即可注入故障");
@@ -79,11 +79,12 @@ fn fault_chips(app: &AppContext) -> Html {
             </span>
         }
     };
-    let more = faults.len().saturating_sub(CHIPS_MAX);
+    let shown = if faults.len() > CHIPS_MAX { CHIPS_MAX - 1 } else { faults.len() };
+    let more = faults.len() - shown;
     let list_all = app.dispatcher.on(|_: MouseEvent| Action::Open(Some(Section::Faults)));
     html! {
         <div class="fault-chips">
-            { for faults.iter().enumerate().take(CHIPS_MAX).map(chip) }
+            { for faults.iter().enumerate().take(shown).map(chip) }
             if more > 0 {
                 <button class="quiet" onclick={list_all}>{ app.text(&say!("+{more} more", "另有 {more} 个")) }</button>
             }
