@@ -4,6 +4,7 @@ use super::default_search::{PANEL_ID, reported};
 use super::verdicts::shown_violation;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
+use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::sharing::clipboard;
 use faultline::protocols::limits::limits_of;
@@ -67,8 +68,11 @@ pub fn fix_button(app: &AppContext, id: &'static str) -> Html {
 
     let dispatcher = app.dispatcher.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatcher.emit(Action::Try(name.clone(), change.clone()));
         dispatcher.emit(Action::Explore(Command::ShowResult(true)));
+        dispatcher.emit(Action::Try(name.clone(), change.clone()));
+
+        // A narrow screen shows either the replayed fault or the result, and what is hidden cannot take the focus.
+        environment::focus_when_rendered(FLOW_ID);
         environment::focus_when_rendered(PANEL_ID);
     });
     html! {
