@@ -49,7 +49,7 @@ test("the keyboard steps from row to row, and Play stops at the last", () =>
   }));
 
 test("a fold opens in place, and closes again", () =>
-  visiting("1/redis-lock-pause?until=50s", async (page) => {
+  visiting("1/redis-lock?think=0ms&retry=5s&pause=c1@before:write.1:r+40s&until=50s", async (page) => {
     const fold = page.locator(".sequence li.fold button");
     await fold.waitFor();
     const before = await rows(page).count();

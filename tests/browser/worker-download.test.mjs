@@ -93,7 +93,7 @@ test(`the first answer on the SQL page downloads at most ${SQL_KB_MAX} KB for th
 test("if a chunk of the worker cannot be loaded, the page searches on the main thread", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, context, requests }) => {
     await context.route((url) => isChunk(url.pathname), (route) => route.abort());
-    assert.match(await search(page), /violated$/);
+    assert.match(await search(page), /^Counterexample found/);
     assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.ok(requests.some(isChunk));
   }));
@@ -102,7 +102,7 @@ test("offline, the worker gets its chunks from the service worker", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, complaints }, site) => {
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
     site.down = true;
-    assert.match(await search(page), /violated$/);
+    assert.match(await search(page), /^Counterexample found/);
     assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.equal(page.workers().length, 1, "the page did not fall back to the main thread");
     assert.deepEqual(complaints.filter((complaint) => /worker/.test(complaint)), []);

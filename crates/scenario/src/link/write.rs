@@ -108,7 +108,10 @@ impl Link {
         }
         let parameters = scenario.protocol.parameters();
         let mut values = base.as_ref().map_or_else(|| Values::defaults(parameters), |base| base.values.clone());
-        if let Some(implied) = implied_connections(scenario) {
+        // The first condition keeps the code of programs out of the initial load.
+        if scenario.protocol.source().is_some()
+            && let Some(implied) = implied_connections(scenario)
+        {
             values.set(CONNECTIONS, implied);
         }
         for parameter in parameters {
