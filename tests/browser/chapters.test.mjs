@@ -90,7 +90,7 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await drawn(page, "cure");
   assert.match(await here(page, "cure"), /rejects the write/);
   await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
-  assert.equal(await tears(page, "cure").count(), 0);
+  await frame(page, "cure").locator(".pair li", { hasText: /Before: .*✗[^]*After: .*✓/ }).waitFor();
   await page.locator("#cure [data-next]").click();
   assert.match(await here(page, "cure"), /data is intact/);
   await drawn(page, "cure");

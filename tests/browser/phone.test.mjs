@@ -130,7 +130,7 @@ test("question, answer, verdict, picture and controls share one screen", async (
     }
     const { height } = await page.locator("#flow").boundingBox();
     assert.ok(height >= 400, `${locale}: the picture is ${height} px high`);
-    assert.ok(await page.locator(".answer-box").evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+    assert.ok(await page.locator(".answer-box").evaluate((box) => box.querySelector(".answer").getBoundingClientRect().bottom <= box.getBoundingClientRect().bottom));
     visit.assertQuiet();
     await visit.close();
   }

@@ -18,6 +18,7 @@ struct Line {
     /// That of the own run's row, if it has one here.
     event: Option<EventIndex>,
     is_step: bool,
+    is_heading: bool,
 }
 
 struct Drawn {
@@ -52,7 +53,11 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
         let shown = if app.state.frame.only.is_some() { reached } else { lines.len() };
 
         let item = |(index, line): (usize, &Line)| {
-            let class = classes!((index >= reached).then_some("to-come"), line.is_step.then_some("step"));
+            let class = classes!(
+                (index >= reached).then_some("to-come"),
+                line.is_step.then_some("step"),
+                line.is_heading.then_some("heading")
+            );
             let id = (Some(index) == current).then_some(CURRENT_ID);
             let onclick = line.event.map(|event| app.dispatcher.on(move |_: MouseEvent| Action::Go(event)));
             html! {
@@ -92,6 +97,7 @@ fn draw(app: &AppContext, width: i32) -> Option<Drawn> {
             spoken: spoken_band(app, &pair, band),
             event: rows[pair.own].map(|row| row.event),
             is_step: rows.iter().flatten().any(|row| row.number.is_some()),
+            is_heading: matches!(band.contents, Contents::Heading(_)),
         }
     };
     Some(Drawn {
