@@ -31,7 +31,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
   });
 
   class FaultLine extends HTMLElement {
-    static observedAttributes = ["src", "height", "theme", "lang", "view", "play", "readonly", "name"];
+    static observedAttributes = ["src", "height", "theme", "lang", "view", "play", "readonly", "reveal", "name"];
 
     // A copy of the element, as caches and saved pages keep it, has nothing of this.
     root = this.attachShadow({ mode: "open" });
@@ -46,6 +46,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
         this.root.append(this.picture, (this.sign = this.button()));
       }
       this.resize();
+      this.picture.hidden = this.reveals();
       // The whole picture, as large as there is room.
       put(this.querySelector("a"), "position:absolute;inset:0 0 60px;overflow:hidden;");
       put(this.querySelector("img"), "width:100%;height:100%;object-fit:contain;");
@@ -83,9 +84,13 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       return /^[^?]*-sandbox($|\?(?!.*picture=(?!live)))/.test(this.link ?? this.address().split("#")[1]);
     }
 
-    // Neither a sandbox nor the answer to SQL waits to be played.
+    reveals() {
+      return this.hasAttribute("reveal") || /[?&](reveal=1|view=([^&]*,)?reveal)/.test(this.address().split("#")[1]);
+    }
+
+    // Neither a sandbox nor the answer to SQL waits to be played, and a poster would reveal the ending.
     hasPoster() {
-      return !this.isSandbox() && !/^1\/sql($|\?)/.test(this.link ?? this.address().split("#")[1]);
+      return !this.isSandbox() && !this.reveals() && !/^1\/sql($|\?)/.test(this.link ?? this.address().split("#")[1]);
     }
 
     resize() {
@@ -121,6 +126,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     // A press on the picture plays. One with a key held opens the page, and so does one that comes again before the run
     // is there, or when it cannot be had.
     handleEvent(event) {
+      if (this.reveals() && !this.lost) return this.open(true);
       const leads = event.target !== this && (this.lost || (this.waiting && this.asked));
       if (this.shown || leads || event.ctrlKey || event.metaKey || event.shiftKey || event.defaultPrevented) return;
       event.preventDefault();
@@ -147,6 +153,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       if (this.hasPoster()) wants.push(`t=${/^\d/.test(begins) ? begins : "0us"}`);
       if (given("lang")) wants.push(`lang=${/^zh/i.test(given("lang")) ? "zh" : "en"}`);
       for (const key of ["view", "play"]) if (given(key)) wants.push(`${key}=${given(key)}`);
+      if (this.hasAttribute("reveal")) wants.push("reveal=1");
       if (this.hasAttribute("readonly")) wants.push("readonly=1");
       // What the link says itself it may not be told twice.
       const fresh = wants.filter((want, at) => !new RegExp(`[?&]${want.split("=")[0]}\\b`).test([link, ...wants.slice(0, at)].join("&")));
@@ -183,6 +190,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
       this.shown = frame;
       const hadFocus = this.byKey && this.matches(":focus-within");
       this.picture.inert = this.sign.hidden = frame;
+      this.picture.hidden = this.reveals() && !this.lost;
       if (!this.frame) return;
       this.frame.inert = !frame;
       this.frame.style.opacity = +frame;
@@ -237,7 +245,7 @@ span{display:inline-block;width:11px;height:13px;margin-right:10px;background:cu
     }
 
     auto() {
-      if (this.seen && idle() && (this.left || (this.hasAttribute("autoplay") && !this.played && !this.asked && !still.matches)))
+      if (this.seen && idle() && !this.reveals() && (this.left || (this.hasAttribute("autoplay") && !this.played && !this.asked && !still.matches)))
         this.play();
     }
 

@@ -2,6 +2,8 @@
 
 #[path = "support/command.rs"]
 mod command;
+#[path = "command_line/figures.rs"]
+mod figures;
 #[path = "support/lease.rs"]
 mod lease;
 

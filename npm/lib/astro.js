@@ -28,7 +28,7 @@ function satteriFaultline(options) {
     if (!embed) return;
 
     const added = nodeWithScript(embed, embedder.script);
-    if (node.type === "code" && embedder.keepsCode) context.insertAfter(node, added);
+    if (node.type === "code" && embedder.keepsCode(node.lang ?? "")) context.insertAfter(node, added);
     else context.replaceNode(node, added);
   }
 

@@ -47,13 +47,22 @@ const withDefault = (link, key, value) => (value && !new RegExp(`[?&]${key}=`).t
 export class Embedder {
   #root;
   #lang;
+  #keepsCode;
 
   /** @param {Options} options */
   constructor({ base = "/", site, lang, keepCode }) {
     if (lang && !["en", "zh"].includes(lang)) throw new Error(`faultline: the option lang is "en" or "zh", not ${JSON.stringify(lang)}.`);
     this.#root = `${(site ?? `${base.replace(/\/$/, "")}/${FOLDER}`).replace(/\/$/, "")}/`;
     this.#lang = lang;
-    this.keepsCode = keepCode !== false;
+    this.#keepsCode = keepCode !== false;
+  }
+
+  /**
+   * Whether a marked block's code stays above its embed. A figure's edits are not for the reader.
+   * @param {string} info
+   */
+  keepsCode(info) {
+    return this.#keepsCode && !/^[\s{.]*toml\b/i.test(info);
   }
 
   /** The URL of the script that defines the element. */
@@ -63,7 +72,7 @@ export class Embedder {
 
   /**
    * The embed of a marked block, or nothing for any other. The command line decides which it is, as it does for `explore`.
-   * Throws if the block does not compile, or is marked `fails` and has no counterexample.
+   * Throws if the block does not compile, has an edit that does not apply, or is marked `fails` and has no counterexample.
    * @param {{ info: string, code: string, line: number }} block `line` is that of its opening fence.
    * @param {Document} document
    */

@@ -36,7 +36,7 @@ function embedBlocks(embedder, post) {
     // Hexo hides this tag's content from the renderer and from Nunjucks.
     const html = `<hexoPostRenderCodeBlock>${htmlWithScript(embed, embedder.script)}</hexoPostRenderCodeBlock>`;
 
-    if (embedder.keepsCode) {
+    if (embedder.keepsCode(info)) {
       lines[first] = lines[first].replace(MARK, "");
       lines.splice(last + 1, 0, margin + html);
     } else {

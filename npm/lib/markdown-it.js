@@ -54,7 +54,7 @@ function embedBlocks(embedder, state) {
     if (!embed) return [token];
 
     const added = tokenOf(state, embed);
-    if (!afterGroup) return embedder.keepsCode ? [token, added] : [added];
+    if (!afterGroup) return embedder.keepsCode(info) ? [token, added] : [added];
     afterGroup.push(added);
     return [token];
   });

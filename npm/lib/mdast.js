@@ -57,7 +57,7 @@ export function transformer(embedder, nodesOf) {
    */
   function transformed(node, document) {
     const embed = embedOf(embedder, node, document);
-    if (embed) return node.type === "code" && embedder.keepsCode ? [node, ...nodesOf(embed)] : nodesOf(embed);
+    if (embed) return node.type === "code" && embedder.keepsCode(node.lang ?? "") ? [node, ...nodesOf(embed)] : nodesOf(embed);
 
     node.children &&= node.children.flatMap((child) => transformed(child, document));
     return [node];

@@ -14,6 +14,7 @@ pub mod embedding;
 pub mod environment;
 pub mod exploring;
 pub mod faults;
+pub mod figure;
 pub mod history;
 pub mod icon;
 pub mod jobs;

@@ -2,7 +2,9 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { faultline } from "./lib/command.mjs";
 import { copied, follow, laboratory, said, share } from "./lib/laboratory.mjs";
@@ -202,6 +204,46 @@ test("Mermaid's own parser reads the diagram, and finds every arrow", async (con
   } finally {
     await tab.close();
     await blank.close();
+  }
+});
+
+test("Mermaid shows any node name and any text as it is, and every note fits its box", async () => {
+  const keywords = ["title", "off", "Note", "link", "details", "par_over"];
+  const texts = ["%%{init: {}}%% 50%", "style a:#f00; b", "$$5 and $$6", "&amp; <b>x</b>", "wrap: end"];
+  const folder = await mkdtemp(join(tmpdir(), "faultline-mermaid-"));
+  const calls = keywords.slice(1).map((name) => `        ${name}.call_${name.toLowerCase()}()\n`).join("");
+  const classes = keywords.slice(1).map((name) => `class Of_${name}(Node):\n    def call_${name.toLowerCase()}(self):\n        return 1\n${name} = Of_${name}()\n`);
+  await writeFile(join(folder, "names.py"), `class First(Node):\n    def main(self):\n${calls}title = First()\n${classes.join("")}`);
+  const rows = ["c sends pay to s1", "s1 sends insert-and-charge to db", "s1 sends paid to c", "c fires timeout", "c sends pay to s2"];
+  const edits = texts.flatMap((text, index) => ["label", "note"].map((key) => `row."${rows[index]}".${key} = ${JSON.stringify(text)}\n`));
+  await writeFile(join(folder, "edits.toml"), `title = "a; #b"\nnames.c = "end; %%{"\n${edits.join("")}`);
+
+  const blank = await serve({ policy: null, files: { "/blank.html": "<!doctype html><title>Mermaid</title>" } });
+  const tab = await (await browser.newContext()).newPage();
+  try {
+    await tab.goto(`${blank.origin}/blank.html`);
+    await tab.addScriptTag({ path: fileURLToPath(new URL("./node_modules/mermaid/dist/mermaid.min.js", import.meta.url)) });
+    for (const [words, expected] of [
+      [[join(folder, "names.py")], keywords],
+      [[`${join(folder, "names.py")}?picture=steps`], ["Title", "Off", "Details"]],
+      [["1/idempotent-request-answer-lost", "--figure", join(folder, "edits.toml")], [...texts, "a; #b", "end; %%{"]],
+      ...["1/own?drop=bank:charge-reply:api", "1/redis-lock-pause?lang=zh", "1/cache-beside-database-log-repeats?seed=1"].map((link) => [[`${link}&picture=steps`], []]),
+    ]) {
+      const { output, complaint } = await faultline("export", ...words, "--as", "mermaid");
+      assert.equal(complaint, "");
+      const { shown, spilled } = await tab.evaluate(async (text) => {
+        document.body.innerHTML = (await mermaid.render("drawn", text)).svg;
+        const isWider = (line) => line.getBBox().width > line.parentNode.querySelector("rect").getBBox().width;
+        const lines = (selector) => [...document.querySelectorAll(selector)];
+        return { shown: lines("text").map((line) => line.textContent).join("\n"), spilled: lines("text.noteText").filter(isWider).map((line) => line.textContent) };
+      }, output);
+      for (const text of expected) assert.ok(shown.includes(text), `${text} in ${shown}`);
+      assert.deepEqual(spilled, []);
+    }
+  } finally {
+    await tab.close();
+    await blank.close();
+    await rm(folder, { recursive: true });
   }
 });
 

@@ -86,6 +86,15 @@ for (const renderer of Object.keys(renderers)) {
     }
   });
 
+  test(`${renderer}: a figure's block is replaced by the figure, and a name that matches nothing is an error on its line`, async () => {
+    const figure = (edit) => `Text\n\n~~~toml faultline\nrun = "1/2pc-coordinator-dies"\n${edit}\n~~~\n`;
+    const [html, wrong] = await renderAll(renderer, [figure('title = "Ours {{ <b>"'), figure('names.nobody = "Ours"')]);
+
+    assert.match(embedsIn(html)[0], /^1\/2pc-coordinator-dies\?picture=steps&figure\.edits=1\./);
+    assert.doesNotMatch(html, /<pre/);
+    assert.match(wrong, /document\.md:5: /);
+  });
+
   test(`${renderer}: the options apply`, async () => {
     const [html] = await renderAll(renderer, [post], { site: "https://example.com/lab", lang: "zh", keepCode: false });
 

@@ -7,6 +7,7 @@ mod comparisons;
 mod edits;
 mod exports;
 mod faults;
+mod figure_edits;
 mod flow_picture;
 mod links;
 mod live;

@@ -241,6 +241,7 @@ impl Protocol for Errand {
             links: Vec::new(),
             connection_timeout: Span::seconds(1),
             base_latency: Span::millis(2),
+            renamed: Vec::new(),
         }
     }
     fn properties(&self) -> &'static [Property] {

@@ -185,6 +185,7 @@ pub fn stage(scripts: &[Script]) -> Stage {
         links: Vec::new(),
         connection_timeout: Span::millis(50),
         base_latency: Span::millis(1),
+        renamed: Vec::new(),
     };
     Stage { topology, faults: Vec::new(), seed: 1, until: Span::seconds(10), limits: Limits::default() }
 }

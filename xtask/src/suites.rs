@@ -76,7 +76,17 @@ pub const AREAS: &[Area] = &[
     },
     Area {
         name: "sharing",
-        tests: Tests::Browser(&["element", "embed", "embed-shape", "exports", "present", "share", "single", "themes"]),
+        tests: Tests::Browser(&[
+            "element",
+            "embed",
+            "embed-shape",
+            "exports",
+            "figure",
+            "present",
+            "share",
+            "single",
+            "themes",
+        ]),
     },
     Area {
         name: "pages",

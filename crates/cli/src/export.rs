@@ -25,11 +25,12 @@ pub(super) fn command() -> Command {
         .about("Export a run as a picture, an animation, a sequence diagram, a log, a table or SQL")
         .arg(options::scenario_or_sql())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
+        .arg(options::option("figure", "FILE", "A TOML file of edits: names, labels, notes and hidden rows"))
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
              event, unless the link's `play=` selects a time range. With `picture=pair`, an image shows the run \
              before and after its edit, or beside the run that `beside=` names. A sandbox, or a link with `picture=live`, \
-             shows Live. The link's `lang=` selects the language. `sql` gives \
+             shows Live. The page's Edit figure writes the edits for `--figure` with Copy as text. The link's `lang=` selects the language. `sql` gives \
              the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.\n\n\
              A SQL file exports as `svg`, `png`, `sql` or `json`: the run of its `order=`, or else its first counterexample, or else an example run.",
             &[
@@ -39,8 +40,17 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn export(link: &Link, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn export(
+    link: &Link,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     let run = simulate(link);
+    for warning in super::figure::warnings(&run) {
+        writeln!(err, "warning: {warning}")?;
+    }
+
     let export = Export::of(&run, link).map_err(failure)?;
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),

@@ -13,6 +13,7 @@ mod designs;
 mod exercises;
 mod explore;
 mod export;
+mod figure;
 mod grade;
 mod help;
 mod host;
@@ -224,7 +225,7 @@ fn execute(
         }
         "link" => program::link(&link()?, out),
         "source" => program::source(&link()?, out),
-        "export" => export::export(&link()?, arguments, out),
+        "export" => export::export(&figure::of_option(link()?, arguments)?, arguments, out, err),
         "pages" => pages::pages(catalogue, arguments, out),
         "bench" if arguments.contains_id("scenario") => bench::bench(link()?.scenario, None, json(), out),
         "bench" => bench::bench(bench::default_workload(catalogue)?, load_test::first(catalogue), json(), out),

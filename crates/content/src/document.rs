@@ -152,6 +152,11 @@ impl<'a> Node<'a> {
         }
     }
 
+    /// Unlike [`Node::str`], it may be empty.
+    pub fn string(self) -> Option<&'a str> {
+        if let Kind::String(text) = &self.value.kind { Some(text) } else { None }
+    }
+
     pub fn boolean(self) -> Result<bool> {
         match self.value.kind {
             Kind::Boolean(value) => Ok(value),

@@ -7,7 +7,7 @@
 
 mod annotations;
 mod chapters;
-mod document;
+pub mod document;
 mod index;
 mod limits;
 mod programs;

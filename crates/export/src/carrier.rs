@@ -2,6 +2,8 @@
 //! and reads it from every format.
 
 use super::wire::BYTES_READ_MAX;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, VERSION};
 use faultline_text::Text;
@@ -123,6 +125,11 @@ fn comment_of_gif(file: &[u8]) -> Option<String> {
         }
     }
     None
+}
+
+/// A file as a `data:` URL.
+pub fn data_url(media_type: &str, file: &[u8]) -> String {
+    format!("data:{media_type};base64,{}", STANDARD.encode(file))
 }
 
 #[cfg(test)]

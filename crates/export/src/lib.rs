@@ -160,11 +160,11 @@ impl<'a> Export<'a> {
         self.link.diagram().map_or(self.run.scenario.values.is_sandbox(), |picture| picture == Diagram::Live)
     }
 
-    /// The sandbox's title, the scenario's question, or else the protocol's name.
+    /// The user's title, the sandbox's, the scenario's question, or else the protocol's name.
     fn title(&self) -> String {
         let spec = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec).or(self.link.entry);
-        let title = spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone());
-        title.in_language(self.language).to_owned()
+        let title = spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| self.run.renamed(&spec.question));
+        self.run.edited_title().unwrap_or(&title).in_language(self.language).to_owned()
     }
 }
 

@@ -3,6 +3,7 @@
 
 use super::{Export, too_long};
 use faultline_picture::table::Table;
+use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::outline::{Arrow, Leg, RowKind, titled};
 use faultline_scenario::words::exactly;
 use faultline_sim::fault::Fault;
@@ -15,31 +16,9 @@ use std::fmt::Write;
 /// Mermaid's default `maxTextSize`, in UTF-16 code units.
 const CHARACTERS_MAX: usize = 50_000;
 
-/// Mermaid keywords, which can't be participant IDs.
-const RESERVED: [&str; 22] = [
-    "activate",
-    "actor",
-    "alt",
-    "and",
-    "as",
-    "autonumber",
-    "box",
-    "break",
-    "create",
-    "critical",
-    "deactivate",
-    "destroy",
-    "else",
-    "end",
-    "loop",
-    "note",
-    "opt",
-    "option",
-    "over",
-    "par",
-    "participant",
-    "rect",
-];
+/// The distance between two participants, and the size of a note's text, in Mermaid's default theme.
+const PITCH_PX: f64 = 200.0;
+const LETTER_PX: f64 = 16.0;
 
 pub(super) fn write(export: &Export) -> Result<String, Text> {
     let diagram = Diagram { export, table: Table::with_ids(export.run, export.language) };
@@ -66,10 +45,16 @@ pub(super) fn write_steps(export: &Export) -> String {
     let outline = export.run.outline();
     let words = |text: &Text| escaped(text.in_language(export.language));
     let id = |column: &usize| id(export.run.topology.name(outline.columns[*column].nodes[0]));
-    let all: Vec<usize> = (0..outline.columns.len()).collect();
-    let over = |columns: &[usize]| match if columns.is_empty() { &all } else { columns } {
-        [first, .., last] => format!("{},{}", id(first), id(last)),
-        columns => columns.iter().map(id).collect(),
+    // Without any columns, a note is over all.
+    let note = |text: &mut String, columns: &[usize], number: &str, note: &Text| {
+        let first = columns.first().copied().unwrap_or(0);
+        let last = columns.last().copied().unwrap_or(outline.columns.len() - 1);
+        put_note(
+            text,
+            [id(&first), id(&last)],
+            last - first,
+            &format!("{number}{}", note.in_language(export.language)),
+        );
     };
 
     let mut text = opening(export);
@@ -90,19 +75,17 @@ pub(super) fn write_steps(export: &Export) -> String {
                     write_arrow(&mut text, arrow, &format!("{number}{}", words(label)), &id);
                 }
             }
-            RowKind::Fault(columns) | RowKind::Local(columns) => {
-                put(&mut text, format_args!("Note over {}: {number}{label}", over(columns)));
-            }
-            RowKind::Verdict(_) => put(&mut text, format_args!("Note over {}: {}", over(&[]), words(&row.sentence))),
-            _ => put(&mut text, format_args!("Note over {}: {label}", over(&[]))),
+            RowKind::Fault(columns) | RowKind::Local(columns) => note(&mut text, columns, &number, &row.label),
+            RowKind::Verdict(_) => note(&mut text, &[], "", &row.sentence),
+            _ => note(&mut text, &[], "", &row.label),
         }
         for effect in &row.effects {
             let label =
                 if effect.columns.len() > 1 { titled(&effect.names, &effect.label) } else { effect.label.clone() };
-            put(&mut text, format_args!("Note over {}: {}", over(&effect.columns), words(&label)));
+            note(&mut text, &effect.columns, "", &label);
         }
-        if let Some(note) = &row.note {
-            put(&mut text, format_args!("Note over {}: {}", over(&[]), words(note)));
+        if let Some(words) = &row.note {
+            note(&mut text, &[], "", words);
         }
     }
     text
@@ -128,6 +111,9 @@ fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, id: &dyn Fn(&u
 fn opening(export: &Export) -> String {
     let mut text = format!("%% {}\nsequenceDiagram\n", export.address);
     put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
+    if export.run.edited_title().is_some() {
+        put(&mut text, format_args!("title {}", escaped(&export.title())));
+    }
     text
 }
 
@@ -140,8 +126,10 @@ impl Diagram<'_> {
     fn heading(&self) -> String {
         let Export { run, language, .. } = self.export;
         let mut text = opening(self.export);
-        for spec in &run.topology.nodes {
-            let title = without_gloss(spec.title.in_language(*language));
+        for (node, spec) in (0..).map(NodeId).zip(&run.topology.nodes) {
+            let renamed = run.topology.renamed.iter().rfind(|(own, _)| *own == node);
+            let title = renamed
+                .map_or(without_gloss(spec.title.in_language(*language)), |(_, name)| name.in_language(*language));
             let id = id(spec.name);
             let name = spec.name;
             let named = if title == name { name.to_owned() } else { format!("{name}<br/>{}", escaped(title)) };
@@ -197,9 +185,9 @@ impl Diagram<'_> {
     /// A note over one node, or from the first to the last of several.
     fn note(&self, text: &mut String, nodes: &[NodeId], event: EventIndex) {
         let (Some(first), Some(last)) = (nodes.iter().min(), nodes.iter().max()) else { return };
-        let over = if first == last { self.id(*first) } else { format!("{},{}", self.id(*first), self.id(*last)) };
         let at = exactly(self.export.run.trace.event(event).at);
-        put(text, format_args!("Note over {over}: {at} {}", escaped(&self.table.event(event))));
+        let words = format!("{at} {}", self.table.event(event));
+        put_note(text, [self.id(*first), self.id(*last)], last.index() - first.index(), &words);
     }
 
     /// The messages that are sent in the range and still in flight at its end.
@@ -239,20 +227,29 @@ fn put(text: &mut String, line: std::fmt::Arguments) {
     writeln!(text, "    {line}").expect("writing to a String cannot fail");
 }
 
-/// A node ID as a Mermaid participant ID.
-fn id(name: &str) -> String {
-    if RESERVED.contains(&name) { format!("{name}_") } else { name.to_owned() }
+/// A note over these participants. One over several has a fixed width, and Mermaid does not wrap it.
+fn put_note(text: &mut String, [first, last]: [String; 2], gaps: usize, words: &str) {
+    let over = if gaps == 0 { first } else { format!("{first},{last}") };
+    let lines = wrapped(words, gaps.max(1) as f64 * PITCH_PX, LETTER_PX);
+    let lines: Vec<String> = lines.iter().map(|line| escaped(line)).collect();
+    put(text, format_args!("Note over {over}: {}", lines.join("<br/>")));
 }
 
-/// Escapes Mermaid syntax: `;` and a line break end a statement, `#` starts an entity and `<` an element.
+/// A node ID as a Mermaid participant ID. Mermaid has many keywords, in any case, but only one of two letters.
+fn id(name: &str) -> String {
+    if name.len() <= 2 && !name.eq_ignore_ascii_case("as") { name.to_owned() } else { format!("n_{name}") }
+}
+
+/// Escapes Mermaid syntax: `;` and a line break end a statement, `#` and `&` start an entity, `<` an element, `%` a directive
+/// and `$` a formula. A colon is syntax in `style a:#f00` and in `wrap: text`, so it stays only where it is punctuation.
 fn escaped(label: &str) -> String {
     let mut text = String::new();
-    for letter in label.chars() {
+    for (at, letter) in label.char_indices() {
         match letter {
-            '#' => text.push_str("#35;"),
-            ';' => text.push_str("#59;"),
             '<' => text.push_str("#lt;"),
             '>' => text.push_str("#gt;"),
+            ':' if label[at..].starts_with(": ") && !text.to_ascii_lowercase().ends_with("wrap") => text.push(':'),
+            '#' | ';' | '%' | '$' | '&' | ':' => text.push_str(&format!("#{};", u32::from(letter))),
             letter if letter.is_control() => text.push(' '),
             letter => text.push(letter),
         }

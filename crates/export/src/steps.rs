@@ -28,7 +28,8 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
     let changed = Edit::of(export.run).filter(|_| named.is_none()).and_then(|edit| edit.sentence());
 
     // Beside another run, an answer would seem to be about both.
-    let answer = written.map(|entry| &entry.answer).filter(|_| other.is_none()).or(changed.as_ref());
+    let answer = written.filter(|_| other.is_none()).map(|entry| export.run.renamed(&entry.answer));
+    let answer = export.run.edited_caption().or(answer.as_ref()).or(changed.as_ref());
 
     let mut figure = Figure::of(export.run, export.language, width);
     figure.other = other;

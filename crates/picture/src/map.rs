@@ -275,6 +275,7 @@ mod tests {
             links: Vec::new(),
             connection_timeout: Span::seconds(1),
             base_latency: Span::millis(5),
+            renamed: Vec::new(),
         }
     }
 

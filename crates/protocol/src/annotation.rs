@@ -1,4 +1,4 @@
-//! A figure: how to draw a run. A scenario's is generated from `annotations.toml`.
+//! A figure: how to draw a run. A scenario's is generated from `annotations.toml`, and a user's is part of the link.
 //!
 //! It chooses and explains. The arrows, the nodes' state and the verdicts always come from the run.
 
@@ -69,6 +69,43 @@ pub enum Annotation {
     SubjectAt(Name),
     /// The first eight digits of the digest of the run that the texts were written for.
     Digest(u32),
+    /// A hash of what a row showed when its note was written.
+    RowDigest(Name, u16),
+    /// In place of the run's question.
+    Title(Text),
+    /// The text under the title.
+    Caption(Text),
+    /// What to call a node.
+    Rename(Name, Text),
+    Without(Extra),
+}
+
+/// What a figure can do without.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Extra {
+    Times,
+    /// The state that a row gives a node.
+    Tags,
+    /// The notes that the user has not written.
+    Notes,
+}
+
+impl Extra {
+    pub const ALL: [Extra; 3] = [Extra::Times, Extra::Tags, Extra::Notes];
+
+    /// Its name in links and files.
+    pub fn word(self) -> &'static str {
+        match self {
+            Extra::Times => "times",
+            Extra::Tags => "tags",
+            Extra::Notes => "notes",
+        }
+    }
+
+    pub fn of(word: &str) -> Option<Extra> {
+        Extra::ALL.into_iter().find(|extra| extra.word() == word)
+    }
 }
 
 /// What answers a scenario's question.

@@ -8,6 +8,7 @@ mod deprecated;
 pub mod durations;
 pub mod edits;
 mod event_name;
+pub mod figure_edits;
 pub mod figures;
 #[cfg(test)]
 pub(crate) mod fixture;

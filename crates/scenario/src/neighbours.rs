@@ -34,7 +34,8 @@ thread_local! {
 impl Run {
     /// The run that this one was edited from: its catalogue scenario, or else the counterexample that its settings fix.
     pub fn origin(&self) -> Option<&Run> {
-        self.neighbours.origin.get_or_init(|| origin(self)).as_deref()
+        let run = self.unedited();
+        run.neighbours.origin.get_or_init(|| origin(run)).as_deref()
     }
 
     /// The nearest run that passes, if this one fails: the same faults with the fix, or else the same design without the last
@@ -50,11 +51,13 @@ impl Run {
 
     /// The switch that a program's author offers as its fix, or a deliberate mistake, with the run that confirms it.
     pub(crate) fn with_fix(&self) -> Option<(&'static Parameter, &Run)> {
-        self.neighbours.fixed.get_or_init(|| with_fix(self)).as_ref().map(|(switch, run)| (*switch, &**run))
+        let run = self.unedited();
+        run.neighbours.fixed.get_or_init(|| with_fix(run)).as_ref().map(|(switch, fixed)| (*switch, &**fixed))
     }
 
     pub(crate) fn without_last_cause(&self) -> Option<&Run> {
-        self.neighbours.spared.get_or_init(|| without_last_cause(self)).as_deref()
+        let run = self.unedited();
+        run.neighbours.spared.get_or_init(|| without_last_cause(run)).as_deref()
     }
 
     /// The same scenario with only these faults.

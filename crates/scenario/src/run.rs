@@ -1,6 +1,7 @@
 //! A finished run: its trace, verdicts, key events and digest, with snapshots for seeking.
 
 use super::Scenario;
+use super::figure_edits::{self, Edited};
 use super::key_event::{KeyEvent, key_events};
 use super::monitors::RunMonitors;
 use super::neighbours::Neighbours;
@@ -54,7 +55,11 @@ pub struct Run {
     pub(super) story: OnceLock<Story>,
     pub(super) outline: OnceLock<Outline>,
     pub(super) neighbours: Neighbours,
+    /// Present if the user has edited its figure.
+    pub(super) edited: Option<Box<Edited>>,
 }
+
+type CardsAndPanels<'a> = dyn Fn(&protocols::EventContext, &World) -> (Vec<Card>, Vec<Panel>) + 'a;
 
 /// Results that need the message payloads, which the worker does not send to the page.
 #[derive(Clone, Serialize, Deserialize)]
@@ -121,6 +126,11 @@ impl Run {
         incremental.finish()
     }
 
+    /// The condition keeps the code of edits out of the page's initial load.
+    pub(super) fn with_own_edits(self) -> Run {
+        if self.scenario.values.figure_edits().is_some() { figure_edits::applied(self) } else { self }
+    }
+
     /// The number of events.
     pub fn len(&self) -> EventIndex {
         self.trace.events.len() as EventIndex
@@ -165,7 +175,7 @@ impl Run {
 
     /// What a picture of the run shows: bands, labels, key steps and the decisive event.
     pub fn story(&self) -> &Story {
-        self.story.get_or_init(|| Story::of(self))
+        self.story.get_or_init(|| self.edited.as_ref().map_or_else(|| Story::of(self), |edited| edited.story()))
     }
 
     /// The run as a short list of steps.
@@ -173,7 +183,7 @@ impl Run {
         self.outline.get_or_init(|| Outline::of(self))
     }
 
-    /// The same run with this figure in place of its own. With an empty one, the rules alone choose its steps.
+    /// The same run with this figure in place of the catalogue's. With an empty one, the rules alone choose its steps.
     #[must_use]
     pub fn with_figure(mut self, figure: &Figure) -> Run {
         self.outline = OnceLock::from(Outline::drawn_as(&self, figure));
@@ -269,6 +279,13 @@ impl Run {
         driver: &mut Driver,
         state: impl Fn(&protocols::EventContext, &World) -> (Vec<Card>, Vec<Panel>),
     ) -> Scene {
+        match &self.edited {
+            Some(edited) => edited.scene(edited.unedited.unedited_scene(event, driver, &state)),
+            None => self.unedited_scene(event, driver, &state),
+        }
+    }
+
+    fn unedited_scene(&self, event: EventIndex, driver: &mut Driver, state: &CardsAndPanels) -> Scene {
         // Nodes are reference-counted, so this copy is cheap.
         let before = driver.nodes().to_vec();
         driver.replay_to(self.end_of(event));
@@ -389,7 +406,7 @@ impl IncrementalRun {
         let ending = self.ending.unwrap_or(Ending::TooManyEvents);
         let Recording { trace, watcher: evaluate, .. } = self.recording;
         let (verdicts, settled) = evaluate.finish(&trace, ending);
-        Run {
+        let run = Run {
             beats: key_events(&trace, &settled),
             digest: Digest(self.driver.digest()),
             scenario: self.scenario,
@@ -399,10 +416,12 @@ impl IncrementalRun {
             story: OnceLock::new(),
             outline: OnceLock::new(),
             neighbours: Neighbours::default(),
+            edited: None,
             trace,
             ending,
             verdicts,
-        }
+        };
+        run.with_own_edits()
     }
 }
 

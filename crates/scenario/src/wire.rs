@@ -101,6 +101,7 @@ impl Kinds {
 
 impl WireRun {
     pub fn of(run: &Run) -> WireRun {
+        let run = run.unedited();
         let mut kinds = Kinds::default();
         let trace = &run.trace;
         let messages = trace.messages.iter().map(|message| WireMessage {
@@ -167,7 +168,7 @@ impl WireRun {
         }
         let result = scenario.properties().zip(self.verdicts);
         let result = result.map(|(property, (verdict, turns))| PropertyVerdict { property, verdict, turns });
-        Some(Run {
+        let run = Run {
             topology: scenario.protocol.topology(&scenario.values),
             trace: Trace {
                 steps: self.steps,
@@ -187,8 +188,10 @@ impl WireRun {
             story: OnceLock::new(),
             outline: OnceLock::new(),
             neighbours: Default::default(),
+            edited: None,
             scenario,
-        })
+        };
+        Some(run.with_own_edits())
     }
 }
 

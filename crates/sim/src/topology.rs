@@ -39,7 +39,8 @@ const CONNECTION_TIMEOUT: Span = Span::seconds(30);
 impl Topology {
     /// A topology in which all links have the same latency distribution.
     pub fn of(nodes: Vec<NodeSpec>, latency: Distribution, base_latency: Span) -> Topology {
-        Topology { nodes, latency, links: Vec::new(), connection_timeout: CONNECTION_TIMEOUT, base_latency }
+        let connection_timeout = CONNECTION_TIMEOUT;
+        Topology { nodes, latency, links: Vec::new(), connection_timeout, base_latency, renamed: Vec::new() }
     }
 }
 
@@ -72,6 +73,8 @@ pub struct Topology {
     pub connection_timeout: Span,
     /// The typical latency: the unit of the folded axis.
     pub base_latency: Span,
+    /// The names that a user has given to nodes.
+    pub renamed: Vec<(NodeId, Text)>,
 }
 
 impl Topology {
@@ -87,6 +90,10 @@ impl Topology {
 
     /// What readers call a node: its title, numbered or lettered like its ID where several nodes share the title.
     pub fn display_name(&self, node: NodeId) -> Text {
+        if let Some((_, name)) = self.renamed.iter().rfind(|(renamed, _)| *renamed == node) {
+            return name.clone();
+        }
+
         let Some(own) = self.nodes.get(node.index()) else { return Text::same("?") };
         let en = &own.title.en;
         let zh = without_gloss(&own.title.zh);

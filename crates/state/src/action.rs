@@ -17,6 +17,7 @@ use faultline_sim::trace::EventIndex;
 use faultline_text::{Language, Text};
 use std::ops::Range;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// One change of the page's state.
 #[derive(Clone)]
@@ -111,6 +112,13 @@ pub enum Action {
 }
 
 impl Action {
+    /// Whether it brings its own edits of the figure. After any other action, they stay as they were.
+    pub(crate) fn replaces_figure(&self) -> bool {
+        use Action::{FrontScenario, Obey, Present, Redo, Rerun, Restore, Undo, Visit};
+        matches!(self, Action::Change(Change::Figure(_)))
+            || matches!(self, Visit(_) | Obey(_) | Present(_) | FrontScenario(_) | Rerun(_) | Undo | Redo | Restore)
+    }
+
     /// Whether it only moves the playhead, starts playback or delivers a scene.
     pub fn moves_only(&self) -> bool {
         matches!(
@@ -165,4 +173,6 @@ pub enum Change {
     Protocol(&'static dyn Protocol),
     /// Changes one of the assumptions under which the design is searched.
     Assume(Assumed),
+    /// Replaces the edits of the figure, given as a link encodes them. The run stays as it is.
+    Figure(Option<Arc<str>>),
 }

@@ -19,6 +19,9 @@ impl State {
         if self.place == Route::Front {
             return Diagram::Live;
         }
+        if self.stage.is_some() && player.run.figure_edits().is_some() {
+            return if self.chosen_diagram() == Diagram::Pair { Diagram::Pair } else { Diagram::Steps };
+        }
         // These need the time axis, or the messages in flight.
         if self.place != Route::Scenario || self.stage.is_some() || player.choosing.is_some() {
             return Diagram::Timeline;
@@ -31,12 +34,19 @@ impl State {
         let player = &self.bench;
         match self.picture {
             _ if player.beside.as_ref().is_some_and(|saved| saved.is_compared) => Diagram::Pair,
-            Some(Diagram::Pair) if player.other_run().is_none() => player.suited_picture,
+            Some(Diagram::Pair) if player.other_run().is_some() => Diagram::Pair,
+            _ if self.frame.reveals => Diagram::Steps,
+            Some(Diagram::Pair) => player.suited_picture,
             Some(picture) => picture,
             None if self.bench.is_sandbox() => Diagram::Live,
             None if self.frame.embedded => Diagram::Timeline,
             None => self.preferred_picture.unwrap_or(self.bench.suited_picture),
         }
+    }
+
+    /// Whether the steps after the playhead are left out, because they would give the ending away.
+    pub fn hides_future(&self) -> bool {
+        self.frame.only.is_some() || self.frame.reveals || self.stage.is_some()
     }
 
     /// Sets the picture for runs whose links name none.

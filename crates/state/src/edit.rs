@@ -80,6 +80,10 @@ pub fn edit(run: &Run, change: &Change) -> Result<Edited, Text> {
             scenario.assumed = assumed::with(before, assumed.clone());
             Text::new("Assumptions changed", "已修改假设")
         }
+        Change::Figure(encoded) => {
+            scenario.values.set_figure_edits(encoded.clone());
+            crate::words::EDIT_FIGURE
+        }
         Change::Protocol(protocol) => {
             scenario = carry(run, *protocol).scenario;
             keeps_past = false;

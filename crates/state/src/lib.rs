@@ -8,6 +8,7 @@ mod diagram;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
+pub mod figure;
 pub mod frames;
 pub mod headline;
 pub mod history;
@@ -104,6 +105,8 @@ pub struct Frame {
     pub repeats: bool,
     /// Shows only this picture.
     pub only: Option<Picture>,
+    /// Opens before the first step, and shows each only when the reader asks for it.
+    pub reveals: bool,
 }
 
 /// A panel below or beside the picture. One is open at a time, and it is part of the link.

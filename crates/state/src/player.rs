@@ -222,11 +222,15 @@ impl PlayerState {
         fits.then_some(spec)
     }
 
-    /// The run's question, or the protocol's name if that no longer applies.
+    /// The user's title, the run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
+        if let Some(title) = self.run.edited_title() {
+            return title.clone();
+        }
+
         let sandbox = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec);
         let spec = sandbox.or_else(|| self.asks().map(|spec| spec.0));
-        spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| spec.question.clone())
+        spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| self.run.renamed(&spec.question))
     }
 
     /// Moves the playhead and updates the scene.

@@ -49,14 +49,20 @@ pub struct Presented {
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
     let player = &state.bench;
     // The first event is narrated after the question.
-    let opens = presented.asks && player.run.story().is_step(player.cursor);
-    let next = if opens { Some(player.cursor) } else { player.run.story().next_step(player.cursor) };
+    let opens = presented.asks && stops(&player.run).contains(&player.cursor);
+    let next = stops(&player.run).iter().copied().find(|stop| *stop > player.cursor);
+    let next = if opens { Some(player.cursor) } else { next };
     next.filter(|event| *event <= player.plays_to())
 }
 
 /// The event of the last sentence before `event`, if there is one.
 fn previous(run: &Run, from: EventIndex, event: EventIndex) -> Option<EventIndex> {
-    run.story().previous_step(event).filter(|step| *step >= from)
+    stops(run).iter().copied().rfind(|stop| *stop < event).filter(|stop| *stop >= from)
+}
+
+/// An edited figure is presented as its steps, and any other run on its timeline.
+fn stops(run: &Run) -> &[EventIndex] {
+    if run.figure_edits().is_some() { &run.outline().steps } else { &run.story().steps }
 }
 
 /// Applies the command.

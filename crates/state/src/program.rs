@@ -2,8 +2,9 @@
 
 use crate::shared::Shared;
 use crate::{Action, PlayerState, Section, State};
+use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
-use faultline_scenario::program::{Error, Location, Warning, marks};
+use faultline_scenario::program::{Error, Location, Warning, carried, marks};
 use faultline_text::{Language, Text};
 use faultline_worker::work::TaskResult;
 
@@ -22,6 +23,13 @@ pub fn rerun(old: &PlayerState, scenario: Scenario) -> Action {
     player.rescale(old.axis.scale());
     player.rest();
     Action::Rerun(Shared::new(player))
+}
+
+/// An edited program under the settings and faults of `base`, with the figure's edits that are on the screen.
+pub fn edited(base: &Scenario, shown: &Scenario, protocol: &'static dyn Protocol) -> Scenario {
+    let mut scenario = carried(base, protocol);
+    scenario.values.set_figure_edits(shown.values.figure_edits().cloned());
+    scenario
 }
 
 /// The text of a scenario's program; empty for a built-in protocol.
@@ -92,7 +100,7 @@ mod tests {
     use crate::exploring::command::Command;
     use crate::exploring::inquiry::SubmittedTask;
     use crate::{Browser, Change, Theme, address};
-    use faultline_scenario::program::{EXAMPLES, PATH, carried, compile};
+    use faultline_scenario::program::{EXAMPLES, PATH, compile};
 
     fn page(link: &str) -> State {
         address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false })

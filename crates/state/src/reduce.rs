@@ -8,7 +8,9 @@ use super::player::{EARLIER_MAX, PlayerState, Popover, Preview};
 use super::presenting::{self, Command as Present};
 use super::selection::Selection;
 use super::shared::Shared;
-use super::{Announcement, Change, Route, Section, State, address, live, partial_run, playhead, scheduling, words};
+use super::{
+    Announcement, Change, Route, Section, State, address, figure, live, partial_run, playhead, scheduling, words,
+};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Diagram;
@@ -29,6 +31,7 @@ impl State {
             return Some(state);
         }
         state.acts += 1;
+        let keeps_figure = !action.replaces_figure();
         // The conditions keep the code of searches out of the initial load.
         let has_counterexample = state.bench.beside.is_some() || !state.bench.kept.is_empty();
         let refuting = has_counterexample.then(|| design::prepare(&mut state, &action)).flatten();
@@ -38,6 +41,10 @@ impl State {
         }
         if let Some(counterexample) = refuting {
             design::replay(&mut state, &counterexample);
+        }
+        let edits = self.bench.run.scenario.values.figure_edits();
+        if keeps_figure && state.bench.run.scenario.values.figure_edits() != edits {
+            state.bench.redraw(edits.cloned());
         }
         state.follow_live();
         state.bench.keep_running();
@@ -60,6 +67,8 @@ impl State {
             Action::Present(Present::Leave) => self.stage.is_none(),
             Action::Arrived { .. } => !partial_run::is_begun(&player.run),
             Action::Shown(scene) => !player.behind || scene.event != player.cursor,
+            // The reader of a read-only link may see the unedited figure.
+            Action::Change(Change::Figure(encoded)) => encoded.as_ref() == player.run.scenario.values.figure_edits(),
             Action::Point(_)
             | Action::Swept(..)
             | Action::Change(_)
@@ -124,6 +133,7 @@ impl State {
             }
             Action::Leave => player.leave(),
             Action::Preview(change) => self.preview(change),
+            Action::Change(Change::Figure(encoded)) => figure::replace(self, encoded),
             Action::Change(change) => {
                 // After a settings change, follow the decisive event.
                 let is_setting =

@@ -15,8 +15,10 @@ pub fn heading(player: &PlayerState) -> (Text, Option<Text>) {
     if let Some(saved) = &player.beside {
         return saved.heading.clone();
     }
-    let question = variation(player).map_or_else(|| player.title(), |(spec, _)| spec.question.clone());
-    (question, Edit::of(&player.run).and_then(|edit| edit.sentence()))
+    let run = &player.run;
+    let varied = variation(player).filter(|_| run.edited_title().is_none());
+    let question = varied.map_or_else(|| player.title(), |(spec, _)| run.renamed(&spec.question));
+    (question, Edit::of(run).and_then(|edit| edit.sentence()))
 }
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.

@@ -142,3 +142,4 @@ words! {
     READERS_RUN: "Your run", "你的运行";
     RESTORED: "Restored the author’s run", "已恢复为作者分享的版本";
 }
+pub const EDIT_FIGURE: Text = Text::new("Edit figure", "编辑图");

@@ -7,6 +7,7 @@ pub mod height;
 mod order;
 mod poster;
 mod report;
+pub mod reveal;
 pub mod seek_animation;
 
 use super::context::AppContext;
@@ -100,6 +101,8 @@ impl Embedding {
                     host.report_height(&state);
                     host_handle.replace(Some(host));
                 }
+                // A poster shows the ending.
+                Some(Order::Poster) if dispatcher.state().frame.reveals => {}
                 Some(Order::Poster) => poster_handle.show(&dispatcher),
                 Some(order) => {
                     if !matches!(order, Order::Pause | Order::Theme(_)) {

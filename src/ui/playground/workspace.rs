@@ -7,13 +7,13 @@ use super::{editor, example_of, examples, pane};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline::scenario::Scenario;
-use faultline::scenario::program::{Error, PATH, Warning, all_errors, carried, compile_in, warnings};
+use faultline::scenario::program::{Error, PATH, Warning, all_errors, compile_in, warnings};
 use faultline::scenario::window::long_enough;
 use faultline::state::Action;
 use faultline::state::address::CATALOGUE;
 use faultline::state::exploring::command::Command;
 use faultline::state::exploring::design::without_counterexample;
-use faultline::state::program::{fixed, rerun, text_of};
+use faultline::state::program::{edited, fixed, rerun, text_of};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
@@ -127,7 +127,7 @@ impl Workspace {
         if let Ok(protocol) = compiled
             && protocol.source().is_some_and(|source| source.text() != text_of(&self.running))
         {
-            self.run(app, carried(&self.base, protocol));
+            self.run(app, edited(&self.base, &app.dispatcher.state().bench.run.scenario, protocol));
         }
         self.error = compiled.err();
     }

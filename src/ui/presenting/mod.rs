@@ -10,9 +10,11 @@ use super::icon::{self, icon};
 use super::views::ViewContext;
 use super::views::companion::Companion;
 use super::views::flow::Flow;
+use super::views::steps::{PairView, StepsView};
 use crate::ui::style_sheet::style_sheet;
 use faultline::picture::text_metrics::is_long;
 use faultline::say;
+use faultline::scenario::link::Diagram;
 use faultline::state::presenting::{Command, Presented, is_shown, next};
 use faultline::state::{Action, address, words};
 use faultline::text::Text;
@@ -88,13 +90,18 @@ pub fn Presenting(AppProps { app }: &AppProps) -> Html {
         last.replace(sentence);
     }
     let sentence = last.borrow().clone();
+    let picture = match state.diagram() {
+        Diagram::Steps => html! { <StepsView app={app.clone()} /> },
+        Diagram::Pair => html! { <PairView app={app.clone()} /> },
+        _ => html! { <><Flow {ctx} /><Companion app={app.clone()} /></> },
+    };
     html! {
         <main ref={container} class={classes!("presenting", blank.then_some("blank"))} tabindex="-1" onclick={on_click}
             aria-label={app.text(&Text::new("Presentation", "全屏讲解"))}>
             { style_sheet("presenting") }
             <h1 class={classes!(is_long(&sentence).then_some("long"))} aria-live="polite">{ sentence }</h1>
             <div class="shown">
-                if is_shown(state, presented) { <Flow {ctx} /><Companion app={app.clone()} /> }
+                if is_shown(state, presented) { { picture } }
             </div>
             { footer(app, presented) }
         </main>

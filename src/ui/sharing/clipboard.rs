@@ -1,18 +1,22 @@
 //! Clipboard access, with a fallback for plain HTTP, where browsers only copy a selection.
 
 use super::export::{RENDER_FAILED, blob, save};
-use crate::ui::environment::window;
+use crate::ui::environment::{matches, window};
 use faultline::text::Text;
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::{Callback, MouseEvent};
 
 pub const COPY_IMAGE: Text = Text::new("Copy image", "复制图片");
 pub const COPIED: Text = Text::new("Copied", "已复制");
 const SAVED: Text = Text::new("Could not copy the image, so it was downloaded.", "无法复制图片，已改为下载。");
-const MEDIA_TYPE: &str = "image/png";
+const REFUSED: Text =
+    Text::new("Could not copy the image. Press and hold the picture to save it.", "无法复制图片，请长按图片保存。");
+pub const MEDIA_TYPE: &str = "image/png";
 
 /// Copies the text and reports whether that succeeded.
 pub fn copy(text: String, then: Callback<bool>) {
@@ -37,24 +41,62 @@ pub fn on_click(text: String, then: Callback<bool>) -> Callback<MouseEvent> {
     Callback::from(move |_| copy(text.clone(), then.clone()))
 }
 
-/// Copies a PNG, or else downloads it under this name. Returns what to tell the user.
-pub async fn copy_image(file: &Uint8Array, name: &str) -> Text {
-    match write_png(file).await {
-        Some(()) => COPIED,
-        None => save(file, MEDIA_TYPE, name).map_or(RENDER_FAILED, |()| SAVED),
+/// What became of an image that the user wanted to copy.
+pub enum ImageCopy {
+    Copied,
+    Downloaded,
+    /// On a touch screen, a download may do nothing: an in-app browser has none. The page shows this PNG for a long press.
+    Refused(Uint8Array),
+    NotRendered,
+}
+
+impl ImageCopy {
+    pub fn message(&self) -> Text {
+        match self {
+            ImageCopy::Copied => COPIED,
+            ImageCopy::Downloaded => SAVED,
+            ImageCopy::Refused(_) => REFUSED,
+            ImageCopy::NotRendered => RENDER_FAILED,
+        }
     }
 }
 
-/// Returns `None` if the browser cannot, or refuses.
-async fn write_png(file: &Uint8Array) -> Option<()> {
+/// Copies a PNG, or else downloads it under this name. Safari allows a write only during the click, so this starts one at
+/// once, with a promise of the image.
+pub fn copy_image(png: impl Future<Output = Option<Uint8Array>> + 'static, name: String, then: Callback<ImageCopy>) {
+    let file = Rc::new(RefCell::new(None));
+    let promise = future_to_promise({
+        let file = file.clone();
+        async move {
+            let png = png.await.ok_or(JsValue::NULL)?;
+            let blob = blob(&png, MEDIA_TYPE).ok_or(JsValue::NULL)?;
+            file.replace(Some(png));
+            Ok(blob.into())
+        }
+    });
+
+    let rendering = JsFuture::from(promise.clone());
+    let writing = write_png(&promise).map(JsFuture::from);
+    spawn_local(async move {
+        let is_copied = if let Some(writing) = writing { writing.await.is_ok() } else { false };
+        then.emit(match rendering.await.ok().and_then(|_| file.take()) {
+            None => ImageCopy::NotRendered,
+            Some(_) if is_copied => ImageCopy::Copied,
+            Some(png) if matches("(pointer: coarse)") => ImageCopy::Refused(png),
+            Some(png) => save(&png, MEDIA_TYPE, &name).map_or(ImageCopy::NotRendered, |()| ImageCopy::Downloaded),
+        });
+    });
+}
+
+/// Returns `None` if the browser cannot.
+fn write_png(blob: &Promise) -> Option<Promise> {
     let function = |owner: &JsValue, name: &str| Reflect::get(owner, &name.into()).ok()?.dyn_into::<Function>().ok();
     let formats = Object::new();
-    Reflect::set(&formats, &MEDIA_TYPE.into(), &blob(file, MEDIA_TYPE)?.into()).ok()?;
+    Reflect::set(&formats, &MEDIA_TYPE.into(), blob).ok()?;
     let item = Reflect::construct(&function(&window(), "ClipboardItem")?, &Array::of1(&formats)).ok()?;
 
     let clipboard = window().navigator().clipboard();
-    let written = function(&clipboard, "write")?.call1(&clipboard, &Array::of1(&item)).ok()?;
-    JsFuture::from(written.unchecked_into::<Promise>()).await.ok().map(drop)
+    Some(function(&clipboard, "write")?.call1(&clipboard, &Array::of1(&item)).ok()?.unchecked_into())
 }
 
 /// Copies the text by selecting it in a temporary field. Returns `None` on failure.

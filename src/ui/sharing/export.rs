@@ -6,6 +6,7 @@ use super::raster::{self, Bitmap};
 use super::settings::ExportRequest;
 use super::snippet;
 use crate::ui::environment;
+use faultline::export::carrier::data_url;
 use faultline::export::wire::Work;
 use faultline::state::shared::Shared;
 use faultline::text::{Language, Text};
@@ -14,7 +15,7 @@ use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, HtmlElement, Response, Url};
-use yew::Callback;
+use yew::{AttrValue, Callback};
 
 /// The PNG's pixel ratio, which is sharp on most screens.
 pub const PNG_SCALE: u32 = 2;
@@ -52,6 +53,8 @@ pub struct File {
     pub contents: Uint8Array,
     /// The object URL, revoked on drop.
     pub address: String,
+    /// The URL that shows it. A long press saves an image in an in-app browser only if that is a `data:` URL.
+    pub preview: AttrValue,
 }
 
 impl Drop for File {
@@ -184,11 +187,13 @@ fn export(request: &ExportRequest, language: Language, made: &Uint8Array, size: 
     let file = format.file().and_then(|(ending, media_type)| {
         let name = request.name.clone() + ending;
         let address = object_url(made, media_type)?;
-        Some(File { name, contents: made.clone(), address })
+        let is_inline = matches!(format, Format::Link | Format::Png | Format::Gif) && bytes <= COPIED_BYTES_MAX;
+        let preview = if is_inline { data_url(media_type, &made.to_vec()) } else { address.clone() };
+        Some(File { name, contents: made.clone(), address, preview: preview.into() })
     });
     let note = match format {
         Format::Markdown => Some(NOT_HOSTED),
-        Format::Embed => Some(BESIDE_POST),
+        Format::Embed if !request.reveals() => Some(BESIDE_POST),
         _ => None,
     };
     ExportStatus::Made(Shared::new(Export { format, text, file, size, note }))

@@ -115,8 +115,8 @@ impl FormatList {
             let state = app.state.clone();
             Callback::from(move |_: MouseEvent| {
                 let number = at.map_or(0, |at| at.number.wrapping_add(1));
-                let from_here = handle.from_here;
-                handle.set(Settings { format: line.formats[0], from_here, ..Settings::new(&state) });
+                let Settings { from_here, reveals, .. } = *handle;
+                handle.set(Settings { format: line.formats[0], from_here, reveals, ..Settings::new(&state) });
                 at.set(intent.map(|intent| Click { line: index, intent, number }));
             })
         };

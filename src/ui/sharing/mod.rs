@@ -1,4 +1,4 @@
-//! The share dialog: the run's link with a preview image, and a collapsed list of other formats.
+//! The share dialog: the run's link with a preview image, a collapsed list of other formats, and the figure editor.
 
 pub mod clipboard;
 pub mod export;
@@ -18,6 +18,7 @@ mod web_share;
 
 use super::context::{AppContext, AppProps};
 use super::environment;
+use super::figure::Editor;
 use super::icon::{self, icon};
 use crate::ui::style_sheet::style_sheet;
 use clipboard::COPIED;
@@ -25,6 +26,7 @@ use faultline::say;
 use faultline::scenario::words::instant;
 use faultline::state::{Action, words};
 use faultline::text::Text;
+use format::Format;
 use format_list::{FormatList, use_format_list};
 use job::use_export;
 use settings::{ExportRequest, Settings};
@@ -66,8 +68,9 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
     let feedback = use_state_eq(|| None);
     {
         let feedback = feedback.clone();
-        use_effect_with(handle.from_here, move |_| feedback.set(None));
+        use_effect_with((handle.from_here, app.state.bench.run.clone()), move |_| feedback.set(None));
     }
+    let is_editing = use_state_eq(|| false);
     // The export worker runs one job at a time, and the preview image goes first.
     let format_list = use_format_list(app, &handle, picture.is_idle());
     let talk = talk::use_talk(app);
@@ -85,13 +88,48 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
         <dialog ref={dialog} class="sharing" aria-labelledby="sharing-title" {onclose}>
             { style_sheet("sharing") }
             <div class="dialog-head">
-                <h2 id="sharing-title">{ app.text(&words::SHARE) }</h2>
+                <h2 id="sharing-title">{ app.text(&if *is_editing { words::EDIT_FIGURE } else { words::SHARE }) }</h2>
+                { editor_button(app, &is_editing) }
                 <button class="quiet" id="close-sharing" aria-label={name.clone()} title={name} onclick={close}>{ icon(icon::CLOSE) }</button>
             </div>
-            if let Ok(link) = &link { { primary::draw(app, link, &picture, &feedback) } }
-            { from_here(app, &handle) }
-            { others(app, &format_list, talk) }
+            if *is_editing {
+                <Editor app={app.clone()}>
+                    { reveal(app, &handle) }
+                    if let (Ok(link), Ok(frame)) = (&link, frame(app, &handle)) {
+                        { primary::for_figure(app, [link, &frame], &picture, &feedback) }
+                    }
+                </Editor>
+            } else {
+                if let Ok(link) = &link { { primary::draw(app, link, &picture, &feedback) } }
+                { from_here(app, &handle) }
+                { others(app, &format_list, talk) }
+            }
         </dialog>
+    }
+}
+
+/// Opens the figure editor in the dialog's place, or leaves it.
+fn editor_button(app: &AppContext, is_editing: &UseStateHandle<bool>) -> Html {
+    let name = if **is_editing { Text::new("Done", "完成") } else { words::EDIT_FIGURE };
+    let is_editing = is_editing.clone();
+    let onclick = move |_| is_editing.set(!*is_editing);
+    html! { <button class="button" id="edit-figure" {onclick}>{ app.text(&name) }</button> }
+}
+
+/// The iframe that the editor copies.
+fn frame(app: &AppContext, handle: &SettingsHandle) -> RequestOrError {
+    Settings { format: Format::Frame, reveals: handle.reveals, from_here: false, ..Settings::new(&app.state) }
+        .request(&app.state)
+}
+
+fn reveal(app: &AppContext, handle: &SettingsHandle) -> Html {
+    let onchange = options::choose(handle, |settings, _: Event| settings.reveals ^= true);
+    html! {
+        if !app.state.bench.is_sandbox() {
+            <label class="check">
+                <input type="checkbox" id="reveal" checked={handle.reveals} {onchange} /><span>{ app.text(&options::REVEAL) }</span>
+            </label>
+        }
     }
 }
 

@@ -9,6 +9,8 @@ use faultline::text::{Language, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+pub const REVEAL: Text = Text::new("Reveal step by step", "逐步揭示");
+
 /// A callback that updates the settings.
 pub fn choose<Event: 'static>(
     handle: &SettingsHandle,
@@ -43,6 +45,9 @@ pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
             if has(Setting::Height) { { height(app, handle) } }
             if has(Setting::ReadOnly) {
                 { check("read-only", Text::new("Read-only", "只读"), handle.read_only, |settings| settings.read_only ^= true) }
+            }
+            if has(Setting::Reveal) && !app.state.bench.is_sandbox() {
+                { check("reveal", REVEAL, handle.reveals, |settings| settings.reveals ^= true) }
             }
             if has(Setting::Autoplay) {
                 { check("autoplay", Text::new("Autoplay when visible", "进入可视区域时自动播放"), handle.autoplay, |settings| settings.autoplay ^= true) }

@@ -39,7 +39,7 @@ fn shown(app: &AppContext, request: &RequestOrError, export: &Export) -> Html {
     let text = export.text.as_deref().map(|text| html! { <pre tabindex="0">{ truncated(app, text) }</pre> });
     // The key restarts an animation when the image changes.
     let picture = export.file.as_ref().filter(|_| export.format.has_image()).map(|file| {
-        html! { <img key={file.address.clone()} src={file.address.clone()} alt={request.title_in(app.language()).to_owned()} /> }
+        html! { <img key={file.address.clone()} src={&file.preview} alt={request.title_in(app.language()).to_owned()} /> }
     });
     if export.format.is_image() {
         return picture.unwrap_or_default();

@@ -10,7 +10,7 @@ use faultline::scenario::link::{self, Diagram, Link, Range};
 use faultline::scenario::run::Run;
 use faultline::sim::time::Instant;
 use faultline::state::player::PlaybackState;
-use faultline::state::{Section, State, Theme, address};
+use faultline::state::{Frame, Section, State, Theme, address};
 use faultline::text::{Language, Text};
 
 /// The limits of an embed's height.
@@ -32,6 +32,8 @@ pub struct Settings {
     pub read_only: bool,
     pub autoplay: bool,
     pub repeats: bool,
+    /// An embed shows its steps one by one.
+    pub reveals: bool,
     pub view: Option<Section>,
     /// The height of an embed, as it was typed. If it is empty, the embed is as tall as its run needs.
     pub height: String,
@@ -55,6 +57,7 @@ impl Settings {
             read_only: false,
             autoplay: false,
             repeats: false,
+            reveals: false,
             view: None,
             height: String::new(),
         }
@@ -87,6 +90,10 @@ impl Settings {
     pub fn request(&self, state: &State) -> Result<ExportRequest, Text> {
         let range = self.range()?;
         let height_px = if self.format.has(Setting::Height) { self.height_px()? } else { None };
+        let reveals = self.reveals && self.format.has(Setting::Reveal) && !state.bench.is_sandbox();
+        let shown = State { frame: Frame { reveals, ..state.frame }, ..state.clone() };
+        let state = &shown;
+
         let fitting = || height::estimated(state, self.view.is_some());
         let frame_height_px = if self.format.is_interactive() { height_px.unwrap_or_else(fitting) } else { 0 };
         let mut link = address::to_share(state, self.from_here && self.format.has(Setting::FromHere));
@@ -95,6 +102,7 @@ impl Settings {
         link.language = self.language;
         if self.format.is_embedded() {
             link.view = self.view.iter().map(|section| section.key().to_owned()).collect();
+            link.view.extend(reveals.then(|| link::REVEAL.to_owned()));
         }
         // A file has one language and a bitmap one theme, which default to the page's.
         let language = self.language.unwrap_or(state.language);
@@ -111,7 +119,8 @@ impl Settings {
         if !self.format.is_linked() {
             link = drawn.clone();
         }
-        let page = scenario_page(&link, language).filter(|_| link.is_as_written(address::CATALOGUE));
+        let is_written = link.is_as_written(address::CATALOGUE) && link.scenario.values.figure_edits().is_none();
+        let page = scenario_page(&link, language).filter(|_| is_written);
         let host = page.as_ref().filter(|_| self.format == Format::Markdown);
         let hosted_image = host.and_then(|page| hosted_image(page, &link, &state.bench.run));
         Ok(ExportRequest {
@@ -141,6 +150,7 @@ pub enum Setting {
     ReadOnly,
     Autoplay,
     Repeats,
+    Reveal,
     View,
     Height,
 }
@@ -155,6 +165,7 @@ impl Format {
             Setting::Language => true,
             Setting::Theme => self == Format::Link || self.is_interactive() || self.is_image(),
             Setting::ReadOnly | Setting::View | Setting::Height => self.is_embedded(),
+            Setting::Reveal => matches!(self, Format::Embed | Format::Frame),
             Setting::Autoplay => self == Format::Embed,
             Setting::Repeats => matches!(self, Format::Embed | Format::Frame | Format::Gif),
         }
@@ -186,6 +197,10 @@ pub struct ExportRequest {
 impl ExportRequest {
     pub fn format(&self) -> Format {
         self.settings.format
+    }
+
+    pub fn reveals(&self) -> bool {
+        self.link.view.iter().any(|view| view == link::REVEAL)
     }
 
     /// The app's URL for the link.

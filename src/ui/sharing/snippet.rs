@@ -2,18 +2,29 @@
 
 use super::settings::ExportRequest;
 use crate::ui::environment;
+use faultline::scenario::figure_edits::text;
 use faultline::scenario::link::{Link, Theme};
+use faultline::state::State;
 use faultline::text::Language;
 use std::fmt::Write;
 
 /// A linked image of the run.
 pub fn markdown(request: &ExportRequest, language: Language) -> String {
-    let text = ['\\', '[', ']', '<', '`']
+    let text = ['\\', '[', ']', '<', '`', '*', '_', '&', '~', '$', '{', '|']
         .iter()
         .fold(request.title_in(language).to_owned(), |text, mark| text.replace(*mark, &format!("\\{mark}")));
     // An image that is not hosted is expected next to the document, under its download name.
     let picture = request.hosted_image.clone().unwrap_or_else(|| format!("{}.svg", request.name));
     format!("[![{text}]({picture})]({})\n", request.share_url())
+}
+
+/// A Markdown block with the run's link and its figure's edits.
+pub fn edits(request: &ExportRequest, state: &State) -> String {
+    let mut link = Link { at: None, view: Vec::new(), digest: None, ..request.link.clone() };
+    link.scenario.values.set_figure_edits(None);
+
+    let figure = state.bench.run.figure_edits().cloned().unwrap_or_default();
+    text::block(&link.to_string(), &figure, state.language)
 }
 
 /// The `<fault-line>` element with its script, and a fallback image of the given size.
@@ -39,7 +50,12 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
             |instant: Option<_>| instant.map_or_else(String::new, |at: faultline::sim::time::Instant| at.to_string());
         attribute("play", &format!("{}-{}", instant(range.from), instant(range.to)));
     }
-    let flags = [("autoplay", settings.autoplay), ("loop", settings.repeats), ("readonly", settings.read_only)];
+    let flags = [
+        ("autoplay", settings.autoplay),
+        ("loop", settings.repeats),
+        ("readonly", settings.read_only),
+        ("reveal", request.reveals()),
+    ];
     flags.iter().filter(|(_, on)| *on).for_each(|(name, _)| attribute(name, ""));
     if let Some(theme) = request.link.theme {
         attribute("theme", if theme == Theme::Dark { "dark" } else { "light" });
@@ -53,9 +69,14 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     let script = escaped(&environment::file("fault-line.js"));
     let text = escaped(request.title_in(language));
     let picture = escaped(&request.name);
+    // The image shows the ending.
+    let fallback = match request.reveals() {
+        true => text,
+        false => format!("<img src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\">"),
+    };
     format!(
-        "<script src=\"{script}\" defer></script>\n<fault-line src=\"{address}\"{attributes}><a href=\"{address}\"><img \
-         src=\"{picture}.svg\" width=\"{width}\" height=\"{height}\" alt=\"{text}\"></a></fault-line>\n"
+        "<script src=\"{script}\" defer></script>\n\
+         <fault-line src=\"{address}\"{attributes}><a href=\"{address}\">{fallback}</a></fault-line>\n"
     )
 }
 

@@ -3,15 +3,15 @@
 use super::workspace::{Shown, View};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use crate::ui::sharing::clipboard::{self, COPIED, COPY_IMAGE};
-use crate::ui::sharing::export::{RENDER_FAILED, save};
+use crate::ui::sharing::clipboard::{self, COPIED, COPY_IMAGE, ImageCopy};
+use crate::ui::sharing::export::save;
 use crate::ui::sharing::{raster, snippet};
+use faultline::export::carrier::data_url;
 use faultline::picture::sql::{Headline, figure};
 use faultline::picture::svg::ColourScheme;
 use faultline::state::{Action, words};
 use faultline::text::{Language, Text};
 use faultline_sql::Link;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 const FRAME_HEIGHT_PX: u32 = 760;
@@ -79,16 +79,29 @@ fn Actions(props: &ActionsProps) -> Html {
 
     let dispatcher = app.dispatcher.clone();
     let draw = props.draw.clone();
+    let refused = use_state(|| None::<AttrValue>);
+    let on_copy = Callback::from({
+        let refused = refused.clone();
+        move |result: ImageCopy| {
+            let png = if let ImageCopy::Refused(png) = &result { Some(png.to_vec()) } else { None };
+            refused.set(png.map(|png| data_url(clipboard::MEDIA_TYPE, &png).into()));
+            dispatcher.emit(Action::Say(result.message()));
+        }
+    });
+    use_effect_with(props.script.clone(), {
+        let refused = refused.clone();
+        move |_| refused.set(None)
+    });
     let onclick = move |_| {
-        let dispatcher = dispatcher.clone();
         let svg = draw.emit(String::new());
-        spawn_local(async move { dispatcher.emit(Action::Say(copy_image(svg).await.unwrap_or(RENDER_FAILED))) });
+        clipboard::copy_image(async move { raster::png(&svg?).await }, "sessions.png".to_owned(), on_copy.clone());
     };
     html! {
         <div class="sql-actions">
             { toggle(Panel::Replay, &REPLAY) }
             <button class="button" {onclick}>{ app.text(&COPY_IMAGE) }</button>
             { toggle(Panel::Share, &words::SHARE) }
+            if let Some(src) = (*refused).clone() { <img class="to-save" {src} alt={props.question.clone()} /> }
             if let Some(panel) = *open {
                 <div id="sql-panel" tabindex="-1">
                     { match panel {
@@ -99,12 +112,6 @@ fn Actions(props: &ActionsProps) -> Html {
             }
         </div>
     }
-}
-
-/// Returns what to tell the user, or `None` if the image could not be made.
-async fn copy_image(svg: Option<String>) -> Option<Text> {
-    let png = raster::png(&svg?).await?;
-    Some(clipboard::copy_image(&png, "sessions.png").await)
 }
 
 fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html {

@@ -93,7 +93,7 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
 }
 
 /// A picture whose meaning is given in text beside it.
-fn svg(width: f64, height: f64, elements: &str) -> Html {
+pub fn svg(width: f64, height: f64, elements: &str) -> Html {
     let [width, height] = [width, height].map(written);
     let svg =
         format!("<svg class=\"paper\" aria-hidden=\"true\" width=\"{width}\" height=\"{height}\">{elements}</svg>");
@@ -141,7 +141,7 @@ fn on_fold(app: &AppContext, events: Option<Range<EventIndex>>) -> Callback<Mous
 
 /// An element's inner width and height, once it is mounted.
 #[hook]
-fn use_size(element: &NodeRef) -> Option<(i32, i32)> {
+pub fn use_size(element: &NodeRef) -> Option<(i32, i32)> {
     let size = use_state_eq(|| None);
     use_effect_with(element.clone(), {
         let size = size.clone();

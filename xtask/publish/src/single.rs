@@ -65,7 +65,7 @@ pub fn write(folder: &Path, unsplit: &Path) -> Outcome {
         styles.push(hash(&style));
     }
     // The app uses these instead of loading the style sheets of the same names.
-    for sheet in ["sharing", "presenting", "logs", "history", "shop", "playground", "sql"] {
+    for sheet in ["sharing", "figure", "presenting", "logs", "history", "shop", "playground", "sql"] {
         let style = inlinable(&read(&folder.join(format!("{sheet}.css")))?, "style")?;
         html = replace_once(&html, "</head>", &format!("<style id=\"{sheet}\">{style}</style>\n  </head>"))?;
         styles.push(hash(&style));

@@ -64,6 +64,8 @@ pub(super) enum Reason {
 #[derive(Default)]
 pub(super) struct Found {
     pub designs: Vec<Design>,
+    /// The blocks that are only drawn.
+    pub figures: Vec<Program>,
     pub skipped: Vec<Skipped>,
 }
 
@@ -175,7 +177,10 @@ impl Found {
                 Block::Design { mark: Mark { syntax, query, expected }, indentation, source } => {
                     let program =
                         Program { file: file.to_owned(), fence, indentation, syntax, source, query, expected };
-                    self.designs.push(Design::Program(program));
+                    match syntax {
+                        Syntax::Figure => self.figures.push(program),
+                        _ => self.designs.push(Design::Program(program)),
+                    }
                 }
                 Block::Example => self.skip(Reason::Example, format!("{file}:{fence} is quoted as an example")),
                 Block::CommentedOut => self.skip(Reason::CommentedOut, format!("{file}:{fence} is commented out")),

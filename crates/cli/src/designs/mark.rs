@@ -13,6 +13,7 @@ const SQL: [(&str, Option<Engine>); 6] = [
     ("pgsql", Some(Engine::Postgres)),
     ("psql", Some(Engine::Postgres)),
 ];
+const TOML: &str = "toml";
 const SHELLS: [&str; 6] = ["bash", "console", "powershell", "sh", "shell", "zsh"];
 /// Attributes whose value is a list of further words.
 const LISTS: [&str; 3] = ["class", "classname", "tags"];
@@ -33,6 +34,8 @@ pub(super) enum Syntax {
     Python,
     /// With the engine that the block's language names.
     Sql(Option<Engine>),
+    /// A run's link with edits of its figure. It is drawn, but not searched.
+    Figure,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -146,7 +149,7 @@ pub(super) fn is_list(attribute: &str) -> bool {
 /// Whether a design's block may have this name in place of its language.
 pub(super) fn is_language(name: &str) -> bool {
     let word = Word::new(name);
-    word.is_python() || word.as_sql().is_some() || word.is_mark()
+    word.is_python() || word.as_sql().is_some() || word.is_mark() || word.language() == TOML
 }
 
 /// SQL counts only as the first word or as a class, because a program's title may mention it.
@@ -154,7 +157,8 @@ fn syntax_of(words: &[Word]) -> Option<Syntax> {
     let first = words.first()?.as_sql();
     let python = words.iter().any(Word::is_python).then_some(Syntax::Python);
     let class = words.iter().filter(|word| word.text.starts_with('.')).find_map(Word::as_sql);
-    first.or(python).or(class)
+    let figure = (words[0].language() == TOML).then_some(Syntax::Figure);
+    first.or(figure).or(python).or(class)
 }
 
 /// Whether the next word continues a title without quotes, which Hexo allows.

@@ -12,12 +12,14 @@ mod reports;
 use super::explore::Options;
 use super::options::{self, Parsed};
 use super::{FINE, Failure, UNEXPECTED, host};
+use crate::figure::Edits;
 use check::{Checked, Outcome};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
 use find::{Design, Found};
 use github::without_workflow_commands;
 use mark::Expected;
+use mark::Syntax;
 use reports::Results;
 use std::io::Write;
 
@@ -50,7 +52,10 @@ fn designs_in(named: &[&str], catalogue: Catalogue) -> Result<Found, Failure> {
     for argument in named {
         found.add(argument, catalogue);
     }
+    with_designs(found, named)
+}
 
+fn with_designs(found: Found, named: &[&str]) -> Result<Found, Failure> {
     if found.designs.is_empty() {
         let skipped: String = found.skipped.iter().map(|skipped| format!("\n{skipped}")).collect();
         let place = if let [one] = named { format!("“{one}”") } else { "these files".to_owned() };
@@ -78,7 +83,7 @@ pub(super) fn explore(
     let printable = |text: &str| {
         if is_github { without_workflow_commands(text) } else { text.to_owned() }
     };
-    let Found { designs, skipped } = designs_in(&arguments.texts("scenario"), catalogue)?;
+    let Found { designs, skipped, .. } = designs_in(&arguments.texts("scenario"), catalogue)?;
     let mut results = Results { all: Vec::new(), skipped, requires_complete: options.requirement.requires_complete() };
     for design in designs {
         let checked = Checked::of(&design, options, arguments.text("base"), catalogue);
@@ -126,11 +131,25 @@ pub(super) fn links(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<i32, Failure> {
-    for design in designs_in(&[document], catalogue)?.designs {
-        let program = match design {
-            Design::Program(program) => program,
+    let mut found = Found::default();
+    found.add(document, catalogue);
+    let Found { designs, figures: mut programs, .. } =
+        if found.figures.is_empty() { with_designs(found, &[document])? } else { found };
+    for design in designs {
+        match design {
+            Design::Program(program) => programs.push(program),
             Design::Unreadable { why, .. } | Design::Link(why) => return Err(Failure::Input(why)),
-        };
+        }
+    }
+    programs.sort_by_key(|program| program.fence);
+
+    for program in programs {
+        if program.syntax == Syntax::Figure {
+            let edits = Edits::read(&program.file, program.fence, &program.source)?;
+            writeln!(out, "{}", edits.applied_to(edits.link(catalogue, program.fence)?)?)?;
+            continue;
+        }
+
         let opened = program.open(catalogue).map_err(|failure| program.located(failure))?;
         let link = match program.expected {
             Expected::NoViolation => Some(opened.link()),
@@ -144,7 +163,13 @@ pub(super) fn links(
             )?;
             return Ok(UNEXPECTED);
         };
-        writeln!(out, "{link}")?;
+
+        match Edits::in_program(&program.file, program.fence, &program.source)?
+            .filter(|_| program.syntax == Syntax::Python)
+        {
+            Some(edits) => writeln!(out, "{}", edits.applied_to(crate::open(catalogue, &link)?)?)?,
+            None => writeln!(out, "{link}")?,
+        }
     }
     Ok(FINE)
 }

@@ -11,10 +11,16 @@ use crate::wrapping::wrapped_by_phrase;
 use faultline_scenario::outline::{Pair, Row, RowKind};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
-use faultline_text::{Language, say};
+use faultline_text::{Language, Text, say};
 use std::ops::RangeInclusive;
 
 const MARGIN_PX: f64 = 14.0;
+
+/// Tells the reader of an edited figure what to rely on.
+pub const EDITED: Text = Text::new(
+    "Edited by its author. The order, the faults and the verdict come from the run.",
+    "此图经作者编辑。顺序、故障和结论均来自实际运行。",
+);
 
 /// What a figure shows.
 #[non_exhaustive]
@@ -60,6 +66,14 @@ impl<'a> Figure<'a> {
         for Strip { svg, height, .. } in self.strips() {
             text += &moved(&svg, 0.0, bottom);
             bottom += height;
+        }
+
+        if self.run.figure_edits().is_some() {
+            for line in wrapped_by_phrase(EDITED.in_language(self.language), width - 2.0 * MARGIN_PX, 13.0) {
+                bottom += 19.0;
+                svg::words(&mut text, "key", MARGIN_PX, bottom, &line);
+            }
+            bottom += 4.0;
         }
 
         let height = (bottom + MARGIN_PX / 2.0).ceil();

@@ -17,7 +17,11 @@ const SEPARATOR: &str = ";";
 pub fn write(scenario: &Scenario, spec: Option<&'static ScenarioSpec>) -> String {
     let has_same_headline =
         |spec: &&ScenarioSpec| scenario.about.as_ref().is_some_and(|about| about.property == spec.about);
-    let link = Link { entry: spec.filter(has_same_headline), ..Link::of(scenario.clone()) }.to_string();
+    let mut link = Link { entry: spec.filter(has_same_headline), ..Link::of(scenario.clone()) };
+    // The outer link's edits are those of the pair.
+    link.scenario.values.set_figure_edits(None);
+
+    let link = link.to_string();
     let nested = link.strip_prefix(VERSION).and_then(|rest| rest.strip_prefix('/')).unwrap_or(&link);
     nested.replacen('?', SEPARATOR, 1).replace('&', SEPARATOR)
 }

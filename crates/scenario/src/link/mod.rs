@@ -59,6 +59,12 @@ pub enum Picture {
     Panel,
 }
 
+/// The key of the user's [edits of the figure](crate::figure_edits). No parameter's key has this form.
+pub const FIGURE_EDITS: &str = "figure.edits";
+
+/// The `view` of an embed that shows its steps one by one. It is also a key, unless a parameter has this name.
+pub const REVEAL: &str = "reveal";
+
 /// The `view` of two runs' measures.
 const COMPARISON_VIEW: &str = "compare";
 
@@ -186,11 +192,13 @@ impl Link {
         Link { scenario, at, digest: Some(run.digest.short()), note: None, ..self }
     }
 
-    /// The picture that it names. One that opens a comparison shows the pair.
+    /// The picture that it names. One that opens a comparison shows the pair, and an edited figure its steps.
     pub fn diagram(&self) -> Option<Diagram> {
         let has_other = self.beside.is_some() || !self.compare.is_empty();
         let compares = has_other && (self.picture.is_none() || self.view.iter().any(|view| view == COMPARISON_VIEW));
-        if compares { Some(Diagram::Pair) } else { self.picture }
+        let values = &self.scenario.values;
+        let edited = (values.figure_edits().is_some() && !values.is_sandbox()).then_some(Diagram::Steps);
+        if compares { Some(Diagram::Pair) } else { self.picture.or(edited) }
     }
 
     /// The same link without its embed options.
@@ -243,6 +251,7 @@ impl PartialEq for Link {
     fn eq(&self, other: &Link) -> bool {
         let ids = |link: &Link| link.compare.iter().map(|protocol| protocol.id()).collect::<Vec<_>>();
         self.scenario == other.scenario
+            && self.scenario.values.figure_edits() == other.scenario.values.figure_edits()
             && self.entry.map(|spec| spec.id) == other.entry.map(|spec| spec.id)
             && self.at == other.at
             && self.play == other.play

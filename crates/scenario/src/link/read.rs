@@ -2,10 +2,12 @@
 
 use super::sanitize::Sanitized;
 use super::{
-    BYTES_MAX, Diagram, KEYS, Link, Picture, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme, VERSION, beside, faults_of,
+    BYTES_MAX, Diagram, FIGURE_EDITS, KEYS, Link, Picture, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme,
+    VERSION, beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::Catalogue;
+use crate::figure_edits::encoding::ENCODED_MAX;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use crate::{About, Scenario, alias, program};
@@ -20,6 +22,10 @@ impl Link {
     /// text, such as tracking parameters, is ignored with a note. An error's range refers to the original input.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Link> {
         if text.len() > BYTES_MAX {
+            if let Some(shorter) = with_figure_cut(text) {
+                return Link::read(&shorter, catalogue);
+            }
+
             let limit = BYTES_MAX / 1024;
             let mut bad = InputSlice::of(text).bad(
                 say!("longer than {limit} KB", "长度超过 {limit} KB"),
@@ -38,6 +44,22 @@ impl Link {
             })
         })
     }
+}
+
+/// Cuts edits that are far beyond their limit to just beyond it, so that the run opens and says why it has none.
+fn with_figure_cut(text: &str) -> Option<String> {
+    let (before, rest) = text.split_once(FIGURE_EDITS)?;
+    let (value, after) = rest.split_at(rest.find('&').unwrap_or(rest.len()));
+    let kept = value.get(..ENCODED_MAX + 2).filter(|kept| kept.len() < value.len())?;
+    Some([before, FIGURE_EDITS, kept, after].concat())
+}
+
+/// A damaged value is no error of the link, so this drops what [`Sanitized`] would: line breaks, and trailing text.
+fn read_figure_edits(value: InputSlice) -> String {
+    let letters = value.text().chars().filter(|letter| !letter.is_whitespace());
+    let encoded: String =
+        letters.take_while(|it| it.is_ascii_alphanumeric() || matches!(it, '.' | '-' | '_')).collect();
+    encoded.trim_end_matches(['.', '_']).to_owned()
 }
 
 /// Retries with the sanitized text; `None` if sanitizing changes nothing.
@@ -214,7 +236,9 @@ fn read_option(
         "until" => link.scenario.until = value.time()?,
         "t" => link.at = Some(value.time()?),
         "play" => link.play = Some(read_range(value)?),
-        "view" => link.view = read_sections(value)?,
+        "view" => link.view.extend(read_sections(value)?),
+        REVEAL => link.view.extend(one_of(value, &[("1", Some(REVEAL)), ("0", None)])?.map(str::to_owned)),
+        FIGURE_EDITS => link.scenario.values.set_figure_edits(Some(read_figure_edits(value).into())),
         "compare" => link.compare = read_protocols(value, catalogue)?,
         "beside" => link.beside = Some(beside::read(value, catalogue)?),
         "lang" => {
@@ -243,7 +267,7 @@ fn read_option(
 
 fn known_keys(protocol: &'static dyn Protocol) -> impl Iterator<Item = &'static str> + Clone {
     let parameters = protocol.parameters().iter().map(|parameter| parameter.key);
-    let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Diagram::KEY]);
+    let options = KEYS.into_iter().filter(|known| *known != "packed").chain([Diagram::KEY, FIGURE_EDITS]);
     parameters.chain(options).chain(FAULTS.iter().map(|(key, _)| *key))
 }
 

@@ -1,6 +1,6 @@
 //! The canonical text form of a link.
 
-use super::{Diagram, Link, Picture, Theme, VERSION, beside, faults_of};
+use super::{Diagram, FIGURE_EDITS, Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
 use crate::program::{CODE, CONNECTIONS, implied_connections};
@@ -96,6 +96,7 @@ impl Link {
             parts.push(format!("digest={digest:08x}"));
         }
         // Last, so that the rest stays readable.
+        parts.extend(self.scenario.values.figure_edits().map(|encoded| format!("{FIGURE_EDITS}={encoded}")));
         parts.extend(self.scenario.own_source().map(|source| format!("{CODE}={}", source.encoded())));
         parts
     }

@@ -7,9 +7,10 @@ use crate::run::Run;
 use faultline_protocol::annotation::{Annotation, Figure, Name, Show};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Text;
+use std::mem::discriminant;
 
 /// The name of the closing row.
-const VERDICT: &str = "verdict";
+pub(super) const VERDICT: &str = "verdict";
 
 /// Texts by the row that they belong to. A later one replaces an earlier one.
 #[derive(Clone, Debug, Default)]
@@ -207,7 +208,7 @@ impl Source<'_> {
     }
 
     /// Sends and expiries have rows, although they are no events.
-    fn item_named(self, name: &str) -> Option<Item> {
+    pub fn item_named(self, name: &str) -> Option<Item> {
         let (stem, skipped) = numbered(name)?;
         match stem.split(' ').collect::<Vec<_>>()[..] {
             [from, "sends", kind, "to", to] => {
@@ -223,5 +224,37 @@ impl Source<'_> {
             }
             _ => self.run.find_event(name, 0).map(|event| self.item_of(event)),
         }
+    }
+
+    /// The inverse of [`Source::item_named`].
+    pub fn name_of(self, item: Item) -> Name {
+        let topology = &self.run.topology;
+        let (stem, earlier) = match item {
+            Item::Send(message) => {
+                let ends = |index| {
+                    let name = self.message(index).name;
+                    (name.from, name.kind, name.to)
+                };
+                let (from, kind, to) = ends(message);
+                let earlier = (0..message).filter(|other| ends(*other) == (from, kind, to)).count();
+                (format!("{} sends {kind} to {}", topology.name(from), topology.name(to)), earlier)
+            }
+            Item::Expiry(index) => {
+                let node = self.story.expiries[index].node;
+                let earlier = self.story.expiries[..index].iter().filter(|expiry| expiry.node == node).count();
+                (format!("expiry at {}", topology.name(node)), earlier)
+            }
+            Item::End(_, event) | Item::Local(event) => {
+                let [stem, _] = self.run.event_names(event);
+                let is_alike = |other: &EventIndex| {
+                    discriminant(&self.kind(*other)) == discriminant(&self.kind(event))
+                        && self.run.event_names(*other).contains(&stem)
+                };
+                let earlier = (0..event).filter(is_alike).count();
+                (stem, earlier)
+            }
+            Item::Verdict(_) => (VERDICT.to_owned(), 0),
+        };
+        if earlier == 0 { stem.into() } else { format!("{stem} #{}", earlier + 1).into() }
     }
 }

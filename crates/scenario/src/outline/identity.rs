@@ -98,6 +98,11 @@ impl<'a> Source<'a> {
         self.identities().get(item).is_some_and(|own| Some(own) == other.identities().get(twin))
     }
 
+    /// A hash of all that an item's row shows.
+    pub fn digest_of(self, item: Item) -> u16 {
+        self.identities().get(item).map_or(0, |identity| (identity.content >> 16) as u16)
+    }
+
     pub fn shares_name(self, item: Item, other: Source, twin: Item) -> bool {
         self.identities().get(item).zip(other.identities().get(twin)).is_some_and(|(own, twin)| own.name == twin.name)
     }

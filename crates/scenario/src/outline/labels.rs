@@ -174,7 +174,7 @@ impl Source<'_> {
         (missing != Text::NONE).then(|| say!("dropped on the way to {missing}", "发往{missing:#}的请求丢失"))
     }
 
-    fn summary(self, messages: &[MessageIndex]) -> Text {
+    pub fn summary(self, messages: &[MessageIndex]) -> Text {
         let written = messages.iter().find_map(|message| self.annotations.labels.at(Item::Send(*message)));
         let label = written.cloned().unwrap_or_else(|| self.common_label(messages));
         match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {

@@ -9,6 +9,7 @@
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
 //! A user's [`program`] has further rules in each stage. A [`Pair`] puts two outlines into [`alignment`].
+//! A user's edits are a last layer, which [`editing`] applies.
 
 mod alignment;
 mod annotations;
@@ -16,6 +17,8 @@ mod arrangement;
 mod columns;
 mod culprit;
 mod differences;
+mod draft;
+mod editing;
 mod effects;
 mod exchanges;
 mod faults;
@@ -40,6 +43,8 @@ mod weights;
 
 pub use alignment::Line;
 pub use annotations::Annotations;
+pub use draft::{Draft, Handle, Sheet};
+pub use editing::{Reason, Unapplied};
 pub use labels::titled;
 pub use pair::{Pair, Side};
 
@@ -72,6 +77,8 @@ pub struct Outline {
     pub steps: Vec<EventIndex>,
     /// The folds that are open.
     pub opened: Vec<Range<EventIndex>>,
+    /// The user's edits that do not apply, or that need another look.
+    pub unapplied: Vec<Unapplied>,
     /// The events that have a row because a host page narrates them.
     narrated: Vec<EventIndex>,
     basis: Arc<Basis>,
@@ -141,6 +148,8 @@ pub struct Row {
     pub is_first_difference: bool,
     /// In a pair: whether the other run does the same.
     pub is_quiet: bool,
+    /// Whether the user has hidden it. Only a [`Draft`] has such rows.
+    pub is_hidden: bool,
     /// What it shows. Folds and the verdict have none.
     items: Vec<Item>,
 }
@@ -406,7 +415,10 @@ fn compose(source: Source, traffic: &exchanges::Traffic, plan: &arrangement::Pla
 impl Outline {
     /// [`Run::outline`] keeps it.
     pub(crate) fn of(run: &Run) -> Outline {
-        Outline::layered(run, run.origin(), annotations::written_for(run))
+        match run.edited.is_some() && !run.is_empty() {
+            true => Outline::build(run, &run.unedited().outline().basis, &[], &[]),
+            false => Outline::layered(run, run.origin(), annotations::written_for(run)),
+        }
     }
 
     pub(crate) fn drawn_as(run: &Run, figure: &Figure) -> Outline {
@@ -425,7 +437,7 @@ impl Outline {
     }
 
     fn source<'a>(&'a self, run: &'a Run) -> Source<'a> {
-        self.basis.source(run, &self.narrated)
+        self.basis.source(run.unedited(), &self.narrated)
     }
 
     /// The same outline with one more fold open.
@@ -442,13 +454,25 @@ impl Outline {
     }
 
     fn build(run: &Run, basis: &Arc<Basis>, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {
-        let source = basis.source(run, narrated);
-        let traffic = exchanges::Traffic::of(source);
-        let plan = selection::plan(source, &traffic, opened);
-        let (columns, mut rows) = compose(source, &traffic, &plan);
+        let empty = Outline {
+            opened: opened.to_vec(),
+            narrated: narrated.to_vec(),
+            basis: basis.clone(),
+            ..Outline::default()
+        };
+        let source = empty.source(run);
+        let (columns, mut rows, unapplied) = match run.figure_edits() {
+            Some(figure) => editing::Layer::own(source, figure).draw(source, opened).shown(),
+            None => {
+                let traffic = exchanges::Traffic::of(source);
+                let (columns, rows) = compose(source, &traffic, &selection::plan(source, &traffic, opened));
+                (columns, rows, Vec::new())
+            }
+        };
 
-        // A host page tells its own story, in which the origin has no part.
-        if let Some(origin) = run.origin().filter(|_| basis.is_inherited && narrated.is_empty()) {
+        // A host page tells its own story, in which the origin has no part, and so does the author of an edited figure.
+        let is_marked = basis.is_inherited && narrated.is_empty() && run.figure_edits().is_none();
+        if let Some(origin) = run.origin().filter(|_| is_marked) {
             let before = origin.outline();
             let first = alignment::first_different_row((before.source(origin), &before.rows), (source, &rows));
             first.into_iter().for_each(|row| rows[row].is_first_difference = true);
@@ -457,7 +481,7 @@ impl Outline {
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
         steps.dedup();
-        Outline { columns, rows, steps, opened: opened.to_vec(), narrated: narrated.to_vec(), basis: basis.clone() }
+        Outline { columns, rows, steps, unapplied, ..empty }
     }
 
     pub fn annotations(&self) -> &Annotations {

@@ -2,11 +2,14 @@
 
 use super::alignment::{self, Line};
 use super::annotations::{self, Annotations};
+use super::draft::{Draft, Sheet};
+use super::editing::{Drawn, Layer};
 use super::exchanges::Traffic;
 use super::order::Item;
 use super::{Column, Outline, Row, Source, columns, selection};
 use crate::edits::Edit;
 use crate::run::Run;
+use faultline_protocol::annotation::Figure;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use std::ptr;
@@ -32,32 +35,71 @@ pub struct Side<'a> {
     pub rows: Vec<Row>,
 }
 
-impl<'a> Pair<'a> {
-    /// `outline` is that of `run`, with any rows that a host page narrates. The other run is on the left, unless it is of
-    /// another protocol or shows how `run` could have passed.
-    pub fn of(run: &'a Run, outline: &Outline, other: &'a Run) -> Pair<'a> {
+/// Two runs from left to right, before they are drawn.
+struct Runs<'a> {
+    /// Without the user's edits.
+    runs: [&'a Run; 2],
+    own: usize,
+    is_related: bool,
+    titles: [Text; 2],
+    /// The other run's outline, if it takes its figure from the own one.
+    inherited: Option<Outline>,
+}
+
+impl<'a> Runs<'a> {
+    /// The other run is on the left, unless it is of another protocol or shows how `run` could have passed.
+    fn of(run: &'a Run, other: &'a Run) -> Runs<'a> {
+        let edited = run;
+        let [run, other] = [run, other].map(Run::unedited);
         let is_related = run.scenario.shares_names_with(&other.scenario) && !run.is_empty() && !other.is_empty();
         let is_origin = run.origin().is_some_and(|origin| ptr::eq(origin, other) || origin.scenario == other.scenario);
         let is_remedy = !is_origin && run.failed().is_some() && other.failed().is_none();
         let own = usize::from(is_related && !is_remedy);
         let runs = if own == 0 { [run, other] } else { [other, run] };
-        let titles = Edit::between(runs[0], runs[1]).titles();
+        let titles = Edit::between(runs[0], runs[1]).titles().map(|title| edited.renamed(&title));
 
         // A run that nobody has annotated takes its figure from this one.
         let has_figure = is_origin || !is_related || annotations::written_for(other).is_some();
         let inherited = (!has_figure).then(|| Outline::inheriting(other, run));
-        let theirs = inherited.as_ref().unwrap_or_else(|| other.outline());
-        let outlines = if own == 0 { [outline, theirs] } else { [theirs, outline] };
+        Runs { runs, own, is_related, titles, inherited }
+    }
 
+    fn outlines<'o>(&'o self, own: &'o Outline) -> [&'o Outline; 2] {
+        let theirs = self.inherited.as_ref().unwrap_or_else(|| self.runs[1 - self.own].outline());
+        if self.own == 0 { [own, theirs] } else { [theirs, own] }
+    }
+
+    fn layers<'f>(&self, sources: [Source; 2], figure: &'f Figure) -> [Layer<'f>; 2] {
+        [0, 1].map(|side| match side == self.own {
+            true => Layer::own(sources[side], figure),
+            false => Layer::other(sources[side], sources[self.own], figure),
+        })
+    }
+}
+
+impl<'a> Pair<'a> {
+    /// `outline` is that of `run`, with any rows that a host page narrates.
+    pub fn of(run: &'a Run, outline: &Outline, other: &'a Run) -> Pair<'a> {
+        let both = Runs::of(run, other);
+        let Runs { runs, own, .. } = both;
         let side =
-            |index: usize, (columns, rows)| Side { run: runs[index], title: titles[index].clone(), columns, rows };
-        if !is_related {
+            |index: usize, (columns, rows)| Side { run: runs[index], title: both.titles[index].clone(), columns, rows };
+        if !both.is_related {
+            let outlines = both.outlines(outline);
             let sides = [0, 1].map(|index| side(index, (outlines[index].columns.clone(), unmarked(outlines[index]))));
             return Pair { sides, own, lines: Vec::new(), first_difference: None };
         }
 
+        let figure = run.figure_edits();
+        let unedited = figure.map(|_| Outline::build(runs[own], &outline.basis, &outline.opened, &outline.narrated));
+        let outlines = both.outlines(unedited.as_ref().unwrap_or(outline));
         let sources = [0, 1].map(|index| outlines[index].source(runs[index]));
-        let [left, right] = joint(sources, outlines);
+        let layers = figure.map(|figure| both.layers(sources, figure));
+
+        let [left, right] = joint(sources, outlines, layers.as_ref()).map(|drawn| {
+            let (columns, rows, _) = drawn.shown();
+            (columns, rows)
+        });
         let mut sides = [side(0, left), side(1, right)];
         let rows = [0, 1].map(|index| (sources[index], &sides[index].rows[..]));
         let lines = alignment::lines(rows);
@@ -70,6 +112,21 @@ impl<'a> Pair<'a> {
         }
         Pair { sides, own, lines, first_difference }
     }
+
+    /// `None` for runs of different protocols, of which only the own one can be edited.
+    pub(super) fn draft(run: &Run, other: &Run, figure: &Figure) -> Option<Draft> {
+        let both = Some(Runs::of(run, other)).filter(|both| both.is_related)?;
+        let outlines = both.outlines(run.unedited().outline());
+        let sources = [0, 1].map(|index| outlines[index].source(both.runs[index]));
+        let unedited = joint(sources, outlines, None);
+
+        let drawn = joint(sources, outlines, Some(&both.layers(sources, figure)));
+        let unapplied = drawn.iter().flat_map(|side| side.unapplied.clone()).collect();
+        let sheet = |(side, drawn): (usize, Drawn)| {
+            Sheet::of(sources[side], &unedited[side].rows, drawn, figure, both.titles[side].clone(), side != both.own)
+        };
+        Some(Draft { sheets: drawn.into_iter().enumerate().map(sheet).collect(), unapplied })
+    }
 }
 
 fn unmarked(outline: &Outline) -> Vec<Row> {
@@ -77,14 +134,16 @@ fn unmarked(outline: &Outline) -> Vec<Row> {
 }
 
 /// The columns and rows of both runs, when each also shows what the other does.
-fn joint(sources: [Source; 2], outlines: [&Outline; 2]) -> [(Vec<Column>, Vec<Row>); 2] {
+fn joint(sources: [Source; 2], outlines: [&Outline; 2], layers: Option<&[Layer; 2]>) -> [Drawn; 2] {
     let mut annotations =
         [0, 1].map(|own| with_rows_of(sources[own], outlines[own], sources[1 - own], outlines[1 - own]));
     let traffic = sources.map(Traffic::of);
     let plans = [0, 1].map(|own| {
-        let source = sources[own].showing(&annotations[own]);
-        let plan = selection::plan(source, &traffic[own], &[]);
-        let columns = columns::of(source, &plan.parts);
+        let plan = match layers {
+            Some(layers) => layers[own].plan(sources[own], &traffic[own], &mut annotations[own], &[]),
+            None => selection::plan(sources[own].showing(&annotations[own]), &traffic[own], &[]),
+        };
+        let columns = columns::of(sources[own].showing(&annotations[own]), &plan.parts);
         (plan, columns)
     });
 
@@ -95,7 +154,12 @@ fn joint(sources: [Source; 2], outlines: [&Outline; 2]) -> [(Vec<Column>, Vec<Ro
         let groups: Vec<Vec<NodeId>> = names.iter().map(nodes).filter(|nodes| !nodes.is_empty()).collect();
         annotations[own].columns = groups.concat();
         annotations[own].groups = groups;
-        super::compose(sources[own].showing(&annotations[own]), &traffic[own], &plans[own].0)
+        if let Some(layers) = layers {
+            return layers[own].compose(sources[own], &traffic[own], annotations[own].clone(), &plans[own].0);
+        }
+
+        let (columns, rows) = super::compose(sources[own].showing(&annotations[own]), &traffic[own], &plans[own].0);
+        Drawn { columns, rows, unapplied: Vec::new() }
     })
 }
 

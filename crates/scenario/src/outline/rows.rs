@@ -319,6 +319,7 @@ impl Writer<'_> {
             fold: None,
             is_first_difference: false,
             is_quiet: false,
+            is_hidden: false,
             items: Vec::new(),
         }
     }

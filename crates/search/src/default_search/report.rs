@@ -180,7 +180,11 @@ impl Search {
         let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {
             return activity;
         };
-        let bounds = if proof.conditions.is_empty() { Text::NONE } else { Text::new(", within bounds", "（限于一定边界内）") };
+        let bounds = if proof.conditions.is_empty() {
+            Text::NONE
+        } else {
+            Text::new(", within bounds", "（限于一定边界内）")
+        };
         say!(
             "{activity} Provisional result: “{title}” is {ANY_FAULTS}{bounds}.",
             "{}初步结果：“{}”在{ANY_FAULTS:#}{}。",

@@ -281,7 +281,9 @@ fn open(state: &mut State, mut link: Link) {
         link.picture.get_or_insert(Diagram::Live);
     }
 
-    let same_run = state.place == Route::Scenario && state.bench.run.scenario == link.scenario && link.beside.is_none();
+    let shown = &state.bench.run.scenario;
+    let is_same_figure = *shown == link.scenario && shown.values.figure_edits() == link.scenario.values.figure_edits();
+    let same_run = state.place == Route::Scenario && is_same_figure && link.beside.is_none();
     let is_embed = stays_embedded(state);
     set_appearance(state, link.language, link.theme);
     if is_embed && same_run {
@@ -293,7 +295,10 @@ fn open(state: &mut State, mut link: Link) {
     state.frame.is_puzzle = link.is_puzzle || is_embed && state.frame.is_puzzle;
     state.frame.repeats = link.repeats || is_embed && state.frame.repeats;
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
-    state.frame.read_only = link.readonly || is_embed && state.frame.read_only;
+    let reveals = link.view.iter().any(|key| key == link::REVEAL) || is_embed && state.frame.reveals;
+    state.frame.reveals = reveals && state.frame.embedded && !link.scenario.values.is_sandbox();
+    // The fault menu previews verdicts.
+    state.frame.read_only = link.readonly || state.frame.reveals || is_embed && state.frame.read_only;
     state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
@@ -316,6 +321,10 @@ fn open(state: &mut State, mut link: Link) {
     state.place = Route::Scenario;
     state.follow_picture();
     match link.at {
+        _ if state.frame.reveals => {
+            state.bench.touched = true;
+            state.bench.seek(0);
+        }
         Some(at) => {
             let event = state.bench.run.trace.event_at(at);
             state.bench.touched = true;
@@ -391,6 +400,7 @@ pub fn of(state: &State) -> String {
                 link = Link { scenario: design.clone(), at: None, ..link };
             }
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
+            link.view.extend(state.frame.reveals.then(|| link::REVEAL.to_owned()));
             link.to_string()
         }
     }

@@ -38,6 +38,7 @@ pub(crate) fn prepare(state: &mut State, action: &Action) -> Option<Shared<Run>>
         Action::Change(change) | Action::Inject(change) | Action::Try(_, change) => match change {
             Change::Set(..) => return drop_counterexample(state),
             Change::Assume(_) | Change::Seed(_) => drop(drop_counterexample(state)),
+            Change::Figure(_) => {}
             _ => saved_run::keep(state),
         },
         Action::Choose(_) | Action::Compare(_) | Action::CompareEarlier(_) => saved_run::keep(state),

@@ -5,6 +5,7 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::exploring::counterexample::Cause;
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::figure::notice::Notice;
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
 use faultline::protocols::subjects::subject_of;
@@ -28,22 +29,33 @@ const ORIGINAL_ANSWER: Text = Text::new("Answer before the change", "改动前�
 /// so it has the answer as its caption.
 pub fn header(app: &AppContext) -> Html {
     let player = &app.state.bench;
+    let caption = player.run.edited_caption().filter(|caption| **caption != Text::NONE);
+    let is_subject_alone = app.state.diagram() == Diagram::Subject && player.run.edited_caption().is_none();
     html! {
         <div class="opening">
             <div class="lead">
                 <Question app={app.clone()} />
+                if let Some(caption) = caption { <p class="variation" id="caption-text">{ app.text(caption) }</p> }
                 if !app.state.frame.embedded && player.beside.is_none() {
                     { answer_box(app) }
                     { caveats(app) }
-                } else if let Some(spec) = player.written().filter(|_| app.state.diagram() == Diagram::Subject) {
-                    <p class="answer muted small">{ app.text(&spec.0.answer) }</p>
+                } else if let Some(spec) = player.written().filter(|_| is_subject_alone) {
+                    <p class="answer muted small">{ app.text(&player.run.renamed(&spec.0.answer)) }</p>
                 }
+                { figure_notice(app) }
             </div>
-            // Live has the verdict at its playhead.
-            if !player.is_live() { { headline(&app.view_context()) } }
+            // Live has the verdict at its playhead, and so have steps that are revealed.
+            if !player.is_live() && !app.state.frame.reveals { { headline(&app.view_context()) } }
             if player.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
+}
+
+/// The condition keeps the notice out of the initial load.
+pub(super) fn figure_notice(app: &AppContext) -> Html {
+    let player = &app.state.bench;
+    let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.values.figure_edits().is_some());
+    html! { if has_edits { <Notice app={app.clone()} /> } }
 }
 
 /// The question, and what was changed. That takes the measures of two runs, so it is computed once.
@@ -54,7 +66,7 @@ fn Question(AppProps { app }: &AppProps) -> Html {
     html! {
         <>
             <h1 class="question">{ app.text(title) }</h1>
-            if let Some(changed) = changed.as_ref().filter(|_| player.beside.is_none()) {
+            if let Some(changed) = changed.as_ref().filter(|_| player.beside.is_none() && !app.state.frame.reveals) {
                 <p class="variation">{ app.text(changed) }</p>
             }
         </>
@@ -84,7 +96,9 @@ fn answer(app: &AppContext) -> Html {
     };
     html! {
         <>
-            <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
+            if player.run.edited_caption().is_none() {
+                <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&player.run.renamed(&spec.0.answer)) }</p>
+            }
             { non_default(&player.run.scenario).map(|settings| folded(&words::SETTINGS_USED, &settings, app.language())) }
             { left_open(&player.run).map(|window| folded(&words::SIMULATED_TIME, &window, app.language())) }
         </>

@@ -12,6 +12,7 @@ mod summary;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::embedding;
+use crate::ui::embedding::reveal::Reveal;
 use crate::ui::exploring::default_search::ResultPanel;
 use crate::ui::faults::popover::Popover;
 use crate::ui::faults::targets::FLOW_ID;
@@ -110,6 +111,11 @@ pub fn embed(app: &AppContext) -> Html {
 fn stage(app: &AppContext) -> Html {
     if app.state.bench.is_live() {
         return html! { <div class="live-stage"><Live app={app.clone()} /></div> };
+    }
+
+    // The scrubber's marks would give the ending away.
+    if app.state.frame.reveals {
+        return html! { <div class="stage reveals">{ caption(app) }{ picture(app) }<Reveal app={app.clone()} /></div> };
     }
 
     let is_embedded = app.state.frame.embedded;

@@ -1,5 +1,6 @@
 //! A sandbox's screen: its title, what to try and the switch between the pictures, above the stage.
 
+use super::header::figure_notice;
 use super::stage;
 use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
@@ -23,15 +24,17 @@ fn header(app: &AppContext) -> Html {
     let Some(spec) = player.run.scenario.sandbox().map(|sandbox| &sandbox.spec) else { return Html::default() };
     let subject = subject_of(spec.id).filter(|_| !app.state.frame.embedded);
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
+    let hint = player.run.edited_caption().cloned().unwrap_or_else(|| player.run.renamed(&spec.answer));
 
     html! {
         <div class="sandbox-header">
-            <h1 class="question">{ app.text(&spec.question) }</h1>
+            <h1 class="question">{ app.text(&player.title()) }</h1>
             { picture_switch(app) }
             <p>
-                if !app.state.frame.read_only { { app.text(&spec.answer) }{ " " } }
+                if !app.state.frame.read_only { { app.text(&hint) }{ " " } }
                 if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
             </p>
+            { figure_notice(app) }
             if let Some(warning) = &player.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
         </div>
     }

@@ -40,7 +40,7 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
 
     // Only a playhead that is on its way divides the figure into what has happened and what is to come.
     let is_whole = player.cursor >= player.resting_event();
-    let follows = !is_whole || player.touched || app.state.frame.only.is_some();
+    let follows = !is_whole || player.touched || app.state.hides_future();
     use_effect_with((player.run.clone(), player.cursor, size, header_px), {
         let container = container.clone();
         move |_| scroll_to_playhead(&container, header_px.filter(|_| follows))
@@ -50,7 +50,7 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
         let ahead = lines.iter().position(|line| line.event > Some(player.cursor)).filter(|_| !is_whole);
         let reached = ahead.unwrap_or(lines.len());
         let current = lines[..reached].iter().rposition(|line| line.event.is_some());
-        let shown = if app.state.frame.only.is_some() { reached } else { lines.len() };
+        let shown = if app.state.hides_future() { reached } else { lines.len() };
 
         let item = |(index, line): (usize, &Line)| {
             let class = classes!(

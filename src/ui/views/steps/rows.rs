@@ -21,8 +21,7 @@ pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
     let outline = player.outline();
     let reached = outline.reached(player.cursor);
     let current = current_row(player);
-    // A host page that narrates the run may ask for a guess, which the rows to come would give away.
-    let shown = if app.state.frame.only.is_some() { reached } else { outline.rows.len() };
+    let shown = if app.state.hides_future() { reached } else { outline.rows.len() };
 
     let item = |(index, (row, picture)): (usize, (&Row, &Html))| {
         // That a property holds is about the whole run, like the verdict above the picture.

@@ -144,6 +144,7 @@ impl Cluster {
             links: Vec::new(),
             connection_timeout: Span::seconds(60),
             base_latency: Span::millis(1),
+            renamed: Vec::new(),
         };
         let mut driver = Driver::new(&topology, 7, faults, Instant::START + until, Limits::default());
         while driver.advance(&mut Silent).is_none() {}

@@ -1,0 +1,162 @@
+//! A figure in a link: a version, a full stop, and its edits, packed like a program's source.
+//!
+//! Version 1 has one edit on each line: a letter and its fields, separated by tabs. A text is one field, or else two, in
+//! English and in Chinese. **Links store this format, so it must stay readable.**
+
+use faultline_program::encoding;
+use faultline_protocol::annotation::{Annotation, Extra, Figure, Name, Names};
+use faultline_text::{Text, say};
+use std::sync::Arc;
+
+const VERSION: &str = "1";
+
+pub const EDITS_MAX: usize = 200;
+/// In characters.
+pub const TEXT_MAX: usize = 300;
+pub const NODE_NAME_MAX: usize = 40;
+/// Of all edits, before they are packed.
+pub const BYTES_MAX: usize = 12 * 1024;
+/// What [`BYTES_MAX`] can grow to.
+pub(crate) const ENCODED_MAX: usize = 17 * 1024;
+
+const DAMAGED: Text = Text::new(
+    "The edits of this figure are damaged, so it is shown without them. The link may be cut off: copy all of it again.",
+    "这张图的编辑内容已损坏，因此按未编辑的样子显示。链接可能被截断了，请重新复制完整的链接。",
+);
+const NEWER: Text = Text::new(
+    "The edits of this figure need a newer release, so it is shown without them. Open the link on the site that created it.",
+    "这张图的编辑内容需要更新的版本，因此按未编辑的样子显示。请在生成该链接的站点打开。",
+);
+
+/// `None` without any edits. The error says which limit they exceed.
+pub fn encode(figure: &Figure) -> Result<Option<Arc<str>>, Text> {
+    let edits = figure.annotations();
+    edits.iter().try_for_each(check)?;
+
+    let lines: Vec<String> = edits.iter().filter_map(fields).map(|fields| fields.join("\t")).collect();
+    let text = lines.join("\n");
+    if is_too_large(&text) {
+        return Err(too_many());
+    }
+    Ok((!lines.is_empty()).then(|| format!("{VERSION}.{}", encoding::encode(&text)).into()))
+}
+
+/// The error is a whole message for the reader of the link.
+pub fn decode(encoded: &str) -> Result<Figure, Text> {
+    let refused =
+        |why: Text| say!("{why}. This figure is shown without its edits.", "{why:#}。这张图按未编辑的样子显示。");
+    let (version, packed) = encoded.split_once('.').ok_or(DAMAGED)?;
+    if version != VERSION {
+        return Err(if version.parse::<u32>().is_ok_and(|version| version > 1) { NEWER } else { DAMAGED });
+    }
+    if encoded.len() > ENCODED_MAX {
+        return Err(refused(too_many()));
+    }
+
+    let Some(text) = encoding::decode_within(packed, BYTES_MAX) else {
+        // A second limit tells what is merely large from what is damaged.
+        let is_large = encoding::decode_within(packed, 64 * BYTES_MAX).is_some();
+        return Err(if is_large { refused(too_many()) } else { DAMAGED });
+    };
+    if is_too_large(&text) {
+        return Err(refused(too_many()));
+    }
+
+    let figure: Figure = text.split('\n').map(edit).collect::<Option<_>>().ok_or(DAMAGED)?;
+    figure.annotations().iter().try_for_each(check).map_err(refused)?;
+    Ok(figure)
+}
+
+/// Each name in a list of rows is an edit.
+fn is_too_large(text: &str) -> bool {
+    let edits = |line: &str| if line.starts_with(['k', 'o']) { line.matches('\t').count() } else { 1 };
+    text.len() > BYTES_MAX || text.lines().map(edits).sum::<usize>() > EDITS_MAX
+}
+
+fn too_many() -> Text {
+    let size = BYTES_MAX / 1024;
+    say!(
+        "A figure can have at most {EDITS_MAX} edits and {size} KB of text",
+        "一张图最多有 {EDITS_MAX} 处编辑、{size} KB 文字"
+    )
+}
+
+/// Whether an edit's text is within its limit.
+pub fn check(edit: &Annotation) -> Result<(), Text> {
+    use Annotation::{Caption, Fold, Label, Note, Rename, Title};
+    let (text, most) = match edit {
+        Rename(_, text) => (text, NODE_NAME_MAX),
+        Title(text) | Caption(text) | Label(_, text) | Note(_, text) | Fold(_, text) => (text, TEXT_MAX),
+        _ => return Ok(()),
+    };
+    match [&text.en, &text.zh].iter().all(|words| words.chars().count() <= most) {
+        true => Ok(()),
+        false if most == TEXT_MAX => {
+            Err(say!("A text can have at most {most} characters", "每段文字最多 {most} 个字符"))
+        }
+        false => Err(say!("A node's name can have at most {most} characters", "节点名称最多 {most} 个字符")),
+    }
+}
+
+/// A text on one line, without what XML forbids or what would reverse the text around it.
+pub fn cleaned(words: &str) -> String {
+    let is_dropped = |letter: char| {
+        letter.is_control()
+            || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fffe}' | '\u{ffff}')
+    };
+    let words = words.split_whitespace().map(|word| word.replace(is_dropped, ""));
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+/// `None` for what only a catalogue scenario can say.
+fn fields(edit: &Annotation) -> Option<Vec<String>> {
+    let (letter, names, text): (&str, &[Name], _) = match edit {
+        Annotation::Title(text) => ("t", &[], Some(text)),
+        Annotation::Caption(text) => ("u", &[], Some(text)),
+        Annotation::Rename(node, text) => ("r", std::slice::from_ref(node), Some(text)),
+        Annotation::Label(row, text) => ("l", std::slice::from_ref(row), Some(text)),
+        Annotation::Note(row, text) => ("n", std::slice::from_ref(row), Some(text)),
+        Annotation::Fold(row, text) => ("f", std::slice::from_ref(row), Some(text)),
+        Annotation::Culprit(row) => ("x", std::slice::from_ref(row), None),
+        Annotation::Keep(rows) => ("k", rows, None),
+        Annotation::Omit(rows) => ("o", rows, None),
+        Annotation::Columns(nodes) => ("c", nodes, None),
+        Annotation::HideTags(tags) => ("h", tags, None),
+        Annotation::Without(extra) => return Some(vec!["w".into(), extra.word().into()]),
+        Annotation::RowDigest(row, digest) => return Some(vec!["d".into(), cleaned(row), format!("{digest:x}")]),
+        _ => return None,
+    };
+
+    let languages = text.into_iter().flat_map(|text| [Some(&text.en), Some(&text.zh).filter(|zh| **zh != text.en)]);
+    let fields = names.iter().chain(languages.flatten()).map(|field| cleaned(field));
+    Some([letter.to_owned()].into_iter().chain(fields).collect())
+}
+
+fn edit(line: &str) -> Option<Annotation> {
+    let fields: Vec<String> = line.split('\t').map(cleaned).collect();
+    let name = |field: &String| Name::from(field.clone());
+    let names = |fields: &[String]| fields.iter().map(name).collect::<Names>();
+    let text = |fields: &[String]| match fields {
+        [en] | [en, _] => Some(Text { en: name(en), zh: name(fields.last()?) }),
+        _ => None,
+    };
+    let filled = |fields: &[String]| text(fields).filter(|text| !text.en.is_empty() && !text.zh.is_empty());
+
+    let (letter, fields) = fields.split_first()?;
+    Some(match (letter.as_str(), fields) {
+        ("t", words) => Annotation::Title(filled(words)?),
+        ("u", words) => Annotation::Caption(text(words)?),
+        ("r", [node, words @ ..]) => Annotation::Rename(name(node), filled(words)?),
+        ("l", [row, words @ ..]) => Annotation::Label(name(row), filled(words)?),
+        ("n", [row, words @ ..]) => Annotation::Note(name(row), text(words)?),
+        ("f", [row, words @ ..]) => Annotation::Fold(name(row), text(words)?),
+        ("x", [row]) => Annotation::Culprit(name(row)),
+        ("k", rows) => Annotation::Keep(names(rows)),
+        ("o", rows) => Annotation::Omit(names(rows)),
+        ("c", nodes) => Annotation::Columns(names(nodes)),
+        ("h", tags) => Annotation::HideTags(names(tags)),
+        ("w", [word]) => Annotation::Without(Extra::of(word)?),
+        ("d", [row, digest]) => Annotation::RowDigest(name(row), u16::from_str_radix(digest, 16).ok()?),
+        _ => return None,
+    })
+}

@@ -1,0 +1,369 @@
+//! Applies a user's [edits](crate::figure_edits) to an outline.
+//!
+//! Their names are resolved like any other [annotations](super::annotations). But whereas a scenario's choose all its rows,
+//! a user's change only what they name: the rows are arranged first, and reworded or hidden afterwards.
+
+use super::annotations::{Annotations, VERDICT};
+use super::arrangement::Plan;
+use super::exchanges::Traffic;
+use super::labels::joined;
+use super::order::Item;
+use super::{Column, Lifeline, Row, RowKind, Source, selection};
+use crate::figure_edits::{BESIDE, Renaming, describe, single};
+use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
+use faultline_sim::trace::EventIndex;
+use faultline_text::{Text, say};
+use std::ops::Range;
+
+/// An edit that the figure does not show, or that may no longer be true.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Unapplied {
+    pub edit: Annotation,
+    pub reason: Reason,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Reason {
+    /// The run has no such node or event.
+    Missing,
+    /// The event cannot have a row, such as one long after the failure.
+    NoRow,
+    /// It would reword or hide a fault or the verdict.
+    Protected,
+    /// The note is shown, but its row has changed since it was written. This is the row's digest now.
+    Changed(u16),
+    /// It is about the other run of a pair, which is not shown.
+    Unpaired,
+}
+
+impl Unapplied {
+    pub fn sentence(&self) -> Text {
+        let edit = describe(&self.edit);
+        let why = match self.reason {
+            Reason::Missing => Text::new("this run has nothing of that name", "本次运行中没有这个名称"),
+            Reason::NoRow => Text::new("the figure has no row for that event", "图中没有该事件对应的行"),
+            Reason::Protected => {
+                Text::new("faults and the verdict cannot be edited or hidden", "故障和结论不能编辑或隐藏")
+            }
+            Reason::Changed(_) => {
+                Text::new("that row has changed since the note was written", "写下注释之后，这一行已有变化")
+            }
+            Reason::Unpaired => Text::new("it belongs to the other run of a pair", "它属于对比图中的另一次运行"),
+        };
+        say!("{edit}: {why}.", "{}：{}。", edit.zh, why.zh)
+    }
+}
+
+/// The edits for one run.
+pub(super) struct Layer<'a> {
+    figure: &'a Figure,
+    edits: Vec<Resolved>,
+    /// What they say.
+    annotations: Annotations,
+}
+
+struct Resolved {
+    /// As the user's figure has it.
+    edit: Annotation,
+    /// Its row, if it names one, or else why it does not apply.
+    item: Result<Option<Item>, Reason>,
+    /// An edit of a pair's own run that the other run merely shares is not reported there.
+    is_shared: bool,
+}
+
+/// An edited figure, with its hidden rows.
+pub(super) struct Drawn {
+    pub columns: Vec<Column>,
+    pub rows: Vec<Row>,
+    pub unapplied: Vec<Unapplied>,
+}
+
+impl Drawn {
+    pub fn shown(mut self) -> (Vec<Column>, Vec<Row>, Vec<Unapplied>) {
+        self.rows.retain(|row| !row.is_hidden);
+        (self.columns, self.rows, self.unapplied)
+    }
+}
+
+/// The row that an edit is about.
+fn row_of(edit: &mut Annotation) -> Option<&mut Name> {
+    use Annotation::{Culprit, Fold, Keep, Label, Note, Omit, RowDigest};
+    match edit {
+        Label(row, _) | Note(row, _) | Fold(row, _) | RowDigest(row, _) | Culprit(row) => Some(row),
+        Keep(rows) | Omit(rows) => rows.to_mut().first_mut(),
+        _ => None,
+    }
+}
+
+/// An edit of the other run of a pair, as it would be if that run were alone.
+pub(super) fn of_other_run(edit: &Annotation) -> Option<Annotation> {
+    let mut edit = edit.clone();
+    let row = row_of(&mut edit)?;
+    *row = row.strip_prefix(BESIDE)?.to_owned().into();
+    Some(edit)
+}
+
+impl<'a> Layer<'a> {
+    /// For the link's own run.
+    pub fn own(source: Source, figure: &'a Figure) -> Layer<'a> {
+        let mut layer = Layer { figure, edits: Vec::new(), annotations: Annotations::default() };
+        for edit in figure.annotations().iter().flat_map(single).filter(|edit| of_other_run(edit).is_none()) {
+            layer.add(source, edit.clone(), edit, false);
+        }
+        layer
+    }
+
+    /// For the other run of a pair. It shares the names, the columns and the choice of rows, and the words of equal rows.
+    pub fn other(source: Source, own: Source, figure: &'a Figure) -> Layer<'a> {
+        let is_equal = |row: &Name| {
+            own.item_named(row).zip(source.item_named(row)).is_some_and(|(item, twin)| own.is_like(item, source, twin))
+        };
+        let is_shared = |edit: &Annotation| match edit {
+            Annotation::Note(..) | Annotation::RowDigest(..) | Annotation::Culprit(_) => false,
+            Annotation::Label(row, _) => is_equal(row),
+            _ => of_other_run(edit).is_none(),
+        };
+
+        let edits: Vec<Annotation> = figure.annotations().iter().flat_map(single).collect();
+        let mut layer = Layer { figure, edits: Vec::new(), annotations: Annotations::default() };
+        for edit in edits.iter().filter(|edit| is_shared(edit)) {
+            layer.add(source, edit.clone(), edit.clone(), true);
+        }
+        for (edit, alone) in edits.iter().filter_map(|edit| Some((edit, of_other_run(edit)?))) {
+            layer.add(source, edit.clone(), alone, false);
+        }
+        layer
+    }
+
+    /// `alone` is the edit without the prefix of a pair's other run.
+    fn add(&mut self, source: Source, edit: Annotation, mut alone: Annotation, is_shared: bool) {
+        let item = match row_of(&mut alone).cloned() {
+            Some(row) if row == VERDICT => Err(Reason::Protected),
+            Some(row) => source.item_named(&row).map(Some).ok_or(Reason::Missing),
+            None => Ok(None),
+        };
+        let item = item.and_then(|item| match (&alone, item) {
+            (Annotation::Omit(_), Some(item)) if !source.can_hide(item) => Err(Reason::Protected),
+            (Annotation::Label(..), Some(item)) if !source.can_relabel(item) => Err(Reason::Protected),
+            (Annotation::Rename(node, _), _) if source.run.topology.named(node).is_none() => Err(Reason::Missing),
+            _ => Ok(item),
+        });
+
+        // A column that is gone leaves the others in their order.
+        if item.is_ok() && !matches!(alone, Annotation::Omit(_)) {
+            self.annotations.apply(source, [&alone]);
+        }
+        let is_lost = matches!(&alone, Annotation::Columns(nodes) if self.annotations.columns.len() < nodes.len());
+        self.edits.push(Resolved { edit, item: if is_lost { Err(Reason::Missing) } else { item }, is_shared });
+    }
+
+    fn is_without(&self, extra: Extra) -> bool {
+        self.figure.annotations().contains(&Annotation::Without(extra))
+    }
+
+    /// The rows of the edits of one kind.
+    fn items(&self, is_wanted: fn(&Annotation) -> bool) -> impl Iterator<Item = Item> {
+        self.edits.iter().filter(move |it| is_wanted(&it.edit)).filter_map(|it| it.item.ok().flatten())
+    }
+
+    pub fn draw(&self, source: Source, opened: &[Range<EventIndex>]) -> Drawn {
+        let traffic = Traffic::of(source);
+        let mut annotations = source.annotations.clone();
+        let plan = self.plan(source, &traffic, &mut annotations, opened);
+        self.compose(source, &traffic, annotations, &plan)
+    }
+
+    /// Gives a row to whatever the user has shown or written about.
+    pub fn plan(
+        &self,
+        source: Source,
+        traffic: &Traffic,
+        annotations: &mut Annotations,
+        opened: &[Range<EventIndex>],
+    ) -> Plan {
+        let plan = selection::plan(source.showing(annotations), traffic, opened);
+        let has_row = |item: &Item| plan.parts.iter().flat_map(|part| &part.items).any(|it| it.whole() == item.whole());
+        let missing: Vec<Item> = self.annotations.kept.iter().copied().filter(|item| !has_row(item)).collect();
+        if missing.is_empty() {
+            return plan;
+        }
+
+        annotations.omitted.retain(|omitted| missing.iter().all(|item| item.whole() != omitted.whole()));
+        annotations.paired.extend(missing);
+        selection::plan(source.showing(annotations), traffic, opened)
+    }
+
+    pub fn compose(&self, source: Source, traffic: &Traffic, mut annotations: Annotations, plan: &Plan) -> Drawn {
+        let own = &self.annotations;
+        for (item, label) in &own.labels.0 {
+            annotations.labels.0.push((item.whole(), label.clone()));
+            annotations.details.0.retain(|(other, _)| other.whole() != item.whole());
+        }
+        annotations.culprit = own.culprit.or(annotations.culprit);
+        annotations.columns = own.columns.iter().chain(&annotations.columns).copied().collect();
+        annotations.hidden_tags.extend(own.hidden_tags.iter().cloned());
+        // Every tag begins with that.
+        annotations.hidden_tags.extend(self.is_without(Extra::Tags).then(Name::default));
+
+        let source = source.showing(&annotations);
+        let (mut columns, mut rows) = super::compose(source, traffic, plan);
+        self.strip(source, &mut rows);
+        self.rename(source, &mut columns, &mut rows);
+        self.write(&mut rows, columns.len());
+        self.hide(source, &mut rows);
+
+        let unapplied = self.edits.iter().filter(|it| !it.is_shared).filter_map(|it| self.unapplied(source, it, &rows));
+        Drawn { unapplied: unapplied.collect(), columns, rows }
+    }
+
+    /// Removes what the user has switched off.
+    fn strip(&self, source: Source, rows: &mut Vec<Row>) {
+        if self.is_without(Extra::Times) {
+            rows.iter_mut().for_each(|row| row.at = None);
+        }
+        if self.is_without(Extra::Notes) {
+            let has_premises = source.has_own_labels()
+                && rows.first().is_some_and(|row| row.kind == RowKind::Fold && row.fold.is_none());
+            rows.drain(..usize::from(has_premises));
+            rows.iter_mut().for_each(|row| (row.note, row.fix) = (None, None));
+        }
+    }
+
+    /// The verdict's own words stay as they are.
+    fn rename(&self, source: Source, columns: &mut [Column], rows: &mut [Row]) {
+        let renaming = Renaming::of(&source.run.topology, self.figure.annotations(), &|node| Some(source.name(node)));
+        for column in columns {
+            let old: Vec<Text> = column.nodes.iter().map(|node| source.name(*node)).collect();
+            let mut new = old.clone();
+            new.iter_mut().for_each(|name| renaming.apply(name));
+            if new != old {
+                new.dedup();
+                column.name = joined(new.into_iter(), ", ");
+            }
+        }
+
+        for row in rows {
+            let label = (!row.is_verdict()).then_some(&mut row.label);
+            let effects = row.effects.iter_mut().flat_map(|effect| [&mut effect.names, &mut effect.label]);
+            let itemised = row.itemised.iter_mut().map(|(label, _)| label);
+            let others = [&mut row.subject, &mut row.sentence].into_iter().chain(&mut row.details).chain(&mut row.note);
+            others.chain(label).chain(effects).chain(itemised).for_each(|text| renaming.apply(text));
+        }
+    }
+
+    /// Adds the user's notes and folds. An empty text removes one.
+    fn write(&self, rows: &mut Vec<Row>, columns: usize) {
+        for (item, note) in &self.annotations.notes.0 {
+            if let Some(index) = position(rows, *item) {
+                rows[index].note = Some(note.clone()).filter(|note| *note != Text::NONE);
+            }
+        }
+
+        for (item, text) in &self.annotations.folds.0 {
+            let Some(mut index) = position(rows, *item) else { continue };
+            if index.checked_sub(1).is_some_and(|above| rows[above].kind == RowKind::Fold) {
+                index -= 1;
+            } else {
+                rows.insert(index, fold_after(rows[..index].last(), &rows[index], columns));
+            }
+
+            let fold = &mut rows[index];
+            fold.label = text.clone();
+            fold.sentence = text.clone();
+            fold.is_hidden = *text == Text::NONE;
+        }
+    }
+
+    fn hide(&self, source: Source, rows: &mut [Row]) {
+        for item in self.items(|edit| matches!(edit, Annotation::Omit(_))) {
+            let own =
+                rows.iter_mut().filter(|row| row.items.first().is_some_and(|first| first.whole() == item.whole()));
+            own.filter(|row| source.can_hide_row(row)).for_each(|row| row.is_hidden = true);
+        }
+
+        let mut numbers = 1..;
+        for row in rows.iter_mut().filter(|row| row.number.is_some()) {
+            row.number = if row.is_hidden { None } else { numbers.next() };
+            row.at = row.at.filter(|_| !row.is_hidden);
+        }
+    }
+
+    fn unapplied(&self, source: Source, resolved: &Resolved, rows: &[Row]) -> Option<Unapplied> {
+        let edit = &resolved.edit;
+        let reason = match (resolved.item, edit) {
+            (_, Annotation::RowDigest(..)) | (Ok(None), _) => return None,
+            (Err(reason), _) => reason,
+            // What has no row is hidden already.
+            (Ok(Some(item)), Annotation::Omit(_)) => match &rows[position(rows, item)?] {
+                row if row.is_hidden => return None,
+                row if source.can_hide_row(row) => Reason::NoRow,
+                _ => Reason::Protected,
+            },
+            (Ok(Some(item)), _) if position(rows, item).is_none() => Reason::NoRow,
+            (Ok(Some(item)), Annotation::Note(row, note)) if *note != Text::NONE => {
+                let now = source.digest_of(item);
+                let is_outdated =
+                    |it: &Annotation| matches!(it, Annotation::RowDigest(own, then) if own == row && *then != now);
+                self.figure.annotations().iter().any(is_outdated).then_some(Reason::Changed(now))?
+            }
+            _ => return None,
+        };
+        Some(Unapplied { edit: edit.clone(), reason })
+    }
+}
+
+/// The row of an item, or else of the other end of its message, or else the one whose label has it as a response.
+fn position(rows: &[Row], item: Item) -> Option<usize> {
+    let has_message = |row: &Row| row.items.iter().any(|own| own.whole() == item.whole());
+    let has_response = |row: &Row| match (&row.kind, item.message()) {
+        (RowKind::Messages(arrow), Some(message)) => arrow.responses.contains(&message),
+        _ => false,
+    };
+    let exact = rows.iter().position(|row| row.items.contains(&item));
+    exact.or_else(|| rows.iter().position(has_message)).or_else(|| rows.iter().position(has_response))
+}
+
+/// An empty fold between two rows.
+fn fold_after(above: Option<&Row>, below: &Row, columns: usize) -> Row {
+    Row {
+        kind: RowKind::Fold,
+        number: None,
+        event: above.map_or(0, |row| row.event),
+        at: None,
+        begins: below.begins,
+        label: Text::NONE,
+        itemised: Vec::new(),
+        subject: Text::NONE,
+        details: Vec::new(),
+        note: None,
+        fix: None,
+        sentence: Text::NONE,
+        is_culprit: false,
+        is_operation: false,
+        lifelines: above.map_or_else(|| vec![Lifeline::IDLE; columns], |row| row.lifelines.clone()),
+        effects: Vec::new(),
+        fold: None,
+        is_first_difference: false,
+        is_quiet: false,
+        is_hidden: false,
+        items: Vec::new(),
+    }
+}
+
+impl Source<'_> {
+    /// A message's label keeps its fate, such as "(dropped)". A fault has only its label.
+    pub fn can_relabel(self, item: Item) -> bool {
+        !matches!(item, Item::Local(event) if self.is_fault(event))
+    }
+
+    /// An operation, such as a failover or a restart, is injected like any other fault.
+    fn can_hide(self, item: Item) -> bool {
+        self.can_relabel(item) && (self.is_omissible(item) || matches!(item, Item::Expiry(_)))
+    }
+
+    pub fn can_hide_row(self, row: &Row) -> bool {
+        !row.items.is_empty() && row.items.iter().all(|item| self.can_hide(*item))
+    }
+}

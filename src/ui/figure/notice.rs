@@ -1,0 +1,51 @@
+//! Tells the reader that a figure's wording is its author's, offers the unedited figure, and lists what does not apply.
+
+use crate::ui::context::{AppContext, AppProps};
+use faultline::picture::steps::figure::EDITED;
+use faultline::say;
+use faultline::state::{Action, Change};
+use faultline::text::{Text, counted};
+use yew::prelude::*;
+
+const UNEDITED: Text = Text::new("Show the unedited figure", "查看未编辑的图");
+const AUTHORS: Text = Text::new("Show the author's figure", "查看作者编辑的图");
+
+pub(super) fn to_review(count: usize) -> Text {
+    let edits = counted(count as u64, "edit");
+    say!("{edits} to review", "{count} 处编辑需要检查")
+}
+
+#[component]
+pub fn Notice(AppProps { app }: &AppProps) -> Html {
+    let run = &app.state.bench.run;
+    if let Some(error) = run.figure_error() {
+        return html! { <p class="warning" id="figure-error" role="status">{ app.text(error) }</p> };
+    }
+
+    let is_edited = run.figure_edits().is_some();
+    let other = app.state.bench.author.values.figure_edits().filter(|_| !is_edited).cloned();
+    let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Change(Change::Figure(other.clone())));
+    let words =
+        if app.state.frame.embedded { Text::new("Edited by its author.", "此图经作者编辑。") } else { EDITED };
+    html! {
+        <div class="figure-notice small muted">
+            if is_edited { { app.text(&words) }{ " " } }
+            <button class="topic-link" id="unedited-figure" {onclick}>{ app.text(&if is_edited { UNEDITED } else { AUTHORS }) }</button>
+            { unapplied(app) }
+        </div>
+    }
+}
+
+/// A note may give the ending away.
+fn unapplied(app: &AppContext) -> Option<Html> {
+    let all = &app.state.bench.run.outline().unapplied;
+    let item = |sentence: Text| html! { <li>{ app.text(&sentence) }</li> };
+    (!all.is_empty() && !app.state.hides_future()).then(|| {
+        html! {
+            <details id="unapplied-edits" open={!app.state.frame.embedded}>
+                <summary>{ app.text(&to_review(all.len())) }</summary>
+                <ul>{ for all.iter().map(|unapplied| item(unapplied.sentence())) }</ul>
+            </details>
+        }
+    })
+}
