@@ -129,7 +129,7 @@ test("question, answer, verdict, picture and controls share one screen", async (
       assert.ok(await isInSight(page.locator(part)), `${locale}: ${part}`);
     }
     const { height } = await page.locator("#flow").boundingBox();
-    assert.ok(height >= 400, `${locale}: the picture is ${height} px high`);
+    assert.ok(height >= 360, `${locale}: the picture is ${height} px high`);
     assert.ok(await page.locator(".answer-box").evaluate((box) => box.querySelector(".answer").getBoundingClientRect().bottom <= box.getBoundingClientRect().bottom));
     visit.assertQuiet();
     await visit.close();

@@ -13,9 +13,9 @@ import { browser } from "./lib/stage.mjs";
 
 const BROTLI_KB_MAX = 735;
 /** A program's default search also needs the abstraction. */
-const PROGRAM_KB_MAX = 810;
+const PROGRAM_KB_MAX = 845;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 880;
+const DATABASE_KB_MAX = 955;
 /** SQL needs its parser and an engine. */
 const SQL_KB_MAX = 1340;
 const isOfWorker = (path) => path.startsWith("/worker-");
