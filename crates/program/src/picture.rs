@@ -142,6 +142,7 @@ pub fn full_label(system: &System, sent: &Message, usual: &Text) -> Option<Text>
             redis::reply(method, &system.content(content, to)).map(str::to_owned)
         }
         (Body::Response { .. }, None, Some(Component::Queue)) => Some("ack".to_owned()),
+        (Body::Response { .. }, None, _) => Some(system.content_naming(content, to, true)).filter(|it| it != "None"),
         (_, Some(Component::Database), _) => {
             if let Some(label) = database::response_label(system, content) {
                 return Some(label);

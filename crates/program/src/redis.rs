@@ -7,7 +7,7 @@ const COMMANDS: &str = "get set setnx setex exists incr incrby decr decrby expir
 /// The methods whose boolean result is an integer reply.
 const COUNTED: &str = "delete setnx exists expire hset hdel sadd srem sismember zrem";
 
-/// "SET lock a NX, TTL 10s". `None` if no single command does the same.
+/// "SET lock a NX, TTL 10 s". `None` if no single command does the same.
 pub fn command(method: &str, arguments: &[(&str, String)]) -> Option<String> {
     let has = |parameter| arguments.iter().any(|(name, _)| *name == parameter);
     let mut command = match method {

@@ -3,6 +3,7 @@
 use super::Identity;
 use crate::bytecode::Symbol;
 use crate::runtime::exception::ExceptionKind;
+use crate::runtime::heap::Heap;
 use crate::runtime::pack::Packed;
 use crate::runtime::value::Value;
 use crate::system::System;
@@ -102,15 +103,16 @@ impl System {
         self.content_naming(message, to, false)
     }
 
-    /// If it `names_numbers`, an argument that means nothing by itself has its parameter's name: `ballot=1`.
-    pub fn content_naming(&self, message: &Message, to: u8, names_numbers: bool) -> String {
+    /// For a figure, an argument that means nothing by itself has its parameter's name, as in `ballot=1`, and times have larger units.
+    pub fn content_naming(&self, message: &Message, to: u8, is_for_figure: bool) -> String {
         if let Some(commands) = self.commands(message, to) {
             let calls: Vec<String> = commands.iter().map(|(name, values)| format!("{name}({values})")).collect();
             return calls.join(", ");
         }
 
         let mut heap = self.heap(0);
-        let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| heap.shown(*value));
+        let words = if is_for_figure { Heap::labelled } else { Heap::shown };
+        let mut only = |packed| heap.unpack(packed).first().map_or_else(String::new, |value| words(&heap, *value));
 
         match &message.body {
             Body::Response { value, .. } => only(value),
@@ -134,8 +136,8 @@ impl System {
                     default,
                 ) {
                     (name, _) if value == Value::Unset || name.starts_with('_') => None,
-                    (_, None) if !(names_numbers && is_bare(value)) => Some(heap.shown(value)),
-                    (name, _) => Some(format!("{name}={}", heap.shown(value))),
+                    (_, None) if !(is_for_figure && is_bare(value)) => Some(words(&heap, value)),
+                    (name, _) => Some(format!("{name}={}", words(&heap, value))),
                 };
                 parameters.zip(values).filter_map(shown).collect::<Vec<_>>().join(", ")
             }
@@ -149,7 +151,7 @@ impl System {
         let values = heap.unpack(arguments);
 
         let passed = self.parameters_of(message, to).zip(values).filter(|(_, value)| *value != Value::Unset);
-        passed.map(|((name, _), value)| (self.module.name(*name), heap.shown(value))).collect()
+        passed.map(|((name, _), value)| (self.module.name(*name), heap.labelled(value))).collect()
     }
 
     /// Whether it has the form of a result of `unique()`, which a reader may take for a node's name.

@@ -16,6 +16,8 @@ enum Style {
     Repr,
     /// Strings have no quotes, even inside containers.
     Shown,
+    /// The same, with times as a figure writes them.
+    Figure,
 }
 
 struct Formatter<'a> {
@@ -54,8 +56,17 @@ impl Heap<'_> {
 
     /// A value for pictures and messages. It costs no steps.
     pub fn shown(&self, value: Value) -> String {
+        self.abridged(value, Style::Shown)
+    }
+
+    /// The same for a row of a figure, in which `86400s` is "24 h".
+    pub fn labelled(&self, value: Value) -> String {
+        self.abridged(value, Style::Figure)
+    }
+
+    fn abridged(&self, value: Value, style: Style) -> String {
         let mut formatter = Formatter { heap: self, text: String::new(), limit: 4 * SHOWN_MAX };
-        if formatter.value(value, Style::Shown, 0).is_err() {
+        if formatter.value(value, style, 0).is_err() {
             formatter.text.push('…');
         }
         excerpt(&formatter.text, SHOWN_MAX)
@@ -72,9 +83,9 @@ impl Formatter<'_> {
             Value::Int(number) => self.text += &number.to_string(),
             Value::Duration(micros) | Value::Time(micros) => {
                 heap.use_times(value, value);
-                self.text += &duration(micros);
+                self.text += &duration(micros, style);
             }
-            Value::Str(slice) if style == Style::Repr || (style == Style::Shown && slice.length == 0) => {
+            Value::Str(slice) if style == Style::Repr || (style != Style::Str && slice.length == 0) => {
                 self.quoted(heap.text(slice))
             }
             Value::Str(slice) => self.text.extend(heap.text(slice).chars().take(self.limit)),
@@ -95,7 +106,7 @@ impl Formatter<'_> {
                         self.text.push('>');
                     }
                     (Style::Str, Some((Mixin::Str | Mixin::Int, plain))) => self.value(plain, style, depth)?,
-                    (Style::Shown, _) => self.text += member,
+                    (Style::Shown | Style::Figure, _) => self.text += member,
                     _ => self.text += &format!("{class}.{member}"),
                 }
             }
@@ -140,7 +151,7 @@ impl Formatter<'_> {
                 _ => ", ",
             };
             self.text.extend(fields.get(index).map(|field| format!("{field}=")));
-            self.value(*item, if style == Style::Shown { style } else { Style::Repr }, depth + 1)?;
+            self.value(*item, if style == Style::Str { Style::Repr } else { style }, depth + 1)?;
         }
         self.text += close;
         Ok(())
@@ -166,10 +177,16 @@ impl Formatter<'_> {
 }
 
 /// `250ms`, `1.5s`
-fn duration(micros: i64) -> String {
+fn duration(micros: i64, style: Style) -> String {
     let sign = if micros < 0 { "-" } else { "" };
     let micros = micros.unsigned_abs();
-    let (unit, size, digits) = if micros < 1_000_000 { ("ms", 1_000, 3) } else { ("s", 1_000_000, 6) };
+    let (unit, size, digits) = match (style, micros) {
+        (_, ..1_000_000) => ("ms", 1_000, 3),
+        (Style::Figure, _) if micros.is_multiple_of(3_600_000_000) => ("h", 3_600_000_000, 1),
+        (Style::Figure, _) if micros.is_multiple_of(60_000_000) => ("min", 60_000_000, 1),
+        _ => ("s", 1_000_000, 6),
+    };
+    let space = if style == Style::Figure { " " } else { "" };
     let number = format!("{}.{:0digits$}", micros / size, micros % size);
-    format!("{sign}{}{unit}", number.trim_end_matches('0').trim_end_matches('.'))
+    format!("{sign}{}{space}{unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }

@@ -12,7 +12,6 @@
 
 use super::annotations::{Annotations, Texts};
 use super::order::Item;
-use super::relevance::stems;
 use super::{Outline, Row, RowKind, Source};
 use crate::edits::{Edit, Setting};
 use crate::figures::LOAD_EVENTS_MIN;
@@ -23,6 +22,11 @@ use faultline_protocol::annotation::Name;
 use faultline_sim::time::Span;
 use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::Text;
+
+/// Shorter words are ignored, and longer ones are compared by their beginning.
+const STEM_BYTES: (usize, usize) = (4, 5);
+const FUNCTION_WORDS: &str = "that this with from have been does their them they then than there which what when while will would \
+    into only each every also after before other because";
 
 pub(super) struct Inheritance<'a> {
     origin: Source<'a>,
@@ -216,10 +220,18 @@ impl<'a> Inheritance<'a> {
     }
 }
 
-/// Whether a text may be about a setting: it shares a word with its name or its values, or has a number that may follow from it.
+/// Whether an author's text may be about a setting: it shares a word with its name or its values, or has a number that may follow from it.
 fn mentions(text: &Text, setting: &Setting) -> bool {
     let is_quantity = !matches!(setting.old, Value::Choice(_));
     let own = stems(&text.en);
     let mut words = setting.words().into_iter().flat_map(|words| stems(&words.en));
     (is_quantity && text.en.contains(|letter: char| letter.is_ascii_digit())) || words.any(|stem| own.contains(&stem))
+}
+
+/// The beginnings of an English text's content words.
+fn stems(text: &str) -> Vec<String> {
+    let text = text.to_ascii_lowercase();
+    let is_content = |word: &&str| word.len() >= STEM_BYTES.0 && FUNCTION_WORDS.split(' ').all(|other| other != *word);
+    let words = text.split(|letter: char| !letter.is_ascii_alphabetic()).filter(is_content);
+    words.map(|word| word.trim_end_matches('s').chars().take(STEM_BYTES.1).collect()).collect()
 }

@@ -1,7 +1,6 @@
 //! A label says what is sent, and the note of a few rows says why it matters: the author's, or else the protocol's narration.
 
 use super::order::{Moment, Part, Phase};
-use super::relevance::{Sentence, stems};
 use super::{Row, Source};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
@@ -10,8 +9,6 @@ const NOTES_MAX: usize = 2;
 /// What it adds to an event's relevance to be the decisive one, and the least relevance of a note.
 const DECISIVE: u32 = 120;
 const RELEVANCE_MIN: u32 = 120;
-/// A note has at least this many words that its row has not.
-const NEW_WORDS_MIN: usize = 2;
 
 /// Gives the rows that tell most a note.
 pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
@@ -44,19 +41,16 @@ fn add_narration(source: Source, rows: &mut [(&mut Row, &Part)]) {
     candidates.retain(|(weight, ..)| *weight >= RELEVANCE_MIN);
     sort_by_key(&mut candidates, |(weight, event, _)| (u32::MAX - weight, event.abs_diff(source.decisive)));
 
-    let labels: Vec<Vec<u32>> = rows.iter().map(|(row, _)| stems(&row.sentence.en)).collect();
-    let mut said: Vec<&[u32]> = Vec::new();
+    // A sentence is known by its first event.
+    let mut said: Vec<EventIndex> = Vec::new();
     for (_, event, index) in candidates {
-        let Some((Sentence { stems: words, .. }, note)) = source.relevance.at(event) else { continue };
-        let adds_to = |known: &[u32]| words.iter().filter(|word| !known.contains(word)).count() >= NEW_WORDS_MIN;
-        let is_new = adds_to(&labels[index])
-            && said.iter().all(|it| adds_to(it))
-            && rows.iter().all(|(row, _)| row.label != *note);
+        let Some((sentence, note)) = source.relevance.at(event) else { continue };
+        let is_new = !said.contains(&sentence.event) && rows.iter().all(|(row, _)| row.label != *note);
 
         let (row, _) = &mut rows[index];
         if is_new && row.note.is_none() && said.len() < NOTES_MAX {
             row.note = Some(note.clone());
-            said.push(words);
+            said.push(sentence.event);
         }
     }
 }

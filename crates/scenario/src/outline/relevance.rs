@@ -5,11 +5,10 @@
 //! Sentences that differ only in their numbers count as one.
 
 use crate::run::Run;
-use crate::story::{category, hash};
+use crate::story::category;
 use crate::{Scenario, variants};
 use faultline_protocol::Values;
 use faultline_sim::driver::Limits;
-use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 
@@ -18,10 +17,6 @@ const COMPARED_EVENTS_MAX: EventIndex = 400;
 /// What the sentences that one variant lacks weigh together: usually, and if it has another verdict.
 const VARIANT: u32 = 200;
 const DECIDING_VARIANT: u32 = 900;
-/// Shorter words are ignored, and longer ones are compared by their beginning.
-const STEM_BYTES: (usize, usize) = (4, 5);
-const FUNCTION_WORDS: &str = "that this with from have been does their them they then than there which what when while will would \
-    into only each every also after before other because";
 
 #[derive(Debug, Default)]
 pub(super) struct Relevance {
@@ -36,7 +31,6 @@ pub(super) struct Sentence {
     pub event: EventIndex,
     pub weight: u32,
     kind: u32,
-    pub stems: Vec<u32>,
 }
 
 impl Relevance {
@@ -72,7 +66,7 @@ impl Relevance {
 
             let kind = category(0, &narration.en);
             let index = sentences.iter().position(|sentence| sentence.kind == kind).unwrap_or_else(|| {
-                sentences.push(Sentence { event, weight: 0, kind, stems: stems(&narration.en) });
+                sentences.push(Sentence { event, weight: 0, kind });
                 sentences.len() - 1
             });
             if sentences[index].event < first_fault && first_fault <= event {
@@ -106,17 +100,4 @@ impl Relevance {
         let count = chosen.len() as u32;
         chosen.into_iter().for_each(|sentence| sentence.weight += weight / count);
     }
-}
-
-/// Hashes of the beginnings of an English text's content words, each once.
-pub(super) fn stems(text: &str) -> Vec<u32> {
-    let text = text.to_ascii_lowercase();
-    let is_content = |word: &&str| word.len() >= STEM_BYTES.0 && FUNCTION_WORDS.split(' ').all(|other| other != *word);
-    let words = text.split(|letter: char| !letter.is_ascii_alphabetic()).filter(is_content);
-
-    let mut stems: Vec<u32> =
-        words.map(|word| hash(0, &mut word.trim_end_matches('s').bytes().take(STEM_BYTES.1))).collect();
-    sort_by_key(&mut stems, |stem| *stem);
-    stems.dedup();
-    stems
 }

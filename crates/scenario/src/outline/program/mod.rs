@@ -16,7 +16,6 @@ mod noise;
 mod notes;
 mod overtaking;
 mod premises;
-mod rounding;
 mod slice;
 mod tags;
 #[cfg(test)]
@@ -26,4 +25,3 @@ mod timers;
 mod verdict;
 
 pub(super) use diagnosis::Diagnosis;
-pub(super) use rounding::round_times;

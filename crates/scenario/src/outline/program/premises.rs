@@ -14,8 +14,8 @@ const STATES_MAX: usize = 2;
 
 impl Source<'_> {
     pub fn premises(self, columns: &[Column]) -> Option<Text> {
-        let initial = self.initial_state(columns);
-        let all = [self.constants(initial.as_ref()), initial, self.generated_ids()].into_iter().flatten();
+        let initial = self.initial_values(columns);
+        let all = [self.constants(&initial), self.initial_state(&initial), self.generated_ids()].into_iter().flatten();
         all.reduce(|one, other| say!("{one}. {other}", "{one:#}。{other:#}"))
     }
 
@@ -35,14 +35,14 @@ impl Source<'_> {
     }
 
     /// "Settings: lease = 30 s", for the numbers and durations that a failure depends on, unless the `initial` state has them.
-    fn constants(self, initial: Option<&Text>) -> Option<Text> {
+    fn constants(self, initial: &[Vec<Change>]) -> Option<Text> {
         let words = self.words()?;
         let activities = (0..=self.last).zip(&self.diagnosis.activities).filter(|(event, _)| self.is_in_slice(*event));
         let of_property = &self.diagnosis.reason.as_ref()?.constants;
 
         let mut all: Vec<Text> = Vec::new();
         for (name, value) in of_property.iter().chain(activities.flat_map(|(_, activity)| activity.constants.iter())) {
-            let is_initial = initial.is_some_and(|state| state.en.ends_with(&format!("= {}", words.value(value))));
+            let is_initial = initial.iter().flatten().any(|it| it.after.as_ref() == Some(value));
             all.extend(words.constant(name, value).filter(|constant| !is_initial && !all.contains(constant)));
         }
 
@@ -50,22 +50,24 @@ impl Source<'_> {
         Some(say!("Settings: {list}", "参数：{list:#}"))
     }
 
-    /// "Initially, MySQL has stock[pen] = 5", for the tables that the run touches and the fields that its verdict names.
-    fn initial_state(self, columns: &[Column]) -> Option<Text> {
+    /// For each column's nodes, those of the tables that the run touches and of the fields that its verdict names.
+    fn initial_values(self, columns: &[Column]) -> Vec<Vec<Change>> {
+        let is_shown = |node: &&ProgramNode| columns.iter().any(|column| column.nodes.contains(&NodeId(node.me)));
+        let nodes = self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)).filter(is_shown);
+        let stated = |node| Change::initial(node).into_iter().filter(|value| self.is_worth_stating(value)).collect();
+        nodes.map(stated).filter(|values: &Vec<_>| (1..=INITIAL_MAX).contains(&values.len())).collect()
+    }
+
+    /// "Initially, MySQL has stock[pen] = 5".
+    fn initial_state(self, initial: &[Vec<Change>]) -> Option<Text> {
         let words = self.words()?;
         let mut states: Vec<(Vec<NodeId>, Text)> = Vec::new();
-        for node in self.run.topology.nodes.iter().filter_map(|spec| ProgramNode::of(&*spec.node)) {
-            let mut values = Change::initial(node);
-            values.retain(|value| self.is_worth_stating(value));
-            let is_shown = columns.iter().any(|column| column.nodes.contains(&NodeId(node.me)));
-            if !is_shown || !(1..=INITIAL_MAX).contains(&values.len()) {
-                continue;
-            }
-
+        for values in initial {
+            let node = NodeId(values[0].place.node);
             let state = joined(values.iter().map(|value| words.change(value, false)), ", ");
             match states.iter_mut().find(|(_, own)| *own == state) {
-                Some((nodes, _)) => nodes.push(NodeId(node.me)),
-                None => states.push((vec![NodeId(node.me)], state)),
+                Some((nodes, _)) => nodes.push(node),
+                None => states.push((vec![node], state)),
             }
         }
 
