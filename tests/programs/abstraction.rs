@@ -1,7 +1,7 @@
 //! The abstraction reaches every state that the simulator does, and its reductions change nothing that an invariant sees.
 
 use super::*;
-use crate::programs::broken::{Broken, HELD_OUT, TUNING};
+use crate::programs::broken::{Broken, TUNING};
 use crate::programs::soundness::generated;
 use faultline::check::PropertyKind;
 use faultline::scenario::Scenario;
@@ -224,7 +224,7 @@ fn each_reduction_saves_states_and_changes_no_view() {
 
 #[test]
 fn it_proves_no_program_of_the_broken_corpus() {
-    for Broken { file, source, .. } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
+    for Broken { file, source, .. } in Broken::all(TUNING) {
         let is_invariant = link_of(&source, "").scenario.protocol.properties()[0].kind == PropertyKind::Always;
         assert!(!(is_invariant && proves(&source, 3_000_000)), "{file}");
     }

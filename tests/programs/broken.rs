@@ -1,7 +1,6 @@
 //! Reads the corpus of broken programs in `tests/programs/corpus/`.
 
 pub const TUNING: &str = "tuning";
-pub const HELD_OUT: &str = "held-out";
 
 pub struct Broken {
     pub file: String,

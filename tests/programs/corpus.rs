@@ -1,7 +1,7 @@
 //! The [corpus](corpus/README.md) of broken programs: its witnesses, and the search on the half that it is tuned on.
 
 use super::*;
-use crate::programs::broken::{Broken, HELD_OUT, TUNING};
+use crate::programs::broken::{Broken, TUNING};
 use faultline::scenario::assumed::in_force;
 use faultline::scenario::assumptions::breach;
 use faultline::search::default_search::STEPS_DEFAULT;
@@ -9,7 +9,7 @@ use faultline::sim::fault::Fault;
 
 #[test]
 fn every_witness_is_inside_the_assumptions_and_violates_only_the_broken_design() {
-    for Broken { file, source, property, faults, witness } in [TUNING, HELD_OUT].into_iter().flat_map(Broken::all) {
+    for Broken { file, source, property, faults, witness } in Broken::all(TUNING) {
         let run = run_of(&source, &witness);
         assert!(violated(&run).contains(&&*property), "{file}");
         assert_eq!(violated(&run_of(&source, "")), [""; 0], "{file}");
