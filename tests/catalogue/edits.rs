@@ -113,6 +113,15 @@ fn one_line_names_the_setting_and_its_effect() {
 }
 
 #[test]
+fn other_sides_of_a_partition_are_a_change_but_a_new_node_on_one_is_not() {
+    let line = changed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s2/s1,s3,s4,s5@300ms+700ms"));
+    assert!(line.contains("added") && line.contains("removed"), "{line}");
+
+    let line = changed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s1,s4/s2,s3,s5@300ms+700ms"));
+    assert!(!line.contains("added") && !line.contains("removed"), "{line}");
+}
+
+#[test]
 fn an_exported_pair_has_both_verdicts_and_not_the_original_answer() {
     let beside = format!("{KEY_PER_ATTEMPT}&view=compare&beside=idempotent-request-answer-lost");
     for (text, form) in [(format!("{KEY_PER_ATTEMPT}&picture=pair"), Form::Picture), (beside, Form::Small)] {

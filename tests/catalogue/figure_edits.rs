@@ -9,6 +9,7 @@ use faultline::protocols::card::literal;
 use faultline::scenario::link::Link;
 use faultline::scenario::outline::{Draft, Pair, Reason, Row, RowKind, Sheet};
 use faultline::scenario::run::Run;
+use faultline::sim::trace::NodeId;
 use faultline::text::{Language, Text};
 use faultline_scenario::figure_edits::encoding::encode;
 
@@ -185,7 +186,8 @@ fn a_pair_shares_names_and_hidden_rows_but_not_notes() {
     }
 
     assert_eq!(Draft::of(&run, run.counterpart()).unapplied, []);
-    assert_eq!(Draft::of(&run, None).unapplied[0].reason, Reason::Unpaired);
+    assert_eq!(Draft::unapplied(&run, None)[0].reason, Reason::Unpaired);
+    assert_eq!(pair.renamed(0).unwrap().topology.display_name(NodeId(0)), Text::same("Checkout"));
 }
 
 #[test]

@@ -47,7 +47,7 @@ pub(super) fn export(
     err: &mut dyn Write,
 ) -> Result<i32, Failure> {
     let run = simulate(link);
-    for warning in super::figure::warnings(&run) {
+    for warning in super::figure::warnings(link, &run) {
         writeln!(err, "warning: {warning}")?;
     }
 

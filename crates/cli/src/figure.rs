@@ -13,6 +13,7 @@ use faultline_scenario::figure_edits::{Change, changed};
 use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::outline::{Draft, Reason, Unapplied};
 use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::named_run;
 use faultline_text::Text;
 
 /// Begins a line of edits in a program, to which it is a comment.
@@ -40,9 +41,17 @@ pub(crate) fn of_option(link: Link, arguments: &ArgMatches) -> Result<Link, Fail
 }
 
 /// What is wrong with the edits in a run's link.
-pub(crate) fn warnings(run: &Run) -> Vec<String> {
-    let unapplied = run.figure_edits().into_iter().flat_map(|_| &run.outline().unapplied).map(Unapplied::sentence);
+pub(crate) fn warnings(link: &Link, run: &Run) -> Vec<String> {
+    let unapplied = run.figure_edits().map_or(Vec::new(), |_| with_pair(link, run, Draft::unapplied));
+    let unapplied = unapplied.iter().map(Unapplied::sentence);
     run.figure_error().cloned().into_iter().chain(unapplied).map(|warning| warning.en.into_owned()).collect()
+}
+
+/// Calls `draft` with a run, and with the other run if its link shows a pair.
+fn with_pair<T>(link: &Link, run: &Run, draft: fn(&Run, Option<&Run>) -> T) -> T {
+    let named = named_run(link, run);
+    let counterpart = || (link.diagram() == Some(Diagram::Pair)).then(|| run.counterpart())?;
+    draft(run, named.as_ref().or_else(counterpart))
 }
 
 impl Edits {
@@ -99,10 +108,7 @@ impl Edits {
             .values
             .set_figure_edits(encoding::encode(&changed(earlier.as_ref(), &changes)).map_err(too_large)?);
 
-        let run = Run::of(link.scenario.clone());
-        let beside = link.beside.clone().map(Run::of);
-        let other = beside.as_ref().or_else(|| run.counterpart()).filter(|_| link.diagram() == Some(Diagram::Pair));
-        let draft = Draft::of(&run, other);
+        let draft = with_pair(&link, &Run::of(link.scenario.clone()), Draft::of);
 
         let error = |(edit, node): &(Annotation, Node)| {
             let unapplied = draft.unapplied.iter().find(|unapplied| unapplied.edit == *edit)?;

@@ -6,8 +6,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::edits::Edit;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::run::Run;
-use faultline_scenario::side_by_side::carry;
+use faultline_scenario::side_by_side::named_run;
 
 /// The width of a blog's column of text, and of a phone.
 pub(super) const WIDTH_PX: f64 = 680.0;
@@ -23,7 +22,7 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
     let written = export.link.entry.filter(|entry| !scenario.values.is_sandbox() && original(*entry) == *scenario);
 
     let is_pair = export.link.diagram() == Some(Diagram::Pair);
-    let named = is_pair.then(|| named_run(export)).flatten();
+    let named = named_run(export.link, export.run);
     let other = named.as_ref().or_else(|| is_pair.then(|| export.run.counterpart())?);
     let changed = Edit::of(export.run).filter(|_| named.is_none()).and_then(|edit| edit.sentence());
 
@@ -40,10 +39,4 @@ pub(super) fn figure(export: &Export, width: f64) -> String {
     figure.answer = answer.map_or("", |answer| answer.in_language(export.language));
     figure.address = &export.address;
     figure.write()
-}
-
-/// The run that the link compares its own with.
-fn named_run(export: &Export) -> Option<Run> {
-    let carried = || export.link.compare.first().map(|protocol| carry(export.run, *protocol).scenario);
-    export.link.beside.clone().or_else(carried).map(Run::of)
 }

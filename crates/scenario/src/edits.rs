@@ -64,7 +64,7 @@ impl<'a> Edit<'a> {
         edit.added = is.faults.iter().collect();
         for (index, fault) in was.faults.iter().enumerate() {
             let moved = map.fault(fault).or_else(|| reanchored(before, index, map));
-            let is_kept = |own: &&Fault| Some(*own) == moved.as_ref() || is_same_partition(own, fault, &edit.settings);
+            let is_kept = |own: &&Fault| moved.as_ref().is_some_and(|moved| is_same(own, moved, map));
             match edit.added.iter().position(is_kept) {
                 Some(kept) => drop(edit.added.remove(kept)),
                 None => edit.removed.push(fault),
@@ -76,6 +76,11 @@ impl<'a> Edit<'a> {
     /// Of a run from its origin.
     pub fn of(run: &'a Run) -> Option<Edit<'a>> {
         Some(Edit::between(run.origin()?, run))
+    }
+
+    /// Whether it adds a fault, and changes no setting.
+    pub(crate) fn only_injects(&self) -> bool {
+        !self.added.is_empty() && self.settings.is_empty()
     }
 
     pub(crate) fn keeps_faults_exactly(&self) -> bool {
@@ -119,7 +124,10 @@ impl<'a> Edit<'a> {
     /// The properties that fail only in the second run.
     pub fn new_problems(&self) -> impl Iterator<Item = &'a PropertyVerdict> + use<'a> {
         let before = self.before;
-        self.after.verdicts.iter().filter(move |is| fails(is) && !result(before, is).is_some_and(fails))
+        self.after
+            .verdicts
+            .iter()
+            .filter(move |is| is.fails() && !result(before, is).is_some_and(PropertyVerdict::fails))
     }
 
     /// The measures that the question asks about, where they differ.
@@ -216,10 +224,10 @@ impl<'a> Edit<'a> {
     /// What has become of the headline property, unless that is the same.
     fn verdict(&self) -> Option<Text> {
         let is = self.after.asked()?;
-        if !fails(is) && self.after.ending.is_limit() {
+        if !is.fails() && self.after.ending.is_limit() {
             return None;
         }
-        if !fails(is) && untriggered(self.after).next().is_some() {
+        if !is.fails() && untriggered(self.after).next().is_some() {
             return Some(Text::new(
                 "A fault no longer triggers, so this run proves nothing",
                 "有故障不再触发，本次运行不能说明问题",
@@ -231,7 +239,7 @@ impl<'a> Edit<'a> {
         let now = said(self.after, is);
         match was {
             Some(was)
-                if was.property.id == is.property.id && fails(was) == fails(is) && said(self.before, was) == now =>
+                if was.property.id == is.property.id && was.fails() == is.fails() && said(self.before, was) == now =>
             {
                 None
             }
@@ -269,10 +277,6 @@ fn reanchored(run: &Run, index: usize, map: NodeMap) -> Option<Fault> {
     })
 }
 
-fn fails(result: &PropertyVerdict) -> bool {
-    matches!(result.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. })
-}
-
 fn status(result: &PropertyVerdict) -> Text {
     match result.verdict {
         Verdict::Holds => Text::new("holds", "成立"),
@@ -284,7 +288,7 @@ fn status(result: &PropertyVerdict) -> Text {
 
 /// Whether the same properties fail in both runs.
 pub(crate) fn fail_alike(one: &Run, other: &Run) -> bool {
-    let failed = |run: &Run| run.verdicts.iter().filter(|it| fails(it)).map(|it| it.property.id).collect::<Vec<_>>();
+    let failed = |run: &Run| run.verdicts.iter().filter(|it| it.fails()).map(|it| it.property.id).collect::<Vec<_>>();
     failed(one) == failed(other)
 }
 
@@ -293,15 +297,16 @@ fn result<'r>(run: &'r Run, other: &PropertyVerdict) -> Option<&'r PropertyVerdi
     run.verdicts.iter().find(|own| own.property.id == other.property.id)
 }
 
-/// A link that changes the number of nodes keeps the sides as they were written, whereas an edit gives new nodes a side.
-fn is_same_partition(one: &Fault, other: &Fault, settings: &[Setting]) -> bool {
-    let timing = |fault: &Fault| match fault {
-        Fault::Partition { one_way, at, lasting, .. } => Some((*one_way, *at, *lasting)),
-        _ => None,
+/// Whether a fault is the `moved` one. An edit gives new nodes a side of a partition, but a link may give them another, or none.
+fn is_same(fault: &Fault, moved: &Fault, map: NodeMap) -> bool {
+    let without_new_nodes = |fault: &Fault| {
+        let mut fault = fault.clone();
+        if let Fault::Partition { groups, .. } = &mut fault {
+            groups.iter_mut().for_each(|side| side.retain(|node| map.from.named(map.to.name(*node)).is_some()));
+        }
+        fault
     };
-    settings.iter().any(|setting| matches!(setting.new, Value::Number(_)))
-        && timing(one).is_some()
-        && timing(one) == timing(other)
+    without_new_nodes(fault) == without_new_nodes(moved)
 }
 
 fn fault_name(run: &Run, fault: &Fault) -> Text {

@@ -1,6 +1,7 @@
 //! The runs that a run is compared with. They follow from its link alone, never from how the user got there.
 
 use crate::edits::carried_faults;
+use crate::outline::Outline;
 use crate::run::Run;
 use crate::untriggered::untriggered;
 use crate::{Scenario, variants};
@@ -9,7 +10,7 @@ use faultline_protocol::{Parameter, ParameterKind, Value, Values};
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::Fault;
 use std::cell::RefCell;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
 /// Of a run that is only tried.
 pub(crate) const EVENTS_MAX: u32 = 3_000;
@@ -24,6 +25,8 @@ pub(crate) struct Neighbours {
     origin: OnceLock<Option<Arc<Run>>>,
     fixed: OnceLock<Option<(&'static Parameter, Box<Run>)>>,
     spared: OnceLock<Option<Box<Run>>>,
+    /// The outline of the latest run that has inherited this one's figure. Each edit of a pair needs it again.
+    pub heir: Mutex<Option<(Scenario, Outline)>>,
 }
 
 thread_local! {

@@ -77,6 +77,13 @@ pub struct PropertyVerdict {
     pub turns: Vec<EventIndex>,
 }
 
+impl PropertyVerdict {
+    /// Whether the property is violated, or still unmet at the end of its run.
+    pub fn fails(&self) -> bool {
+        matches!(self.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. })
+    }
+}
+
 /// A hash of a run's steps. It is identical in native code and in every browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Digest(pub u64);
@@ -150,7 +157,7 @@ impl Run {
             Verdict::NotSeen => (2, 0),
             Verdict::Holds => (3, 0),
         };
-        let has_failed = |result: &&PropertyVerdict| rank(result) < (2, 0);
+        let has_failed = |result: &&PropertyVerdict| result.fails();
         let worst = || self.verdicts.iter().min_by_key(rank);
         let Some(about) = &self.scenario.about else { return worst() };
         let Some(asked) = self.verdicts.iter().find(|result| result.property.id == about.property) else {
@@ -163,7 +170,7 @@ impl Run {
 
     /// The headline property, if it is violated or still unmet at the end.
     pub(super) fn failed(&self) -> Option<&PropertyVerdict> {
-        self.asked().filter(|asked| matches!(asked.verdict, Verdict::Violated { .. } | Verdict::NotYet { .. }))
+        self.asked().filter(|asked| asked.fails())
     }
 
     /// A property's status just after an event, as a sentence. It does not reveal later events.

@@ -35,7 +35,7 @@ pub fn at_end(result: &PropertyVerdict) -> PropertyStatus {
 
 /// Whether a property is violated, or still unmet at the end of its run.
 pub fn fails(result: &PropertyVerdict) -> bool {
-    at_end(result) <= PropertyStatus::Open
+    result.fails()
 }
 
 /// Whether a property may hold only because a fault never triggered.

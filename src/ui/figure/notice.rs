@@ -3,6 +3,8 @@
 use crate::ui::context::{AppContext, AppProps};
 use faultline::picture::steps::figure::EDITED;
 use faultline::say;
+use faultline::scenario::link::Diagram;
+use faultline::scenario::outline::{Draft, Unapplied};
 use faultline::state::{Action, Change};
 use faultline::text::{Text, counted};
 use yew::prelude::*;
@@ -17,13 +19,18 @@ pub(super) fn to_review(count: usize) -> Text {
 
 #[component]
 pub fn Notice(AppProps { app }: &AppProps) -> Html {
-    let run = &app.state.bench.run;
+    let player = &app.state.bench;
+    let run = &player.run;
+    let is_pair = app.state.diagram() == Diagram::Pair;
+    let all = use_memo((run.clone(), player.compared.clone(), is_pair), |_| {
+        Draft::unapplied(run, player.other_run().filter(|_| is_pair))
+    });
     if let Some(error) = run.figure_error() {
         return html! { <p class="warning" id="figure-error" role="status">{ app.text(error) }</p> };
     }
 
     let is_edited = run.figure_edits().is_some();
-    let other = app.state.bench.author.values.figure_edits().filter(|_| !is_edited).cloned();
+    let other = player.author.values.figure_edits().filter(|_| !is_edited).cloned();
     let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Change(Change::Figure(other.clone())));
     let words =
         if app.state.frame.embedded { Text::new("Edited by its author.", "此图经作者编辑。") } else { EDITED };
@@ -31,14 +38,13 @@ pub fn Notice(AppProps { app }: &AppProps) -> Html {
         <div class="figure-notice small muted">
             if is_edited { { app.text(&words) }{ " " } }
             <button class="topic-link" id="unedited-figure" {onclick}>{ app.text(&if is_edited { UNEDITED } else { AUTHORS }) }</button>
-            { unapplied(app) }
+            { unapplied(app, &all) }
         </div>
     }
 }
 
 /// A note may give the ending away.
-fn unapplied(app: &AppContext) -> Option<Html> {
-    let all = &app.state.bench.run.outline().unapplied;
+fn unapplied(app: &AppContext, all: &[Unapplied]) -> Option<Html> {
     let item = |sentence: Text| html! { <li>{ app.text(&sentence) }</li> };
     (!all.is_empty() && !app.state.hides_future()).then(|| {
         html! {

@@ -225,7 +225,9 @@ impl Painter<'_> {
     /// Charts on the same axes, or rings, each above its verdict.
     fn subjects(&self) -> Vec<Band> {
         let sides = &self.pair.sides;
-        let [mut left, mut right] = sides.each_ref().map(|side| Subject::alone(side.run, self.side_width));
+        let renamed = [0, 1].map(|side| self.pair.renamed(side));
+        let runs = [0, 1].map(|side| renamed[side].as_ref().unwrap_or(sides[side].run));
+        let [mut left, mut right] = runs.map(|run| Subject::alone(run, self.side_width));
         left.share_axes(&mut right);
         let subjects = [left, right];
 
@@ -239,7 +241,7 @@ impl Painter<'_> {
                 let left = self.left(index);
                 let event = side.run.outline().subject_event(side.run);
                 pictures.add(
-                    &subject_strip(&subjects[index], (side.run, event), self.side_width, self.language),
+                    &subject_strip(&subjects[index], (runs[index], event), self.side_width, self.language),
                     (left, 0.0),
                 );
 

@@ -50,7 +50,8 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
         show(source, &traffic, inherited, items);
     }
 
-    for problem in Edit::between(origin, source.run).new_problems() {
+    let edit = Edit::between(origin, source.run);
+    for problem in edit.new_problems() {
         if let Verdict::Violated { at, .. } = problem.verdict
             && at <= source.last
         {
@@ -58,15 +59,10 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
         }
     }
 
-    let has_new_fault = source.run.scenario.faults.iter().any(|fault| !origin.scenario.faults.contains(fault))
-        && source.run.scenario.values == origin.scenario.values;
+    let more = if edit.only_injects() { ARROWS_AFTER_FAULT } else { ARROWS_MORE };
     let arrows = outline.rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
     let mut size = size_of(source, &traffic, inherited);
-    let most = Size {
-        arrows: arrows + if has_new_fault { ARROWS_AFTER_FAULT } else { ARROWS_MORE },
-        rows: outline.rows.len() + if has_new_fault { ARROWS_AFTER_FAULT } else { ARROWS_MORE },
-        columns: outline.columns.len() + 1,
-    };
+    let most = Size { arrows: arrows + more, rows: outline.rows.len() + more, columns: outline.columns.len() + 1 };
     for (_, items) in candidates.iter().take(CANDIDATES_MAX) {
         let mut larger = inherited.clone();
         show(source, &traffic, &mut larger, items);

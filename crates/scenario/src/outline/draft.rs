@@ -66,19 +66,21 @@ impl Draft {
         let beside = beside.filter(|edit| !matches!(edit, Annotation::RowDigest(..)));
         let beside = beside.map(|edit| Unapplied { edit, reason: Reason::Unpaired });
         let unapplied = drawn.unapplied.iter().cloned().chain(beside).collect();
-        Draft { sheets: vec![Sheet::of(source, &outline.rows, drawn, figure, Text::NONE, false)], unapplied }
+        Draft { sheets: vec![Sheet::of(source, drawn, figure, Text::NONE, false)], unapplied }
+    }
+
+    /// The same as those of [`Draft::of`], which is needed only if some edits are about the other run of a pair.
+    pub fn unapplied(run: &Run, other: Option<&Run>) -> Vec<Unapplied> {
+        let Some(figure) = run.figure_edits() else { return Vec::new() };
+        match figure.annotations().iter().flat_map(single).any(|edit| editing::of_other_run(&edit).is_some()) {
+            true => Draft::of(run, other).unapplied,
+            false => run.outline().unapplied.clone(),
+        }
     }
 }
 
 impl Sheet {
-    pub(super) fn of(
-        source: Source,
-        unedited: &[Row],
-        drawn: Drawn,
-        figure: &Figure,
-        title: Text,
-        is_other: bool,
-    ) -> Sheet {
+    pub(super) fn of(source: Source, drawn: Drawn, figure: &Figure, title: Text, is_other: bool) -> Sheet {
         let Drawn { columns, rows, .. } = drawn;
         let renaming = Renaming::of(&source.run.topology, figure.annotations(), &|node| Some(source.name(node)));
         let renamed = |mut text: Text| {
@@ -93,11 +95,6 @@ impl Sheet {
         let handle = |(index, row): (usize, &Row)| {
             let is_fold = row.kind == RowKind::Fold;
             let item = if is_fold { rows.get(index + 1).and_then(leading_item) } else { leading_item(row) };
-            let before = item.and_then(|item| unedited.iter().position(|row| row.items.contains(&item)));
-            let has_own_text = before.is_some_and(|before| match is_fold {
-                true => unedited[..before].last().is_some_and(|above| above.kind == RowKind::Fold),
-                false => unedited[before].note.is_some(),
-            });
 
             let own_name = item.map(name);
             let written = figure.annotations().iter().rev().find_map(|edit| match edit {
@@ -111,7 +108,14 @@ impl Sheet {
 
             let folded = folded(source, row, &rows).map(|item| (name(item), renamed(source.offer(item)))).collect();
             let digest = item.map_or(0, |item| source.digest_of(item));
-            Handle { name: own_name, label, can_hide: source.can_hide_row(row), has_own_text, digest, folded }
+            Handle {
+                name: own_name,
+                label,
+                can_hide: source.can_hide_row(row),
+                has_own_text: row.has_own_text,
+                digest,
+                folded,
+            }
         };
         let handles = rows.iter().enumerate().map(handle).collect();
 

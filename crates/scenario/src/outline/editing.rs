@@ -255,6 +255,8 @@ impl<'a> Layer<'a> {
 
     /// Adds the user's notes and folds. An empty text removes one.
     fn write(&self, rows: &mut Vec<Row>, columns: usize) {
+        rows.iter_mut().for_each(|row| row.has_own_text = row.note.is_some() || row.kind == RowKind::Fold);
+
         for (item, note) in &self.annotations.notes.0 {
             if let Some(index) = position(rows, *item) {
                 rows[index].note = Some(note.clone()).filter(|note| *note != Text::NONE);
@@ -348,6 +350,7 @@ fn fold_after(above: Option<&Row>, below: &Row, columns: usize) -> Row {
         is_first_difference: false,
         is_quiet: false,
         is_hidden: false,
+        has_own_text: false,
         items: Vec::new(),
     }
 }

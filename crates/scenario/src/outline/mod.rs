@@ -65,7 +65,7 @@ use order::Item;
 use program::Diagnosis;
 use relevance::Relevance;
 use std::ops::Range;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, PoisonError};
 
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
@@ -150,6 +150,8 @@ pub struct Row {
     pub is_quiet: bool,
     /// Whether the user has hidden it. Only a [`Draft`] has such rows.
     pub is_hidden: bool,
+    /// In an edited figure: whether it has a note or is a fold without the user's doing.
+    has_own_text: bool,
     /// What it shows. Folds and the verdict have none.
     items: Vec<Item>,
 }
@@ -406,9 +408,6 @@ fn compose(source: Source, traffic: &exchanges::Traffic, plan: &arrangement::Pla
     let columns = columns::of(source, &plan.parts);
     let mut rows = rows::write(source, traffic, plan, &columns);
     notes::write(source, &plan.parts, &mut rows);
-    if let Some(own) = source.run.scenario.own_source() {
-        program::round_times(&mut rows, own.text());
-    }
     (columns, rows)
 }
 
@@ -426,7 +425,10 @@ impl Outline {
     }
 
     fn inheriting(run: &Run, origin: &Run) -> Outline {
-        Outline::layered(run, Some(origin), None)
+        let mut latest = origin.neighbours.heir.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = latest.take().filter(|(scenario, _)| *scenario == run.scenario);
+        let heir = known.unwrap_or_else(|| (run.scenario.clone(), Outline::layered(run, Some(origin), None)));
+        latest.insert(heir).1.clone()
     }
 
     fn layered(run: &Run, origin: Option<&Run>, figure: Option<&Figure>) -> Outline {

@@ -13,6 +13,7 @@ use faultline_protocol::annotation::Figure;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use std::ptr;
+use std::sync::Arc;
 
 #[non_exhaustive]
 pub struct Pair<'a> {
@@ -24,6 +25,8 @@ pub struct Pair<'a> {
     pub lines: Vec<Line>,
     /// The index of a line.
     pub first_difference: Option<usize>,
+    /// The user's edits, as in a link.
+    edits: Option<Arc<str>>,
 }
 
 #[non_exhaustive]
@@ -82,12 +85,13 @@ impl<'a> Pair<'a> {
     pub fn of(run: &'a Run, outline: &Outline, other: &'a Run) -> Pair<'a> {
         let both = Runs::of(run, other);
         let Runs { runs, own, .. } = both;
+        let edits = run.scenario.values.figure_edits().cloned();
         let side =
             |index: usize, (columns, rows)| Side { run: runs[index], title: both.titles[index].clone(), columns, rows };
         if !both.is_related {
             let outlines = both.outlines(outline);
             let sides = [0, 1].map(|index| side(index, (outlines[index].columns.clone(), unmarked(outlines[index]))));
-            return Pair { sides, own, lines: Vec::new(), first_difference: None };
+            return Pair { sides, own, lines: Vec::new(), first_difference: None, edits };
         }
 
         let figure = run.figure_edits();
@@ -110,7 +114,13 @@ impl<'a> Pair<'a> {
                 row.into_iter().for_each(|row| side.rows[row].is_quiet = true);
             }
         }
-        Pair { sides, own, lines, first_difference }
+        Pair { sides, own, lines, first_difference, edits }
+    }
+
+    /// A side's run with the names that the user has given to its nodes. `None` if there are no edits.
+    pub fn renamed(&self, side: usize) -> Option<Run> {
+        let edits = self.edits.clone().filter(|_| side == self.own || !self.lines.is_empty())?;
+        Some(self.sides[side].run.with_figure_edits(Some(edits)))
     }
 
     /// `None` for runs of different protocols, of which only the own one can be edited.
@@ -118,12 +128,11 @@ impl<'a> Pair<'a> {
         let both = Some(Runs::of(run, other)).filter(|both| both.is_related)?;
         let outlines = both.outlines(run.unedited().outline());
         let sources = [0, 1].map(|index| outlines[index].source(both.runs[index]));
-        let unedited = joint(sources, outlines, None);
 
         let drawn = joint(sources, outlines, Some(&both.layers(sources, figure)));
         let unapplied = drawn.iter().flat_map(|side| side.unapplied.clone()).collect();
         let sheet = |(side, drawn): (usize, Drawn)| {
-            Sheet::of(sources[side], &unedited[side].rows, drawn, figure, both.titles[side].clone(), side != both.own)
+            Sheet::of(sources[side], drawn, figure, both.titles[side].clone(), side != both.own)
         };
         Some(Draft { sheets: drawn.into_iter().enumerate().map(sheet).collect(), unapplied })
     }

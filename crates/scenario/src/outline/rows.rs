@@ -320,6 +320,7 @@ impl Writer<'_> {
             is_first_difference: false,
             is_quiet: false,
             is_hidden: false,
+            has_own_text: false,
             items: Vec::new(),
         }
     }

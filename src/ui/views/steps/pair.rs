@@ -34,7 +34,9 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
 
+    // The figure's editor covers this view, and must not wait for it after each edit.
     let runs = (player.run.clone(), player.compared.clone(), player.beside.clone(), player.unfolded.clone());
+    let runs = (!app.state.shares).then_some(runs);
     let drawn = use_memo((runs, size.map(|(width, _)| width), app.language()), |(_, width, _)| draw(app, (*width)?));
     let header_px = (*drawn).as_ref().map(|drawn| drawn.header.as_ref().map_or(0.0, |(_, height)| *height));
 
