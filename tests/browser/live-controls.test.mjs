@@ -236,7 +236,7 @@ for (const [width, height] of [[680, 640], [390, 700]]) {
     }));
 }
 
-/** In the page: the names in the toolbar that are cut off. A setting's value may be, because its menu has it in full. */
+/** In the page: the names in the toolbar that are cut off. */
 function clippedNames() {
   const isClipped = (name) => {
     const text = new Range();
@@ -245,7 +245,7 @@ function clippedNames() {
     const beyond = Math.max(room.left - own.left, own.right - room.right, room.top - own.top, own.bottom - room.bottom);
     return beyond > 1 || name.scrollWidth > name.clientWidth;
   };
-  return [...document.querySelectorAll(".live-tools > * > span")].filter(isClipped).map((name) => name.textContent);
+  return [...document.querySelectorAll(".live-tools > :not(.long) > span")].filter(isClipped).map((name) => name.textContent);
 }
 
 for (const locale of ["en", "zh-CN"]) {
@@ -270,3 +270,30 @@ for (const locale of ["en", "zh-CN"]) {
       assert.deepEqual(flaws, []);
     }, { ...phone, ...still, locale }));
 }
+
+test("a tap on a link offers to cut it", () =>
+  visiting("1/2pc-sandbox", async (page) => {
+    const [client, coordinator] = await Promise.all(["cl", "c"].map((id) => centreOf(page.locator(node(id)))));
+    await page.mouse.click((client.x + coordinator.x) / 2, (client.y + coordinator.y) / 2);
+    await choose(page, "Cut this link");
+    await address(page, /cut=cl\/c@/);
+  }));
+
+test("a sandbox in which nothing moves requests no frames", () =>
+  visiting("1/2pc-sandbox", async (page) => {
+    await tool(page, "Place an order").click();
+    await watchUntil(page, node("cl", "committed 1"));
+    await fastForward(page);
+
+    const requestedFrames = () =>
+      page.evaluate(async () => {
+        const request = window.requestAnimationFrame;
+        let count = 0;
+        window.requestAnimationFrame = (callback) => ((count += 1), request(callback));
+        for (let frame = 0; frame < 10; frame += 1) await new Promise(request);
+        window.requestAnimationFrame = request;
+        return count + document.getAnimations().length;
+      });
+    await until(page, "the page stops drawing", async () => (await requestedFrames()) === 0);
+    assert.equal(await page.locator("#play").getAttribute("aria-label"), "Pause");
+  }));

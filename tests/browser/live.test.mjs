@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { address } from "./lib/laboratory.mjs";
-import { inLive, menuItem, node, nodesWith, phone, pointAt, tap, tool, watchUntil } from "./lib/live.mjs";
+import { inLive, menuItem, node, nodesWith, phone, pointAt, tap, tool, watchUntil, watchUntilStop } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 const visiting = (...given) => inLive(browser, site, ...given);
@@ -54,6 +54,22 @@ test("three taps block two-phase commit", () =>
 
     for (const database of ["p1", "p2"]) await watchUntil(page, node(database, "Blocked"));
     await watchUntil(page, ".live-status.is-unmet #explain");
+  }, phone));
+
+test("a try waits at the message that it names, and ends with its result", () =>
+  visiting("1/outbox-sandbox", async (page) => {
+    await tap(page.getByRole("button", { name: "Break it" }));
+    await tap(page.locator(".live-guide").getByRole("button", { name: "Place an order" }));
+    await watchUntilStop(page);
+    assert.match(await page.locator("#flow [data-message][aria-current]").getAttribute("aria-label"), /^Payments → Broker: ack/);
+
+    await tap(page.getByRole("button", { name: "Drop it" }));
+    await watchUntil(page, ".live-guide.is-result");
+    assert.match(await page.locator(".live-status").innerText(), /twice/);
+    await address(page, /mistake=no-inbox.*drop=b:consumed/);
+
+    await tap(page.getByRole("button", { name: "Play freely" }));
+    await tool(page, "Place an order").waitFor();
   }, phone));
 
 test("the front page's first button leads to a violation, which Explain shows in Steps", () =>

@@ -10,9 +10,10 @@ use faultline::sim::time::Instant;
 use faultline::sim::trace::NodeId;
 use faultline::text::Language;
 use faultline_testkit::Player;
+use std::collections::BTreeSet;
 
-/// The picture on a phone, in a blog's column and on a laptop.
-const SIZES: [(f64, f64); 3] = [(376.0, 340.0), (680.0, 400.0), (996.0, 550.0)];
+/// The picture on a phone, in a blog's column, on a laptop, and on a phone in landscape.
+const SIZES: [(f64, f64); 4] = [(376.0, 340.0), (666.0, 340.0), (996.0, 500.0), (482.0, 332.0)];
 
 fn sandboxes() -> impl Iterator<Item = Player> {
     KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.entry.id)))
@@ -59,6 +60,80 @@ fn every_sandbox_fits_every_screen_at_full_size() {
         shrunk.extend(sizes.map(|size| format!("{link} {size:?}")));
     }
     assert!(shrunk.is_empty(), "{shrunk:#?}");
+}
+
+/// What a reader could not read in a frame. `expected` has lines of [`Player::contents`].
+fn illegible(sprites: &[Sprite], run: &Run, expected: &[&str]) -> Vec<String> {
+    let texts = |sprite: &Sprite| -> Vec<String> {
+        let elements = sprite.svg.split("</text>").filter(|element| element.contains("<text"));
+        elements.filter_map(|element| Some(element.rsplit_once('>')?.1.to_owned())).collect()
+    };
+    let mut problems: Vec<String> = sprites.iter().flat_map(texts).filter(|text| text.contains('…')).collect();
+
+    let nodes = || sprites.iter().filter(|sprite| matches!(sprite.key, Key::Node(_)));
+    let is_card = |node: &&Sprite| !node.svg.contains("<circle class=\"body");
+    for label in sprites.iter().filter(|sprite| matches!(sprite.key, Key::Message(_)) && sprite.svg.contains("<text")) {
+        let is_covered = nodes().filter(is_card).any(|node| node.bounds.unwrap().meets(&label.bounds.unwrap()));
+        problems.extend(is_covered.then(|| format!("{:?} is behind a node", texts(label))));
+    }
+
+    for (node, row) in expected.iter().filter_map(|line| line.split_once(": ")) {
+        let Some((_, value)) = row.split_once(" = ") else { continue };
+        let places = [Key::Node(run.topology.named(node).unwrap()), Key::Subject];
+        let is_drawn = sprites.iter().any(|sprite| places.contains(&sprite.key) && sprite.svg.contains(value));
+        problems.extend((!is_drawn).then(|| format!("{node} does not show {row}")));
+    }
+    problems
+}
+
+#[test]
+fn every_stop_of_every_try_is_legible() {
+    let mut problems = BTreeSet::new();
+    for mut player in sandboxes() {
+        let sandbox = player.run.scenario.sandbox().unwrap();
+        let screens =
+            SIZES.into_iter().flat_map(|size| [(size, Language::English), (size, Language::SimplifiedChinese)]);
+        for (index, script) in sandbox.tries.iter().enumerate() {
+            let mut stages = Vec::new();
+            player.follow(index, &mut |Player { run, now, .. }, stop| {
+                if stages.is_empty() {
+                    stages.extend(screens.clone().map(|(size, language)| Stage::of(run, size, language)));
+                }
+
+                for (stage, (size, language)) in stages.iter_mut().zip(screens.clone()) {
+                    let is_result = stop.choice.is_none() && language == Language::English;
+                    let mut found =
+                        illegible(&frame(run, stage, *now), run, if is_result { script.shows } else { &[] });
+                    found.extend((stage.zoom() < 1.0).then(|| "shrunk".to_owned()));
+                    problems.extend(found.iter().map(|problem| format!("{} {size:?}: {problem}", sandbox.spec.id)));
+                }
+            });
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn a_tap_on_a_link_picks_its_message_or_else_the_link() {
+    let mut player = Player::open(KNOWN, "1/outbox-sandbox");
+    let mut stage = Stage::of(&player.run, SIZES[2], Language::English);
+    let mut target_between = |Player { run, now, .. }: &Player, ends: [&str; 2]| {
+        let event = run.trace.event_at(*now);
+        let shot = stage.shot(run, &run.scene(event), &Observer::default().moment(run, event));
+        let sprites = shot.frame(now.as_micros() as f64);
+
+        let nodes =
+            ends.map(|name| sprites.iter().find(|it| it.key == Key::Node(run.topology.named(name).unwrap())).unwrap());
+        let points = (0..50).map(|step| nodes[0].at + (nodes[1].at - nodes[0].at) * (f64::from(step) / 50.0));
+        let mut targets: Vec<_> = points.map(|point| shot.target_at(&sprites, point)).collect();
+        targets.retain(|target| !matches!(target, Some(Key::Node(_))));
+        targets.dedup();
+        targets
+    };
+
+    assert!(matches!(target_between(&player, ["cl", "a"])[..], [Some(Key::Link(_))]));
+    player.press("Place an order").watch(0.1);
+    assert!(matches!(target_between(&player, ["cl", "a"])[..], [Some(Key::Message(_))]));
 }
 
 #[test]

@@ -50,7 +50,17 @@ pub const AREAS: &[Area] = &[
     Area { name: "catalogue", tests: Tests::Other(Check::LongTests) },
     Area {
         name: "pictures",
-        tests: Tests::Browser(&["charts", "logs", "look", "replication", "ring", "steps-geometry", "story", "views"]),
+        tests: Tests::Browser(&[
+            "charts",
+            "live-geometry",
+            "logs",
+            "look",
+            "replication",
+            "ring",
+            "steps-geometry",
+            "story",
+            "views",
+        ]),
     },
     Area {
         name: "player",

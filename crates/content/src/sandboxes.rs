@@ -1,12 +1,16 @@
 //! Compiles the `[sandbox.<id>]` tables of `scenarios.toml`. Node IDs and operations need a run, so the family's tests
 //! check them.
 
+mod tries;
+
 use crate::document::{Node, Result, list};
 use crate::scenarios::{Compiler, micros};
 use crate::tree::Tree;
 use std::collections::BTreeMap;
 
 const MODULE: &str = "faultline_protocol::sandbox";
+const KEYS: [&str; 11] =
+    ["title", "hint", "subjects", "about", "run", "implied", "warm-up", "outage", "tiers", "control", "try"];
 
 /// Empty if the protocol has no sandbox.
 pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
@@ -31,7 +35,7 @@ pub fn by_subject(tree: &Tree, is_subject: &dyn Fn(&str) -> bool) -> Result<Stri
 }
 
 fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
-    node.with_keys(&["title", "hint", "subjects", "about", "run", "warm-up", "outage", "tiers", "control"])?;
+    node.with_keys(&KEYS)?;
     if !id.ends_with("-sandbox") {
         return Err(node.error("a sandbox's ID ends with `-sandbox`"));
     }
@@ -49,7 +53,18 @@ fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
     let outage = span(node.get("outage")?)?;
     let tiers = list(node.get("tiers")?.items()?, Node::literal)?;
     let controls = list(node.get("control")?.items()?, |node| control(node, compiler))?;
-    Ok(format!("Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], const {{ &[{controls}] }})"))
+    let tries = tries::compile(&node.items_of("try")?, compiler)?;
+    let implied = settings(node.optional("implied"), compiler)?;
+    Ok(format!(
+        "Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], const {{ &[{controls}] }})\
+         .with(const {{ &[{tries}] }}, &[{implied}])"
+    ))
+}
+
+/// A query of parameters only.
+fn settings(query: Option<Node>, compiler: &mut Compiler) -> Result<String> {
+    let pairs = query.map_or(Ok(Vec::new()), Node::query)?;
+    list(pairs, |(key, value, node)| Ok(format!("({})", compiler.parameter(key, value, node))))
 }
 
 fn span(node: Node) -> Result<String> {
@@ -67,11 +82,17 @@ fn control(node: Node, compiler: &mut Compiler) -> Result<String> {
         format!("Menu({}, const {{ &[{}] }})", name()?, list(items.items()?, command)?)
     } else if let Some(key) = node.optional("set") {
         node.with_keys(&["name", "set", "values"])?;
-        let values = list(node.get("values")?.items()?, |value| {
+        let mut value = |value: Node| {
             compiler.parameter(key.str()?, value.str()?, value);
             value.literal()
-        })?;
-        format!("Setting({}, {}, &[{values}])", name()?, key.literal()?)
+        };
+        let values = node.get("values")?.items()?;
+        if values.iter().all(|value| value.string().is_some()) {
+            format!("Setting({}, {}, &[{}])", name()?, key.literal()?, list(values, value)?)
+        } else {
+            let named = list(values, |it| Ok(format!("({}, {})", it.get("name")?.text()?, value(it.get("value")?)?)))?;
+            format!("NamedSetting({}, {}, const {{ &[{named}] }})", name()?, key.literal()?)
+        }
     } else {
         format!("Button(const {{ &[{}] }})", command(node)?)
     };

@@ -4,7 +4,9 @@
 //! this crate's output, and the command line writes it to files.
 
 pub mod axis;
+mod card;
 pub mod chart;
+mod contents;
 mod deprecated;
 pub mod flow;
 pub mod history;

@@ -13,6 +13,9 @@ use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
 
+/// How much wider than its room a text may be before it is cut short.
+pub(crate) const CONDENSED_MAX: f64 = 1.45;
+
 #[doc(hidden)]
 pub use crate::deprecated::svg::*;
 
@@ -317,7 +320,6 @@ impl Style<'_> {
     /// Writes text into `room` pixels: condensed if it is a little too wide, and otherwise shortened in the middle, because
     /// names and values end in their number.
     pub fn write(&self, text: &mut String, (x, y): (f64, f64), words: &str, room: f64) {
-        const CONDENSED_MAX: f64 = 1.45;
         if self.width(words) <= room {
             return self::words(text, self.class, x, y, words);
         }

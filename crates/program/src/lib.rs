@@ -2,6 +2,7 @@
 
 mod about;
 mod compiled;
+mod contents;
 pub mod database;
 pub mod description;
 pub mod encoding;

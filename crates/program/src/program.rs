@@ -262,7 +262,14 @@ impl Protocol for Program {
         let words = self.labels(&nodes[0].instance).map_or(&[][..], |labels| labels.description.words);
         let views = Some(views::views(&nodes, world, words)).filter(|views| !views.is_empty());
         let tables = self.compiled().has_database.then(|| database::panel::tables(&nodes)).flatten();
-        [Some(marks), views.map(Panel::Views), tables.map(Panel::Tables)].into_iter().flatten().collect()
+
+        // The cards of a catalogue program are its author's.
+        let sections: Vec<_> = nodes.iter().flat_map(|node| crate::contents::of(node)).collect();
+        let contents = Some(sections).filter(|all| !all.is_empty() && self.labels(&nodes[0].instance).is_none());
+        [Some(marks), views.map(Panel::Views), tables.map(Panel::Tables), contents.map(Panel::Contents)]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     fn cards(&self, context: &EventContext, _world: &World, _values: &Values) -> Vec<Card> {

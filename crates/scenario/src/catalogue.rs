@@ -5,6 +5,7 @@ use super::notation::Notation;
 use super::parsing::nearest;
 use super::{About, Scenario};
 use faultline_check::Verdict;
+use faultline_protocol::Value;
 use faultline_protocol::sandbox::{ID_SUFFIX, Sandbox};
 use faultline_protocol::{Expected, Family, Protocol, ScenarioSpec};
 use faultline_sim::sorted::sort_by_key;
@@ -111,6 +112,17 @@ impl Scenario {
     pub fn sandbox(&self) -> Option<&'static Sandbox> {
         let origin = self.origin.filter(|_| self.values.is_sandbox())?;
         self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.entry.id)
+    }
+
+    /// The values that its link stands for where it names none. They differ from its sandbox's once it has inputs.
+    pub(crate) fn implied_values(&self) -> Vec<(&'static str, Value)> {
+        let sandbox = self.sandbox().filter(|sandbox| self.faults.len() > sandbox.spec.faults.len());
+        sandbox.map_or(Vec::new(), |sandbox| self.parsed(sandbox.implied))
+    }
+
+    pub(crate) fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
+        let parameter = |key| self.protocol.parameters().iter().find(|parameter| parameter.key == key);
+        settings.iter().filter_map(|&(key, text)| Some((key, parameter(key)?.parse(text).ok()?))).collect()
     }
 
     /// When playback begins: at the start, or after a sandbox's warm-up.

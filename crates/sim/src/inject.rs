@@ -155,7 +155,7 @@ impl World {
         runtime.pauses.clear();
         runtime.uncovered.clear();
         runtime.syncs.clear();
-        runtime.timers.clear();
+        runtime.timers = Default::default();
 
         // Messages in flight and connection timeouts belong to the network, so they outlive the process.
         self.event_queue
@@ -177,7 +177,7 @@ impl World {
     /// Timers follow the monotonic clock, so a change of rate moves their due times.
     fn reschedule_timers(&mut self, node: NodeId) {
         let runtime = &mut *self.runtimes[node.index()];
-        for ((kind, subject), timer) in &mut runtime.timers {
+        for ((kind, subject), timer) in runtime.timers.iter_mut() {
             if self.event_queue.remove(&timer.due).is_some() {
                 timer.due = Due::timer(runtime.clock.instant_of(timer.local_due).max(self.now), &timer.name);
                 self.event_queue.insert(timer.due, Action::Fire { node, kind, subject: *subject });

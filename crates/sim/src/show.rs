@@ -1,5 +1,6 @@
 //! View models: the plain data that protocols expose for display, so that views stay independent of protocols.
 
+pub mod contents;
 mod history;
 mod logs;
 mod shards;
@@ -88,6 +89,9 @@ pub enum Panel {
     Program(ProgramMarks),
     Views(Vec<View>),
     Tables(Tables),
+    Contents(Vec<contents::Section>),
+    /// The nodes whose first field is an older value than another node has.
+    Stale(Vec<NodeId>),
 }
 
 /// The lines of a program's source that matter at one event.

@@ -18,7 +18,7 @@ use super::time::Instant;
 use super::topology::Topology;
 use super::trace::{FaultIndex, LocalIndex, Loss, MessageIndex, NodeId};
 use super::transition::MessageFaults;
-use crate::sorted::SortedMap;
+use crate::sorted::GrowingMap;
 use serde::Serialize;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -122,7 +122,7 @@ pub(super) struct NodeRuntime {
     pub syncs: VecDeque<Sync>,
     /// During a stall, `syncs` are not in the event queue.
     pub is_disk_stalled: bool,
-    pub timers: SortedMap<(&'static str, Subject), Timer>,
+    pub timers: GrowingMap<(&'static str, Subject), Timer>,
     /// The active pauses. The node resumes when the last one ends.
     pub pauses: Vec<FaultIndex>,
     /// Actions that became due while the node was paused.
@@ -254,7 +254,7 @@ impl World {
                     pending: VecDeque::new(),
                     syncs: VecDeque::new(),
                     is_disk_stalled: false,
-                    timers: SortedMap::new(),
+                    timers: GrowingMap::new(),
                     pauses: Vec::new(),
                     inbox: Vec::new(),
                     uncovered: Vec::new(),

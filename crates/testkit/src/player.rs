@@ -2,14 +2,17 @@
 
 use crate::{Catalogue, Run, scenario};
 use faultline_check::{PropertyKind, Verdict};
-use faultline_protocol::card::FieldValue;
+use faultline_protocol::card::{Field, FieldValue};
 use faultline_scenario::link::Link;
 use faultline_scenario::live::horizon::run_beyond;
-use faultline_scenario::live::{Choice, Input, Observer, Pace, Tool};
+use faultline_scenario::live::{Choice, Guide, Input, Observer, Pace, Stop, Tool};
 use faultline_scenario::run::Scene;
 use faultline_sim::random::draw;
+use faultline_sim::show::Panel;
+use faultline_sim::show::contents::Form;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::Text;
 use std::fmt;
 
 #[non_exhaustive]
@@ -135,6 +138,65 @@ impl Player {
         let liveness = self.run.verdicts.iter().filter(|it| it.property.kind == PropertyKind::Eventually);
         let stuck = liveness.filter(|it| it.verdict != Verdict::Holds && it.turns.last() <= Some(&self.event()));
         stuck.map(|it| it.property.id).collect()
+    }
+
+    /// Follows one of its sandbox's tries to the result. `look` sees every stop, with its instruction or the result.
+    #[track_caller]
+    pub fn follow(&mut self, index: usize, look: &mut dyn FnMut(&Player, &Stop)) -> &mut Player {
+        let mut guide = Guide::start(&self.run.scenario, index).expect("a try");
+        self.now = guide.scenario.warmed_up();
+        loop {
+            self.run = run_beyond(guide.scenario.clone(), self.now);
+            let Some(stop) = guide.stop(&self.run, &Pace::of(&self.run)) else {
+                panic!("try {index} is stuck: {self}")
+            };
+            self.now = stop.at;
+            self.run = run_beyond(guide.scenario.clone(), stop.at);
+
+            look(self, &stop);
+            if stop.choice.is_none() {
+                return self;
+            }
+            guide = guide.past(&self.run, &stop);
+        }
+    }
+
+    /// What the nodes hold, in English: `p1: stock = 99`, `b: dedup table: order 1 = processed`, `mq: topic: 1 2`.
+    pub fn contents(&self) -> Vec<String> {
+        let scene = self.scene();
+        let mut lines = Vec::new();
+        for (node, card) in self.run.topology.nodes.iter().zip(&scene.cards) {
+            lines.push(format!(
+                "{}: {}",
+                node.name,
+                card.alert.as_ref().map_or(self.status(node.name), Text::to_string)
+            ));
+            for Field { label, value } in &card.fields {
+                if let FieldValue::Text(text) | FieldValue::Wrong(text) = value {
+                    lines.push(format!("{}: {label} = {text}", node.name));
+                }
+            }
+        }
+
+        let sections =
+            scene.panels.iter().flat_map(|panel| if let Panel::Contents(all) = panel { &all[..] } else { &[] });
+        for section in sections {
+            let title = if section.title == Text::NONE { String::new() } else { format!("{}: ", section.title) };
+            let start = format!("{}: {title}", self.run.topology.name(section.node));
+            match &section.form {
+                Form::Table(items, _) | Form::Queue(items) if items.is_empty() => lines.push(start + "empty"),
+                Form::Record(items) | Form::Table(items, _) => {
+                    lines.extend(items.iter().map(|item| format!("{start}{} = {}", item.key, item.value)));
+                }
+                Form::Queue(items) => lines.push(start + &Vec::from_iter(items.iter().map(|it| &*it.key.en)).join(" ")),
+                Form::Fields(_) | Form::Bar(_) => {}
+            }
+        }
+
+        let stale =
+            scene.panels.iter().flat_map(|panel| if let Panel::Stale(nodes) = panel { &nodes[..] } else { &[] });
+        lines.extend(stale.map(|node| format!("{}: copy = stale", self.run.topology.name(*node))));
+        lines
     }
 
     pub fn link(&self) -> String {

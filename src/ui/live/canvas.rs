@@ -5,11 +5,10 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use faultline::picture::flow::Point;
-use faultline::picture::live::{Key, Shot, Sprite, Stage, target_at};
+use faultline::picture::live::{Key, Shot, Sprite, Stage};
 use faultline::picture::path::written;
 use faultline::scenario::live::Moment;
 use faultline::scenario::run::{Run, Scene};
-use faultline::sim::trace::NodeId;
 use faultline::state::shared::Shared;
 use faultline::text::Language;
 use wasm_bindgen::JsCast;
@@ -24,7 +23,7 @@ pub(super) struct Canvas {
     layer: NodeRef,
     size: (f64, f64),
     is_editable: bool,
-    picked: Vec<NodeId>,
+    highlighted: Vec<Key>,
     staged: Option<Staged>,
     /// The last frame, and the element of each of its sprites.
     sprites: Vec<Sprite>,
@@ -57,7 +56,7 @@ impl Canvas {
         }
     }
 
-    /// Prepares the frames after the player's event. No node moves when the user adds a fault.
+    /// Prepares the frames after the player's event. The stage stays when the user adds a fault.
     pub fn follow(&mut self, app: &AppContext, moment: &Moment) {
         let player = &app.state.bench;
         let language = app.language();
@@ -93,11 +92,11 @@ impl Canvas {
         let (Some(Staged { shot: Some((_, shot)), run, .. }), Some(layer)) = (&self.staged, self.layer.get()) else {
             return;
         };
-        let mut old: Vec<_> = self.sprites.drain(..).zip(self.elements.drain(..)).collect();
+        let mut old: Vec<_> = self.sprites.drain(..).zip(self.elements.drain(..)).rev().collect();
 
         // From front to back, so that a new element can be inserted before its successor.
         for sprite in shot.frame(now_micros).into_iter().rev() {
-            let known = old.iter().position(|(known, _)| known.key == sprite.key).map(|index| old.swap_remove(index));
+            let known = old.iter().rposition(|(known, _)| known.key == sprite.key).map(|index| old.remove(index));
             let (before, element) = known.unzip();
             let Some(element) = element.or_else(|| self.create(&layer, &sprite, run)) else { continue };
 
@@ -115,19 +114,21 @@ impl Canvas {
         }
     }
 
-    pub fn highlight(&mut self, picked: &[NodeId]) {
-        if self.picked == picked {
+    /// Marks the nodes that are picked, or the message that a try waits at.
+    pub fn highlight(&mut self, keys: Vec<Key>) {
+        if self.highlighted.is_empty() && keys.is_empty() {
             return;
         }
 
-        self.picked = picked.to_vec();
         for (sprite, element) in self.sprites.iter().zip(&self.elements) {
-            match sprite.key {
-                Key::Node(node) if picked.contains(&node) => set(element, "aria-pressed", "true"),
-                Key::Node(_) => drop(element.remove_attribute("aria-pressed")),
-                _ => {}
+            let attribute = if matches!(sprite.key, Key::Node(_)) { "aria-pressed" } else { "aria-current" };
+            if keys.contains(&sprite.key) {
+                set(element, attribute, "true");
+            } else if self.highlighted.contains(&sprite.key) {
+                drop(element.remove_attribute(attribute));
             }
         }
+        self.highlighted = keys;
     }
 
     /// Where an event is, in the stage's coordinates.
@@ -143,7 +144,8 @@ impl Canvas {
     }
 
     pub fn target_at(&self, point: Point) -> Option<Key> {
-        target_at(&self.sprites, point)
+        let (_, shot) = self.staged.as_ref()?.shot.as_ref()?;
+        shot.target_at(&self.sprites, point)
     }
 
     pub fn key_of(&self, node: &Node) -> Option<Key> {
@@ -159,8 +161,10 @@ impl Canvas {
         match sprite.key {
             Key::Node(node) => set(&element, "data-node", run.topology.name(node)),
             Key::Message(message) => set(&element, "data-message", &message.to_string()),
-            Key::Item(_) => set(&element, "class", "glides"),
             _ => {}
+        }
+        if matches!(sprite.key, Key::Node(_) | Key::Item(_)) {
+            set(&element, "class", "glides");
         }
 
         if self.is_editable && sprite.bounds.is_some() {

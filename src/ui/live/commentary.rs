@@ -42,6 +42,7 @@ pub(super) fn captions(parts: &Parts) -> Html {
     let is_untouched = player.is_sandbox() && captions.last().is_none_or(|last| last.event <= player.plays_from());
     let instruction = match parts.mode {
         Mode::Picking(_) => Some(words::PICK_SIDE),
+        _ if parts.playback.current_try().is_some() => None,
         _ if player.run.is_remote() => Some(player.scene.narration.clone()),
         _ => (is_editable(app) && (is_untouched || captions.is_empty())).then_some(words::TAP_HINT),
     };

@@ -59,7 +59,7 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
     match gesture {
         Gesture::Escape => live.dismiss(),
         Gesture::Step(by) => app.dispatcher.emit(Action::Move(*by)),
-        Gesture::PlayOrPause => app.dispatcher.emit(live.playback.toggle(&app.state.bench)),
+        Gesture::PlayOrPause => context.link().send_message(Message::PlayOrPause),
         _ if !is_editable(app) => return false,
         Gesture::Pointer(event) if event.type_() == "pointermove" && event.pointer_type() == "touch" => return false,
         Gesture::Pointer(event) => track(live, context, event),
@@ -67,8 +67,15 @@ pub(super) fn handle(live: &mut Live, context: &Context<Live>, gesture: &Gesture
         Gesture::Click(_) if live.has_drawn => {}
         Gesture::Click(event) => {
             // A screen reader's click has no useful position.
-            let pointed = live.canvas.point_of(event).and_then(|point| live.canvas.target_at(point));
-            select(live, context, pointed.or_else(|| live.canvas.key_of(&event.target_dyn_into()?)));
+            let point = live.canvas.point_of(event);
+            match point.and_then(|point| live.canvas.target_at(point)) {
+                Some(Key::Link(ends)) if matches!(live.mode, Mode::Watching) => {
+                    let offset = point.zip(live.canvas.stage()).map(|(point, stage)| point * stage.zoom());
+                    let menu = offset.and_then(|offset| Menu::of_link(app, &mut live.playback, ends, offset));
+                    live.open(menu);
+                }
+                pointed => select(live, context, pointed.or_else(|| live.canvas.key_of(&event.target_dyn_into()?))),
+            }
         }
     }
     true

@@ -1,15 +1,18 @@
-//! The menu of a node, a message or a tool. It stays inside the view, so an embed never grows or scrolls for it.
+//! The menu of a node, a link, a message or a tool. It stays inside the view, so an embed never grows or scrolls for it.
 
 use super::toolbar::tool_id;
 use super::{Message, Parts};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
+use crate::ui::faults::targets::FLOW_ID;
+use faultline::picture::flow::Point;
 use faultline::picture::flow::cards::value_text;
 use faultline::picture::live::{Key, Sprite};
 use faultline::picture::path::written;
 use faultline::protocols::card::{Field, literal};
 use faultline::say;
 use faultline::scenario::live::{Choice, Countdown, Tool};
+use faultline::sim::trace::NodeId;
 use faultline::state::live::{Playback, words};
 use faultline::text::Text;
 use wasm_bindgen::JsCast;
@@ -26,13 +29,24 @@ pub(super) struct Menu {
     /// Whether a choice without an input is the current value, and not an impossible one.
     is_setting: bool,
     anchor: Element,
+    /// The point in the anchor that it belongs to, if not to all of it.
+    offset: Option<Point>,
     element: NodeRef,
     is_shown: bool,
 }
 
 impl Menu {
     fn new(title: Text, details: Vec<Text>, choices: Vec<Choice>, anchor: Element) -> Menu {
-        Menu { title, details, choices, is_setting: false, anchor, element: NodeRef::default(), is_shown: false }
+        Menu {
+            title,
+            details,
+            choices,
+            is_setting: false,
+            anchor,
+            offset: None,
+            element: NodeRef::default(),
+            is_shown: false,
+        }
     }
 
     pub fn of_tool(playback: &Playback, index: usize) -> Option<Menu> {
@@ -40,6 +54,13 @@ impl Menu {
         let menu =
             Menu::new(tool.name().clone(), Vec::new(), tool.choices().to_vec(), environment::element(&tool_id(index))?);
         Some(Menu { is_setting: matches!(tool, Tool::Select(..)), ..menu })
+    }
+
+    pub fn of_link(app: &AppContext, playback: &mut Playback, ends: [NodeId; 2], offset: Point) -> Option<Menu> {
+        let [one, other] = ends.map(|node| app.state.bench.run.topology.display_name(node));
+        let title = say!("{one} ↔ {other}", "{} ↔ {}", one.zh, other.zh);
+        let menu = Menu::new(title, Vec::new(), playback.controls().of_link(ends), environment::element(FLOW_ID)?);
+        Some(Menu { offset: Some(offset), ..menu })
     }
 
     pub fn of_sprite(
@@ -109,11 +130,14 @@ impl Menu {
     pub fn show(&mut self, root: &NodeRef) {
         let Some((menu, root)) = self.element.cast::<HtmlElement>().zip(root.cast::<Element>()) else { return };
         let [room, anchor, own] = [&root, &self.anchor, &menu].map(Element::get_bounding_client_rect);
+        let (middle, above, below) = match self.offset {
+            Some(Point { x, y }) => (anchor.left() + x, anchor.top() + y, anchor.top() + y),
+            None => (anchor.left() + anchor.width() / 2.0, anchor.top(), anchor.bottom()),
+        };
 
-        let left = anchor.left() + (anchor.width() - own.width()) / 2.0 - room.left();
-        let fits_below = anchor.bottom() + own.height() + 2.0 * MARGIN_PX <= room.bottom();
-        let top =
-            if fits_below { anchor.bottom() + MARGIN_PX } else { anchor.top() - own.height() - MARGIN_PX } - room.top();
+        let left = middle - own.width() / 2.0 - room.left();
+        let fits_below = below + own.height() + 2.0 * MARGIN_PX <= room.bottom();
+        let top = if fits_below { below + MARGIN_PX } else { above - own.height() - MARGIN_PX } - room.top();
         for (side, px) in [("left", left.min(room.width() - own.width() - MARGIN_PX)), ("top", top)] {
             drop(menu.style().set_property(side, &(written(px.max(MARGIN_PX)) + "px")));
         }

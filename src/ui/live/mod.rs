@@ -5,19 +5,22 @@
 mod canvas;
 mod commentary;
 mod gesture;
+mod guide;
 mod menu;
 mod toolbar;
 mod transport;
 mod visibility;
 
 use super::context::{AppContext, AppProps};
+use super::environment;
 use super::faults::targets::FLOW_ID;
 use super::resize::ResizeListener;
 use canvas::Canvas;
+use faultline::picture::live::Key;
 use faultline::scenario::live::Input;
 use faultline::sim::trace::NodeId;
 use faultline::state::Action;
-use faultline::state::live::{Command, Playback, words};
+use faultline::state::live::{Playback, words};
 use gesture::{Gesture, Press};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use menu::Menu;
@@ -65,6 +68,12 @@ pub enum Message {
     OpenTool(usize),
     PickSide,
     Apply(Input),
+    PlayOrPause,
+    /// Starts the sandbox's try with this index.
+    StartTry(usize),
+    /// Does what the current try asks for.
+    Proceed,
+    LeaveTry,
     Dismiss,
     Dispatch(Action),
 }
@@ -123,7 +132,7 @@ impl Component for Live {
         match message {
             Message::Frame(now_ms) => {
                 self.tick(context, now_ms);
-                return false;
+                return self.playback.waiting_at().is_some();
             }
             Message::Resized => self.canvas.measure(),
             Message::Visible(is_visible) => self.is_visible = is_visible,
@@ -136,7 +145,17 @@ impl Component for Live {
             Message::PickSide => self.mode = Mode::Picking(Vec::new()),
             Message::Apply(input) => {
                 self.dismiss();
-                app.dispatcher.emit(Action::Live(Command::Input { input, now: self.playback.now() }));
+                app.dispatcher.emit(self.playback.input(input));
+            }
+            Message::PlayOrPause => app.dispatcher.emit(self.playback.play_or_pause(&app.state.bench)),
+            Message::StartTry(index) => {
+                self.dismiss();
+                app.dispatcher.emit(self.playback.start_try(index));
+            }
+            Message::Proceed => app.dispatcher.emit(self.playback.proceed()),
+            Message::LeaveTry => {
+                self.playback.leave_try();
+                environment::focus(FLOW_ID);
             }
             Message::Dismiss => self.dismiss(),
             Message::Dispatch(action) => app.dispatcher.emit(action),
@@ -155,6 +174,7 @@ impl Component for Live {
 
         html! {
             <div ref={&self.root} class={classes!("live-view", is_editable(app).then_some("editable"), is_bare.then_some("picture-only"))} onkeydown={on_key}>
+                if !app.state.tries().is_empty() { { guide::view(&parts) } }
                 if !is_bare { { commentary::status(&parts) } }
                 <div id={FLOW_ID} class="live-picture" tabindex="0" role="group" aria-label={app.text(&words::PICTURE)}
                     data-event={app.state.bench.cursor.to_string()}
@@ -186,7 +206,10 @@ impl Component for Live {
 
         self.canvas.follow(&context.props().app, self.playback.moment());
         self.draw(context);
-        self.canvas.highlight(if let Mode::Picking(side) = &self.mode { side } else { &[] });
+        self.canvas.highlight(match &self.mode {
+            Mode::Picking(side) => side.iter().copied().map(Key::Node).collect(),
+            _ => Vec::from_iter(self.playback.waiting_at().and_then(|stop| stop.message).map(Key::Message)),
+        });
         if let Mode::Choosing(menu) = &mut self.mode {
             menu.show(&self.root);
         }

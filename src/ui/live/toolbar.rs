@@ -11,6 +11,9 @@ use faultline::text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// About what fits one line of a phone's button, in either language.
+const VALUE_BYTES_MAX: usize = 14;
+
 pub(super) fn tool_id(index: usize) -> String {
     format!("tool-{index}")
 }
@@ -66,8 +69,10 @@ fn tool(parts: &Parts, index: usize, tool: &Tool) -> Html {
 fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), tool: Option<&Tool>) -> Html {
     let value = tool.and_then(Tool::value).map(|value| parts.app.text(value));
     let has_menu = tool.is_some_and(|tool| !matches!(tool, Tool::Button(_)));
+    // A long value takes both lines, and says itself what it is of.
+    let is_long = value.as_ref().is_some_and(|value| value.len() > VALUE_BYTES_MAX);
     html! {
-        <button class={classes!("button", tool.map(|_| "own"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
+        <button class={classes!("button", tool.map(|_| "own"), is_long.then_some("long"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
             aria-disabled={message.is_none().then_some("true")} onclick={parts.on_click(message.clone())}>
             <span>{ parts.app.text(&name) }</span>
             if let Some(value) = value { <b>{ value }</b> }

@@ -30,15 +30,14 @@ impl Transport {
     pub fn view(&self, parts: &Parts) -> Html {
         let app = parts.app;
         let player = &app.state.bench;
-        let button = |id: &'static str, name: Text, sign: &'static str, action: Option<Action>| {
+        let button = |id: &'static str, name: Text, sign: &'static str, message: Option<Message>| {
             let name = app.text(&name);
             html! {
-                <button class="quiet" {id} aria-label={name.clone()} title={name} aria-disabled={action.is_none().then_some("true")}
-                    onclick={parts.on_click(action.clone().map(Message::Dispatch))}>{ icon(sign) }</button>
+                <button class="quiet" {id} aria-label={name.clone()} title={name} aria-disabled={message.is_none().then_some("true")}
+                    onclick={parts.on_click(message.clone())}>{ icon(sign) }</button>
             }
         };
-        let action = parts.playback.toggle(player);
-        let (name, sign) = match action {
+        let (name, sign) = match parts.playback.toggle(player) {
             Action::Pause => (words::PAUSE, icon::PAUSE),
             Action::Play => (words::AGAIN, icon::PLAY),
             _ => (words::PLAY, icon::PLAY),
@@ -49,15 +48,15 @@ impl Transport {
 
         html! {
             <div class="live-transport" role="group" aria-label={app.text(&words::TRANSPORT)}>
-                { button("play", name, sign, Some(action)) }
+                { button("play", name, sign, Some(Message::PlayOrPause)) }
                 <div>
                     <input ref={&self.scrubber} id="scrubber" type="range" aria-label={app.text(&words::POSITION)} {oninput} />
                     <time ref={&self.clock} />
                 </div>
                 { speeds(app) }
                 if is_editable(app) {
-                    { button("live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Action::Undo)) }
-                    { button("start-over", START_OVER, icon::REPLAY, Some(Action::Live(Command::StartOver))) }
+                    { button("live-undo", words::UNDO, icon::UNDO, player.history.is_edited().then_some(Message::Dispatch(Action::Undo))) }
+                    { button("start-over", START_OVER, icon::REPLAY, Some(Message::Dispatch(Action::Live(Command::StartOver)))) }
                 }
                 // A sandbox has the switch in its header.
                 if !player.is_sandbox() { { picture_switch(app) } }

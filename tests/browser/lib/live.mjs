@@ -58,6 +58,9 @@ export async function watchUntil(target, selector) {
   }, [selector, FAST_FRAME_MS]);
 }
 
+/** Fast-forwards to the next instruction of a try, or to its result. */
+export const watchUntilStop = (target) => watchUntil(target, ".live-guide.is-waiting");
+
 export async function centreOf(locator) {
   const { x, y, width, height } = await locator.boundingBox();
   return { x: x + width / 2, y: y + height / 2 };

@@ -2,7 +2,7 @@
 
 use super::{Body, Topic};
 use faultline_protocol::prelude::*;
-use faultline_sim::sorted::SortedMap;
+use faultline_sim::sorted::{GrowingMap, SortedMap};
 use std::collections::VecDeque;
 
 /// A message's offset in the log, from 0.
@@ -100,24 +100,28 @@ pub enum Record<B: Body> {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Log<B> {
     next: Offset,
-    waiting: SortedMap<Offset, Entry<B>>,
+    waiting: GrowingMap<Offset, Entry<B>>,
     consumed: VecDeque<(Offset, Entry<B>)>,
     halves: SortedMap<Offset, Half<B>>,
     resolved: SortedMap<Offset, Resolved<B>>,
     dead: Vec<Entry<B>>,
     parked: Vec<Half<B>>,
+    /// An index of the waiting and dead messages, and of the unresolved and parked half messages.
+    #[serde(skip)]
+    kept: GrowingMap<(Subject, Offset), ()>,
 }
 
 impl<B> Default for Log<B> {
     fn default() -> Log<B> {
         Log {
             next: Offset(0),
-            waiting: SortedMap::new(),
+            waiting: GrowingMap::new(),
             consumed: VecDeque::new(),
             halves: SortedMap::new(),
             resolved: SortedMap::new(),
             dead: Vec::new(),
             parked: Vec::new(),
+            kept: GrowingMap::new(),
         }
     }
 }
@@ -177,9 +181,7 @@ impl<B: Body> Log<B> {
 
     /// Whether the log holds a message on this subject for delivery, check-back or manual handling.
     pub fn keeps(&self, subject: Subject) -> bool {
-        let entries = self.waiting.values().chain(&self.dead).map(|entry| &entry.body);
-        let halves = self.halves.values().chain(&self.parked).map(|half| &half.body);
-        entries.chain(halves).any(|body| body.subject() == subject)
+        self.kept.key_from(&(subject, Offset(0))).is_some_and(|(own, _)| *own == subject)
     }
 
     /// Applies one record.
@@ -189,9 +191,11 @@ impl<B: Body> Log<B> {
                 self.advance_past(*offset);
                 let entry = Entry { topic: *topic, body: body.clone(), failures: 0, due: None };
                 self.waiting.insert(*offset, entry);
+                self.kept.insert((body.subject(), *offset), ());
             }
             Record::Progress { offset, .. } => {
                 if let Some(entry) = self.waiting.remove(offset) {
+                    self.kept.remove(&(entry.body.subject(), *offset));
                     self.consumed.push_back((*offset, entry));
                     if self.consumed.len() > Self::RETAINED {
                         self.consumed.pop_front();
@@ -208,6 +212,7 @@ impl<B: Body> Log<B> {
             Record::AppendHalf { offset, half, replaces } => {
                 self.advance_past(*offset);
                 self.halves.insert(*offset, half.clone());
+                self.kept.insert((half.body.subject(), *offset), ());
                 if let Some(earlier) = replaces {
                     self.resolve(*earlier, End::Reappended);
                 }
@@ -227,6 +232,9 @@ impl<B: Body> Log<B> {
     /// Resolves a half message. The op topic's view keeps the first resolution; the log has all of them.
     fn resolve(&mut self, offset: Offset, end: End) {
         if let Some(half) = self.halves.remove(&offset) {
+            if !matches!(end, End::Parked) {
+                self.kept.remove(&(half.body.subject(), offset));
+            }
             self.resolved.insert(offset, Resolved { half, end });
             let oldest = self.resolved.first().map(|(oldest, _)| *oldest);
             if let Some(oldest) = oldest.filter(|_| self.resolved.len() > Self::RETAINED) {

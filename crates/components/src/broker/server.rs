@@ -4,7 +4,7 @@ use super::message::{Message, Timer};
 use super::{Body, Checking, Flush, Log, Offset, Record, Retry, Subscription, Topic};
 use crate::Carries;
 use faultline_protocol::prelude::*;
-use faultline_sim::sorted::SortedSet;
+use faultline_sim::sorted::{GrowingMap, SortedSet, sort_by_key};
 use std::marker::PhantomData;
 
 /// The broker's configuration.
@@ -29,9 +29,15 @@ pub struct Server<M, B> {
     /// The log, including unsynced records.
     pub(super) log: Log<B>,
     /// Deliveries awaiting acknowledgement.
-    delivered: SortedSet<Offset>,
+    delivered: GrowingMap<Offset, ()>,
     /// Failed messages waiting for their retry time.
-    postponed: SortedSet<Offset>,
+    postponed: GrowingMap<Offset, ()>,
+    /// The messages that may have become deliverable, so that a delivery need not read the whole backlog.
+    #[serde(skip)]
+    candidates: Vec<Offset>,
+    /// An index of the waiting messages of ordered subscriptions.
+    #[serde(skip)]
+    by_key: GrowingMap<(Topic, u32, Offset), ()>,
     /// The registered producers, and the last one sent a check-back.
     pub(super) producers: SortedSet<NodeId>,
     pub(super) asked: u32,
@@ -50,13 +56,38 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
 
     /// Whether the message is delivered and unacknowledged.
     pub fn is_delivered(&self, offset: Offset) -> bool {
-        self.delivered.contains(&offset)
+        self.delivered.contains_key(&offset)
     }
 
     /// Appends to the log; durable after [`flush`](Server::flush).
     pub(super) fn append(&mut self, record: Record<B>, turn: &mut Turn<Self>) {
+        match &record {
+            Record::Append { offset, topic, body } => self.enqueue(*offset, *topic, body.key()),
+            Record::Progress { offset, .. } | Record::DeadLetter { offset, .. } => self.dequeue(*offset),
+            _ => {}
+        }
         self.log.read(&record);
         turn.write(record);
+    }
+
+    fn enqueue(&mut self, offset: Offset, topic: Topic, key: u32) {
+        self.candidates.push(offset);
+        if self.setup.subscription(topic).is_some_and(|subscription| subscription.in_order) {
+            self.by_key.insert((topic, key, offset), ());
+        }
+    }
+
+    /// The next message of the same key no longer waits for this one.
+    fn dequeue(&mut self, offset: Offset) {
+        let Some((topic, key)) = self.log.entry(offset).map(|entry| (entry.topic, entry.body.key())) else { return };
+        self.by_key.remove(&(topic, key, offset));
+        self.candidates.extend(self.first_of_key(topic, key));
+    }
+
+    /// `None` unless the topic is delivered in order.
+    fn first_of_key(&self, topic: Topic, key: u32) -> Option<Offset> {
+        let (own_topic, own_key, offset) = *self.by_key.key_from(&(topic, key, Offset(0)))?;
+        ((own_topic, own_key) == (topic, key)).then_some(offset)
     }
 
     /// Flushes the log, synchronously or later.
@@ -82,14 +113,16 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
 
     /// Delivers every message that is due and not in flight.
     pub(super) fn deliver(&mut self, turn: &mut Turn<Self>) {
-        let mut seen_keys: SortedSet<(Topic, u32)> = SortedSet::new();
-        for (offset, entry) in self.log.waiting() {
+        let mut candidates = std::mem::take(&mut self.candidates);
+        sort_by_key(&mut candidates, |offset| *offset);
+        for offset in candidates {
+            let Some(entry) = self.log.entry(offset) else { continue };
             let Some(subscription) = self.setup.subscription(entry.topic) else { continue };
-            let is_first_of_key = seen_keys.insert((entry.topic, entry.body.key()));
-            let is_deliverable = is_first_of_key || !subscription.in_order;
-            if !is_deliverable || self.postponed.contains(&offset) || !self.delivered.insert(offset) {
+            let is_blocked = self.first_of_key(entry.topic, entry.body.key()).is_some_and(|first| first != offset);
+            if is_blocked || self.postponed.contains_key(&offset) || self.delivered.insert(offset, ()).is_some() {
                 continue;
             }
+
             let body = entry.body.clone();
             let failures = entry.failures;
             turn.send(subscription.consumer, M::carrying(Message::Deliver { offset, body, failures }));
@@ -107,7 +140,7 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
 
     /// Handles a consumer failure: retries at the next delay level, or dead-letters.
     fn on_consume_failed(&mut self, offset: Offset, turn: &mut Turn<Self>) {
-        let Some(entry) = self.log.entry(offset).filter(|_| self.delivered.contains(&offset)) else { return };
+        let Some(entry) = self.log.entry(offset).filter(|_| self.is_delivered(offset)) else { return };
         let subject = entry.body.subject();
         let failures = usize::from(entry.failures);
         let Some(subscription) = self.setup.subscription(entry.topic) else { return };
@@ -131,12 +164,12 @@ impl<M: Carries<Message<B>>, B: Body> Server<M, B> {
     }
 
     fn postpone(&mut self, offset: Offset, delay: Span, turn: &mut Turn<Self>) {
-        self.postponed.insert(offset);
+        self.postponed.insert(offset, ());
         turn.set(Timer::RetryDue(offset), delay);
     }
 
     fn clear_in_flight(&mut self, offset: Offset, turn: &mut Turn<Self>) {
-        if self.delivered.remove(&offset) {
+        if self.delivered.remove(&offset).is_some() {
             turn.cancel(Timer::Redeliver(offset));
         }
     }
@@ -153,17 +186,21 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
         let mut server = Server {
             setup: setup.clone(),
             log: turn.disk().clone(),
-            delivered: SortedSet::new(),
-            postponed: SortedSet::new(),
+            delivered: GrowingMap::new(),
+            postponed: GrowingMap::new(),
+            candidates: Vec::new(),
+            by_key: GrowingMap::new(),
             producers: SortedSet::new(),
             asked: 0,
             started: turn.now(),
             flush_is_due: false,
             messages: PhantomData,
         };
-        let retries: Vec<_> = server.log.waiting().filter_map(|(offset, entry)| Some((offset, entry.due?))).collect();
-        for (offset, due) in retries {
-            if due > turn.wall() {
+        let waiting: Vec<_> =
+            server.log.waiting().map(|(offset, it)| (offset, it.topic, it.body.key(), it.due)).collect();
+        for (offset, topic, key, due) in waiting {
+            server.enqueue(offset, topic, key);
+            if let Some(due) = due.filter(|due| *due > turn.wall()) {
                 server.postpone(offset, due.since(turn.wall()), turn);
             }
         }
@@ -190,10 +227,12 @@ impl<M: Carries<Message<B>>, B: Body> Role for Server<M, B> {
         match *timer {
             Timer::Redeliver(offset) => {
                 self.delivered.remove(&offset);
+                self.candidates.push(offset);
                 self.deliver(turn);
             }
             Timer::RetryDue(offset) => {
                 self.postponed.remove(&offset);
+                self.candidates.push(offset);
                 self.deliver(turn);
             }
             Timer::CheckHalves => self.scan_halves(turn),

@@ -25,6 +25,26 @@ impl System {
         }
         all
     }
+
+    /// Those of [`System::shown_fields`] that are dicts or lists, with each entry's key and value.
+    pub fn entries(&self, node: u8, snapshot: Snapshot) -> Vec<(&str, Vec<[String; 2]>)> {
+        let mut heap = self.heap(0);
+        let fields = self.nodes[usize::from(node)].fields.iter().zip(self.unpack_fields(&mut heap, node, snapshot));
+
+        // A row's values say more than its columns' names, where there is no room for both.
+        let brief = |value| match entries(&heap, value) {
+            Some(cells) if !cells.is_empty() => {
+                cells.iter().map(|(_, cell)| heap.shown(*cell)).collect::<Vec<_>>().join(", ")
+            }
+            _ => heap.shown(value),
+        };
+        let listed = |value| match heap.items(value)? {
+            (Kind::List, items) => Some(items.iter().map(|item| [String::new(), brief(*item)]).collect()),
+            _ => Some(entries(&heap, value)?.into_iter().map(|(key, value)| [key, brief(value)]).collect()),
+        };
+        let shown = fields.filter(|(field, _)| field.is_shown);
+        shown.filter_map(|(field, value)| Some((self.module.name(field.name), listed(value)?))).collect()
+    }
 }
 
 /// The entries of a dict or the fields of a dataclass.

@@ -1,8 +1,9 @@
 //! A node's lease or next timer: an arc that runs down, and the time that is left.
 
 use super::geometry::ORIGIN;
-use super::layout::{Shape, Slot};
+use super::layout::Slot;
 use super::{Key, Source, Sprite, node};
+use crate::contents::write_row;
 use crate::flow::{Area, Point};
 use crate::path::written;
 use faultline_protocol::card::{Field, FieldValue};
@@ -22,7 +23,7 @@ pub(super) struct Dial {
     language: Language,
     ends_micros: f64,
     length_micros: f64,
-    /// Where the time is written, if the card has a free row.
+    /// Where the time is written, if the card has a row for it.
     row: Option<Area>,
 }
 
@@ -44,7 +45,7 @@ impl Arc {
 }
 
 impl Dial {
-    pub fn of(source: &Source, node: NodeId) -> Option<Dial> {
+    pub fn of(source: &Source, node: NodeId, row: Option<Area>) -> Option<Dial> {
         let card = source.scene.cards.get(node.index());
         let is_paused = source.scene.nodes.get(node.index())?.status == Status::Paused;
         let lease = |Field { label, value }: &Field| match value {
@@ -55,18 +56,15 @@ impl Dial {
         let timer = timer.map(|timer| ("of-timer", timer.name.clone(), timer.to, timer.to.since(timer.from)));
         let (class, name, ends, length) = card.and_then(|card| card.fields.iter().find_map(lease)).or(timer)?;
 
-        let slot = source.slots[node.index()];
-        let rows = if let Shape::Card { rows, .. } = slot.shape { rows } else { 0 };
-        let taken = card.map_or(0, |card| node::shown_fields(card, rows).count());
         Some(Dial {
             node,
-            slot,
+            slot: source.layout.slots[node.index()],
             class,
             name,
             language: source.language,
             ends_micros: ends.as_micros() as f64,
             length_micros: length.as_micros().max(1) as f64,
-            row: (taken < rows).then(|| node::row(slot.shape, taken)),
+            row,
         })
     }
 
@@ -92,7 +90,9 @@ impl Dial {
             };
 
         let mut text = String::new();
-        node::write_row(&mut text, row, self.name.in_language(self.language), &left, "key");
+        let timer = Text::new("timer", "定时器");
+        let names = [&self.name, &timer].map(|name| name.in_language(self.language));
+        write_row(&mut text, row, &names, &left, "key");
         Some(Sprite::new(Key::TimeLeft(self.node), self.slot.centre, &text))
     }
 }

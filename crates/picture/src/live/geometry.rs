@@ -75,6 +75,37 @@ impl Area {
         (self.x..=self.x + self.width).contains(&x) && (self.y..=self.y + self.height).contains(&y)
     }
 
+    pub(super) fn moved(&self, by: Point) -> Area {
+        Area { x: self.x + by.x, y: self.y + by.y, ..*self }
+    }
+
+    /// The shares of a line at which it enters and leaves. It misses if the first is the greater.
+    fn passage(&self, [from, to]: [Point; 2]) -> (f64, f64) {
+        let axes = [(from.x, to.x, self.x, self.width), (from.y, to.y, self.y, self.height)];
+        axes.into_iter().fold((0.0, 1.0), |(enters, leaves): (f64, f64), (from, to, start, length)| {
+            let [one, other] = [start, start + length].map(|edge| (edge - from) / (to - from + 1e-9));
+            (enters.max(one.min(other)), leaves.min(one.max(other)))
+        })
+    }
+
+    pub(super) fn is_crossed_by(&self, line: [Point; 2]) -> bool {
+        let (enters, leaves) = self.passage(line);
+        enters < leaves
+    }
+
+    /// The middle of the part of a line from this area to another that is outside both.
+    pub(super) fn gap_to(&self, other: &Area, line: [Point; 2]) -> Point {
+        line[0].towards(line[1], f64::midpoint(self.passage(line).1, other.passage(line).0))
+    }
+
+    /// The shortest move that takes it clear of another.
+    pub(super) fn escape_from(&self, other: &Area) -> Point {
+        let apart = self.middle() - other.middle();
+        let overlap = |distance: f64, lengths: f64| (lengths / 2.0 - distance.abs() + 1.0).copysign(distance);
+        let [x, y] = [overlap(apart.x, self.width + other.width), overlap(apart.y, self.height + other.height)];
+        if x.abs() < y.abs() { Point { x, y: 0.0 } } else { Point { x: 0.0, y } }
+    }
+
     /// The centre nearest to `centre` at which something of this size is inside.
     pub(super) fn confine(&self, centre: Point, (width, height): (f64, f64)) -> Point {
         Point {

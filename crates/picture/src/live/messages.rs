@@ -1,9 +1,8 @@
-//! Messages in flight: labels that travel along their routes. One that would cover another shrinks to a dot.
+//! Messages in flight: labels that travel along their routes. One that finds no free room shrinks to a dot.
 
 use super::geometry::ORIGIN;
-use super::layout::Shape;
 use super::route::Route;
-use super::{Key, Source, Sprite, wall};
+use super::{Key, Source, Sprite, links};
 use crate::flow::{Area, Point};
 use crate::path::Path;
 use crate::svg::{self, Style};
@@ -13,26 +12,27 @@ use faultline_sim::payload::{Outcome, Tone};
 use faultline_sim::recorder::Status;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{Loss, Message, MessageIndex};
+use faultline_sim::trace::{Loss, MessageIndex};
 use faultline_text::{Text, say};
 use std::rc::Rc;
 
 const HEIGHT_PX: f64 = 20.0;
 const DOT_PX: f64 = 16.0;
-/// How far a label can reach into a node without covering its text.
-const OVERLAP_PX: f64 = 8.0;
+/// How often a label gives way to what it would cover, and how far its edge may then be from its route.
+const ESCAPES_MAX: usize = 3;
+const DETACHED_PX_MAX: f64 = 14.0;
 /// A long label is used if it fits the route, or else the first of these widths. No label exceeds the second.
 const LABEL_PX: (f64, f64) = (112.0, 190.0);
 /// How far along its route a delayed message waits, and one to a crashed node is marked as lost.
 const WAITS_AT: f64 = 0.5;
 const UNDELIVERABLE_AT: f64 = 0.7;
-const RECENT_MESSAGES: usize = 200;
 /// More labels than this would keep displacing each other. The other messages are dots.
 const LABELS_MAX: usize = 12;
 
 /// A message, or several equal ones that travel together.
 pub(super) struct Packet {
     message: MessageIndex,
+    link: links::Link,
     route: Route,
     field: Area,
     sent: f64,
@@ -41,8 +41,6 @@ pub(super) struct Packet {
     /// The share of its route at which it stops, and when it arrives after all.
     stops_at: f64,
     arrives: Option<f64>,
-    /// Whether its label must not cover a node either: it is a heartbeat, or another message has the same.
-    yields: bool,
     look: Look,
     /// From this share of its flight time on, it looks lost.
     lost: Option<(f64, Look)>,
@@ -50,8 +48,8 @@ pub(super) struct Packet {
 }
 
 struct Look {
-    /// With its width.
-    label: Option<(Rc<str>, f64)>,
+    /// Each with its width, the longest first.
+    labels: Vec<(Rc<str>, f64)>,
     dot: Rc<str>,
 }
 
@@ -83,54 +81,15 @@ pub(super) fn packets(source: &Source, labelled: &mut Vec<MessageIndex>) -> Vec<
     groups.into_iter().map(|(it, count)| Packet::of(source, it, count, labelled.contains(&it.message))).collect()
 }
 
-/// The routes of the messages in flight, and dotted links between the other cards that have talked lately.
-pub(super) fn routes(source: &Source, packets: &[Packet]) -> Sprite {
-    let mut path = Path::default();
-    for (index, packet) in packets.iter().enumerate() {
-        if packets[..index].iter().all(|other| other.route != packet.route) {
-            packet.route.draw(&mut path);
-        }
-    }
-
-    let mut text = String::new();
-    svg::path(&mut text, "stem dead", idle_links(source));
-    svg::path(&mut text, "stem", path);
-    Sprite::new(Key::Routes, ORIGIN, &text)
-}
-
-fn idle_links(source: &Source) -> Path {
-    let trace = &source.run.trace;
-    let link = |message: &Message| [message.name.from.min(message.name.to), message.name.from.max(message.name.to)];
-    let sent = trace.messages.partition_point(|message| trace.event_of(message.sent) <= source.scene.event);
-    let mut seen: Vec<_> = source.moment.flights.iter().map(|flight| link(trace.message(flight.message))).collect();
-
-    let mut path = Path::default();
-    for ends in trace.messages[..sent].iter().rev().take(RECENT_MESSAGES).map(link) {
-        let joins_cards = ends.iter().all(|node| matches!(source.slots[node.index()].shape, Shape::Card { .. }));
-        if joins_cards && !seen.contains(&ends) {
-            seen.push(ends);
-            Route::between(source, ends[0], ends[1]).draw(&mut path);
-        }
-    }
-    path
-}
-
-pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f64) {
+pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], obstacles: &[Area], now_micros: f64) {
     let first = sprites.len();
-    let nodes: Vec<Area> = sprites.iter().filter_map(|node| Some(node.bounds?.grown(-OVERLAP_PX))).collect();
-    let mut labels: Vec<Area> = Vec::new();
+    let mut obstacles = obstacles.to_vec();
     for packet in packets {
         let (share, look) = packet.progress(now_micros);
         let point = packet.route.at(share);
-        let obstacles = || labels.iter().chain(nodes.iter().filter(|_| packet.yields));
-        let label = look.label.as_ref().and_then(|(svg, width)| {
-            // Messages that travel together stack up, for as long as there is room.
-            let size = (*width, HEIGHT_PX);
-            let places = [0.0, -1.0, 1.0].map(|line| point + Point { x: 0.0, y: line * (HEIGHT_PX + 1.0) });
-            let mut places = places.into_iter().map(|place| Area::around(packet.field.confine(place, size), size));
-            Some((svg, places.find(|place| !obstacles().any(|other| other.meets(place)))?))
-        });
-        labels.extend(label.map(|(_, bounds)| bounds));
+        let label =
+            look.labels.iter().find_map(|(svg, width)| Some((svg, place(point, *width, packet.field, &obstacles)?)));
+        obstacles.extend(label.map(|(_, bounds)| bounds));
 
         let (svg, bounds) = label.unwrap_or((&look.dot, Area::around(point, (DOT_PX, DOT_PX))));
         sprites.push(Sprite {
@@ -144,15 +103,36 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], now_micros: f6
     sprites[first..].reverse();
 }
 
+/// The free room for a label that is nearest to its point on the route.
+fn place(point: Point, width: f64, field: Area, obstacles: &[Area]) -> Option<Area> {
+    let size = (width, HEIGHT_PX);
+    let mut area = Area::around(field.confine(point, size), size);
+    for _ in 0..=ESCAPES_MAX {
+        let Some(obstacle) = obstacles.iter().find(|obstacle| obstacle.meets(&area)) else {
+            return area.grown(DETACHED_PX_MAX).has(point).then_some(area);
+        };
+        area = Area::around(field.confine(area.middle() + area.escape_from(obstacle), size), size);
+    }
+    None
+}
+
 impl Packet {
+    pub fn key(&self) -> Key {
+        Key::Message(self.message)
+    }
+
+    pub fn link(&self) -> Key {
+        Key::Link(self.link)
+    }
+
     fn of(source: &Source, flight: &Flight, count: usize, has_label: bool) -> Packet {
         let Source { run, scene, language, .. } = *source;
         let message = run.trace.message(flight.message);
         let name = message.name;
-        let route = Route::between(source, name.from, name.to);
+        let route = source.routes.between(name.from, name.to);
         let micros = |at: Instant| at.as_micros() as f64;
 
-        let wall = wall::crossing(source, &route, name.from, name.to);
+        let wall = links::crossing(source, &route, name.from, name.to);
         let fault = fault_of(source, flight);
         let is_late = flight.ends.map_or(wall.is_some() || fault.is_some(), |ends| ends > message.due);
         let is_in_inbox = scene.nodes.get(name.to.index()).is_some_and(|node| node.status == Status::Paused);
@@ -164,21 +144,20 @@ impl Packet {
             loss => (1.0, loss.filter(|_| is_receiver_down).and(Some(UNDELIVERABLE_AT))),
         };
 
-        let words = has_label.then(|| words(source, flight, &route, count));
-        let words = words.as_ref().map(|words| words.in_language(language));
+        let words = if has_label { wordings(source, flight, &route, count) } else { Vec::new() };
+        let words: &[&str] = &words.iter().map(|words| words.in_language(language)).collect::<Vec<_>>();
         let class = if fault.is_some() { "delayed" } else { class(flight, message.payload.tone()) };
         let [from, to] = [name.from, name.to].map(|node| run.topology.display_name(node));
         let label = &flight.label.long;
-        let is_earlier_twin = |other: &Flight| other.message < flight.message && other.label == flight.label;
         Packet {
             message: flight.message,
+            link: links::between(name.from, name.to),
             route,
             field: source.field,
             sent: micros(flight.sent),
             trip: (micros(message.due) - micros(flight.sent)).max(1.0),
             stops_at,
             arrives: flight.ends.filter(|_| flight.loss.is_none()).map(micros),
-            yields: fault.is_none() && (flight.label.is_routine || source.moment.flights.iter().any(is_earlier_twin)),
             look: Look::of(words, class, Some(route.direction())),
             lost: lost_at.map(|share| (share, Look::of(words, "dropped", None))),
             description: say!("{from} → {to}: {label}", "{from:#} → {to:#}：{}", label.zh).in_language(language).into(),
@@ -210,22 +189,27 @@ fn class(flight: &Flight, tone: Tone) -> &'static str {
     }
 }
 
-fn words(source: &Source, flight: &Flight, route: &Route, count: usize) -> Text {
+/// The longest first.
+fn wordings(source: &Source, flight: &Flight, route: &Route, count: usize) -> Vec<Text> {
     let Text { en, zh } = &flight.label.short;
     let room = (0.7 * (route.at(1.0) - route.at(0.0)).x.abs()).clamp(LABEL_PX.0, LABEL_PX.1);
     let fits = Style::KEY.width(flight.label.long.in_language(source.language)) <= room;
-    match fault_of(source, flight) {
+    let full = match fault_of(source, flight) {
         Some(Fault::Delay { .. }) => say!("{en} (delayed)", "{zh}（延迟）"),
         Some(Fault::Duplicate { .. }) => say!("{en} (duplicated)", "{zh}（重复）"),
         _ if count > 1 => say!("{en} ×{count}", "{zh} ×{count}"),
         _ if fits && !flight.label.is_routine => flight.label.long.clone(),
         _ => flight.label.short.clone(),
-    }
+    };
+
+    let mut all = vec![full, flight.label.short.clone()];
+    all.dedup();
+    all
 }
 
 impl Look {
     /// It has an arrowhead in its direction. Without one it is lost, and has a cross.
-    fn of(words: Option<&str>, class: &str, direction: Option<Point>) -> Look {
+    fn of(words: &[&str], class: &str, direction: Option<Point>) -> Look {
         let plate = |size: (f64, f64), sign_x: f64| {
             let mut text = String::new();
             svg::rect(&mut text, &format!("packet {class}"), Area::around(ORIGIN, size), size.1 / 2.0);
@@ -233,7 +217,7 @@ impl Look {
             text
         };
 
-        let label = words.map(|words| {
+        let labels = words.iter().map(|words| {
             let style = Style { class: &format!("label packet {class}"), ..Style::NAME_ABOVE };
             let words_px = style.width(words).min(LABEL_PX.1);
             let width = words_px + DOT_PX + 10.0;
@@ -243,7 +227,7 @@ impl Look {
             style.write(&mut label, (-side * 5.0, 4.2), words, words_px);
             (label.into(), width)
         });
-        Look { label, dot: plate((DOT_PX, DOT_PX), 0.0).into() }
+        Look { labels: labels.collect(), dot: plate((DOT_PX, DOT_PX), 0.0).into() }
     }
 }
 
@@ -256,7 +240,7 @@ fn sign(centre: Point, direction: Option<Point>) -> Path {
             path.stroke((centre - ahead * 4.5).pair(), tip.pair());
             path.stroke(left.pair(), tip.pair()).line(right.x, right.y);
         }
-        None => wall::cross(&mut path, centre, 3.5),
+        None => links::cross(&mut path, centre, 3.5),
     }
     path
 }

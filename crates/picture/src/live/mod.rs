@@ -1,20 +1,24 @@
-//! Live: the system at the playhead, with its nodes, timers, messages in flight and subject.
+//! Live: the system at the playhead, with its nodes and what they hold, its links, timers, messages in flight and subject.
 //!
-//! A [`Stage`] is laid out once. It draws a [`Shot`] for each event, from which the frames until the next event are
-//! interpolated. A frame is a list of keyed [`Sprite`]s, so that the page redraws only what changes.
+//! A [`Stage`] is laid out again only for a partition, or for a card that outgrows its room. It draws a [`Shot`] for each
+//! event, from which the frames until the next event are interpolated. A frame is a list of keyed [`Sprite`]s, so that the
+//! page redraws only what changes.
 
 mod countdown;
 pub mod figure;
 mod geometry;
 mod layout;
+mod links;
 mod messages;
 mod node;
 mod ring;
 mod route;
 mod subject;
+mod system;
 mod tiers;
-mod wall;
 
+use crate::card;
+use crate::contents::{Contents, Detail};
 use crate::flow::{Area, Point};
 use crate::path::written;
 use crate::svg;
@@ -24,23 +28,26 @@ use faultline_scenario::run::{Run, Scene};
 use faultline_sim::driver::Limits;
 use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
-use layout::Slot;
+use layout::{Layout, Shape};
+use links::Link;
 use messages::Packet;
-use route::Routes;
+use route::{Route, Routes};
 use std::rc::Rc;
 use subject::Subject;
+use system::System;
 
 /// A picture that is larger than this is magnified, up to [`ZOOM_MAX`].
-const NATURAL_PX: (f64, f64) = (760.0, 400.0);
+const NATURAL_PX: (f64, f64) = (840.0, 400.0);
 const ZOOM_MAX: f64 = 1.35;
 /// A picture with too many nodes shrinks in such steps until they fit.
 const ZOOM_STEP: f64 = 0.9;
 const SIDE_PX_MIN: f64 = 160.0;
 const BEGINNING_EVENTS: u32 = 1_000;
-/// How far a tap may miss a message.
-const REACH_PX: f64 = 14.0;
+/// How far a tap may miss a message, and a link.
+const MESSAGE_REACH_PX: f64 = 20.0;
+const LINK_REACH_PX: f64 = 16.0;
 
-/// Identifies a sprite from frame to frame.
+/// Identifies a sprite from frame to frame, or what a tap means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Key {
@@ -48,6 +55,8 @@ pub enum Key {
     /// A part of the subject that changes places, such as a waiter or a key.
     Item(u32),
     Routes,
+    /// One of the routes. It is no sprite of its own.
+    Link([NodeId; 2]),
     Walls,
     Node(NodeId),
     /// The arcs of all timers.
@@ -75,7 +84,7 @@ impl Sprite {
     }
 }
 
-/// The layout of a run at one size. It also fits every edit of the run that keeps its parameters.
+/// A run at one size. It also fits every edit of the run that keeps its parameters.
 pub struct Stage {
     /// In its own units, which are `zoom` pixels long.
     size: (f64, f64),
@@ -83,16 +92,24 @@ pub struct Stage {
     language: Language,
     /// The room for the nodes.
     field: Area,
-    slots: Vec<Slot>,
     subject: Subject,
+    system: System,
+    layout: Layout,
+    /// Of the partition that the layout was sought for.
+    sides: Vec<Vec<NodeId>>,
     routes: Routes,
-    /// The messages that had a label in the last shot.
+    /// Those of the last shot, and its messages that had a label.
+    nodes: Vec<node::Drawn>,
     labelled: Vec<MessageIndex>,
 }
 
 /// What is drawn from one event until the next.
 pub struct Shot {
-    still: Vec<Sprite>,
+    /// Messages pass over the first, and behind the second, so that none covers a name or a value.
+    ground: Vec<Sprite>,
+    nodes: Vec<Sprite>,
+    obstacles: Vec<Area>,
+    links: Vec<(Link, Route)>,
     dials: Vec<Dial>,
     packets: Vec<Packet>,
 }
@@ -104,8 +121,19 @@ struct Source<'a> {
     moment: &'a Moment,
     language: Language,
     field: Area,
-    slots: &'a [Slot],
+    system: &'a System,
+    layout: &'a Layout,
     routes: &'a Routes,
+}
+
+impl Source<'_> {
+    fn detail(&self) -> Detail {
+        Detail::ALL[self.layout.detail]
+    }
+
+    fn contents(&self, node: NodeId) -> Contents {
+        self.system.contents(self.scene, node, self.detail())
+    }
 }
 
 impl Stage {
@@ -118,20 +146,20 @@ impl Stage {
 
         // By then every node has started.
         let scene = run.scene(run.topology.nodes.len() as u32);
-        let tiers = tiers::of(run, &scene);
+        let system = System::of(run, &scene, language);
 
-        let natural_width = NATURAL_PX.0 + subject::beside_px(&scene);
-        let mut zoom = (width / natural_width).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
+        let mut zoom = (width / NATURAL_PX.0).min(height / NATURAL_PX.1).clamp(1.0, ZOOM_MAX);
         loop {
             let size = (width / zoom, height / zoom);
             let (subject, field) = Subject::of(run, &scene, size);
-            let slots = match &subject {
-                Subject::Ring(ring) => ring.slots(),
-                _ => layout::arrange(&tiers, &scene, field),
+            let layout = match &subject {
+                Subject::Ring(ring) => ring.layout(),
+                _ => system.arrange(&[], field),
             };
-            if let Some(slots) = slots {
-                let routes = Routes::new(slots.len());
-                return Stage { size, zoom, language, field, slots, subject, routes, labelled: Vec::new() };
+            if let Some(layout) = layout {
+                let routes = Routes::new(&layout.slots, field);
+                let (sides, nodes, labelled) = Default::default();
+                return Stage { size, zoom, language, field, subject, system, layout, sides, routes, nodes, labelled };
             }
             zoom = if zoom > 1.0 { (zoom * ZOOM_STEP).max(1.0) } else { zoom * ZOOM_STEP };
         }
@@ -147,29 +175,75 @@ impl Stage {
     }
 
     pub fn shot(&mut self, run: &Run, scene: &Scene, moment: &Moment) -> Shot {
-        let source = Source {
-            run,
-            scene,
-            moment,
-            language: self.language,
-            field: self.field,
-            slots: &self.slots,
-            routes: &self.routes,
-        };
-        let nodes = || (0..self.slots.len() as u8).map(NodeId);
+        let has_ring = matches!(self.subject, Subject::Ring(_));
+        let flights = moment.flights.iter().map(|flight| run.trace.message(flight.message).name);
+        let busy: Vec<Link> = flights.map(|name| links::between(name.from, name.to)).collect();
+        let cut = moment.partitions.iter().filter_map(|(groups, _)| match &groups[..] {
+            [one, other] if one.len() + other.len() == 2 => Some(links::between(*one.first()?, *other.first()?)),
+            _ => None,
+        });
+        self.system.add_links(busy.iter().copied().chain(cut));
+        if !has_ring {
+            self.rearrange(scene, moment);
+        }
+
+        let Stage { language, field, ref system, ref layout, ref routes, .. } = *self;
+        let source = Source { run, scene, moment, language, field, system, layout, routes };
         let packets = messages::packets(&source, &mut self.labelled);
 
-        let mut still = self.subject.draw(&source);
-        still.push(messages::routes(&source, &packets));
-        still.push(wall::draw(&source));
-        still.extend(nodes().map(|node| node::draw(&source, node, self.subject.share_of(node))));
-        Shot { still, dials: nodes().filter_map(|node| Dial::of(&source, node)).collect(), packets }
+        // Links at rest would cross a ring.
+        let is_owner = |node: &NodeId| source.layout.slots[node.index()].shape == Shape::Owner;
+        let mut shown = source.system.links.clone();
+        shown.retain(|link| !link.iter().any(is_owner) || busy.contains(link) || !moment.partitions.is_empty());
+
+        let mut ground = self.subject.draw(&source);
+        ground.extend(links::draw(&source, &shown));
+
+        let mut before = std::mem::take(&mut self.nodes).into_iter();
+        let ids = (0..source.layout.slots.len() as u8).map(NodeId);
+        self.nodes = ids.clone().map(|id| node::draw(&source, id, self.subject.share_of(id), before.next())).collect();
+        Shot {
+            ground,
+            nodes: self.nodes.iter().map(|node| node.sprite.clone()).collect(),
+            obstacles: self.nodes.iter().flat_map(|node| node.obstacles.iter().copied()).collect(),
+            links: shown.into_iter().map(|[one, other]| ([one, other], source.routes.between(one, other))).collect(),
+            dials: ids.zip(&self.nodes).filter_map(|(id, node)| Dial::of(&source, id, node.countdown)).collect(),
+            packets,
+        }
+    }
+
+    /// Moves the nodes to the sides of a partition or back, and makes room for contents that are new. They stay where they
+    /// are if that would not fit.
+    fn rearrange(&mut self, scene: &Scene, moment: &Moment) {
+        let count = self.layout.slots.len();
+        let groups = moment.partitions.iter().map(|(groups, _)| &groups[..]);
+        let sides = groups.into_iter().rfind(|groups| groups.concat().len() == count).unwrap_or_default();
+
+        let detail = Detail::ALL[self.layout.detail];
+        let is_too_small = |(slot, node): (&layout::Slot, u8)| match slot.shape {
+            Shape::Card { height, columns, .. } => {
+                card::height(self.system.contents(scene, NodeId(node), detail).height(columns)) > height
+            }
+            _ => false,
+        };
+        let has_grown = self.layout.slots.iter().zip(0..=u8::MAX).any(is_too_small) && self.system.grow(scene);
+        if !has_grown && sides == self.sides {
+            return;
+        }
+
+        self.sides = sides.to_vec();
+        if let Some(layout) = self.system.arrange(sides, self.field).or_else(|| self.system.arrange(&[], self.field)) {
+            self.layout = layout;
+        } else {
+            self.layout.walls.clear();
+        }
+        self.routes = Routes::new(&self.layout.slots, self.field);
     }
 
     /// The nodes on one side of the line through two points.
     pub fn side_of(&self, from: Point, to: Point) -> Vec<NodeId> {
         let normal = (to - from).normal();
-        let nodes = self.slots.iter().zip(0..=u8::MAX);
+        let nodes = self.layout.slots.iter().zip(0..=u8::MAX);
         nodes.filter(|(slot, _)| (slot.centre - from).dot(normal) > 0.0).map(|(_, node)| NodeId(node)).collect()
     }
 
@@ -187,20 +261,33 @@ impl Stage {
 impl Shot {
     /// The frame at a virtual time, from back to front.
     pub fn frame(&self, now_micros: f64) -> Vec<Sprite> {
-        let mut sprites = self.still.clone();
+        let mut sprites = self.ground.clone();
+        messages::draw(&mut sprites, &self.packets, &self.obstacles, now_micros);
+        sprites.extend(self.nodes.iter().cloned());
         countdown::draw(&mut sprites, &self.dials, now_micros);
-        messages::draw(&mut sprites, &self.packets, now_micros);
         sprites
+    }
+
+    /// What a tap on one of its frames means. A link stands for the nearest message on it, so that nobody needs to aim.
+    pub fn target_at(&self, frame: &[Sprite], point: Point) -> Option<Key> {
+        let nearest = |all: &mut dyn Iterator<Item = (f64, Key)>| all.min_by(|a, b| a.0.total_cmp(&b.0)).map(|it| it.1);
+        let on_link = || {
+            let links = self.links.iter().map(|(link, route)| (route.distance_to(point), Key::Link(*link)));
+            let link = nearest(&mut links.filter(|(distance, _)| *distance <= LINK_REACH_PX))?;
+
+            let is_on_it = |sprite: &&Sprite| self.packets.iter().any(|it| (it.key(), it.link()) == (sprite.key, link));
+            nearest(&mut frame.iter().filter(is_on_it).map(|it| ((it.at - point).length(), it.key))).or(Some(link))
+        };
+        target_at(frame, point).or_else(on_link)
     }
 }
 
-/// What a tap at this point means. Labels pass over the edges of nodes, so they count more there, but not in the middle.
+/// The node or the message at a point, or else a message near it.
 pub fn target_at(frame: &[Sprite], point: Point) -> Option<Key> {
     let rank = |sprite: &Sprite| match (sprite.key, sprite.bounds?) {
-        (Key::Node(_), bounds) if bounds.grown(-REACH_PX).has(point) => Some(-3.0),
-        (Key::Node(_), bounds) => bounds.has(point).then_some(-1.0),
-        (_, bounds) if bounds.has(point) => Some(-2.0),
-        (_, bounds) => bounds.grown(REACH_PX).has(point).then(|| (sprite.at - point).length()),
+        (Key::Node(_), bounds) => bounds.has(point).then_some(-2.0),
+        (_, bounds) if bounds.has(point) => Some(-1.0),
+        (_, bounds) => bounds.grown(MESSAGE_REACH_PX).has(point).then(|| (sprite.at - point).length()),
     };
     let near = frame.iter().filter_map(|sprite| Some((rank(sprite)?, sprite.key)));
     near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, key)| key)

@@ -2,8 +2,10 @@
 //! an algorithm without a ring, each key sits by its server.
 
 use super::geometry::ORIGIN;
-use super::layout::{self, HEADER_PX, OWNER_RADIUS_PX, Shape, Slot};
+use super::layout::{self, Layout, OWNER_RADIUS_PX, Shape, Slot};
 use super::{Key, Source, Sprite};
+use crate::card;
+use crate::contents::Detail;
 use crate::flow::{Area, Point};
 use crate::panel::canvas::Canvas;
 use crate::panel::ring::{Circle, KEY_RADIUS_PX, KEYS_MAX, Placed, angle, colour, dot, holding, spread};
@@ -11,7 +13,7 @@ use crate::path::Path;
 use crate::svg::{self, Style};
 use crate::text_metrics::BOLD;
 use faultline_protocol::card::{Icon, literal};
-use faultline_protocol::placement::{Keys, Placement};
+use faultline_protocol::placement::{self, Keys, Placement};
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{HashRing, Owner, Panel};
 use faultline_sim::sorted::sort_by_key;
@@ -19,7 +21,9 @@ use faultline_sim::trace::{EventIndex, NodeId};
 use faultline_text::{Text, say};
 use std::f64::consts::TAU;
 
-const CARD: Shape = Shape::Card { width: 100.0, rows: 0 };
+const CARD: Shape = Shape::Card { width: 104.0, height: card::HEADER_PX + 2.0, columns: 1 };
+/// The height of a client with its status, and of the tally's headline.
+const HEADER_PX: f64 = 58.0;
 /// The distance from the ring to a server's centre.
 const OWNER_OFFSET_PX: f64 = OWNER_RADIUS_PX + 11.0;
 /// A smaller ring's keys would touch the card in its centre.
@@ -35,7 +39,8 @@ const BAR_PITCH_PX: f64 = 24.0;
 /// What a server's disc shows. It has no colour while it is not on the ring.
 pub(super) struct Share {
     pub colour: Option<String>,
-    pub keys: Text,
+    /// Its share of the ring, or else of the keys.
+    pub words: Text,
 }
 
 pub(super) struct Ring {
@@ -84,18 +89,22 @@ impl Ring {
     }
 
     /// `None` if the picture is too small.
-    pub fn slots(&self) -> Option<Vec<Slot>> {
+    pub fn layout(&self) -> Option<Layout> {
         let fits = self.radius >= RADIUS_PX_MIN && self.tally.width >= 0.8 * TALLY_PX && layout::are_apart(&self.slots);
-        fits.then(|| self.slots.clone())
+        fits.then(|| Layout { slots: self.slots.clone(), detail: Detail::ALL.len() - 1, walls: Vec::new() })
     }
 
     pub fn share_of(&self, node: NodeId) -> Option<Share> {
         let (ring, placement, _) = self.latest.as_ref()?;
         let (index, owner) = ring.owners.iter().enumerate().find(|(_, owner)| owner.node == node)?;
-        Some(Share {
-            colour: owner.available.then(|| colour(index)),
-            keys: holding(owner, placement.shares.get(index)?.keys),
-        })
+        let share = placement.shares.get(index)?;
+        let has_arcs = !placement.arcs.is_empty() && !owner.full;
+        let words = if has_arcs {
+            literal(format_args!("{}%", (share.millionths + 5_000) / 10_000))
+        } else {
+            holding(owner, share.keys)
+        };
+        Some(Share { colour: owner.available.then(|| colour(index)), words })
     }
 
     pub fn draw(&mut self, source: &Source) -> Vec<Sprite> {
@@ -174,7 +183,7 @@ impl Ring {
         Some(Sprite::new(Key::Item(key as u32), self.centre + outward * distance + outward.normal() * aside, &text))
     }
 
-    /// How many keys the last change has moved and, if there is room, each server's keys before and after it.
+    /// How many keys the last change has moved and, if there is room, each server's share as a bar, with its keys before and after it.
     fn tally(&self, canvas: &mut Canvas, placed: Placed) {
         let Area { x, y, width, height } = self.tally;
         let (number, words) = headline(canvas, placed);
@@ -207,8 +216,9 @@ fn divide(field: Area, has_columns: bool, clients: usize) -> [Area; 3] {
     }
 
     let row = Area { width: clients as f64 * CLIENTS_PX, height: HEADER_PX + 12.0, ..field };
-    // The clients fit into the corner beside the ring, so only the tally takes height from it.
-    let square = Area { y: BRIEF_TALLY_PX, height: field.height - BRIEF_TALLY_PX, ..field };
+    // The clients fit into the corner beside the ring, so only the tally takes height from it, and less in a wide picture.
+    let top = if field.width > field.height + CLIENTS_PX { BRIEF_TALLY_PX / 2.0 } else { BRIEF_TALLY_PX };
+    let square = Area { y: top, height: field.height - top, ..field };
     [row, square, Area { x: row.width, width: field.width - row.width, height: BRIEF_TALLY_PX, ..row }]
 }
 
@@ -245,7 +255,7 @@ fn headline(canvas: &Canvas, Placed { ring, placement, .. }: Placed) -> (Text, T
     let Some(moved) = placement.moved(ring).map(|moved| moved.keys) else {
         let rule = match placement.arcs.is_empty() {
             true => Text::new("none has moved", "尚无迁移"),
-            false => Text::new("go to the next server clockwise", "归属顺时针方向的第一台服务器"),
+            false => Text::new("% is a server's share of the ring", "百分比是各服务器在环上的占比"),
         };
         return (say!("{all} keys", "{all} 个 key"), rule);
     };
@@ -261,18 +271,20 @@ fn headline(canvas: &Canvas, Placed { ring, placement, .. }: Placed) -> (Text, T
 
 fn bars(canvas: &mut Canvas, Point { x, mut y }: Point, Placed { ring, placement, .. }: Placed) {
     const NAME_PX: f64 = 70.0;
-    const BAR_PX: f64 = 54.0;
-    let most = placement.shares.iter().map(|share| share.keys).max().unwrap_or(0).max(1);
+    const BAR_PX: f64 = 50.0;
+    // A dozen keys are too few to show how even a ring is.
+    let size = |share: &placement::Share| if placement.arcs.is_empty() { share.keys } else { share.millionths };
+    let most = placement.shares.iter().map(size).max().unwrap_or(0).max(1);
 
     let owners = ring.owners.iter().zip(&placement.shares).zip(0u16..);
     for ((owner, share), index) in owners.filter(|((owner, _), _)| owner.available || owner.was_available) {
         let before = placement.before.as_ref().map(|before| before.iter().filter(|it| **it == Some(index)).count());
         let count = match before.filter(|before| *before != share.keys as usize) {
             Some(before) => literal(format_args!("{before} → {}", share.keys)),
-            None => literal(share.keys),
+            None => holding(owner, share.keys),
         };
 
-        let width = BAR_PX * f64::from(share.keys) / f64::from(most);
+        let width = BAR_PX * f64::from(size(share)) / f64::from(most);
         canvas.say(Style::KEY, (x, y + 12.0), &canvas.name(owner.node), NAME_PX - 4.0);
         svg::rect(&mut canvas.svg, &colour(index.into()), Area { x: x + NAME_PX, y, width, height: 15.0 }, 3.0);
         canvas.say(Style::KEY, (x + NAME_PX + width + 5.0, y + 12.0), &count, TALLY_PX - NAME_PX - width - 10.0);

@@ -1,10 +1,10 @@
-//! The run's subject: a strip below the nodes, lists beside them, or the ring between them. Logs are part of the nodes.
+//! The run's subject: a strip below the nodes, or the ring between them. Logs are part of the nodes.
 
 use super::ring::{Ring, Share};
 use super::{Key, Source, Sprite};
 use crate::flow::{Area, Point};
 use crate::panel::canvas::Canvas;
-use crate::panel::{Kind, Painter, Size, lists, queue};
+use crate::panel::{Kind, Painter, queue};
 use crate::path::written;
 use crate::svg::{self, Style};
 use faultline_scenario::run::{Run, Scene};
@@ -13,15 +13,12 @@ use faultline_sim::trace::NodeId;
 
 /// It brings a panel's smallest text to 12 px.
 const SCALE: f64 = 1.1;
-/// The width of lists, and the least of a picture that has them. In a narrower one, the cards must do.
-const LISTS_PX: (f64, f64) = (230.0, 820.0);
 /// The least height that a ledger's total leaves to the nodes.
 const FIELD_PX_MIN: f64 = 380.0;
 
 pub(super) enum Subject {
     None,
     Strip(Kind, Area),
-    Lists(Area),
     Ring(Box<Ring>),
 }
 
@@ -38,17 +35,13 @@ impl Subject {
                 let field = Area { height: height - strip, ..whole };
                 (Subject::Strip(kind, Area { y: field.height, height: strip, ..whole }), field)
             }
-            None if width >= LISTS_PX.1 && lists::of(scene).is_some() => {
-                let field = Area { width: width - LISTS_PX.0, ..whole };
-                (Subject::Lists(Area { x: field.width, width: LISTS_PX.0, ..whole }), field)
-            }
             None => (Subject::None, whole),
         }
     }
 
     pub fn draw(&mut self, source: &Source) -> Vec<Sprite> {
         let Source { run, scene, language, .. } = *source;
-        let mut canvas = Canvas::new(run, language);
+        let canvas = Canvas::new(run, language);
         let queue = scene.panels.iter().find_map(|panel| if let Panel::Queue(it) = panel { Some(it) } else { None });
 
         match (self, queue) {
@@ -59,10 +52,6 @@ impl Subject {
                 let drawing = Painter::default().draw_in(run, language, *kind, (inner(*area), 0.0), scene);
                 vec![backdrop(*area, &drawing.groups.concat(), &drawing.description)]
             }
-            (Subject::Lists(area), _) => {
-                lists::draw(&mut canvas, inner(*area).width, scene, Size::Compact);
-                vec![backdrop(*area, &svg::moved(&canvas.svg, 0.0, 4.0), &canvas.description.join(", "))]
-            }
         }
     }
 
@@ -70,11 +59,6 @@ impl Subject {
     pub fn share_of(&self, node: NodeId) -> Option<Share> {
         if let Subject::Ring(ring) = self { ring.share_of(node) } else { None }
     }
-}
-
-/// The width that the subject would like beside the nodes.
-pub(super) fn beside_px(scene: &Scene) -> f64 {
-    lists::of(scene).map_or(0.0, |_| LISTS_PX.0)
 }
 
 /// Each client's tile is a sprite of its own, so that it moves up the queue.

@@ -12,7 +12,6 @@ mod tables;
 mod views;
 
 pub use painter::{Drawing, Painter};
-pub(crate) use subject::lists;
 pub use subject::{Subject, Topic};
 
 use crate::flow::lanes::LANE_GAP_PX_MIN;

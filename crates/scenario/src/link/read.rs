@@ -193,6 +193,9 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
     if !faults.is_empty() || no_faults {
         let read = faults.into_iter().map(|(key, value)| notation.read_fault(key, value));
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
+        for (key, value) in link.scenario.implied_values().into_iter().filter(|(key, _)| !seen.contains(key)) {
+            link.scenario.values.set(key, value);
+        }
         if let Some(implied) =
             program::implied_connections(&link.scenario).filter(|_| !seen.contains(&program::CONNECTIONS))
         {

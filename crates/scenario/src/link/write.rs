@@ -115,6 +115,9 @@ impl Link {
         {
             values.set(CONNECTIONS, implied);
         }
+        for (key, value) in scenario.implied_values() {
+            values.set(key, value);
+        }
         for parameter in parameters {
             match scenario.values.get(parameter.key) {
                 Some(value) if Some(value) != values.get(parameter.key) => {

@@ -80,6 +80,12 @@ fn inject(name: Text, fault: Fault) -> Choice {
     Choice { name, input: Some(Input::Inject(fault)) }
 }
 
+/// An operation as a sandbox names it: `c1:write.2`.
+pub(super) fn operation(run: &Run, text: &str) -> Option<Fault> {
+    let notation = Notation::new(run.scenario.protocol, &run.topology);
+    notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok()
+}
+
 impl Controls<'_> {
     /// A sandbox's controls, or a program's actions.
     pub fn toolbar(&self) -> Vec<Tool> {
@@ -153,6 +159,22 @@ impl Controls<'_> {
         drop.map(|drop| inject(Text::new("Drop", "丢弃"), drop)).into_iter().chain(delays).collect()
     }
 
+    /// For the link between two nodes, while no message is on it.
+    pub fn of_link(&self, ends: [NodeId; 2]) -> Vec<Choice> {
+        let groups = ends.map(|node| vec![node]).into();
+        let cut = Fault::Partition { groups, one_way: false, at: Instant::START, lasting: None };
+
+        let lasting = self.outage();
+        let by = self.run.topology.base_latency.times(DELAY_LATENCIES);
+        let slow = |[from, to]: [NodeId; 2]| {
+            let name = self.run.topology.display_name(to);
+            let fault = Fault::SlowLink { from, to, at: Instant::START, lasting: Some(lasting), by };
+            let [by, lasting] = [by, lasting].map(span);
+            inject(say!("Add {by} towards {name}, for {lasting}", "发往{name:#}的延迟增加 {by}，持续 {lasting}"), fault)
+        };
+        vec![inject(Text::new("Cut this link", "切断这条链路"), cut), slow(ends), slow([ends[1], ends[0]])]
+    }
+
     fn tool(&self, control: &'static Control) -> Option<Tool> {
         let choice = |(name, command): &(Text, Command)| Choice { name: name.clone(), input: self.command(command) };
         match control {
@@ -161,25 +183,31 @@ impl Controls<'_> {
                 possible.or_else(|| alternatives.first().map(choice)).map(Tool::Button)
             }
             Control::Menu(name, items) => Some(Tool::Menu(name.clone(), items.iter().map(choice).collect())),
-            Control::Setting(name, key, values) => self.setting(name, key, values),
+            Control::Setting(name, key, values) => {
+                self.setting(name, key, values.iter().map(|it| (None, *it)).collect())
+            }
+            Control::NamedSetting(name, key, values) => {
+                self.setting(name, key, values.iter().map(|(name, value)| (Some(name), *value)).collect())
+            }
             _ => None,
         }
     }
 
     /// A setting that has no effect with the others has no choices.
-    fn setting(&self, name: &Text, key: &'static str, offered: &[&str]) -> Option<Tool> {
+    fn setting(&self, name: &Text, key: &'static str, offered: Vec<(Option<&Text>, &str)>) -> Option<Tool> {
         let protocol = self.run.scenario.protocol;
         let values = &self.run.scenario.values;
         let parameter = protocol.parameters().iter().find(|parameter| parameter.key == key)?;
 
         // A link can have any value.
-        let mut offered: Vec<_> = offered.iter().filter_map(|text| parameter.parse(text).ok()).collect();
-        if let Some(current) = values.get(key).filter(|current| !offered.contains(current)) {
-            offered.insert(offered.iter().filter(|value| **value < current).count(), current);
+        let parsed = |(name, text): (_, &str)| Some((name, parameter.parse(text).ok()?));
+        let mut offered: Vec<_> = offered.into_iter().filter_map(parsed).collect();
+        if let Some(current) = values.get(key).filter(|current| offered.iter().all(|(_, value)| value != current)) {
+            offered.insert(offered.iter().filter(|(_, value)| *value < current).count(), (None, current));
         }
 
-        let choices = offered.into_iter().filter(|_| protocol.applies(values, key)).map(|value| Choice {
-            name: parameter.named(value),
+        let choices = offered.into_iter().filter(|_| protocol.applies(values, key)).map(|(name, value)| Choice {
+            name: name.cloned().unwrap_or_else(|| parameter.named(value)),
             input: (values.get(key) != Some(value)).then_some(Input::Set(key, value)),
         });
         let tool = if matches!(parameter.kind, ParameterKind::Choice(_)) { Tool::Select } else { Tool::Slider };
@@ -200,8 +228,7 @@ impl Controls<'_> {
     }
 
     fn command(&self, command: &Command) -> Option<Input> {
-        let notation = Notation::new(self.run.scenario.protocol, &self.run.topology);
-        let parsed = |text: &&str| notation.fault(&format!("do={}", text.replacen(':', "@0us:", 1))).ok();
+        let parsed = |text: &&str| operation(self.run, text);
         let fault = match command {
             Command::Do(operations) => operations.iter().filter_map(parsed).find(|fault| self.accepts(fault))?,
             Command::Crash(kind) => Fault::Crash { node: self.node_that(*kind)?, place: NOW },

@@ -4,18 +4,22 @@
 
 mod captions;
 mod controls;
+mod guide;
 pub mod horizon;
 mod input;
 mod moment;
 mod pace;
+mod sample;
 mod status;
 mod timers;
 
 pub use captions::Caption;
 pub use controls::{Choice, Controls, Tool};
+pub use guide::{Guide, Stop};
 pub use input::{Applied, Input};
 pub use moment::{Flight, Moment, Observer};
 pub use pace::Pace;
+pub use sample::sample;
 pub use status::{Status, violations};
 pub use timers::Countdown;
 

@@ -13,7 +13,7 @@ pub enum Status {
     Healthy,
     /// A liveness property is pending, and stays so as far as the run is simulated.
     Stuck(&'static Property),
-    /// The latest violation.
+    /// The harm that the run is about, once it is done, and otherwise the latest violation.
     Violated(&'static Property),
     /// The run takes no more events or no more input.
     AtLimit,
@@ -25,7 +25,9 @@ impl Status {
         let is_full = run.scenario.faults.len() >= FAULTS_MAX && event >= last_fault;
         let is_exhausted = horizon::is_exhausted(run, event);
         let limit = (is_full || is_exhausted).then_some(Status::AtLimit);
-        let latest = violations(run).rev().filter(|(at, _)| *at <= event).max_by_key(|(at, _)| *at);
+        let about = run.scenario.about.as_ref().map(|about| about.property);
+        let known = violations(run).rev().filter(|(at, _)| *at <= event);
+        let latest = known.max_by_key(|(at, property)| (Some(property.id) == about, *at));
         let violation = latest.map(|(_, property)| Status::Violated(property));
 
         // A sandbox that stops must say why. Any other run is there for its verdict.

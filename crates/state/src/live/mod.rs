@@ -11,8 +11,9 @@ use crate::edit::{edit, setting};
 use crate::partial_run::MAIN_THREAD_EVENTS_MAX;
 use crate::shared::Shared;
 use crate::{Change, PlayerState, Route, State, partial_run};
+use faultline_protocol::sandbox::Try;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::live::{Applied, Input, Status, horizon};
+use faultline_scenario::live::{Applied, Guide, Input, Status, horizon};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
@@ -35,6 +36,8 @@ pub enum Command {
     Explain(&'static str),
     /// Returns to the untouched sandbox or the link's run, as an edit that can be undone.
     StartOver,
+    /// Goes to the start of the sandbox's try with this index, as an edit that can be undone.
+    StartTry(usize),
 }
 
 pub(crate) fn act(state: &mut State, command: Command) {
@@ -47,6 +50,7 @@ pub(crate) fn act(state: &mut State, command: Command) {
         Command::Input { input, now } => apply(state, &input, now),
         Command::Explain(property) => explain(state, property),
         Command::StartOver => start_over(state),
+        Command::StartTry(index) => start_try(state, index),
     }
 }
 
@@ -126,6 +130,17 @@ fn start_over(state: &mut State) {
     player.playing = !state.still;
 }
 
+fn start_try(state: &mut State, index: usize) {
+    let Some(guide) = Guide::start(&state.bench.run.scenario, index) else { return };
+    state.put(guide.scenario, words::START_TRY);
+
+    let player = &mut state.bench;
+    player.range = Default::default();
+    player.seek(player.plays_from());
+    player.playing = true;
+    player.keep_running();
+}
+
 /// A sandbox keeps the link's settings, but not what the link's author has played.
 fn untouched(author: &Scenario) -> Scenario {
     let Some(sandbox) = author.sandbox() else { return author.clone() };
@@ -134,6 +149,15 @@ fn untouched(author: &Scenario) -> Scenario {
 
     let faults = sandbox.spec.faults.iter().filter_map(|fault| notation.fault(fault).ok()).collect();
     Scenario { faults, until: sandbox.spec.until, ..author.clone() }
+}
+
+impl State {
+    /// The tries on offer. Only a sandbox's own page has room for them.
+    pub fn tries(&self) -> &'static [Try] {
+        let has_room = self.place != Route::Front && !self.frame.embedded && self.frame.only.is_none();
+        let sandbox = self.bench.run.scenario.sandbox().filter(|_| has_room && !self.frame.read_only);
+        sandbox.map_or(&[], |sandbox| sandbox.tries)
+    }
 }
 
 impl PlayerState {

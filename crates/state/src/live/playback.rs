@@ -3,7 +3,9 @@
 use super::Command;
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
-use faultline_scenario::live::{Choice, Controls, Moment, Observer, Pace, Status, Tool, last_fault};
+use faultline_scenario::live::{
+    Choice, Controls, Guide, Input, Moment, Observer, Pace, Status, Stop, Tool, last_fault,
+};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::EventIndex;
@@ -32,6 +34,9 @@ pub struct Playback {
     furthest_ms: f64,
     moment: Moment,
     toolbar: Toolbar,
+    /// The try that the user follows, and where it pauses next.
+    guide: Option<Guide>,
+    stop: Option<Stop>,
 }
 
 impl Playback {
@@ -43,7 +48,18 @@ impl Playback {
 
         let mut observer = Observer::default();
         let (moment, toolbar) = observe(&mut observer, &run, player.cursor);
-        Playback { run, event: player.cursor, pace, observer, position_ms, furthest_ms, moment, toolbar }
+        Playback {
+            run,
+            event: player.cursor,
+            pace,
+            observer,
+            position_ms,
+            furthest_ms,
+            moment,
+            toolbar,
+            guide: None,
+            stop: None,
+        }
     }
 
     /// Catches up with the player. The playhead keeps its time if that belongs to the player's event.
@@ -52,7 +68,9 @@ impl Playback {
         let keeps_time = player.run.trace.event_at(now) == player.cursor;
 
         if self.run != player.run {
+            let guide = self.guide.take().filter(|guide| guide.leads(&player.run));
             *self = Playback::new(player);
+            self.lead(guide);
             if keeps_time {
                 self.position_ms = self.pace.position_of(now);
             }
@@ -68,7 +86,10 @@ impl Playback {
     /// Plays for so much wall-clock time. Returns what the reducer must hear of it.
     pub fn advance(&mut self, player: &PlayerState, elapsed_ms: f64) -> Option<Action> {
         let position_ms = self.position_ms + elapsed_ms * f64::from(player.speed.0) / 100.0;
-        let reached = self.seek(position_ms.min(self.end_ms(player)));
+        let reached = self.seek(position_ms.min(self.stop_ms()).min(self.end_ms(player)));
+        if self.waiting_at().is_some() {
+            return reached;
+        }
         if self.is_at_end(player) {
             return reached.or((!player.is_endless()).then_some(Action::Pause));
         }
@@ -95,16 +116,74 @@ impl Playback {
 
     /// What the play button does. Only at the very end does it start again: a lease may run down after the last event.
     pub fn toggle(&self, player: &PlayerState) -> Action {
-        match (player.playing, player.is_played() && self.is_at_end(player)) {
+        match (player.playing && self.waiting_at().is_none(), player.is_played() && self.is_at_end(player)) {
             (true, _) => Action::Pause,
             (false, true) => Action::Play,
             (false, false) => Action::Live(Command::Resume),
         }
     }
 
+    /// Presses the play button. Where a try waits, that takes its next step.
+    pub fn play_or_pause(&mut self, player: &PlayerState) -> Action {
+        if self.waiting_at().is_some() { self.proceed() } else { self.toggle(player) }
+    }
+
     /// Whether a sandbox has nothing to play until the next input.
     pub fn is_idle(&self, player: &PlayerState) -> bool {
-        player.is_endless() && self.is_at_end(player) && self.event + 1 >= self.run.len()
+        let has_ended = player.is_endless() && self.is_at_end(player) && self.event + 1 >= self.run.len();
+        has_ended || self.waiting_at().is_some()
+    }
+
+    /// The action for an input at the playhead. Any but the one that a try asks for leaves the try.
+    pub fn input(&mut self, input: Input) -> Action {
+        let is_asked = |stop: &&Stop| stop.choice.as_ref().is_some_and(|choice| choice.input.as_ref() == Some(&input));
+        match self.waiting_at().filter(is_asked).is_some() {
+            true => self.proceed(),
+            false => {
+                self.leave_try();
+                Action::Live(Command::Input { input, now: self.now() })
+            }
+        }
+    }
+
+    pub fn start_try(&mut self, index: usize) -> Action {
+        self.position_ms = self.pace.position_of(self.run.scenario.warmed_up());
+        self.lead(Guide::start(&self.run.scenario, index));
+        Action::Live(Command::StartTry(index))
+    }
+
+    /// Does what the try's current step asks for.
+    pub fn proceed(&mut self) -> Action {
+        let Some((guide, stop)) = self.guide.take().zip(self.stop.take()) else { return Action::Live(Command::Resume) };
+        self.lead(stop.choice.as_ref().map(|_| guide.past(&self.run, &stop)));
+
+        let input = stop.choice.and_then(|choice| choice.input);
+        Action::Live(input.map_or(Command::Resume, |input| Command::Input { input, now: stop.at }))
+    }
+
+    pub fn leave_try(&mut self) {
+        self.guide = None;
+        self.stop = None;
+    }
+
+    /// The index of the try that the user follows.
+    pub fn current_try(&self) -> Option<usize> {
+        self.guide.as_ref().map(|guide| guide.index)
+    }
+
+    /// The step or the result at which a try has paused playback.
+    pub fn waiting_at(&self) -> Option<&Stop> {
+        self.stop.as_ref().filter(|_| self.position_ms >= self.stop_ms())
+    }
+
+    /// A guide that is ahead of the reducer has no stop until its run arrives.
+    fn lead(&mut self, guide: Option<Guide>) {
+        self.stop = guide.as_ref().filter(|it| it.leads(&self.run)).and_then(|it| it.stop(&self.run, &self.pace));
+        self.guide = guide;
+    }
+
+    fn stop_ms(&self) -> f64 {
+        self.stop.as_ref().map_or(f64::INFINITY, |stop| self.pace.position_of(stop.at))
     }
 
     pub fn now(&self) -> Instant {

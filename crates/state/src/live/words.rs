@@ -1,12 +1,13 @@
 //! Live's texts, shared by the app and the front page's static HTML.
 
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
 pub const LIVE: Text = Text::new("Live", "实时");
 pub const PICTURE: Text = Text::new("The running system", "运行中的系统");
 pub const OPERATIONS: Text = Text::new("Operations", "操作");
 pub const RECENT_EVENTS: Text = Text::new("Recent events", "最近的事件");
-pub const TAP_HINT: Text = Text::new("Select a node or a message to inject a fault.", "点击节点或消息，即可注入故障。");
+pub const TAP_HINT: Text =
+    Text::new("Select a node, a link or a message to inject a fault.", "点击节点、链路或消息，即可注入故障。");
 pub const RESTART: Text = Text::new("Restart a node", "重启节点");
 pub const PARTITION: Text = Text::new("Partition…", "网络分区…");
 pub const PICK_SIDE: Text = Text::new("Select the nodes on one side of the partition.", "请点选分区一侧的节点。");
@@ -21,3 +22,11 @@ pub const TOO_LATE: Text = Text::new(
     "运行太长，请在步骤或时间线视图中注入此处的故障。",
 );
 pub const OPEN_SANDBOX: Text = Text::new("Open the sandbox", "打开沙盒");
+pub const TRIES: Text = Text::new("Guided tries", "引导实验");
+pub const START_TRY: Text = Text::new("Start a guided try", "开始引导实验");
+pub const FREE_PLAY: Text = Text::new("Play freely", "自由操作");
+pub const PLAYING: Text = Text::new("Playing…", "播放中…");
+
+pub fn next_try(name: &Text) -> Text {
+    say!("Next: {name}", "下一个：{}", name.zh)
+}

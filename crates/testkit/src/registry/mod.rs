@@ -25,6 +25,7 @@ macro_rules! registry_tests {
             declarations::suggestions_are_valid,
             sandboxes::a_sandbox_starts_small_and_healthy,
             sandboxes::every_sandbox_control_works,
+            sandboxes::every_try_has_its_result,
             sandboxes::a_sandbox_link_replays_random_play,
             titles::every_question_stands_alone,
             stories::every_scenario_rests_on_its_declared_event,

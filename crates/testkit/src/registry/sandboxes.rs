@@ -72,6 +72,27 @@ pub fn every_sandbox_control_works(catalogue: Catalogue) {
     }
 }
 
+pub fn every_try_has_its_result(catalogue: Catalogue) {
+    let mut problems = Vec::new();
+    for (sandbox, link) in sandboxes(catalogue) {
+        for (index, script) in sandbox.tries.iter().enumerate() {
+            let mut player = Player::open(catalogue, &link);
+            player.follow(index, &mut |_, stop| in_both_languages(&link, stop.text));
+
+            let run = &player.run;
+            let mut failed = [player.violations(), player.unmet()].concat();
+            failed.sort_unstable();
+            let contents = player.contents();
+            let is_shown = script.shows.iter().all(|line| contents.iter().any(|own| own == line));
+            let is_applied = (0..run.scenario.faults.len() as u16).all(|fault| run.trace.applied(fault));
+            if failed != script.fails || !is_shown || !is_applied {
+                problems.push(format!("{}: {}\nfails {failed:?}\nshows {contents:?}\n", script.name, player.link()));
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.concat());
+}
+
 fn names(control: &Control) -> Vec<String> {
     match control {
         Control::Button(alternatives) => alternatives.iter().map(|(name, _)| name.to_string()).collect(),

@@ -11,8 +11,13 @@ use faultline::state::words;
 use yew::prelude::*;
 
 pub(super) fn screen(app: &AppContext) -> Html {
+    // In landscape, a header that has no notice shrinks to its title.
+    let player = &app.state.bench;
+    let has_notice = player.warning.is_some() || player.run.scenario.values.figure_edits().is_some();
+    let is_compact = player.is_live() && !app.state.frame.embedded && !app.state.frame.read_only && !has_notice;
+
     html! {
-        <div class="screen sandbox">
+        <div class={classes!("screen", "sandbox", is_compact.then_some("compact"))}>
             <Deferred content={Content::Static(app.clone(), header)} />
             { stage(app) }
         </div>
@@ -25,13 +30,15 @@ fn header(app: &AppContext) -> Html {
     let subject = subject_of(spec.id).filter(|_| !app.state.frame.embedded);
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
     let hint = player.run.edited_caption().cloned().unwrap_or_else(|| player.run.renamed(&spec.answer));
+    // On a small screen, the tries take the hint's place.
+    let is_optional = player.is_live() && !app.state.tries().is_empty() && player.run.edited_caption().is_none();
 
     html! {
         <div class="sandbox-header">
             <h1 class="question">{ app.text(&player.title()) }</h1>
             { picture_switch(app) }
             <p>
-                if !app.state.frame.read_only { { app.text(&hint) }{ " " } }
+                if !app.state.frame.read_only { <span class={is_optional.then_some("optional")}>{ app.text(&hint) }{ " " }</span> }
                 if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
             </p>
             { figure_notice(app) }

@@ -10,6 +10,7 @@ use faultline_sim::time::Instant;
 use faultline_sim::trace::{NodeId, StepKind, StretchKind};
 use faultline_text::{Text, without_gloss};
 
+#[derive(Clone, PartialEq)]
 pub(crate) struct Badge {
     pub word: Text,
     pub class: &'static str,

@@ -18,7 +18,7 @@ const GLIDE: f64 = 0.4;
 /// How far a node's status and log reach beyond its body.
 const OVERHANG_PX: f64 = 40.0;
 /// The room for a countdown, and for a tile or a key, around its position.
-const COUNTDOWN: Area = Area { x: -90.0, y: -10.0, width: 180.0, height: 70.0 };
+const COUNTDOWN: Area = Area { x: -155.0, y: -110.0, width: 310.0, height: 220.0 };
 const ITEM: Area = Area { x: -100.0, y: -60.0, width: 360.0, height: 120.0 };
 
 pub struct Animation<'a> {

@@ -76,9 +76,9 @@ fn layer(key: Option<Key>) -> u8 {
     match key {
         None | Some(Key::Subject) => 0,
         Some(Key::Item(_)) => 1,
-        Some(Key::Node(_)) => 3,
-        Some(Key::Arcs | Key::TimeLeft(_)) => 4,
-        Some(Key::Message(_)) => 5,
+        Some(Key::Message(_)) => 3,
+        Some(Key::Node(_)) => 4,
+        Some(Key::Arcs | Key::TimeLeft(_)) => 5,
         Some(_) => 2,
     }
 }

@@ -20,12 +20,12 @@ const GAP_PX: f64 = 4.0;
 const TILES_MAX: usize = 8;
 
 /// The scene's lists, if they are its main panel.
-pub(crate) fn of(scene: &Scene) -> Option<&Mailboxes> {
+pub(super) fn of(scene: &Scene) -> Option<&Mailboxes> {
     if let Panel::Mailboxes(lists) = scene.panels.first()? { Some(lists) } else { None }
 }
 
 /// Returns the height.
-pub(crate) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -> f64 {
+pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -> f64 {
     let Some(Mailboxes { title, boxes }) = of(scene) else { return 0.0 };
     canvas.heading(title, (MARGIN_PX, width - 2.0 * MARGIN_PX), scene);
 

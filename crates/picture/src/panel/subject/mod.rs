@@ -1,13 +1,15 @@
-//! What a run is about, as a large picture that follows the playhead: its panel, charts, logs or lists, or else its nodes' state.
+//! What a run is about, as a large picture that follows the playhead: its panel, charts, logs or lists, or else what its nodes hold.
 
+mod cards;
 mod charts;
-pub(crate) mod lists;
-mod nodes;
+mod lists;
+mod logs;
 mod notes;
 mod owners;
 
 use super::canvas::Canvas;
 use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue, shards, sum, tables, views_per_row};
+use crate::contents;
 use crate::flow::Area;
 use charts::Axes;
 use faultline_check::chart::{Chart, Shape};
@@ -58,7 +60,7 @@ impl Topic {
         let scene = run.scene(run.story().decisive);
         match kind {
             Some(kind) => Topic::Panel(kind),
-            None if nodes::has_logs(&scene) => Topic::Logs,
+            None if logs::has_logs(&scene) => Topic::Logs,
             None if lists::of(&scene).is_some() => Topic::Lists,
             None => Topic::Nodes,
         }
@@ -225,8 +227,9 @@ impl Subject {
                 large.unwrap_or_else(|| panel(&mut canvas, painter, kind, (width, self.ring_px), scene))
             }
             Topic::Charts => charts::draw(&mut canvas, width, (&self.charts, &self.axes), &self.notes, scene),
-            Topic::Lists => lists::draw(&mut canvas, width, scene, size),
-            Topic::Logs | Topic::Nodes => nodes::draw(&mut canvas, width, scene, size),
+            Topic::Lists if contents::sections(scene).is_none() => lists::draw(&mut canvas, width, scene, size),
+            Topic::Lists | Topic::Nodes => cards::draw(&mut canvas, width, scene),
+            Topic::Logs => logs::draw(&mut canvas, width, scene, size),
         };
 
         // A run that follows a schedule has only an order.

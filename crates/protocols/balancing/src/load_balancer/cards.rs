@@ -57,7 +57,7 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
             let counts = balancer.map(|balancer| listed(&mut balancer.counts().into_iter(), " · "));
             card.with(Text::new("in flight", "在途计数"), checked(counts, is_miscounted))
         }
-        AlgorithmInput::AtKey if settings.is_sandbox => {
+        AlgorithmInput::AtKey if settings.is_ring_sandbox() => {
             let keys = settings.keys;
             let moved = balancer.and_then(Balancer::moves).map(<[_]>::len);
             card.optional(
@@ -133,10 +133,6 @@ fn provider_card(provider: Option<&Provider>, index: Index, balancer: Option<&Ba
         (waiting, _) => literal(waiting),
     });
     card = card.optional(Text::new("queued", "排队"), queued);
-    if settings.is_sandbox {
-        // Live shows only two fields, and the queue must be one of them.
-        card.fields[1..].rotate_right(1);
-    }
     card.optional(Text::new("workers", "线程"), load.map(|(busy, _)| literal(format!("{busy} / {workers}"))))
 }
 

@@ -40,6 +40,7 @@ mod words;
 use balancer::Balancer;
 use client::Client;
 use faultline_check::Measure;
+use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Algorithm, Guarantee};
 use faultline_protocol::placement::Hashing;
 use faultline_protocol::prelude::*;
@@ -123,6 +124,7 @@ impl Definition for LoadBalancer {
     fn applies(settings: &Settings, key: &str) -> bool {
         match key {
             "slow-factor" => settings.slow().is_some(),
+            "hashed-traffic" => settings.is_sandbox && settings.algorithm.input() == AlgorithmInput::AtKey,
             _ if !settings.is_sandbox => true,
             "virtual-nodes" => matches!(settings.algorithm, Algorithm::DubboRing | Algorithm::EnvoyRing),
             "ring-size" => settings.algorithm == Algorithm::BoundedLoad,

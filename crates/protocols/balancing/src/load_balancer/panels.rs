@@ -1,4 +1,4 @@
-//! The load and hash ring panels.
+//! The load and hash ring panels, and each provider's weight, share and queue.
 
 use super::balancer::Balancer;
 use super::provider::Provider;
@@ -6,6 +6,7 @@ use super::settings::Settings;
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Balancer as _, Index, Provider as Seen};
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::{Item, Mark, Section};
 
 pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let nodes = world.nodes();
@@ -13,10 +14,44 @@ pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
     let mut panels = vec![Panel::Loads(loads(world, settings))];
     // All balancers hash alike, but their membership views may differ; the first one's is shown.
     let first = settings.balancer_nodes().find_map(|node| Some((node, balancer(node)?)));
-    if let Some((node, balancer)) = first.filter(|_| settings.algorithm.input() == AlgorithmInput::AtKey) {
+    if settings.algorithm.input() != AlgorithmInput::AtKey || settings.has_endless_traffic() {
+        panels.push(contents(world, settings));
+    } else if let Some((node, balancer)) = first {
         panels.push(Panel::Ring(ring(node, balancer, settings)));
     }
     panels
+}
+
+fn contents(world: &World, settings: &Settings) -> Panel {
+    let balancer = |node: NodeId| look::<Balancer>(&*world.nodes()[node.index()])?.0;
+    let mut sections = Vec::new();
+    for node in settings.balancer_nodes() {
+        let picks = balancer(node).into_iter().flat_map(|balancer| &balancer.picks().latest);
+        let cells = picks.map(|index| Item::new(literal(index + 1), Text::NONE, Mark::Value));
+        sections.push(Section::queue(node, Text::new("latest picks", "最近选中"), cells.collect()));
+    }
+
+    let loads = loads(world, settings).nodes;
+    let all: u32 = loads.iter().map(|load| load.requests).sum();
+    let first = settings.balancer_nodes().find_map(balancer);
+    for (index, Load { node, requests, waiting, .. }) in settings.provider_indices().zip(loads) {
+        let weight = first.and_then(|it| it.fleet().get(index)).map_or(settings.weight(index), |seen| seen.weight);
+        let percent = (100 * requests + all / 2).checked_div(all).unwrap_or(0);
+        let rows = vec![
+            Item::new(Text::new("weight", "权重"), literal(weight), Mark::Plain),
+            Item::new(Text::new("share", "占比"), literal(format_args!("{percent}%")), Mark::Plain),
+        ];
+        let title = match settings.slowness(index) {
+            1 => Text::NONE,
+            factor => say!("{factor}× slower", "慢 {factor} 倍"),
+        };
+        let queued = (1..=waiting).map(|place| Item::new(literal(place), Text::NONE, Mark::Pending));
+
+        sections.push(Section::record(node, title, rows));
+        sections.push(Section::bar(node, vec![(Mark::Value, requests), (Mark::Plain, all - requests)]));
+        sections.push(Section::queue(node, Text::new("queue", "排队"), queued.collect()));
+    }
+    Panel::Contents(sections)
 }
 
 fn loads(world: &World, settings: &Settings) -> Loads {

@@ -25,7 +25,7 @@ pub(super) struct Move {
 impl Settings {
     /// Such a sandbox is silent until the user acts.
     pub(super) fn is_ring_sandbox(&self) -> bool {
-        self.is_sandbox && self.algorithm.input() == AlgorithmInput::AtKey
+        self.is_sandbox && self.algorithm.input() == AlgorithmInput::AtKey && !self.is_steady
     }
 
     pub(super) fn has_endless_traffic(&self) -> bool {

@@ -61,6 +61,15 @@ settings! {
                 "At fixed intervals, or at random as a Poisson process.",
                 "按固定间隔到达，或按泊松过程随机到达。",
             ),
+        is_steady: bool = either("hashed-traffic", const { &[
+            word("on-demand", "on demand", "按需发送"),
+            word("steady", "steady", "持续流量"),
+        ] })
+            .named("Traffic under hashing", "哈希算法下的流量")
+            .help(
+                "With a hash algorithm, a sandbox shows the ring and waits for lookups, or has steady traffic as with other algorithms.",
+                "使用哈希类算法时，沙盒可以显示哈希环并等待查询，也可以像其他算法一样持续产生流量。",
+            ),
         every: Span = time("every", Span::micros(100)..=DURATION_MAX, Span::millis(10))
             .named("Arrival interval", "到达间隔")
             .help("The mean time between requests.", "两个请求之间的平均间隔。"),

@@ -26,7 +26,10 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
         }
         let own = keys.iter().filter(|key| key.hold.client == node).count();
         let all = settings.masters;
-        card.field(Text::new("locked on", "已加锁节点"), say!("{own} of {all}", "{own} / {all}"))
+        let mut card = card.field(Text::new("locked on", "已加锁节点"), say!("{own} of {all}", "{own} / {all}"));
+        // A small card has only the first two fields.
+        card.fields.get_mut(1..).into_iter().filter(|rest| !rest.is_empty()).for_each(|rest| rest.rotate_right(1));
+        card
     };
     cards.into_iter().zip(view.nodes()).map(with_keys).collect()
 }

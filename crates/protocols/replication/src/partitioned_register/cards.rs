@@ -46,6 +46,11 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
     view.nodes().map(card).collect()
 }
 
+pub(super) fn stale(view: &View, world: &World) -> Panel {
+    let values: Vec<_> = replicas(view).iter().map(|replica| (replica.node, replica.disk.content.values())).collect();
+    Clients::of::<Message>(view, world).stale(&values)
+}
+
 /// Whether every replica has dropped an acknowledged write for one that was not concurrent and had not seen it. This is
 /// exact for scripts, which have at most two writes. With more, it reports a loss only until the next write.
 fn is_lost(value: u32, replicas: &[StoredReplica], clients: &Clients) -> bool {

@@ -139,8 +139,13 @@ impl Definition for PartitionedRegister {
         Some(cards::label(message.payload.get()?))
     }
 
-    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
-        vec![Panel::History(register::history::<Message>(context)), panels::disks(&context.view(), settings)]
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        let view = &context.view();
+        vec![
+            Panel::History(register::history::<Message>(context)),
+            panels::disks(view, settings),
+            cards::stale(view, world),
+        ]
     }
 
     fn shown_by(property: &str) -> ShownBy {

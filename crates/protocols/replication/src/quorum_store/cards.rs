@@ -45,6 +45,11 @@ pub(super) fn cards(context: &EventContext, world: &World, settings: &Settings) 
     view.nodes().map(card).collect()
 }
 
+pub(super) fn stale(view: &View, world: &World, settings: &Settings) -> Panel {
+    let values = |node| view.node::<Server>(node).map(|(_, disk)| (node, disk.versions.values()));
+    Clients::of::<Message>(view, world).stale(&settings.all_servers().filter_map(values).collect::<Vec<_>>())
+}
+
 fn fields(node: NodeId, disk: &Disk, context: &EventContext, settings: &Settings) -> Card {
     let values = disk.versions.values();
     let value = if disk.versions.is_tombstone() { TOMBSTONE } else { listed(&values) };

@@ -156,8 +156,10 @@ impl Definition for QuorumStore {
         Some(cards::label(message.payload.get()?, settings))
     }
 
-    fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(context, settings)
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        let mut all = panels::panels(context, settings);
+        all.push(cards::stale(&context.view(), world, settings));
+        all
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Redis;
 use super::instance::Instance;
 use super::message::{Receipt, Reply};
-use super::properties::charges_at;
+use super::properties::{charges_at, times_charged};
 use super::redis_value::RedisValue;
 use super::settings::Settings;
 use super::strategy::Strategy;
@@ -12,16 +12,43 @@ use faultline_components::Word;
 use faultline_components::redis::{Entry as RedisEntry, Value};
 use faultline_components::store::Tables;
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::{Item, Mark, Section};
 
 pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Panel> {
     let mut boxes = keys(view, world, settings);
     let node = if settings.way.calls_provider() { settings.provider() } else { settings.store() };
+    let mut sections: Vec<Section> = boxes.iter().map(key_table).collect();
+    sections.push(charge_table(view, node));
+
     boxes.push(Mailbox {
         node,
         name: Text::new("Charges", "扣款流水"),
         letters: charges_at(view, node).map(charge).collect(),
     });
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Keys and charges", "幂等记录与扣款"), boxes })]
+    vec![
+        Panel::Mailboxes(Mailboxes { title: Text::new("Keys and charges", "幂等记录与扣款"), boxes }),
+        Panel::Contents(sections),
+    ]
+}
+
+fn key_table(Mailbox { node, letters, .. }: &Mailbox) -> Section {
+    let row = |QueuedMessage { name, state, mood }: &QueuedMessage| {
+        let mark = match mood {
+            StatusKind::Decided(Outcome::Commit) => Mark::Succeeded,
+            StatusKind::Decided(Outcome::Abort) | StatusKind::Idle => Mark::Finished,
+            _ => Mark::Pending,
+        };
+        Item::new(literal(name), state.clone(), mark)
+    };
+    Section::table(*node, Text::new("idempotency keys", "幂等键"), letters.iter().map(row).collect())
+}
+
+fn charge_table(view: &View, node: NodeId) -> Section {
+    let row = |Receipt { number, customer, amount }| match times_charged(view, customer) {
+        ..=1 => Item::new(literal(format_args!("#{number}")), literal(amount), Mark::Value),
+        _ => Item::new(literal(format_args!("#{number}")), say!("{amount}, twice", "{amount}，重复"), Mark::Wrong),
+    };
+    Section::table(node, Text::new("charges", "扣款流水"), charges_at(view, node).map(row).collect())
 }
 
 fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
@@ -38,7 +65,7 @@ fn keys(view: &View, world: &World, settings: &Settings) -> Vec<Mailbox> {
     }
     let Some((_, log)) = view.node::<Store>(settings.store()) else { return Vec::new() };
     let tables = Tables::recovered(&tables::initial(settings), log);
-    vec![mailbox(settings.store(), tables.rows().map(row).collect())]
+    vec![mailbox(settings.store(), tables.rows().filter(|it| !matches!(it, Row::Charge(_))).map(row).collect())]
 }
 
 fn in_redis(redis: &Redis, now: WallTime) -> Vec<QueuedMessage> {
@@ -70,7 +97,7 @@ fn row(row: &Row) -> QueuedMessage {
 
 fn payment(&Payment { key, version, state, .. }: &Payment) -> QueuedMessage {
     let (state, kind) = match state {
-        State::Claimed { .. } => (say!("claimed, version {version}", "处理中，版本 {version}"), StatusKind::Holding),
+        State::Claimed { .. } => (say!("claimed, v{version}", "处理中 v{version}"), StatusKind::Holding),
         State::Released => (Text::new("released", "已释放"), StatusKind::Waiting),
         State::Done(reply) => stored(reply),
     };
@@ -80,7 +107,7 @@ fn payment(&Payment { key, version, state, .. }: &Payment) -> QueuedMessage {
 fn stored(reply: Reply) -> (Text, StatusKind) {
     match reply {
         Reply::Paid(Receipt { number, .. }) => {
-            (say!("paid, receipt #{number}", "已支付，回执 #{number}"), StatusKind::Decided(Outcome::Commit))
+            (say!("paid, #{number}", "已支付 #{number}"), StatusKind::Decided(Outcome::Commit))
         }
         Reply::Closed => (Text::new("closed", "已关单"), StatusKind::Decided(Outcome::Abort)),
         _ => (Text::new("error 500", "错误 500"), StatusKind::Decided(Outcome::Abort)),

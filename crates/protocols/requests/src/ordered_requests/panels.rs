@@ -3,11 +3,12 @@
 use super::Broker;
 use super::instance::Instance;
 use super::instance::workers::{Job, Phase};
-use super::message::Step;
+use super::message::{Action, Step};
 use super::router::Router;
 use super::settings::{FRONT, Settings};
 use super::tables::{Store, applied};
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::{Item, Mark, Section};
 use faultline_sim::sorted::SortedMap;
 
 pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
@@ -17,7 +18,53 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
         boxes.push(Mailbox { node, name: Text::new("In memory", "内存中"), letters });
     }
     boxes.extend(orders(view, settings.store()));
-    vec![Panel::Mailboxes(Mailboxes { title: Text::new("Pending and applied steps", "步骤处理进度"), boxes })]
+    vec![
+        Panel::Mailboxes(Mailboxes { title: Text::new("Pending and applied steps", "步骤处理进度"), boxes }),
+        contents(view, settings),
+    ]
+}
+
+/// The steps that wait at each node, and those that the database has applied, with a row for each order.
+fn contents(view: &View, settings: &Settings) -> Panel {
+    let queued = |node, title, steps: Vec<Step>| Section::table(node, title, by_order(steps, |_| Mark::Pending));
+    let mut sections = Vec::new();
+    if let Some((broker, disk)) = view.node::<Broker>(FRONT) {
+        let log = broker.map_or(disk, Broker::log);
+        let steps = log.used().flat_map(|(partition, steps)| &steps[log.committed(partition) as usize..]);
+        sections.push(queued(FRONT, Text::new("partitions", "分区"), steps.copied().collect()));
+    }
+    for (node, instance) in view.all::<Instance>() {
+        let steps = instance.into_iter().flat_map(Instance::jobs).map(|job| job.step);
+        sections.push(queued(node, Text::new("in memory", "内存中"), steps.collect()));
+    }
+    if let Some((_, log)) = view.node::<Store>(settings.store()) {
+        let mark = |steps: &[Step]| if steps.is_sorted() { Mark::Succeeded } else { Mark::Wrong };
+        let rows = by_order(applied(log, &mut 0).collect(), mark);
+        sections.push(Section::table(settings.store(), Text::new("applied", "执行顺序"), rows));
+    }
+    Panel::Contents(sections)
+}
+
+fn by_order(steps: Vec<Step>, mark: fn(&[Step]) -> Mark) -> Vec<Item> {
+    let verb = |step: &Step| match step.action {
+        Action::Insert => ("ins", "增"),
+        Action::Update => ("upd", "改"),
+        Action::Delete => ("del", "删"),
+    };
+    let row = |(order, steps): (&u32, &Vec<Step>)| {
+        let (en, zh): (Vec<_>, Vec<_>) = steps.iter().map(verb).unzip();
+        let verbs = Text { en: en.join(" ").into(), zh: zh.join(" ").into() };
+        Item::new(say!("order {order}", "订单 {order}"), verbs, mark(steps))
+    };
+    grouped(steps).iter().map(row).collect()
+}
+
+fn grouped(steps: Vec<Step>) -> SortedMap<u32, Vec<Step>> {
+    let mut orders: SortedMap<u32, Vec<Step>> = SortedMap::new();
+    for step in steps {
+        orders.entry(step.order).or_default().push(step);
+    }
+    orders
 }
 
 fn queued_message(step: &Step) -> QueuedMessage {
@@ -48,10 +95,7 @@ fn job(job: &Job) -> QueuedMessage {
 }
 
 fn orders(view: &View, node: NodeId) -> Option<Mailbox> {
-    let mut orders: SortedMap<u32, Vec<Step>> = SortedMap::new();
-    for step in applied(view.node::<Store>(node)?.1, &mut 0) {
-        orders.entry(step.order).or_default().push(step);
-    }
+    let orders = grouped(applied(view.node::<Store>(node)?.1, &mut 0).collect());
     let letters = orders.iter().map(|(order, steps)| {
         let (en, zh): (Vec<_>, Vec<_>) =
             steps.iter().map(|step| step.action.name()).map(|name| (name.en, name.zh)).unzip();

@@ -61,6 +61,17 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
     view.nodes().map(card).collect()
 }
 
+/// The index, while a search finds another version of the product than the database has.
+pub(super) fn stale(view: &View, settings: &Settings) -> Panel {
+    let id = product_shown(settings);
+    let row = history(view, settings).last().and_then(|tables| tables.document(id));
+    let is_stale = |index: &Index| {
+        let found = index.shard().searchable().find(|write| write.id == id).and_then(Operation::document);
+        index.is_primary() && found.is_some() && found != row
+    };
+    Panel::Stale(view.all::<Index>().filter(|(_, index)| index.is_some_and(is_stale)).map(|(node, _)| node).collect())
+}
+
 fn application_card(application: Option<&Application>, id: u8, settings: &Settings) -> Card {
     let saved = application.and_then(Application::saved).filter(|_| settings.plan != Plan::Rename);
     let hit = application.and_then(Application::list).map(|hits| hits.iter().find(|hit| hit.product.id == id));

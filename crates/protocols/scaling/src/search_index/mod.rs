@@ -142,6 +142,8 @@ impl Definition for SearchIndex {
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(&context.view(), settings)
+        let mut all = panels::panels(&context.view(), settings);
+        all.push(cards::stale(&context.view(), settings));
+        all
     }
 }

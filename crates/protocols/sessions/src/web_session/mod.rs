@@ -24,6 +24,7 @@
 pub mod balancer;
 pub mod browser;
 mod cards;
+mod contents;
 mod labels;
 mod measures;
 pub mod message;
@@ -221,7 +222,9 @@ impl Definition for WebSession {
         measures::measures(trace, topology, faults, ending)
     }
 
-    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
-        panels::panels(world, settings)
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+        let mut panels = panels::panels(world, settings);
+        panels.push(contents::of(context, world, settings));
+        panels
     }
 }

@@ -36,11 +36,12 @@ use crate::components::eventual::{self, ServiceRows};
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
-use crate::components::operations;
 use crate::components::ranges::Ranges;
+use crate::components::{contents, operations};
 use faultline_components::broker;
 use faultline_components::broker::server::Server;
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::{Item, Mark, Section};
 use faultline_sim::trace;
 use message::Message;
 use notifier::{Notices, Notifier, Status};
@@ -95,7 +96,7 @@ impl Definition for BestEffortNotification {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -159,8 +160,40 @@ impl Definition for BestEffortNotification {
         let mut boxes = broker::show::mailboxes(BROKER, server.map_or(disk, Server::log), is_delivered);
         boxes.push(notices_mailbox(notifier.map_or(notices, Notifier::table), settings.schedule.gaps().len()));
         boxes.push(show::inbox(RECEIVER_NODE, &payments.table));
-        vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
+
+        let mut sections = vec![Section::fields(SENDER_NODE, 1)];
+        sections.extend(contents::topic(BROKER, server.map_or(disk, Server::log), &is_delivered));
+        sections.extend(notifications(notifier.map_or(notices, Notifier::table), settings.schedule.gaps()));
+        sections.extend(contents::receiver(RECEIVER_NODE, &payments.table, messaging::consumer::Mistake::None));
+        vec![
+            ledger,
+            Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes }),
+            Panel::Contents(sections),
+        ]
     }
+}
+
+/// The notifier's table, and the intervals that remain for its oldest open row.
+fn notifications(notices: &Notices, gaps: &[Span]) -> [Section; 2] {
+    let limit = gaps.len() + 1;
+    let rows = notices.rows().map(|row| {
+        let attempts = row.attempts;
+        let (status, mark) = match row.status {
+            Status::Due(_) => (say!("sent {attempts}/{limit}", "已发 {attempts}/{limit}"), Mark::Pending),
+            Status::Confirmed => (Text::new("confirmed", "已确认"), Mark::Succeeded),
+            Status::GivenUp => (Text::new("gave up", "已放弃"), Mark::Wrong),
+        };
+        contents::row(row.event.transaction, status, mark)
+    });
+
+    let open = notices.first_open().and_then(|open| notices.row(open));
+    let remaining = gaps.iter().skip(open.map_or(0, |row| usize::from(row.attempts).saturating_sub(1)));
+    let marks = [Mark::Pending].into_iter().chain(std::iter::repeat(Mark::Finished));
+    let intervals = remaining.zip(marks).map(|(gap, mark)| Item::new(literal(gap.short()), Text::NONE, mark));
+    [
+        Section::table(NOTIFIER, Text::new("notifications", "通知表"), rows.collect()),
+        Section::queue(NOTIFIER, Text::new("retry intervals", "重试间隔"), intervals.collect()),
+    ]
 }
 
 fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
@@ -188,7 +221,7 @@ fn notices_mailbox(notices: &Notices, gaps: usize) -> Mailbox {
 /// Whether a live node or a disk holds the order's notification, for delivery or manual handling.
 fn in_hands(look: &impl NodeAccess, transaction: Transaction) -> bool {
     let sender = look.node::<Sender>(SENDER_NODE);
-    let at_sender = sender.is_some_and(|(_, disk)| disk.table.to_hand_over().any(|waiting| waiting == transaction));
+    let at_sender = sender.is_some_and(|(_, disk)| disk.table.must_hand_over(transaction));
     let at_broker = || {
         let broker = look.node::<Broker>(BROKER);
         broker.is_some_and(|(server, disk)| server.map_or(disk, Server::log).keeps(transaction.subject()))

@@ -44,6 +44,10 @@ impl Orders {
         self.to_hand_over.iter().copied()
     }
 
+    pub fn must_hand_over(&self, transaction: Transaction) -> bool {
+        self.to_hand_over.contains(&transaction)
+    }
+
     pub fn has_rejections(&self) -> bool {
         !self.rejected.is_empty()
     }
@@ -109,7 +113,7 @@ impl Sender {
 
     fn publish(&self, transaction: Transaction, turn: &mut Turn<Self>) {
         let table = self.volatile.table();
-        if let Some(body) = table.event(transaction).filter(|_| table.to_hand_over.contains(&transaction)) {
+        if let Some(body) = table.event(transaction).filter(|_| table.must_hand_over(transaction)) {
             turn.send(BROKER, Message::Broker(Brokered::Publish { topic: TOPIC, body }));
             turn.set(Republish(transaction), PUBLISH_RETRY);
         }
@@ -117,7 +121,7 @@ impl Sender {
 
     fn on_published(&mut self, transaction: Transaction, turn: &mut Turn<Self>) {
         turn.cancel(Republish(transaction));
-        if self.volatile.table().to_hand_over.contains(&transaction) {
+        if self.volatile.table().must_hand_over(transaction) {
             self.volatile.write(Record::Row(Row::HandedOver { transaction }), turn);
         }
     }

@@ -28,6 +28,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: messaging::Refuser = shared::REFUSE,
         schedule: Schedule = choice("schedule")
             .named("Retry schedule", "通知规则")
@@ -122,7 +123,7 @@ pub enum Mistake {
 impl Settings {
     /// The business model.
     pub fn business(&self) -> Business {
-        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox)
+        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// Whether the notifier accepts the receiver's status 200 response as success.

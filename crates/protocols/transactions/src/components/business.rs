@@ -24,10 +24,8 @@ const STOCK_MIN: i64 = 10;
 const UNLIMITED: i64 = 1_000_000_000;
 /// The number of orders in a sandbox, where the user places them.
 const ON_DEMAND: u32 = u32::MAX;
-/// The initial stock of each product in a sandbox.
-pub(super) const SANDBOX_STOCK: u16 = 10_000;
-/// In a sandbox, Payments accepts the price of this many units in total. Single units never add up to that.
-pub(super) const SANDBOX_UNITS_PAYABLE: u16 = 499;
+/// In a sandbox, Payments accepts the price of fewer units than this in total.
+const UNITS_OVER_LIMIT_MAX: u16 = 500;
 
 /// An order for one product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -149,6 +147,8 @@ pub struct Business {
     pub orders: u32,
     /// The database, from 1, that rejects every order.
     pub refuses: Option<u8>,
+    /// The initial stock of each product, if it does not follow from the number of orders.
+    pub stock: Option<u16>,
 }
 
 /// One database: its volatile state (`None` while its node is down) and its durable state.
@@ -165,8 +165,13 @@ impl Business {
     }
 
     /// In a sandbox, the user's orders replace the scripted ones.
-    pub(crate) fn sandboxed_if(self, is_sandbox: bool) -> Business {
-        if is_sandbox { Business { orders: ON_DEMAND, ..self } } else { self }
+    pub(crate) fn sandboxed_if(self, is_sandbox: bool, stock: u16) -> Business {
+        if is_sandbox { Business { orders: ON_DEMAND, stock: Some(stock), ..self } } else { self }
+    }
+
+    /// The size of an order that is in stock, but that Payments refuses. `None` outside a sandbox.
+    pub(crate) fn units_over_limit(&self) -> Option<u16> {
+        self.stock.map(|stock| UNITS_OVER_LIMIT_MAX.min(stock / 2))
     }
 
     pub(crate) fn is_sandbox(&self) -> bool {
@@ -219,14 +224,12 @@ impl Business {
     /// The database's initial values and constraints.
     pub fn schema(&self, number: u8) -> Schema {
         let refuses = self.refuses == Some(number);
-        let stock = match self.is_sandbox() {
-            true => i64::from(SANDBOX_STOCK),
-            false => STOCK_MIN.max(i64::from(self.orders) * i64::from(UNITS_MAX)),
-        };
+        let stock = self.stock.map_or(STOCK_MIN.max(i64::from(self.orders) * i64::from(UNITS_MAX)), i64::from);
+        let payable = self.units_over_limit().map_or(UNLIMITED, |units| (i64::from(units) - 1) * PRICE_YUAN);
         let (initially, at_most) = match (Self::kind(number).effect, refuses) {
             (Effect::TakesUnits | Effect::TakesOne, false) => (stock, UNLIMITED),
-            (Effect::ReceivesPrice, false) if self.is_sandbox() => (0, i64::from(SANDBOX_UNITS_PAYABLE) * PRICE_YUAN),
-            (Effect::ReceivesPrice | Effect::AddsPoints | Effect::AddsOne, false) => (0, UNLIMITED),
+            (Effect::ReceivesPrice, false) => (0, payable),
+            (Effect::AddsPoints | Effect::AddsOne, false) => (0, UNLIMITED),
             (_, true) => (0, 0),
         };
         Schema { rows: self.rows.clamp(1, ROWS_MAX), initially, at_least: 0, at_most }
@@ -326,7 +329,7 @@ mod tests {
     use super::*;
     use crate::components::database::{Record, Writing};
 
-    const SHOP: Business = Business { databases: 8, rows: 3, orders: 20, refuses: None };
+    const SHOP: Business = Business { databases: 8, rows: 3, orders: 20, refuses: None, stock: None };
 
     fn draw(purpose: &str, name: &[u64]) -> u64 {
         faultline_sim::fingerprint::mix(purpose.len() as u64 * 1_000 + name[0])

@@ -2,6 +2,7 @@
 
 pub mod atomic_commitment;
 pub mod business;
+pub(crate) mod contents;
 pub mod database;
 pub mod eventual;
 pub mod messaging;

@@ -1,15 +1,12 @@
 //! The sandboxes' operations: orders of three sizes. A refusal follows from the size, so it survives crashes and retries.
 
-use super::business::{Business, SANDBOX_STOCK, SANDBOX_UNITS_PAYABLE};
+use super::business::Business;
 use super::orders::Orders;
 use faultline_protocol::prelude::*;
 
 const PLACE_ORDER: &str = "place-order";
 const EXCEED_LIMIT: &str = "exceed-limit";
 const EXCEED_STOCK: &str = "exceed-stock";
-
-const UNITS_OVER_LIMIT: u16 = SANDBOX_UNITS_PAYABLE + 1;
-const UNITS_OVER_STOCK: u16 = 2 * SANDBOX_STOCK;
 
 pub const OPERATIONS: &[CustomFault] = &[
     at_client(PLACE_ORDER, Text::new("Place an order", "下单"), Text::new("Orders one unit.", "下单购买一件商品。")),
@@ -34,11 +31,11 @@ fn is_client(node: NodeId, topology: &Topology) -> bool {
 }
 
 /// The size of the order that an operation places.
-pub fn units(key: &str) -> Option<u16> {
+pub fn units(key: &str, business: &Business) -> Option<u16> {
     match key {
         PLACE_ORDER => Some(1),
-        EXCEED_LIMIT => Some(UNITS_OVER_LIMIT),
-        EXCEED_STOCK => Some(UNITS_OVER_STOCK),
+        EXCEED_LIMIT => business.units_over_limit(),
+        EXCEED_STOCK => business.stock.map(|stock| 2 * stock),
         _ => None,
     }
 }
@@ -52,11 +49,12 @@ pub fn narrate<Client: Role, T>(context: &EventContext, orders: fn(&Client) -> &
     let here = context.display_name(context.step().node);
     let what = Business::describe(order);
     let placed = say!("{here} places order {transaction:#} ({what})", "{here:#}发起订单 {transaction:#}（{what:#}）");
-    Some(match order.units {
-        UNITS_OVER_LIMIT => {
+    let is = |key| units(key, orders(after).business()) == Some(order.units);
+    Some(match (is(EXCEED_LIMIT), is(EXCEED_STOCK)) {
+        (true, _) => {
             say!("{placed}, which exceeds the payment limit", "{placed:#}，金额超出支付限额")
         }
-        UNITS_OVER_STOCK => say!("{placed}, which exceeds the stock", "{placed:#}，数量超出库存"),
+        (_, true) => say!("{placed}, which exceeds the stock", "{placed:#}，数量超出库存"),
         _ => placed,
     })
 }

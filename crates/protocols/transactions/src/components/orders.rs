@@ -62,13 +62,18 @@ impl<T> Orders<T> {
     /// Makes a sandbox's operation the next order to place. Returns whether that is possible now.
     pub(crate) fn request<R: Role>(&mut self, key: &str, turn: &Turn<R>) -> bool {
         let has_room = self.waiting.len() < PENDING_MAX && self.next <= NUMBERING.limit(turn.now());
-        let Some(units) = operations::units(key).filter(|_| self.business.is_sandbox() && has_room) else {
+        let Some(units) = operations::units(key, &self.business).filter(|_| self.business.is_sandbox() && has_room)
+        else {
             return false;
         };
 
         let transaction = Transaction(self.next);
         self.requested.insert(transaction, Order { units, ..self.content(transaction, turn) });
         true
+    }
+
+    pub(crate) fn business(&self) -> &Business {
+        &self.business
     }
 
     /// The first order that the user has asked for since an earlier state.

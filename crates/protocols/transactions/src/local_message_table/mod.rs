@@ -38,11 +38,12 @@ use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
-use crate::components::operations;
 use crate::components::ranges::Ranges;
+use crate::components::{contents, operations};
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::{Mark, Section};
 use faultline_sim::trace;
 use message::Message;
 use outbox::{Outbox, Status};
@@ -83,7 +84,7 @@ impl Definition for LocalMessageTable {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -151,16 +152,35 @@ impl Definition for LocalMessageTable {
         let in_hands = |transaction| in_hands(world, nodes(), transaction);
         let ledger = show::ledger(&settings.business(), &sending, &receiving, in_hands);
         let mut boxes = vec![outbox_mailbox(&stock.table)];
+        let mut sections = vec![Section::fields(SENDER_NODE, 1), outbox_table(&stock.table)];
+        sections.extend(contents::receiver(receiver_node, &payments.table, settings.receiver().mistake));
         if let Some(node) = settings.broker_node()
             && let Some((server, disk)) = NodeAccess::node::<Broker>(world, node)
         {
             let log = server.map_or(disk, Server::log);
             let is_delivered = |offset| server.is_some_and(|server| server.is_delivered(offset));
             boxes.extend(broker::show::mailboxes(node, log, is_delivered));
+            sections.extend(contents::topic(node, log, &is_delivered));
         }
         boxes.push(show::inbox(receiver_node, &payments.table));
-        vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
+        vec![
+            ledger,
+            Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes }),
+            Panel::Contents(sections),
+        ]
     }
+}
+
+fn outbox_table(outbox: &Outbox) -> Section {
+    let finished = outbox.over().map(|(event, is_applied)| match is_applied {
+        true => (event.transaction, Text::new("done", "已完成"), Mark::Finished),
+        false => (event.transaction, Text::new("refused", "被拒绝"), Mark::Wrong),
+    });
+    let open = outbox.rows().map(|(_, row)| match row.status {
+        Status::New => (row.event.transaction, Text::new("pending", "待发送"), Mark::Pending),
+        Status::Sent => (row.event.transaction, Text::new("sent", "已发送"), Mark::Pending),
+    });
+    contents::by_order(SENDER_NODE, Text::new("outbox", "消息表"), finished.chain(open).collect())
 }
 
 fn outbox_mailbox(outbox: &Outbox) -> Mailbox {

@@ -24,6 +24,7 @@
 
 mod cards;
 pub mod client;
+mod contents;
 pub mod log;
 pub mod message;
 mod narration;
@@ -111,7 +112,7 @@ impl Definition for Saga {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -152,7 +153,7 @@ impl Definition for Saga {
         Some(cards::label(message.payload.get()?, message.name.to, context, settings))
     }
 
-    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let mut open = false;
         let mut spent = 0;
         let mut sites = Vec::new();
@@ -175,7 +176,7 @@ impl Definition for Saga {
         }
         let in_transit = InTransit { name: Text::new("paid out", "已支出"), yuan: spent };
         let in_transit = if spent == 0 { Vec::new() } else { vec![in_transit] };
-        vec![eventual::panel(Account::Direct, &sites, in_transit, open)]
+        vec![eventual::panel(Account::Direct, &sites, in_transit, open), contents::of(context, settings)]
     }
 }
 

@@ -16,6 +16,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: Refuser = eventual::REFUSE,
         choreographed: bool = either("style", const { &[
             word("orchestrated", "orchestrated", "编排式"),
@@ -165,8 +166,14 @@ pub enum Mistake {
 impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
-        Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
-            .sandboxed_if(self.is_sandbox)
+        Business {
+            databases: self.participants,
+            rows: self.rows,
+            orders: self.orders,
+            refuses: self.refuse.0,
+            stock: None,
+        }
+        .sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// How many steps a saga has, one for each service.

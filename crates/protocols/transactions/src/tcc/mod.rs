@@ -24,6 +24,7 @@
 
 pub mod branch;
 mod cards;
+mod contents;
 pub mod coordinator;
 pub mod initiator;
 pub mod log;
@@ -115,7 +116,7 @@ impl Definition for TryConfirmCancel {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -187,7 +188,7 @@ impl Definition for TryConfirmCancel {
             });
         }
         let open = sites.iter().any(|site| site.stored.touched().any(|(_, levels)| !levels.is_at_rest()));
-        vec![eventual::panel(Account::Reserving, &sites, Vec::new(), open)]
+        vec![eventual::panel(Account::Reserving, &sites, Vec::new(), open), contents::of(world, settings)]
     }
 }
 

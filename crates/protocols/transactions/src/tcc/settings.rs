@@ -16,6 +16,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: Refuser = eventual::REFUSE,
         guard: Guard = choice("guard")
             .named("Guard", "防护机制")
@@ -121,8 +122,14 @@ pub enum Mistake {
 impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
-        Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
-            .sandboxed_if(self.is_sandbox)
+        Business {
+            databases: self.participants,
+            rows: self.rows,
+            orders: self.orders,
+            refuses: self.refuse.0,
+            stock: None,
+        }
+        .sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// How many branches an order has.

@@ -50,9 +50,9 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-use crate::components::atomic_commitment::nodes;
 use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
-use crate::components::operations;
+use crate::components::atomic_commitment::{COORDINATOR, nodes};
+use crate::components::{contents, operations};
 use client::Client;
 use coordinator::Coordinator;
 use faultline_protocol::prelude::*;
@@ -89,7 +89,7 @@ impl Definition for ThreePhaseCommit {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -122,8 +122,12 @@ impl Definition for ThreePhaseCommit {
         Some(cards::label(message.payload.get()?, message.name.to, &settings.business()))
     }
 
-    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let business = settings.business();
-        vec![business.ledger(&cards::sites(world, &business))]
+        let logged = |order| {
+            let (_, log) = context.view().node::<Coordinator>(COORDINATOR)?;
+            log.runs.get(&order).and_then(|run| run.outcome).or(log.ended.outcome(order))
+        };
+        vec![business.ledger(&cards::sites(world, &business)), contents::of_atomic_commit(context, &business, &logged)]
     }
 }

@@ -26,6 +26,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: Refuser = shared::REFUSE,
         /// The rejecting database votes yes in phase 1 and fails in phase 2.
         refuses_late: bool = either("refuse-in", const { &[
@@ -161,8 +162,14 @@ pub enum Mistake {
 impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
-        Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
-            .sandboxed_if(self.is_sandbox)
+        Business {
+            databases: self.participants,
+            rows: self.rows,
+            orders: self.orders,
+            refuses: self.refuse.0,
+            stock: None,
+        }
+        .sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// Whether a termination protocol is enabled.

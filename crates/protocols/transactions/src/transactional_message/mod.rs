@@ -37,11 +37,12 @@ use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
-use crate::components::operations;
 use crate::components::ranges::Ranges;
+use crate::components::{contents, operations};
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
 use faultline_protocol::prelude::*;
+use faultline_sim::show::contents::Section;
 use faultline_sim::trace;
 use message::Message;
 use producer::Producer;
@@ -81,7 +82,7 @@ impl Definition for TransactionalMessage {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -152,7 +153,15 @@ impl Definition for TransactionalMessage {
         let mut boxes = broker::show::half_mailboxes(node, log, &settings.checking());
         boxes.extend(broker::show::mailboxes(node, log, is_delivered));
         boxes.push(show::inbox(receiver_node, &payments.table));
-        vec![ledger, Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes })]
+
+        let mut sections = vec![Section::fields(database, 1), contents::half_messages(node, log)];
+        sections.extend(contents::topic(node, log, &is_delivered));
+        sections.extend(contents::receiver(receiver_node, &payments.table, settings.receiver().mistake));
+        vec![
+            ledger,
+            Panel::Mailboxes(Mailboxes { title: Text::new("Messages", "消息"), boxes }),
+            Panel::Contents(sections),
+        ]
     }
 }
 

@@ -26,6 +26,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: messaging::Refuser = shared::REFUSE,
         on_refusal: consumer::Refusal = shared::ON_REFUSAL,
         producers: u8 = number("producers", 1..=2, 2)
@@ -175,7 +176,7 @@ pub enum Mistake {
 impl Settings {
     /// The business model.
     pub fn business(&self) -> Business {
-        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox)
+        messaging::business(self.rows, self.orders, self.refuse).sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// The check-back configuration.

@@ -41,7 +41,7 @@ use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participa
 use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
 use crate::components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
 use crate::components::database::{Database, Stored, Transaction};
-use crate::components::operations;
+use crate::components::{contents, operations};
 use client::Client;
 use coordinator::Coordinator;
 use faultline_protocol::prelude::*;
@@ -109,7 +109,7 @@ impl Definition for TwoPhaseCommit {
     }
 
     fn applies(settings: &Settings, key: &str) -> bool {
-        settings.applies(key)
+        if key == "stock" { settings.is_sandbox } else { settings.applies(key) }
     }
 
     fn topology(settings: &Settings) -> Topology {
@@ -142,9 +142,10 @@ impl Definition for TwoPhaseCommit {
         Some(cards::label(message.payload.get()?, message.name.to, context, &settings.business()))
     }
 
-    fn panels(_context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
+    fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
         let business = settings.business();
-        vec![business.ledger(&cards::sites(world, &business))]
+        let logged = |order| context.view().node::<Coordinator>(COORDINATOR)?.1.outcome(order);
+        vec![business.ledger(&cards::sites(world, &business)), contents::of_atomic_commit(context, &business, &logged)]
     }
 }
 

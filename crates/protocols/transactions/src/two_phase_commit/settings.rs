@@ -14,6 +14,7 @@ settings! {
         orders: u32 = shared::ORDERS,
         at_once: u32 = shared::AT_ONCE,
         rows: u16 = shared::ROWS,
+        stock: u16 = shared::STOCK,
         refuse: Refuser = shared::REFUSE
             .help(
                 "The database that votes no on every order, because the item is out of stock or the card is over its limit.",
@@ -126,8 +127,14 @@ pub enum Mistake {
 impl Settings {
     /// The workload.
     pub fn business(&self) -> Business {
-        Business { databases: self.participants, rows: self.rows, orders: self.orders, refuses: self.refuse.0 }
-            .sandboxed_if(self.is_sandbox)
+        Business {
+            databases: self.participants,
+            rows: self.rows,
+            orders: self.orders,
+            refuses: self.refuse.0,
+            stock: None,
+        }
+        .sandboxed_if(self.is_sandbox, self.stock)
     }
 
     /// An error if the settings are incompatible.

@@ -121,6 +121,13 @@ impl<'a> Clients<'a> {
         self.acknowledged(one).zip(self.acknowledged(other)).is_some_and(|(one, other)| one.precedes(other))
     }
 
+    /// The replicas whose values all precede one that another replica has. Under load, some replica always lags.
+    pub fn stale(&self, replicas: &[(NodeId, Vec<u32>)]) -> Panel {
+        let is_replaced = |own: &u32| replicas.iter().flat_map(|(_, all)| all).any(|other| self.precedes(*own, *other));
+        let stale = replicas.iter().filter(|(_, own)| !self.is_load && !own.is_empty() && own.iter().all(is_replaced));
+        Panel::Stale(stale.map(|(node, _)| *node).collect())
+    }
+
     fn acknowledged(&self, value: u32) -> Option<&Request<'a>> {
         self.requests.iter().find(|write| write.verb == Verb::Write(value) && *write.reply == Reply::Done)
     }

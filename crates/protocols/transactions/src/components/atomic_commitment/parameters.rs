@@ -27,6 +27,12 @@ pub const AT_ONCE: Setting<u32> = number("at-once", 1..=1_000, 1)
     .help("How many orders are in flight at once.", "同时进行的订单数。")
     .source("one order is enough to show the protocol", "一个订单就足以演示协议");
 
+/// Outside a sandbox, the stock covers the orders.
+pub const STOCK: Setting<u16> = number("stock", 20..=10_000, 10_000).named("Stock in a sandbox", "沙盒中的库存").help(
+    "The initial stock of each product in a sandbox. Payments accepts the price of less than half of it, and of fewer than 500 units.",
+    "沙盒中每种商品的初始库存。支付限额低于一半库存的总价，且不足 500 件的总价。",
+);
+
 /// The number of rows that the orders contend for.
 pub const ROWS: Setting<u16> = number("rows", 1..=ROWS_MAX as u32, 2)
     .named("Products", "商品种类")

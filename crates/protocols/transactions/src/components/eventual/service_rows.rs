@@ -267,7 +267,7 @@ mod tests {
     use super::*;
     use crate::components::business::{Business, Order};
 
-    const SHOP: Business = Business { databases: 8, rows: 2, orders: 1, refuses: None };
+    const SHOP: Business = Business { databases: 8, rows: 2, orders: 1, refuses: None, stock: None };
 
     fn apply_all(number: u8, operations: &[Operation]) -> (Levels, Levels) {
         let schema = SHOP.schema(number);

@@ -111,7 +111,7 @@ pub fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
         Refuser::Sender => Some(Service::Sender.number()),
         Refuser::Receiver => Some(Service::Receiver.number()),
     };
-    Business { databases: DATABASES, rows, orders, refuses }
+    Business { databases: DATABASES, rows, orders, refuses, stock: None }
 }
 
 /// The service that refuses orders.

@@ -5,7 +5,7 @@ use super::consumer::Refusal;
 use crate::components::atomic_commitment::parameters as shared;
 use faultline_protocol::prelude::*;
 
-pub use shared::{AT_ONCE, FSYNC, LATENCY, LATENCY_MODEL, LatencyModel, ORDERS, ROWS};
+pub use shared::{AT_ONCE, FSYNC, LATENCY, LATENCY_MODEL, LatencyModel, ORDERS, ROWS, STOCK};
 
 #[deprecated = "use `faultline_protocol::setting::DURATION_MAX`"]
 pub const TIME_MAX: Span = DURATION_MAX;

@@ -1,4 +1,4 @@
-//! The nodes' cards as a table. If some nodes replicate a log, it has only their logs, one below the other.
+//! The logs that nodes replicate, one below the other.
 
 use super::super::Size;
 use super::super::canvas::{Canvas, MUTED, STRONG};
@@ -35,17 +35,14 @@ fn has_log(card: &Card) -> bool {
 
 /// Returns the height.
 pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -> f64 {
-    let has_logs = has_logs(scene);
     let room = width - 2.0 * MARGIN_PX;
-    let title = if has_logs { Text::new("Logs", "日志") } else { Text::new("Node state", "节点状态") };
-    canvas.heading(&title, (MARGIN_PX, room), scene);
+    canvas.heading(&Text::new("Logs", "日志"), (MARGIN_PX, room), scene);
 
     let mut top = TITLE_PX;
     let mut rules = Path::default();
-    for (card, node) in scene.cards.iter().zip(0..=u8::MAX).filter(|(card, _)| has_log(card) || !has_logs) {
-        let fields: Vec<Field> =
-            card.fields.iter().filter(|field| is_log(field) || !has_logs).take(FIELDS_MAX).cloned().collect();
-        let is_large = has_logs && size == Size::Large;
+    for (card, node) in scene.cards.iter().zip(0..=u8::MAX).filter(|(card, _)| has_log(card)) {
+        let fields: Vec<Field> = card.fields.iter().filter(|field| is_log(field)).take(FIELDS_MAX).cloned().collect();
+        let is_large = size == Size::Large;
         let height = (fields.len() as f64 * ROW_PX).max(if is_large { LARGE_LOG_PX } else { 32.0 }) + 8.0;
         rules.stroke((MARGIN_PX, top), (width - MARGIN_PX, top));
 
@@ -65,12 +62,9 @@ pub(super) fn draw(canvas: &mut Canvas, width: f64, scene: &Scene, size: Size) -
     }
     svg::path(&mut canvas.svg, "hatch", rules);
 
-    if has_logs {
-        let key = Text::new("Filled: entries that the node knows are committed.", "实心：该节点已确认提交的日志");
-        canvas.say(MUTED, (MARGIN_PX, top + 12.0), &key, room);
-        top += ROW_PX;
-    }
-    top
+    let key = Text::new("Filled: entries that the node knows are committed.", "实心：该节点已确认提交的日志");
+    canvas.say(MUTED, (MARGIN_PX, top + 12.0), &key, room);
+    top + ROW_PX
 }
 
 /// An empty log leaves room for the card's other fields, such as the term and the vote during the first election.

@@ -1,7 +1,12 @@
 //! Sorted-vector maps and sets, and a type-erased sort, to reduce WebAssembly size.
 //!
 //! A `BTreeMap` compiles to about a thousand instructions per instantiation, a sorted vector to a few dozen. Use these
-//! for small or append-mostly collections, and `BTreeMap` for large ones with random inserts.
+//! for small or append-mostly collections, `BTreeMap` for large ones with random inserts, and
+//! [`GrowingMap`] for those that are rarely large.
+
+mod growing;
+
+pub use growing::GrowingMap;
 
 use litemap::LiteMap;
 use serde::{Serialize, Serializer};

@@ -1,0 +1,82 @@
+//! Compiles a sandbox's `try` tables. The family's tests play them, which checks their nodes and messages.
+
+use super::{MODULE, settings, span};
+use crate::document::{Node, Result, list};
+use crate::scenarios::Compiler;
+
+/// The usual names of tries, by their `kind`.
+const NAMES: [(&str, &str, &str); 4] = [
+    ("work", "See it work", "正常流程"),
+    ("break", "Break it", "制造故障"),
+    ("fix", "Fix it", "修复"),
+    ("recover", "Recover", "故障恢复"),
+];
+const DEEDS: [&str; 6] = ["do", "crash", "restart", "pause", "partition", "then"];
+
+pub(super) fn compile(tries: &[Node], compiler: &mut Compiler) -> Result<String> {
+    let mut previous: Vec<Node> = Vec::new();
+    list(tries.iter().copied(), |node| {
+        node.with_keys(&["kind", "name", "set", "repeat", "step", "ends", "result", "fails", "shows"])?;
+
+        // A try that repeats the previous one has its steps, with another first instruction, and then any of its own.
+        let introduction = node.optional("repeat");
+        previous.retain(|_| introduction.is_some());
+        previous.extend(node.items_of("step")?);
+        if previous.is_empty() {
+            return Err(node.error("a try needs a step"));
+        }
+        let steps = list(previous.iter().enumerate(), |(index, it)| step(*it, introduction.filter(|_| index == 0)))?;
+
+        let name = name(node)?;
+        let settings = settings(node.optional("set"), compiler)?;
+        let ends = wait(node.get("ends")?)?;
+        let result = node.get("result")?.text()?;
+        let fails = list(node.items_of("fails")?, |id| Ok(compiler.property(id.str()?, id)))?;
+        let shows = list(node.get("shows")?.items()?, Node::literal)?;
+        Ok(format!(
+            "{MODULE}::Try {{ name: {name}, settings: &[{settings}], steps: const {{ &[{steps}] }}, ends: {ends}, \
+             result: {result}, fails: &[{fails}], shows: &[{shows}] }}"
+        ))
+    })
+}
+
+fn name(node: Node) -> Result<String> {
+    let Some(kind) = node.optional("kind") else { return node.get("name")?.text() };
+    let word = kind.str()?;
+    let known = NAMES.iter().find(|(own, ..)| *own == word);
+    let (_, en, zh) = known.ok_or_else(|| kind.error("expected work, break, fix or recover"))?;
+    Ok(format!("Text::new({en:?}, {zh:?})"))
+}
+
+fn step(node: Node, instruction: Option<Node>) -> Result<String> {
+    let mut entries = node.with_keys(&[&DEEDS[..], &["wait", "say"]].concat())?.entries()?;
+    entries.retain(|(key, _)| DEEDS.contains(key));
+
+    let deed = match entries[..] {
+        [] => "Continue".to_owned(),
+        [("do", operation)] => format!("Do({})", operation.literal()?),
+        [("crash", id)] => format!("Crash({})", id.literal()?),
+        [("restart", id)] => format!("Restart({})", id.literal()?),
+        [("pause", id)] => format!("Pause({})", id.literal()?),
+        [("partition", ids)] => format!("Partition(&[{}])", list(ids.items()?, Node::literal)?),
+        [("then", word)] => match word.str()? {
+            "drop" => "Drop".to_owned(),
+            "delay" => "Delay".to_owned(),
+            "heal" => "Heal".to_owned(),
+            _ => return Err(word.error("expected drop, delay or heal")),
+        },
+        _ => return Err(node.error(format!("a step has at most one of {}", DEEDS.join(", ")))),
+    };
+
+    let wait = node.optional("wait").map_or(Ok(format!("{MODULE}::Wait::For(Span::ZERO)")), wait)?;
+    let instruction = instruction.map_or_else(|| node.get("say"), Ok)?.text()?;
+    Ok(format!("{MODULE}::Step {{ wait: {wait}, instruction: {instruction}, deed: {MODULE}::Deed::{deed} }}"))
+}
+
+/// A time such as `3s`, or a message such as `p1:yes:c`.
+fn wait(node: Node) -> Result<String> {
+    match node.str()?.split(':').collect::<Vec<_>>()[..] {
+        [from, kind, to] => Ok(format!("{MODULE}::Wait::Message({:?})", [from, kind, to])),
+        _ => Ok(format!("{MODULE}::Wait::For({})", span(node)?)),
+    }
+}

@@ -1,0 +1,69 @@
+//! Peers in a circle, with the other nodes beside it, above it, or in the corners above it.
+
+use super::{Layout, Need, PEER_PX, Problem, Shape, Slot, are_apart, lanes};
+use crate::card;
+use crate::contents::Detail;
+use crate::flow::{Area, Point};
+use faultline_sim::trace::NodeId;
+use std::f64::consts::{PI, TAU};
+
+const MARGIN_PX: f64 = 4.0;
+const CORNER_WIDTHS_PX: [f64; 2] = [118.0, 102.0];
+/// The shares of the picture that the other nodes may take.
+const STRIPS: [f64; 4] = [0.25, 0.35, 0.45, 0.55];
+/// From this ratio of width to height on, the other nodes are beside the circle.
+const LANDSCAPE: f64 = 1.3;
+
+pub(super) fn arrange(problem: Problem, peers: &[NodeId], all: &[NodeId]) -> Option<Layout> {
+    let field = problem.field;
+    let others: Vec<NodeId> = all.iter().copied().filter(|node| !peers.contains(node)).collect();
+    let is_landscape = field.width >= LANDSCAPE * field.height;
+    let with_circle = |mut layout: Layout, room: Area| {
+        for (index, node) in peers.iter().enumerate() {
+            let centre = position(index, peers.len(), room.grown(-MARGIN_PX))?;
+            layout.slots[node.index()] = Slot { centre, shape: Shape::Peer };
+        }
+        are_apart(&layout.slots).then_some(layout)
+    };
+
+    let in_corners = || {
+        let mut sizes = (1..Detail::ALL.len()).flat_map(|detail| CORNER_WIDTHS_PX.map(|width| (detail, width)));
+        sizes.find_map(|size| with_circle(corners(problem.needs, &others, size, field), field))
+    };
+    let in_strip = |share: f64| {
+        let [width, height] = [field.width * share, field.height * share];
+        let [strip, rest] = match is_landscape {
+            true => [Area { width, ..field }, Area { x: field.x + width, width: field.width - width, ..field }],
+            false => [Area { height, ..field }, Area { y: field.y + height, height: field.height - height, ..field }],
+        };
+        with_circle(lanes::arrange(Problem { field: strip, ..problem }, &others)?, rest)
+    };
+
+    let has_corners = others.is_empty() || (others.len() <= 2 && !is_landscape);
+    has_corners
+        .then(in_corners)
+        .flatten()
+        .or_else(|| STRIPS.into_iter().filter_map(in_strip).min_by_key(|it| it.detail))
+}
+
+fn corners(needs: &[Need], nodes: &[NodeId], (detail, width): (usize, f64), field: Area) -> Layout {
+    let room = Area { y: field.y + card::OVERHANG_PX, ..field }.grown(-MARGIN_PX);
+    let mut slots = vec![Slot::UNPLACED; needs.len()];
+    for (node, x) in nodes.iter().zip([f64::MIN, f64::MAX]) {
+        let shape = Shape::Card { width, height: card::height(needs[node.index()].heights[detail][0]), columns: 1 };
+        slots[node.index()] = Slot { centre: room.confine(Point { x, y: f64::MIN }, shape.size()), shape };
+    }
+    Layout { slots, detail, walls: Vec::new() }
+}
+
+/// The first peer is at the top. With an odd number, none is at the bottom. `None` if there is no room for one.
+fn position(index: usize, count: usize, room: Area) -> Option<Point> {
+    let direction = |index: usize| Point::on_dial(TAU * index as f64 / count as f64);
+    let lowest = if count % 2 == 1 { (PI / count as f64).cos() } else { 1.0 };
+    let widest = (0..count).map(|index| direction(index).x).fold(0.0, f64::max);
+
+    let [most_x, most_y] = [(room.width - PEER_PX.0) / 2.0 / widest, (room.height - PEER_PX.1) / (1.0 + lowest)];
+    let [radius_x, radius_y] = [most_x.min(1.7 * most_y), most_y.min(1.2 * most_x)];
+    let offset = Point { x: direction(index).x * radius_x, y: (direction(index).y + (1.0 - lowest) / 2.0) * radius_y };
+    (radius_x > 0.0 && radius_y > 0.0).then(|| room.middle() + offset)
+}

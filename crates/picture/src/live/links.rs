@@ -1,0 +1,78 @@
+//! The links between nodes, and what a partition does to them. If the nodes have moved to its sides, there is a wall between
+//! those. Otherwise each link that it cuts is crossed out.
+
+use super::geometry::ORIGIN;
+use super::route::{Route, samples};
+use super::{Key, Source, Sprite};
+use crate::flow::Point;
+use crate::path::Path;
+use crate::svg;
+use faultline_sim::trace::NodeId;
+
+/// The length and the height of the zigzag's teeth.
+const TOOTH_PX: (f64, f64) = (8.0, 3.0);
+
+/// Its ends, the lower ID first.
+pub(super) type Link = [NodeId; 2];
+
+pub(super) fn between(one: NodeId, other: NodeId) -> Link {
+    [one.min(other), one.max(other)]
+}
+
+pub(super) fn draw(source: &Source, links: &[Link]) -> [Sprite; 2] {
+    let [mut open, mut cut, mut crosses, mut walls] = [(); 4].map(|()| Path::default());
+    for &[one, other] in links {
+        let route = source.routes.between(one, other);
+        let is_cut = is_cut(source, one, other) || is_cut(source, other, one);
+        route.draw(if is_cut { &mut cut } else { &mut open });
+        if is_cut && wall_on(source, &route).is_none() {
+            cross(&mut crosses, route.at(0.5), 6.0);
+        }
+    }
+    source.layout.walls.iter().for_each(|ends| zigzag(&mut walls, *ends));
+
+    let mut below = String::new();
+    svg::path(&mut below, "stem dead", cut);
+    svg::path(&mut below, "stem", open);
+
+    let mut above = String::new();
+    let is_one_way = source.moment.partitions.iter().all(|(_, is_one_way)| *is_one_way);
+    if !walls.is_empty() || !crosses.is_empty() {
+        walls.join(&crosses);
+        svg::path(&mut above, if is_one_way { "barrier one-way" } else { "barrier" }, walls);
+    }
+    [Sprite::new(Key::Routes, ORIGIN, &below), Sprite::new(Key::Walls, ORIGIN, &above)]
+}
+
+/// The share of a route at which a partition stops its messages.
+pub(super) fn crossing(source: &Source, route: &Route, from: NodeId, to: NodeId) -> Option<f64> {
+    is_cut(source, from, to).then(|| wall_on(source, route).unwrap_or(0.5))
+}
+
+fn is_cut(source: &Source, from: NodeId, to: NodeId) -> bool {
+    source.moment.partitions.iter().any(|(groups, is_one_way)| {
+        let [own, other] = [from, to].map(|node| groups.iter().position(|group| group.contains(&node)));
+        own.zip(other).is_some_and(|(own, other)| own != other && (own == 0 || !is_one_way))
+    })
+}
+
+/// The share of a route at which it meets the first wall.
+fn wall_on(source: &Source, route: &Route) -> Option<f64> {
+    let side = |[from, to]: &[Point; 2], share| (route.at(share) - *from).dot((*to - *from).normal()) > 0.0;
+    samples().find(|share| source.layout.walls.iter().any(|wall| side(wall, *share) != side(wall, 0.0)))
+}
+
+pub(super) fn cross(path: &mut Path, Point { x, y }: Point, arm: f64) {
+    path.stroke((x - arm, y - arm), (x + arm, y + arm)).stroke((x - arm, y + arm), (x + arm, y - arm));
+}
+
+fn zigzag(path: &mut Path, [from, to]: [Point; 2]) {
+    let teeth = ((to - from).length() / TOOTH_PX.0) as u32;
+    path.to(from.x, from.y);
+    for tooth in 1..teeth {
+        let aside = if tooth % 2 == 0 { TOOTH_PX.1 } else { -TOOTH_PX.1 };
+        let point = from.towards(to, f64::from(tooth) / f64::from(teeth)) + (to - from).normal() * aside;
+        path.line(point.x, point.y);
+    }
+    path.line(to.x, to.y);
+}

@@ -1,0 +1,148 @@
+//! Leads the user through one of a sandbox's tries: where playback pauses, and what to do there.
+
+use super::controls::{Choice, operation};
+use super::input::{Input, NOW};
+use super::pace::{Pace, idle_at};
+use crate::Scenario;
+use crate::run::Run;
+use crate::words::span;
+use faultline_protocol::sandbox::{Command, Control, Deed, Sandbox, Try, Wait};
+use faultline_sim::fault::Fault;
+use faultline_sim::time::{Instant, Span};
+use faultline_sim::trace::{Message, MessageIndex};
+use faultline_text::{Text, say};
+
+/// A try in progress.
+#[derive(Clone)]
+pub struct Guide {
+    /// Among the sandbox's tries.
+    pub index: usize,
+    sandbox: &'static Sandbox,
+    script: &'static Try,
+    /// How many steps are done, and when the last one was.
+    done: usize,
+    since: Instant,
+    /// With the inputs so far.
+    pub scenario: Scenario,
+}
+
+/// Where playback pauses next.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Stop {
+    pub at: Instant,
+    /// The message that it has waited for.
+    pub message: Option<MessageIndex>,
+    /// The instruction, or the try's result.
+    pub text: &'static Text,
+    /// `None` at the result. The choice has no input if the user only looks.
+    pub choice: Option<Choice>,
+}
+
+impl Guide {
+    /// At the start of a try. It has the sandbox's own settings and the try's, whatever the user has chosen.
+    pub fn start(scenario: &Scenario, index: usize) -> Option<Guide> {
+        let sandbox = scenario.sandbox()?;
+        let script = sandbox.tries.get(index)?;
+
+        let mut scenario = scenario.origin?.scenario();
+        for (key, value) in scenario.parsed(script.settings) {
+            scenario.set(key, value);
+        }
+        Some(Guide { index, sandbox, script, done: 0, since: scenario.warmed_up(), scenario })
+    }
+
+    /// Whether a run has just the inputs of this try. Its horizon may have moved.
+    pub fn leads(&self, run: &Run) -> bool {
+        (&self.scenario.values, &self.scenario.faults) == (&run.scenario.values, &run.scenario.faults)
+    }
+
+    /// `None` while the message that it waits for is beyond the run's horizon.
+    pub fn stop(&self, run: &Run, pace: &Pace) -> Option<Stop> {
+        let step = self.script.steps.get(self.done);
+        let (at, message) = match step.map_or(self.script.ends, |step| step.wait) {
+            Wait::For(span) => {
+                let end = idle_at(run).map(|_| pace.instant_at(pace.length_ms()).max(self.since));
+                (end.into_iter().fold(self.since + span, Instant::min), None)
+            }
+            Wait::Message(name) => self.awaited(run, name).map(|(at, message)| (at, Some(message)))?,
+        };
+
+        let Some(step) = step else { return Some(Stop { at, message, text: &self.script.result, choice: None }) };
+        Some(Stop { at, message, text: &step.instruction, choice: Some(self.choice(run, step.deed, message)?) })
+    }
+
+    /// After the user has done what a stop asks for.
+    #[must_use]
+    pub fn past(&self, run: &Run, stop: &Stop) -> Guide {
+        let applied = stop.choice.as_ref().and_then(|choice| Some(choice.input.as_ref()?.apply(run, stop.at)));
+        let (scenario, since) = applied.map_or((self.scenario.clone(), stop.at), |it| (it.scenario, it.at));
+        Guide { done: self.done + 1, since, scenario, ..*self }
+    }
+
+    /// The next such message that no fault has hit, and when it is halfway.
+    fn awaited(&self, run: &Run, [from, kind, to]: [&str; 3]) -> Option<(Instant, MessageIndex)> {
+        let halfway = |message: &Message| {
+            let sent = run.trace.steps[message.sent as usize].at;
+            (sent + Span::micros(message.due.since(sent).as_micros() / 2)).max(self.since)
+        };
+        let is_awaited = |(message, _): &(&Message, MessageIndex)| {
+            let name = message.name;
+            [run.topology.name(name.from), name.kind, run.topology.name(name.to)] == [from, kind, to]
+                && message.due > self.since
+                && run.scenario.faults.iter().all(|fault| fault.message() != Some(name))
+        };
+        run.trace.messages.iter().zip(0..).find(is_awaited).map(|(message, index)| (halfway(message), index))
+    }
+
+    fn choice(&self, run: &Run, deed: Deed, message: Option<MessageIndex>) -> Option<Choice> {
+        let node = |id| run.topology.named(id).map(|node| (node, run.topology.display_name(node)));
+        let message = message.map(|index| run.trace.message(index).name);
+        let lasting = self.sandbox.outage;
+        let outage = span(lasting);
+
+        let (name, fault) = match deed {
+            Deed::Continue => return Some(Choice { name: Text::new("Continue", "继续"), input: None }),
+            Deed::Heal => {
+                return Some(Choice { name: Text::new("Heal partition", "恢复网络"), input: Some(Input::Heal) });
+            }
+            Deed::Partition(ids) => {
+                let side: Vec<_> = ids.iter().filter_map(|id| run.topology.named(id)).collect();
+                return Some(Choice {
+                    name: Text::new("Partition", "网络分区"),
+                    input: Some(Input::partition(run, &side)?),
+                });
+            }
+            Deed::Do(text) => (self.button(text)?, operation(run, text)?),
+            Deed::Crash(id) => node(id)
+                .map(|(node, name)| (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, place: NOW }))?,
+            Deed::Restart(id) => node(id)
+                .map(|(node, name)| (say!("Restart {name}", "重启{name:#}"), Fault::Restart { node, place: NOW }))?,
+            Deed::Pause(id) => {
+                let (node, name) = node(id)?;
+                (
+                    say!("Pause {name} for {outage}", "让{name:#}停顿 {outage}"),
+                    Fault::Pause { node, place: NOW, lasting },
+                )
+            }
+            Deed::Drop => (Text::new("Drop it", "丢弃这条消息"), Fault::Drop { message: message? }),
+            Deed::Delay => {
+                (say!("Delay it by {outage}", "延迟 {outage}"), Fault::Delay { message: message?, by: lasting })
+            }
+        };
+        Some(Choice { name, input: Some(Input::Inject(fault)) })
+    }
+
+    /// The name of the toolbar's button for an operation.
+    fn button(&self, operation: &str) -> Option<Text> {
+        let find = |buttons: &[(Text, Command)]| {
+            let own = buttons.iter().find(|(_, it)| matches!(it, Command::Do(all) if all.contains(&operation)));
+            own.map(|(name, _)| name.clone())
+        };
+        self.sandbox.controls.iter().find_map(|control| match control {
+            Control::Button(buttons) => find(buttons),
+            Control::Menu(menu, items) => find(items).map(|item| say!("{menu} › {item}", "{} › {}", menu.zh, item.zh)),
+            _ => None,
+        })
+    }
+}

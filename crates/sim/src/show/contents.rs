@@ -1,0 +1,91 @@
+//! What nodes hold, in the few forms that fit on a card.
+
+use crate::trace::NodeId;
+use faultline_text::Text;
+use serde::{Deserialize, Serialize};
+
+/// One part of a node's card. A section that may have items is present while it is empty too, so the card keeps its size.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Section {
+    pub node: NodeId,
+    /// Empty if it continues the section above.
+    pub title: Text,
+    pub form: Form,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Form {
+    /// So many of the fields of the node's card.
+    Fields(usize),
+    /// The same rows throughout a run.
+    Record(Vec<Item>),
+    /// Rows that come and go, the oldest first, and how many there can be.
+    Table(Vec<Item>, usize),
+    /// Cells side by side, the oldest first. Each shows its key.
+    Queue(Vec<Item>),
+    /// The parts of a whole.
+    Bar(Vec<(Mark, u32)>),
+}
+
+/// A row or a cell. On a phone, a row has room for about twenty letters.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Item {
+    pub key: Text,
+    pub value: Text,
+    pub mark: Mark,
+}
+
+/// The colour of an item. Its words say the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Mark {
+    Plain,
+    /// A stored value, or work in progress.
+    Value,
+    /// It waits for something. A long table or queue keeps the first such item in view.
+    Pending,
+    Succeeded,
+    /// It is over, and no longer matters.
+    Finished,
+    /// It is stale, lost or duplicated.
+    Wrong,
+}
+
+impl Section {
+    pub fn fields(node: NodeId, count: usize) -> Section {
+        Section { node, title: Text::NONE, form: Form::Fields(count) }
+    }
+
+    pub fn record(node: NodeId, title: Text, items: Vec<Item>) -> Section {
+        Section { node, title, form: Form::Record(items) }
+    }
+
+    pub fn table(node: NodeId, title: Text, items: Vec<Item>) -> Section {
+        Section::bounded_table(node, title, items, usize::MAX)
+    }
+
+    /// It takes no room for more than `most` rows.
+    pub fn bounded_table(node: NodeId, title: Text, items: Vec<Item>, most: usize) -> Section {
+        Section { node, title, form: Form::Table(items, most) }
+    }
+
+    pub fn queue(node: NodeId, title: Text, items: Vec<Item>) -> Section {
+        Section { node, title, form: Form::Queue(items) }
+    }
+
+    pub fn bar(node: NodeId, parts: Vec<(Mark, u32)>) -> Section {
+        Section { node, title: Text::NONE, form: Form::Bar(parts) }
+    }
+}
+
+impl Item {
+    pub fn new(key: Text, value: Text, mark: Mark) -> Item {
+        Item { key, value, mark }
+    }
+
+    /// A row that has no value yet.
+    pub fn blank(key: Text) -> Item {
+        Item::new(key, Text::same("–"), Mark::Plain)
+    }
+}
