@@ -15,6 +15,7 @@ const SCREENS = [
 
 /** Runs in the page. Returns the texts that are too small, cut or covered, and the buttons that are out of view. */
 function flaws() {
+  document.getAnimations().forEach((animation) => animation.finish());
   const view = document.querySelector(".live-view");
   const boxOf = (element) => element.getBoundingClientRect();
   // A text's box includes its line spacing.
@@ -75,7 +76,6 @@ for (const screen of SCREENS) {
       let tries = 0;
 
       const playAll = async (page) => {
-        await page.addStyleTag({ content: ".glides { transition: none !important; }" });
         await page.locator(".to-sandbox").first().waitFor({ state: "attached" });
         const links = await page.locator(".to-sandbox").evaluateAll((all) => all.map(({ hash }) => hash));
         for (const link of new Set([...links, "#1/load-balancer-ring-sandbox"])) {
