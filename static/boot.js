@@ -41,7 +41,7 @@
     if (root.scrollHeight - innerHeight >= to) scrollTo(0, to);
     else if (frames) requestAnimationFrame(() => scrollDown(to, arrival, frames - 1));
   };
-  const arrive = () => history.replaceState(true, "");
+  const arrive = () => history.replaceState(history.state || true, "");
   addEventListener("hashchange", ({ oldURL, newURL }) => {
     arrivals += 1;
     if (history.state) {
@@ -71,11 +71,18 @@
     for (const type of ["pointerdown", "pointermove", "focusin"]) addEventListener(type, wake, { once: true });
   }
 
-  // A chapter's search link leads here. Shared links must not inherit its query.
-  if (location.search === "?search") {
+  // The header of a static page leads here. Shared links must not inherit its query.
+  const [, sought] = /^[?](search|topics)$/.exec(location.search) ?? [];
+  if (sought) {
     history.replaceState(history.state, "", location.pathname + location.hash);
     wake();
-    whenPresent("#search", (field) => field.focus());
+    whenPresent(`#${sought}`, (target) => (sought === "search" ? target.focus() : target.scrollIntoView()));
+  }
+
+  // A history entry keeps what was typed into the search field (src/ui/page/contents.rs).
+  if (typeof history.state === "string" && front.test(location.hash)) {
+    wake();
+    whenPresent("#topics .summary, #topics .runs", () => document.getElementById("search").scrollIntoView());
   }
 
   // The fragment holds the app's state, so links to the front page's sections name their target in `data-jump`.

@@ -56,13 +56,24 @@ pub fn write_fragment(text: &str, push: bool) {
     let Ok(history) = window().history() else { return };
     let address = format!("#{text}");
     // Marks the entry as visited: static/boot.js scrolls to the top only for new entries.
-    let visited = wasm_bindgen::JsValue::TRUE;
+    let kept = history.state().ok().filter(|state| !push && state.is_string());
+    let visited = kept.unwrap_or(wasm_bindgen::JsValue::TRUE);
     let written = match push {
         true => history.push_state_with_url(&visited, "", Some(&address)),
         false => history.replace_state_with_url(&visited, "", Some(&address)),
     };
     // A sandbox may forbid this, and nothing depends on it.
     drop(written);
+}
+
+/// The search query that the current history entry keeps, so that Back returns to its results.
+pub fn kept_query() -> String {
+    window().history().and_then(|history| history.state()).ok().and_then(|state| state.as_string()).unwrap_or_default()
+}
+
+pub fn keep_query(query: &str) {
+    let state = if query.is_empty() { wasm_bindgen::JsValue::TRUE } else { query.into() };
+    drop(window().history().and_then(|history| history.replace_state(&state, "")));
 }
 
 /// The page's URL without its fragment.

@@ -3,15 +3,14 @@
 use faultline::state::verdict::PropertyStatus;
 use yew::prelude::*;
 
+pub use faultline_header::icon::{CODE, SEARCH, THEME};
+
 pub const PLAY: &str = "M4 2.5v11l9-5.5z";
 pub const PAUSE: &str = "M5 2.5v11M11 2.5v11";
 pub const REPLAY: &str = "M3 8a5 5 0 1 0 1.6-3.7M3 2v3h3";
 pub const UNDO: &str = "M6 3 3 6l3 3M3 6h6.500a3.500 3.500 0 0 1 0 7H6";
 pub const REDO: &str = "M10 3l3 3-3 3M13 6H6.500a3.500 3.500 0 0 0 0 7H10";
-pub const THEME: &str = "M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11";
 pub const EXTERNAL_LINK: &str = "M6.500 3H3v10h10V9.500M9.500 2.500h4v4M13.500 2.500 7.500 8.500";
-pub const SEARCH: &str = "M7 2.500a4.500 4.500 0 1 0 0 9 4.500 4.500 0 0 0 0-9zM10.500 10.500 14 14";
-pub const CODE: &str = "M5.500 4l-4 4 4 4M10.500 4l4 4-4 4";
 pub const UP: &str = "M8 13V3M4 7l4-4 4 4";
 pub const DOWN: &str = "M8 3v10M4 9l4 4 4-4";
 pub const CLOSE: &str = "M3.500 3.500l9 9M12.500 3.500l-9 9";

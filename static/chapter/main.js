@@ -36,6 +36,16 @@ function offerFrame() {
   text.onfocus = () => text.select();
 }
 
+/** For a reader who comes from a stop of the interview path, the footer leads to the next stop. */
+function followPath() {
+  const stop = new URLSearchParams(location.search).get("stop");
+  const onward = all(document, "[data-stop]").find(({ dataset }) => dataset.stop === stop);
+  if (!onward) return;
+  all(document, "[data-in-topic-order]").forEach((other) => other.remove());
+  onward.hidden = false;
+  document.querySelector(".bar [hreflang]").search = location.search;
+}
+
 /** Opens the system's share sheet, or else copies the link; plain HTTP has neither. */
 async function share({ currentTarget: button }) {
   const url = new URL("./", location).href;
@@ -56,6 +66,7 @@ for (const run of all(document, "fault-line")) onceSeen(run, () => run.step(Numb
 if (!alone) {
   keepPlace();
   offerFrame();
+  followPath();
 }
 document.getElementById("share").onclick = share;
 document.querySelector(".bar [hreflang]").onclick = ({ currentTarget }) => void store("language", currentTarget.hreflang);

@@ -24,5 +24,7 @@ function note(...words) {
   store("opened", [...others, ...words].join(" "));
 }
 
+export const isNoted = (word) => read("opened").split(" ").includes(word);
+export const noteStop = (id) => note(`stop/${id}`);
 export const noteOpened = () => note(`learn/${chapter}`);
 export const noteRead = () => note(`read/${chapter}`, `learn/${chapter}`);

@@ -1,5 +1,6 @@
-// The interview path's three views. The fragment names one: a chapter's ID or `path`, `cards` or `cards/<deck>`, or `mistakes`.
+// The interview path's three views. The fragment names one: a stop's ID or `path`, `cards` or `cards/<deck>`, or `mistakes`.
 
+import { isNoted, noteStop } from "../chapter/memory.js";
 import { scrollToTopOf } from "../chapter/page.js";
 import { element } from "../editor/reference.js";
 import { backupForm } from "./backup-form.js";
@@ -7,6 +8,7 @@ import { say } from "./controls.js";
 import { find, findAll } from "./page.js";
 import { guessIn, recall, remember, rememberGuess } from "./progress.js";
 
+const stops = findAll(".stop").filter((stop) => stop instanceof HTMLDetailsElement);
 const cards = findAll("[data-card]");
 /** The chapters' guesses are dealt only as mistakes. */
 const cardsAndGuesses = [...cards, ...findAll("[data-guess]")];
@@ -38,6 +40,12 @@ function asMistake(card) {
 }
 
 function showProgress() {
+  const isRead = (/** @type {HTMLElement} */ { id }) => isNoted(`stop/${id}`) || isNoted(`read/${id}`);
+  for (const stop of stops) stop.classList.toggle("read", isRead(stop));
+  const read = stops.filter(isRead).length;
+  find("progress", HTMLProgressElement).value = read;
+  find("#read-count").textContent = say(`${read} of ${stops.length} read`, `已读 ${read} / ${stops.length}`);
+
   for (const label of findAll("[data-known]")) {
     const own = cardsOf(label.dataset.known ?? "");
     const known = own.filter(isKnown).length;
@@ -91,7 +99,8 @@ function deal(deck) {
   const rank = (/** @type {HTMLElement} */ card) => [undefined, false, true].indexOf(isKnown(card));
   round = decks.value === "mistakes" ? missedCards() : decks.value ? cardsOf(deck) : cards.toSorted((one, other) => rank(one) - rank(other));
   place = 0;
-  const next = findAll("#path > section").find((section) => section.previousElementSibling?.id === deck);
+  const from = stops.find(({ id }) => id === deck) ?? stops.find(({ dataset }) => dataset.chapter === deck);
+  const next = from && stops[stops.indexOf(from) + 1];
   Object.assign(find("#onward"), { href: `#${next?.id ?? "path"}`, textContent: next ? say("Next question", "下一题") : say("All questions", "全部题目") });
   if (!resume()) showCard("question");
 }
@@ -117,9 +126,21 @@ function route() {
   }
   showProgress();
   if (view === "cards") deal(deck);
-  if (name) scrollToTopOf(findAll("#path > section").find(({ id }) => id === name) ?? find(".tabs"));
+
+  const stop = stops.find(({ id }) => id === name);
+  if (stop) for (const other of stops) other.open = other === stop;
+  if (name) scrollToTopOf(stop ?? find(".tabs"));
 }
 
+/** An open stop counts as read, and is where Back returns to. @param {HTMLDetailsElement} stop */
+function noteOpened(stop) {
+  if (!stop.open) return;
+  noteStop(stop.id);
+  showProgress();
+  if (!find("#path").hidden) history.replaceState(null, "", `#${stop.id}`);
+}
+
+for (const stop of stops) stop.ontoggle = () => noteOpened(stop);
 find("#backup").append(backupForm(showProgress));
 find("#reveal").onclick = () => showCard("answer");
 find("#missed").onclick = () => answer(false);

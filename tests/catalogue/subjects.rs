@@ -3,7 +3,6 @@
 use crate::catalogue::KNOWN;
 use faultline::protocols::COMPARISONS;
 use faultline::protocols::subjects::{SCENARIO_COUNT, numbered, subject_of};
-use faultline::scenario::front::INVITED_SANDBOX;
 use faultline::scenario::run::Run;
 
 #[test]
@@ -57,7 +56,9 @@ fn every_scenario_belongs_to_a_subject() {
 
 #[test]
 fn a_card_links_to_every_sandbox() {
-    for id in KNOWN.sandboxes().map(|listed| listed.entry.id).chain([INVITED_SANDBOX]) {
+    // It stays for released links. Its subject's card opens the one with weights.
+    const REPLACED: &str = "load-balancer-sandbox";
+    for id in KNOWN.sandboxes().map(|listed| listed.entry.id).filter(|id| *id != REPLACED) {
         assert!(numbered().any(|(_, subject)| subject.sandbox() == Some(id)), "{id}");
     }
 }

@@ -17,6 +17,25 @@ pub mod live {
 }
 
 pub mod root {
+    #[deprecated = "the interview path has these chapters and more, in another order"]
+    pub const INTERVIEW_PATH: [&str; 15] = [
+        "cap",
+        "read-write-splitting",
+        "isolation-levels",
+        "idempotency",
+        "cache-consistency",
+        "cache-stampede",
+        "redis-lock",
+        "message-loss",
+        "ordering",
+        "2pc",
+        "tcc",
+        "outbox",
+        "rate-limiting",
+        "sharding",
+        "raft",
+    ];
+
     #[deprecated = "renamed to `Fix`"]
     pub type Cure = crate::Fix;
 }

@@ -21,25 +21,6 @@ pub use list::{CHAPTERS, Chapters};
 #[doc(hidden)]
 pub use crate::deprecated::root::*;
 
-/// The IDs of the chapters on the interview path: the concepts first, then caches, locks, queues, transactions and consensus.
-pub const INTERVIEW_PATH: [&str; 15] = [
-    "cap",
-    "read-write-splitting",
-    "isolation-levels",
-    "idempotency",
-    "cache-consistency",
-    "cache-stampede",
-    "redis-lock",
-    "message-loss",
-    "ordering",
-    "2pc",
-    "tcc",
-    "outbox",
-    "rate-limiting",
-    "sharding",
-    "raft",
-];
-
 pub struct Chapter {
     /// Its page's folder: the subject's English name in lower case, with hyphens.
     pub id: &'static str,

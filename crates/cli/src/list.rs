@@ -74,6 +74,15 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
         return Ok(code);
     }
     let colon = say(&Text::new(": ", "："));
+    if let Some(admission) = results.admission() {
+        writeln!(out, "{}", say(&admission))?;
+    }
+    for found in results.questions(language) {
+        let page = found.stop.map(|id| format!("interview/#{id}"));
+        let page = page.unwrap_or_else(|| format!("learn/{}/", found.subject.chapter().unwrap_or_default()));
+        writeln!(out, "{} {page}\n    {}", found.question.text, found.answer.text)?;
+    }
+
     let chapters = results.chapters(language);
     for (index, Chapter { subject, answer, .. }) in chapters.iter().enumerate() {
         let label = say(&Field::Chapter(subject).label());

@@ -1,8 +1,8 @@
 //! Compiles `contents.toml`, `subjects.toml`, `search.toml`, `references.toml` and the chapters' searchable text.
 
 use crate::document::{Node, Result, list, option};
-use crate::sandboxes;
 use crate::tree::Tree;
+use crate::{interview, sandboxes};
 use std::collections::BTreeMap;
 
 /// In the order in which references are listed.
@@ -70,36 +70,51 @@ pub fn topics(tree: &Tree) -> Result<String> {
     Ok(format!("&[{topics}]"))
 }
 
-/// The paragraphs of the chapters that the search indexes, each with the scenario that shows it. Steps and tasks are left
-/// out: they only narrate a run, and every indexed text adds to the page's size. The thirty-second answer is marked, because
-/// the results show it.
+/// The paragraphs of the chapters and of the interview path that the search indexes, each with the scenario that shows it. Steps and tasks are left
+/// out: they only narrate a run, and every indexed text adds to the page's size.
 pub fn paragraphs(tree: &Tree) -> Result<String> {
     let chapters = list(tree.chapters(), |(id, node)| {
         let guess = node.get("guess")?;
         let cure = node.get("cure")?;
         let mut paragraphs = vec![
-            (guess.get("run")?, vec![node.get("answer")?]),
-            (guess.get("run")?, vec![node.get("question")?, node.get("begins")?]),
-            (cure.get("run")?, vec![cure.get("words")?]),
+            paragraph(id, guess.get("run")?, &[node.get("answer")?], "Answer")?,
+            paragraph(id, guess.get("run")?, &[node.get("question")?, node.get("begins")?], "Prose")?,
+            paragraph(id, cure.get("run")?, &[cure.get("words")?], "Prose")?,
         ];
-        for follow_up in node.items_of("follow-up")? {
-            paragraphs.push((follow_up.get("scenario")?, vec![follow_up.get("question")?, follow_up.get("better")?]));
+        for it in node.items_of("follow-up")? {
+            paragraphs.push(paragraph(id, it.get("scenario")?, &[it.get("question")?, it.get("better")?], "FollowUp")?);
         }
-        list(paragraphs.into_iter().enumerate(), |(place, (run, texts))| {
-            let is_answer = place == 0;
-            let scenario = run.str()?.trim_start_matches("1/").split('?').next().unwrap_or_default();
-            let join = |language: &str, separator: &str| -> Result<String> {
-                let texts = texts.iter().map(|text| text.get(language)?.str());
-                Ok(texts.collect::<Result<Vec<_>>>()?.join(separator))
-            };
-            let en = join("en", " ")?;
-            let zh = join("zh", "")?;
-            Ok(format!(
-                "Paragraph {{ chapter: {id:?}, scenario: {scenario:?}, is_answer: {is_answer}, en: {en:?}, zh: {zh:?} }}"
-            ))
-        })
+        Ok(paragraphs.join(",\n"))
     })?;
-    Ok(format!("&[{chapters}]"))
+
+    let mut all = vec![chapters];
+    for stop in interview::stops(tree)? {
+        let id = stop.get("id")?.str()?;
+        let kind = format!("Stop({id:?})");
+        if let Some(chapter) = stop.optional("chapter") {
+            all.push(paragraph(
+                chapter.str()?,
+                stop.get("run")?,
+                &[stop.get("question")?, stop.get("answer")?],
+                &kind,
+            )?);
+        }
+    }
+    Ok(format!("&[{}]", all.join(",\n")))
+}
+
+/// The texts joined, with the length of the first.
+fn paragraph(chapter: &str, run: Node, texts: &[Node], kind: &str) -> Result<String> {
+    let scenario = run.str()?.trim_start_matches("1/").split('?').next().unwrap_or_default();
+    let parts = |language: &str| texts.iter().map(|text| text.get(language)?.str()).collect::<Result<Vec<_>>>();
+    let [en, zh] = [parts("en")?, parts("zh")?];
+
+    let first_bytes = [&en, &zh].map(|parts| parts.first().map_or(0, |first| first.len()));
+    let [en, zh] = [en.join(" "), zh.concat()];
+    Ok(format!(
+        "Paragraph {{ chapter: {chapter:?}, scenario: {scenario:?}, kind: Kind::{kind}, first_bytes: {first_bytes:?}, \
+         en: {en:?}, zh: {zh:?} }}"
+    ))
 }
 
 pub fn references(tree: &Tree) -> Result<String> {

@@ -9,6 +9,7 @@ mod annotations;
 mod chapters;
 pub mod document;
 mod index;
+mod interview;
 mod limits;
 mod programs;
 mod sandboxes;
@@ -52,11 +53,12 @@ pub fn build_catalogue() {
     report(|| publish(&[vec![own_folder()], dependency_folders()].concat()));
 }
 
-/// Compiles `subjects.rs`, `limits.rs`, `topics.rs`, `paragraphs.rs` and `references.rs` from the content of the whole catalogue.
+/// Compiles `subjects.rs`, `interview.rs`, `limits.rs`, `topics.rs`, `paragraphs.rs` and `references.rs` from the content of the whole catalogue.
 pub fn build_index() {
     report(|| {
         let tree = Tree::read(&dependency_folders())?;
         emit("subjects.rs", &index::subjects(&tree)?)?;
+        emit("interview.rs", &interview::compile(&tree)?)?;
         emit("limits.rs", &limits::compile(&tree)?)?;
         emit("topics.rs", &index::topics(&tree)?)?;
         emit("paragraphs.rs", &index::paragraphs(&tree)?)?;

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const FILES: [&str; 8] = [
+const FILES: [&str; 9] = [
     "annotations.toml",
     "contents.toml",
+    "interview.toml",
     "limits.toml",
     "program.toml",
     "references.toml",

@@ -2,6 +2,7 @@
 
 mod deprecated;
 pub mod front;
+pub mod interview;
 pub mod limits;
 pub mod lookup;
 pub mod references;

@@ -86,12 +86,12 @@ impl Contents {
         for Section { title, form, .. } in own {
             let body = match form {
                 Form::Fields(count) => {
-                    blocks.extend(fields(*count));
+                    blocks.extend(fields((*count).into()));
                     continue;
                 }
                 Form::Record(items) => Body::Rows(items.clone(), items.len(), 0),
                 Form::Table(items, most) => {
-                    let slots = detail.rows.min(*most);
+                    let slots = detail.rows.min((*most).into());
                     Body::Rows(in_view(items, slots).to_vec(), slots, items.len().saturating_sub(slots))
                 }
                 Form::Queue(items) => Body::Cells(items.clone()),

@@ -34,7 +34,7 @@ pub fn value(measure: &Measure) -> Text {
 }
 
 /// "Staleness window: 12 ms".
-pub(crate) fn named(measure: &Measure) -> Text {
+pub fn named(measure: &Measure) -> Text {
     let name = &measure.name;
     let value = value(measure);
     say!("{name}: {value}", "{name:#}：{value:#}")

@@ -80,24 +80,15 @@ impl Document<'_> {
     }
 
     /// The top bar, with the page's own `actions`.
-    pub fn bar(&self, place: &str, actions: &Markup) -> Markup {
-        let (other_tag, other_path, other_name) = self.edition.other();
-        html! {
-            header.bar {
-                a.mark href=(self.up()) { "Faultline" }
-                span.place { (place) }
-                (actions)
-                a.quiet href=(other_path) hreflang=(other_tag) { (other_name) }
-            }
-        }
+    pub fn bar(&self, actions: &Markup) -> Markup {
+        self.edition.header(&self.up(), &self.folder).html(actions)
     }
 
-    /// A page that `static/study/<script>.js` runs, and its path. The bar links to the page `beside` it.
+    /// A page that `static/study/<script>.js` runs, and its path.
     pub fn study_page(
         &self,
         [title, description]: [&Text; 2],
         script: &str,
-        (beside, name): (&str, &Text),
         main: &Markup,
     ) -> Result<(String, String), Failure> {
         let assets = html! {
@@ -105,12 +96,11 @@ impl Document<'_> {
             script src={ (self.up()) "study/" (script) ".js" } type="module" {}
         };
         let head = self.head(&Metadata { title, description, preview_title: title, preview: description }, &assets)?;
-        let beside = html! { a.quiet href=(self.href(beside)) { (self.edition.words(name)) } };
         let page = html! {
             (DOCTYPE)
             html lang=(self.edition.tag) {
                 (head)
-                body { (self.bar(&self.edition.words(title), &beside)) main.page.chapter.study.(script) { (main) } }
+                body { (self.bar(&html! {})) main.page.chapter.study.(script) { (main) } }
             }
         };
         Ok((self.file("index.html"), page.into_string()))

@@ -1,5 +1,6 @@
 //! The languages of the site, and where each one's pages are.
 
+use faultline_header::Header;
 use faultline_text::{Language, Text};
 use maud::{Markup, html};
 
@@ -11,12 +12,10 @@ pub(crate) struct Edition {
     pub tag: &'static str,
     /// Its subfolder in the folder of a scenario or a chapter.
     pub under: &'static str,
-    name: &'static str,
 }
 
-pub(crate) const ENGLISH: Edition = Edition { language: Language::English, tag: "en", under: "", name: "English" };
-const CHINESE: Edition =
-    Edition { language: Language::SimplifiedChinese, tag: "zh-Hans", under: "zh/", name: "中文" };
+pub(crate) const ENGLISH: Edition = Edition { language: Language::English, tag: "en", under: "" };
+const CHINESE: Edition = Edition { language: Language::SimplifiedChinese, tag: "zh-Hans", under: "zh/" };
 pub(crate) const EDITIONS: [Edition; 2] = [ENGLISH, CHINESE];
 
 impl Edition {
@@ -38,10 +37,10 @@ impl Edition {
         if self.under.is_empty() { "../../" } else { "../../../" }
     }
 
-    /// The other edition's language tag, relative path and name.
-    pub fn other(self) -> (&'static str, &'static str, &'static str) {
-        let (other, path) = if self.under.is_empty() { (CHINESE, CHINESE.under) } else { (ENGLISH, "../") };
-        (other.tag, path, other.name)
+    /// For a page in `folder`, from which `root` leads to the site's root.
+    pub fn header<'a>(self, root: &'a str, folder: &'a str) -> Header<'a> {
+        let translation = Some(if self.under.is_empty() { CHINESE.under } else { "../" });
+        Header { language: self.language, root, folder, translation }
     }
 }
 

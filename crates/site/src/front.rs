@@ -4,12 +4,11 @@
 use crate::edition::{EDITIONS, Edition};
 use crate::files::{CHAPTERS_FOLDER, SCENARIOS};
 use crate::live;
+use faultline_header::{Entry, Header, INTERVIEW, TOOLS};
 use faultline_index::front as texts;
 use faultline_index::subjects::{SUBJECTS, Subject, numbered};
-use faultline_scenario::program;
-use faultline_state::address::{HISTORY, SQL, of_scenario};
+use faultline_state::address::of_scenario;
 use faultline_state::words;
-use faultline_text::Text;
 use maud::{Markup, html};
 
 /// The page in both languages. static/boot.js decides which one is visible. `source` is the URL of the source code.
@@ -17,16 +16,12 @@ pub(crate) fn frames(source: Option<&str>) -> Markup {
     html! {
         @for edition in EDITIONS {
             div.app.first-frame lang=(edition.tag) {
-                (bar(edition))
+                (header(edition).html(&html! {}))
                 main.page.front {
                     div.hero { (pitch(edition, source)) (live::front_sandbox(edition)) }
-                    (tiles(edition))
+                    (path(edition))
                     (contents(edition))
-                    section.drop-zone {
-                        h2 { (edition.words(&texts::CHECK_HISTORY)) }
-                        p { (edition.words(&texts::HISTORY_INVITATION)) }
-                        a.button href={ "#" (HISTORY) } { (edition.words(&texts::CHOOSE_FILE)) }
-                    }
+                    (tools(edition))
                 }
             }
         }
@@ -38,21 +33,8 @@ fn anchor(name: &str, edition: Edition) -> String {
     format!("{name}-{}", edition.code())
 }
 
-fn bar(edition: Edition) -> Markup {
-    let topics = anchor("topics", edition);
-    html! {
-        header.bar {
-            a.mark href="./" { "Faultline" }
-            nav.sections {
-                a href={ "#" (topics) } data-jump=(topics) { (edition.words(&texts::TOPICS)) }
-                a href={ "#" (topics) } data-jump="scenarios" { (edition.words(&texts::SCENARIOS)) }
-                a href={ "#" (HISTORY) } { (edition.words(&texts::CHECK_HISTORY)) }
-                a.sql href={ "#" (SQL) } { (edition.words(&texts::CHECK_SQL)) }
-                a.write href={ "#" (program::PATH) } { (edition.words(&texts::PLAYGROUND)) }
-                a.course href={ (texts::COURSE_FOLDER) "/" (edition.under) } { (edition.words(&texts::COURSE)) }
-            }
-        }
-    }
+fn header(edition: Edition) -> Header<'static> {
+    Header { language: edition.language, root: "./", folder: "", translation: None }
 }
 
 fn pitch(edition: Edition, source: Option<&str>) -> Markup {
@@ -60,35 +42,41 @@ fn pitch(edition: Edition, source: Option<&str>) -> Markup {
         div.pitch {
             h1.question { @for part in &texts::HEADLINE { span { (edition.words(part)) } } }
             p { (edition.words(&texts::PITCH)) }
-            a.button.first href=(of_scenario(texts::INVITED_SANDBOX)) {
+            a.button.first href=(header(edition).href(INTERVIEW.target)) {
                 (edition.words(&texts::CALL_TO_ACTION))
             }
             small {
                 span { (edition.words(&texts::FINE_PRINT)) }
-                a href={ (texts::MANUAL_FOLDER) "/" (edition.under) } { (edition.words(&texts::MANUAL)) }
                 @if let Some(source) = source { a href=(source) { (edition.words(&texts::SOURCE)) } }
             }
         }
     }
 }
 
-fn tiles(edition: Edition) -> Markup {
-    let label = |title: &Text, detail: &Text| html! { b { (edition.words(title)) } small { (edition.words(detail)) } };
+fn path(edition: Edition) -> Markup {
     html! {
-        div.tiles {
-            @if let Some((_, subject)) = numbered().next() {
-                a.learn href=(href(subject, edition)) { (label(&texts::LEARN, &texts::start(subject))) }
+        section.path {
+            header { h2 { (edition.words(&texts::INTERVIEW)) } small { (edition.words(&texts::INTERVIEW_INVITATION)) } }
+            ol {
+                @for part in texts::PARTS {
+                    li { a href={ (header(edition).href(INTERVIEW.target)) "#" (part.stops[0]) } {
+                        b { (edition.words(&part.title)) } small { (edition.words(&texts::stop_count(part))) }
+                    } }
+                }
             }
-            a.interview href={ (texts::INTERVIEW_FOLDER) "/" (edition.under) } {
-                (label(&texts::INTERVIEW, &texts::INTERVIEW_INVITATION))
+        }
+    }
+}
+
+fn tools(edition: Edition) -> Markup {
+    html! {
+        section.tool-list {
+            h2 { (edition.words(&texts::TOOLS)) }
+            ul {
+                @for (Entry { name, target }, purpose) in &TOOLS {
+                    li { a href=(header(edition).href(*target)) { (edition.words(name)) } small { (edition.words(purpose)) } }
+                }
             }
-            a.course href={ (texts::COURSE_FOLDER) "/" (edition.under) } { (label(&texts::COURSE, &texts::COURSE_INVITATION)) }
-            a.browse href={ "#" (anchor("topics", edition)) } data-jump="scenarios" {
-                (label(&texts::BROWSE, &texts::scenario_count()))
-            }
-            a.write href={ "#" (program::PATH) } { (label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION)) }
-            a.check href={ "#" (HISTORY) } { (label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION)) }
-            a.sql href={ "#" (SQL) } { (label(&texts::CHECK_SQL, &texts::SQL_INVITATION)) }
         }
     }
 }
@@ -114,6 +102,7 @@ fn contents(edition: Edition) -> Markup {
                 @for (index, group) in SUBJECTS.iter().enumerate() {
                     section.family id=(family(index)) {
                         h3 { (edition.words(&group.title)) small { (edition.words(&texts::topic_count(group.subjects.len()))) } }
+                        button.open-family data-for={ "open-family-" (index) } aria-label=(edition.words(&group.title)) aria-expanded="false" {}
                         ol {
                             @for (number, subject) in subjects.by_ref().take(group.subjects.len()) {
                                 (card(number, subject, edition))

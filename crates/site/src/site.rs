@@ -127,7 +127,7 @@ impl<'a> Site<'a> {
     }
 
     fn interview(&self) -> Result<usize, Failure> {
-        self.save(&interview::files(&self.shell, self.base)?)
+        self.save(&interview::files(self.catalogue, &self.shell, self.base)?)
     }
 
     fn save(&self, files: &[(String, String)]) -> Result<usize, Failure> {

@@ -48,7 +48,12 @@ struct Element {
 
 /// The picture of a run as a file, for light and dark themes.
 pub(crate) fn picture(run: &Run, link: &Link) -> Result<String, Text> {
-    Export::of(run, link)?.write(Form::Picture).map(|exported| minify(&exported, Target::File) + "\n")
+    export(run, link, Form::Picture)
+}
+
+/// The same in one of the forms that are SVG.
+pub(crate) fn export(run: &Run, link: &Link, form: Form) -> Result<String, Text> {
+    Export::of(run, link)?.write(form).map(|exported| minify(&exported, Target::File) + "\n")
 }
 
 /// An SVG picture for an HTML document.

@@ -20,7 +20,7 @@ pub use examples::{EXAMPLES, Example};
 pub use faultline_database::{Engine, Isolation};
 pub use link::Link;
 pub use options::{Budget, Options, engine_word, level_title, level_word, levels};
-pub use run::{Outcome, Reply, Report};
+pub use run::{Outcome, Reply, Report, TABLE_SCAN};
 pub use runner::Runner;
 pub use schedule::{Move, Schedule};
 pub use workload::Workload;

@@ -46,7 +46,7 @@ impl State {
 
     /// Whether the steps after the playhead are left out, because they would give the ending away.
     pub fn hides_future(&self) -> bool {
-        self.frame.only.is_some() || self.frame.reveals || self.stage.is_some()
+        (self.frame.only.is_some() && !self.frame.is_lesson) || self.frame.reveals || self.stage.is_some()
     }
 
     /// Sets the picture for runs whose links name none.

@@ -107,6 +107,8 @@ pub struct Frame {
     pub only: Option<Picture>,
     /// Opens before the first step, and shows each only when the reader asks for it.
     pub reveals: bool,
+    /// See [`LESSON`](faultline_scenario::link::LESSON).
+    pub is_lesson: bool,
 }
 
 /// A panel below or beside the picture. One is open at a time, and it is part of the link.

@@ -19,7 +19,7 @@ words! {
     CHAPTER: "Ten-minute chapter", "十分钟看懂";
     SEARCH_SCENARIOS: "Search scenarios", "搜索场景";
     OTHER_LANGUAGE: "中文", "EN";
-    OTHER_LANGUAGE_NAME: "切换到简体中文", "Switch to English";
+    OTHER_LANGUAGE_NAME: "切换到简体中文", "EN: switch to English";
     THEME_AUTO: "Theme: system", "主题：跟随系统";
     THEME_LIGHT: "Theme: light", "主题：浅色";
     THEME_DARK: "Theme: dark", "主题：深色";

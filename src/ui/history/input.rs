@@ -4,7 +4,7 @@ use super::QUESTION;
 use super::check::open_text;
 use crate::ui::context::AppContext;
 use crate::ui::environment::window;
-use crate::ui::page::drop_zone::file_chooser;
+use crate::ui::history::file_chooser::file_chooser;
 use faultline::text::Text;
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;

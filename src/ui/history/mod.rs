@@ -2,6 +2,7 @@
 
 mod check;
 mod export;
+mod file_chooser;
 mod input;
 mod options;
 mod result;

@@ -1,32 +1,16 @@
-//! The top bar: logo, navigation or breadcrumb, search, language, theme and share.
+//! The top bar: logo, menu, search, language, theme and share. Static pages have the same from `faultline-header`.
 
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::scenario::front::{CHECK_HISTORY, CHECK_SQL, COURSE, COURSE_FOLDER, PLAYGROUND, SCENARIOS, TOPICS};
-use faultline::scenario::program;
 use faultline::state::{Action, Route, Theme, address, words};
 use faultline::text::Language;
+use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
 use yew::prelude::*;
 
 pub fn bar(app: &AppContext) -> Html {
     let state = &app.state;
-    let index = match &state.place {
-        Route::Front | Route::Shop(_) | Route::History(_) => String::new(),
-        Route::Scenario => {
-            let protocol = state.bench.run.scenario.protocol;
-            let family = protocol.family().title();
-            let name = protocol.name();
-            format!("{} / {}", app.text(&family), app.text(&name))
-        }
-        Route::Comparison(comparison) => {
-            let family = comparison.0.family.title();
-            format!("{} / {}", app.text(&family), app.text(&words::COMPARE))
-        }
-        Route::Trouble { .. } => app.text(&words::BAD_LINK),
-    };
     let has_run = matches!(state.place, Route::Front | Route::Scenario);
-    let leads_to_playground = !index.is_empty() && state.bench.run.scenario.own_source().is_none();
     let contents = format!("#{}", address::FRONT);
     let skip = Callback::from(|event: MouseEvent| {
         event.prevent_default();
@@ -40,12 +24,10 @@ pub fn bar(app: &AppContext) -> Html {
                     <a class="skip button" href="#flow" onclick={skip}>{ app.text(&words::SKIP) }</a>
                 }
                 <a class="mark" href={contents.clone()}>{ app.text(&words::FAULTLINE) }</a>
-                if index.is_empty() { { sections(app) } } else { <span class="place">{ index }</span> }
-                if leads_to_playground {
-                    <a class="quiet write" href={format!("#{}", program::PATH)} title={app.text(&PLAYGROUND)}>
-                        { icon(icon::CODE) }<span>{ app.text(&PLAYGROUND) }</span>
-                    </a>
-                }
+                { menu(app) }
+                <a class="quiet write" href={href(PLAYGROUND.target, app.language())} title={app.text(&PLAYGROUND.name)}>
+                    { icon(icon::CODE) }<span>{ app.text(&PLAYGROUND.name) }</span>
+                </a>
                 <a class="quiet" href={contents} onclick={search_click(app)}
                     aria-label={app.text(&words::SEARCH_SCENARIOS)} title={app.text(&words::SEARCH_SCENARIOS)}>
                     { icon(icon::SEARCH) }
@@ -60,25 +42,28 @@ pub fn bar(app: &AppContext) -> Html {
     }
 }
 
-/// Links to the front page's sections, to which `static/boot.js` scrolls, to the checkers and to the playground.
-fn sections(app: &AppContext) -> Html {
-    let front = format!("#{}", address::FRONT);
-    let is_sql = app.state.place.sql_query().is_some();
-    let is_history = !is_sql && matches!(app.state.place, Route::History(_));
-    html! {
-        <nav class="sections">
-            <a href={front.clone()} data-jump="topics">{ app.text(&TOPICS) }</a>
-            <a href={front} data-jump="scenarios">{ app.text(&SCENARIOS) }</a>
-            <a href={format!("#{}", address::HISTORY)} aria-current={is_history.then_some("page")}>
-                { app.text(&CHECK_HISTORY) }
-            </a>
-            <a class="sql" href={format!("#{}", address::SQL)} aria-current={is_sql.then_some("page")}>{ app.text(&CHECK_SQL) }</a>
-            <a class="write" href={format!("#{}", program::PATH)}>{ app.text(&PLAYGROUND) }</a>
-            if let Some(href) = environment::page_of(COURSE_FOLDER, app.language()) {
-                <a class="course" {href}>{ app.text(&COURSE) }</a>
-            }
-        </nav>
+/// `None` for a static page that this build of the site lacks. `static/boot.js` scrolls to the topics.
+pub fn href(target: Target, language: Language) -> Option<String> {
+    match target {
+        Target::Page(folder) => environment::page_of(folder, language),
+        Target::App(path) => Some(format!("#{path}")),
+        Target::Topics => Some(format!("#{}", address::FRONT)),
     }
+}
+
+fn menu(app: &AppContext) -> Html {
+    let current = match &app.state.place {
+        place if place.sql_query().is_some() => Some(SQL.target),
+        Route::History(_) => Some(HISTORY.target),
+        _ => None,
+    };
+    let link = |Entry { name, target }: &Entry| {
+        Some(html! {
+            <a href={href(*target, app.language())?} data-jump={(*target == Target::Topics).then_some("topics")}
+                aria-current={(current == Some(*target)).then_some("page")}>{ app.text(name) }</a>
+        })
+    };
+    html! { <nav class="sections">{ for MENU.iter().filter_map(link) }</nav> }
 }
 
 /// Focuses the search field in the table of contents.

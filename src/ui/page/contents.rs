@@ -2,7 +2,6 @@
 
 use super::catalogue::scenario_list::all;
 use super::catalogue::search_results::SearchResults;
-use super::drop_zone::drop_zone;
 use super::subjects::{families, jump_links};
 use super::visited::Visited;
 use crate::ui::context::Dispatcher;
@@ -11,8 +10,14 @@ use faultline::scenario::front::{SOUGHT, TOPICS};
 use faultline::state::{Unfolded, words};
 use faultline::text::{Language, Text};
 use gloo::events::EventListener;
+use std::cell::Cell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+thread_local! {
+    /// A bit for each group that is open on a phone. It outlives the page, so that Back finds them open.
+    static OPENED: Cell<u32> = const { Cell::new(0) };
+}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ContentsProps {
@@ -27,7 +32,8 @@ pub struct ContentsProps {
 #[component]
 pub fn Contents(contents: &ContentsProps) -> Html {
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
-    let query = use_state_eq(String::new);
+    let query = use_state_eq(environment::kept_query);
+    let opened = use_state_eq(|| OPENED.get());
     let visited = use_memo((), |()| Visited::stored());
     let field = use_node_ref();
     let update_query = {
@@ -35,7 +41,9 @@ pub fn Contents(contents: &ContentsProps) -> Html {
         let field = field.clone();
         move || {
             if let Some(field) = field.cast::<HtmlInputElement>() {
-                query.set(field.value().trim().to_owned());
+                let typed = field.value().trim().to_owned();
+                environment::keep_query(&typed);
+                query.set(typed);
             }
         }
     };
@@ -50,14 +58,23 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     use_effect_with((), move |()| {
         let field = composed.cast::<HtmlInputElement>();
         let subscription = field.map(|field| {
+            field.set_value(&environment::kept_query());
             let focus = EventListener::new(&field, "focus", |_| make_room_for_results());
             [focus, EventListener::new(&field, "compositionend", move |_| update_query())]
         });
         move || drop(subscription)
     });
+    let toggle = {
+        let opened = opened.clone();
+        Callback::from(move |group: usize| {
+            OPENED.set(*opened ^ 1 << group);
+            opened.set(OPENED.get());
+        })
+    };
+
     html! {
         <>
-            <nav class="contents" id="topics" tabindex="-1" aria-label={translate(&TOPICS)}>
+            <nav class={classes!("contents", (!query.is_empty()).then_some("searching"))} id="topics" tabindex="-1" aria-label={translate(&TOPICS)}>
                 <header>
                     <h2>{ translate(&TOPICS) }</h2>
                     { jump_links(contents.language) }
@@ -71,11 +88,10 @@ pub fn Contents(contents: &ContentsProps) -> Html {
                     if contents.has_all_chunks && !query.is_empty() {
                         <SearchResults language={contents.language} query={(*query).clone()} />
                     } else {
-                        { families(contents, &visited) }
+                        { families(contents, &visited, *opened, &toggle) }
                     }
                 </div>
             </nav>
-            { drop_zone(contents.language) }
             if contents.has_all_chunks { { all(contents) } }
         </>
     }

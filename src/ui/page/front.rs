@@ -1,6 +1,7 @@
 //! The front page: a headline beside a sandbox, the entry points, and the topics. `crates/site/src/front.rs` writes
 //! the same layout as static HTML.
 
+use super::bar::href;
 use super::contents::Contents;
 use super::subjects::{beginning, chapter};
 use super::visited::Visited;
@@ -8,12 +9,10 @@ use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
 use crate::ui::live::Live;
-use faultline::protocols::subjects::numbered;
 use faultline::say;
 use faultline::scenario::front as texts;
-use faultline::scenario::program;
-use faultline::state::address;
 use faultline::text::{Language, Text};
+use faultline_header::{Entry, TOOLS};
 use yew::prelude::*;
 
 /// The front page. It lists scenarios once all chunks have loaded.
@@ -24,9 +23,10 @@ pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
                 <Deferred content={Content::Static(app.clone(), pitch)} />
                 { live(app) }
             </div>
-            <Deferred content={Content::Static(app.clone(), tiles)} />
+            <Deferred content={Content::Static(app.clone(), path)} />
             <Contents language={app.language()} dispatcher={app.dispatcher.clone()} unfolded={app.state.unfolded}
                 {has_all_chunks} />
+            <Deferred content={Content::Static(app.clone(), tools)} />
         </main>
     }
 }
@@ -34,20 +34,19 @@ pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
 fn pitch(app: &AppContext) -> Html {
     // The build writes the source's URL, if it was given one.
     let source = environment::element("faultline-source").and_then(|meta| meta.get_attribute("content"));
-    let links = [
-        (environment::page_of(texts::MANUAL_FOLDER, app.language()), texts::MANUAL),
-        (source.filter(|url| !url.is_empty()), texts::SOURCE),
-    ];
+    let source = source.filter(|url| !url.is_empty());
+    // A build without static pages has no interview path.
+    let path = environment::page_of(texts::INTERVIEW_FOLDER, app.language());
     html! {
         <div class="pitch">
             <h1 class="question">
                 { for texts::HEADLINE.iter().map(|part| html! { <span>{ app.text(part) }</span> }) }
             </h1>
             <p>{ app.text(&texts::PITCH) }</p>
-            <a class="button first" id="try" href={address::of_scenario(texts::INVITED_SANDBOX)}>{ app.text(&texts::CALL_TO_ACTION) }</a>
+            if let Some(href) = path { <a class="button first" id="try" {href}>{ app.text(&texts::CALL_TO_ACTION) }</a> }
             <small>
                 <span>{ app.text(&texts::FINE_PRINT) }</span>
-                { for links.into_iter().filter_map(|(href, name)| Some(html! { <a href={href?}>{ app.text(&name) }</a> })) }
+                if let Some(href) = source { <a {href}>{ app.text(&texts::SOURCE) }</a> }
             </small>
         </div>
     }
@@ -65,37 +64,43 @@ fn live(app: &AppContext) -> Html {
     }
 }
 
-/// The URL and the label of the chapter to go on with, or of the first subject.
-fn reading_position(language: Language) -> Option<(String, Text)> {
-    let Some((_, subject)) = Visited::stored().current_subject() else {
-        return numbered().next().map(|(_, subject)| (beginning(subject, language), texts::start(subject)));
+/// The parts of the interview path, each of which leads to its first stop.
+fn path(app: &AppContext) -> Html {
+    let Some(page) = environment::page_of(texts::INTERVIEW_FOLDER, app.language()) else { return Html::default() };
+    let link = |part: &texts::Part| {
+        let href = [&*page, "#", part.stops.first()?].concat();
+        Some(
+            html! { <li><a {href}><b>{ app.text(&part.title) }</b><small>{ app.text(&texts::stop_count(part)) }</small></a></li> },
+        )
     };
+    html! {
+        <section class="path">
+            <header>
+                <h2>{ app.text(&texts::INTERVIEW) }</h2><small>{ app.text(&texts::INTERVIEW_INVITATION) }</small>
+                if let Some((href, label)) = reading_position(app.language()) { <a id="go-on" {href}>{ app.text(&label) }</a> }
+            </header>
+            <ol>{ for texts::PARTS.iter().filter_map(link) }</ol>
+        </section>
+    }
+}
+
+/// The URL and the label of the chapter to go on with.
+fn reading_position(language: Language) -> Option<(String, Text)> {
+    let (_, subject) = Visited::stored().current_subject()?;
     let href = chapter(subject, language).map_or_else(|| beginning(subject, language), |page| page + "#continue");
     let name = &subject.name;
     Some((href, say!("Continue: {name}", "接着读：{name:#}")))
 }
 
-fn tiles(app: &AppContext) -> Html {
-    let label = |title: &Text, detail: &Text| {
-        html! { <><b>{ app.text(title) }</b><small>{ app.text(detail) }</small></> }
-    };
-    let page = |folder: &'static str, title: &Text, detail: &Text| {
-        let href = environment::page_of(folder, app.language())?;
-        Some(html! { <a class={folder} {href}>{ label(title, detail) }</a> })
+fn tools(app: &AppContext) -> Html {
+    let item = |(Entry { name, target }, purpose): &(Entry, Text)| {
+        let href = href(*target, app.language())?;
+        Some(html! { <li><a {href}>{ app.text(name) }</a><small>{ app.text(purpose) }</small></li> })
     };
     html! {
-        <div class="tiles">
-            if let Some((href, detail)) = reading_position(app.language()) {
-                <a class="learn" id="go-on" {href}>{ label(&texts::LEARN, &detail) }</a>
-            }
-            { page(texts::INTERVIEW_FOLDER, &texts::INTERVIEW, &texts::INTERVIEW_INVITATION) }
-            { page(texts::COURSE_FOLDER, &texts::COURSE, &texts::COURSE_INVITATION) }
-            <a class="browse" href={format!("#{}", address::FRONT)} data-jump="scenarios">
-                { label(&texts::BROWSE, &texts::scenario_count()) }
-            </a>
-            <a class="write" href={format!("#{}", program::PATH)}>{ label(&texts::CHECK_DESIGN, &texts::PLAYGROUND_INVITATION) }</a>
-            <a class="check" href={format!("#{}", address::HISTORY)}>{ label(&texts::CHECK_HISTORY, &texts::HISTORY_QUESTION) }</a>
-            <a class="sql" href={format!("#{}", address::SQL)}>{ label(&texts::CHECK_SQL, &texts::SQL_INVITATION) }</a>
-        </div>
+        <section class="tool-list">
+            <h2>{ app.text(&texts::TOOLS) }</h2>
+            <ul>{ for TOOLS.iter().filter_map(item) }</ul>
+        </section>
     }
 }

@@ -4,7 +4,6 @@ pub mod bad_link;
 pub mod bar;
 pub mod catalogue;
 pub mod contents;
-pub mod drop_zone;
 pub mod front;
 pub mod help;
 pub mod notice;

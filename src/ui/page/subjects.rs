@@ -26,7 +26,8 @@ pub fn jump_links(language: Language) -> Html {
     }
 }
 
-pub fn families(contents: &ContentsProps, visited: &Visited) -> Html {
+/// On a phone, only the groups that have a bit in `opened` show their cards.
+pub fn families(contents: &ContentsProps, visited: &Visited, opened: u32, toggle: &Callback<usize>) -> Html {
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
     let here = visited.current_subject().map(|(number, _)| number);
     let mut all = numbered();
@@ -34,6 +35,8 @@ pub fn families(contents: &ContentsProps, visited: &Visited) -> Html {
         { for SUBJECTS.iter().enumerate().map(|(index, group)| html! {
             <section class="family" id={family_id(index)} tabindex="-1">
                 <h3>{ translate(&group.title) }<small>{ translate(&topic_count(group.subjects.len())) }</small></h3>
+                <button class="open-family" id={format!("open-{}", family_id(index))} aria-label={translate(&group.title)}
+                    aria-expanded={(opened >> index & 1 == 1).to_string()} onclick={toggle.reform(move |_| index)} />
                 <ol>
                     { for all.by_ref().take(group.subjects.len()).map(|(number, subject)| {
                         card(contents, visited, number, subject, here == Some(number))

@@ -53,11 +53,26 @@ fn pending(sentence: String, action: String, onclick: Callback<MouseEvent>) -> H
     html! { <p class="sql-pending">{ sentence }<button class="button" {onclick}>{ action }</button></p> }
 }
 
+/// What is between backticks is code. An odd one, which may be from the user's text, leaves the message as it is.
+fn with_code(text: &str) -> Html {
+    if !text.matches('`').count().is_multiple_of(2) {
+        return text.into();
+    }
+    let span = |(index, part): (usize, &str)| {
+        if index % 2 == 1 {
+            html! { <samp>{ part }</samp> }
+        } else {
+            part.into()
+        }
+    };
+    text.split('`').enumerate().map(span).collect()
+}
+
 fn errors(view: &View) -> Html {
     let source = Some(&view.workspace.document.link.source).filter(|_| view.workspace.is_current());
     let error = |error: &Error| {
         let line = error.line.and_then(|line| source?.lines().nth(line.checked_sub(1)? as usize));
-        html! { <li>{ view.app.text(&error.text()) } if let Some(line) = line { <code>{ line.trim() }</code> }</li> }
+        html! { <li>{ with_code(&view.app.text(&error.text())) } if let Some(line) = line { <code>{ line.trim() }</code> }</li> }
     };
     html! {
         <>

@@ -56,13 +56,17 @@ fn plan(view: &View, plan: &Plan, source: &str) -> Html {
     let mut choices: Vec<&String> = plan.alternatives.iter().chain([&plan.index]).collect();
     choices.sort_unstable();
 
+    let title = |name: &str| match name {
+        faultline_sql::TABLE_SCAN => view.app.text(&faultline::text::Text::new("full table scan", "全表扫描")),
+        _ => name.to_owned(),
+    };
     let label = view.app.text(&say!("Index for line {line}", "第 {line} 行使用的索引"));
     html! {
         <li>
             <code><b>{ line }</b>{ source.lines().nth(line.saturating_sub(1) as usize) }</code>
             <span>{ view.app.text(&plan.description) }</span>
             if choices.len() > 1 {
-                <Select {label} value={plan.index.clone()} {onchange}>{ for choices.iter().map(|name| option(name, name)) }</Select>
+                <Select {label} value={plan.index.clone()} {onchange}>{ for choices.iter().map(|name| option(name, &title(name))) }</Select>
             }
         </li>
     }

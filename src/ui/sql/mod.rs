@@ -21,7 +21,7 @@ use faultline::scenario::front::SQL_INVITATION;
 use faultline::scenario::link::Link as RunLink;
 use faultline::state::Action;
 use faultline::state::address::{CATALOGUE, SQL};
-use faultline::text::Language;
+use faultline::text::{Language, Text};
 use faultline_sql::{Link, Options};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
@@ -70,6 +70,16 @@ pub fn matches_query(query: &str) -> bool {
     english.iter().chain(&["死锁", "间隙锁", "临键锁", "行锁", "隔离级别"]).any(|word| query.contains(word))
 }
 
-pub fn search_link(language: Language) -> Html {
-    html! { <p><a class="onward" href={format!("#{SQL}")}>{ SQL_INVITATION.in_language(language) }</a></p> }
+/// A question about a statement's locks leads to the example that answers it.
+pub fn search_link(query: &str, language: Language) -> Html {
+    let query = query.to_ascii_lowercase();
+    let has = |words: &[&str]| words.iter().any(|word| query.contains(word));
+    let (link, text) = match has(&["lock", "锁"]) && !has(&["deadlock", "死锁"]) {
+        true => (
+            "?example=which-locks",
+            Text::new("Which locks does your SQL statement take?", "你的 SQL 语句加了哪些锁？"),
+        ),
+        false => ("", SQL_INVITATION),
+    };
+    html! { <p><a class="onward" href={format!("#{SQL}{link}")}>{ text.in_language(language) }</a></p> }
 }

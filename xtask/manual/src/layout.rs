@@ -4,6 +4,8 @@ use crate::Outcome;
 use crate::links::Links;
 use crate::markdown::Article;
 use crate::navigation::Navigation;
+use faultline_header::Header;
+use faultline_text::Language;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use pulldown_cmark::HeadingLevel;
 
@@ -53,23 +55,20 @@ pub fn document(links: &Links, article: &Article, navigation: &Navigation, asset
                 script src=(links.in_site("chapter/first.js")) {}
             }
             body {
-                header.bar {
-                    a.mark href=(links.in_site("")) { "Faultline" }
-                    span.place { (say("Manual", "手册")) }
-                    a.quiet.to-contents href={ "#" (CONTENTS) } { (say("Contents", "目录")) }
-                    a.quiet.wide href=(links.in_site("#1/own")) { (say("Playground", "编写协议")) }
-                    @if let Some(source) = links.source { a.quiet.wide href=(source) { (say("Source code", "源代码")) } }
-                    @if let Some(other) = links.translation() {
-                        a.quiet href=[links.to_file(other.file)] lang=(say("zh-Hans", "en")) { (say("中文", "English")) }
-                    }
-                }
+                (header(links))
                 div.page.manual {
-                    main { (PreEscaped(&article.html)) }
+                    main { a.to-contents.small href={ "#" (CONTENTS) } { (say("Contents", "目录")) } (PreEscaped(&article.html)) }
                     (contents(links, article, navigation))
                 }
             }
         }
     }
+}
+
+fn header(links: &Links) -> Markup {
+    let language = if links.page.is_chinese { Language::SimplifiedChinese } else { Language::English };
+    let translation = links.translation().and_then(|other| links.to_file(other.file));
+    Header { language, root: &links.in_site(""), folder: "manual", translation: translation.as_deref() }.html(&html! {})
 }
 
 /// Every page, and the sections of this one.
@@ -95,6 +94,7 @@ fn contents(links: &Links, article: &Article, navigation: &Navigation) -> Markup
     html! {
         nav id=(CONTENTS) aria-label=(say(links, "Contents", "目录")) {
             ul { (item(say(links, "Overview", "概览"), links.page.readme())) }
+            @if let Some(source) = links.source { ul { li { a href=(source) { (say(links, "Source code", "源代码")) } } } }
             @for group in &navigation.0 {
                 h2 { (group.title) }
                 ul { @for (name, file) in &group.pages { (item(name, file)) } }

@@ -21,6 +21,8 @@ const TITLE_WEIGHT: u32 = 80;
 const SCORE_MIN: u32 = 27;
 /// A title or a keyword that is this rare finds its chapter among any other words.
 const NAME_RARITY_MIN: u32 = 14;
+/// A chapter is about a query only if it has this share of its weight, in percent.
+const COVERED_MIN: u32 = 80;
 /// A chapter needs this share of the best score, in percent.
 const SHARE_MIN: u32 = 40;
 
@@ -37,6 +39,10 @@ pub struct Ranked {
     pub subject: &'static Subject,
     /// The query has one of its titles in full.
     pub has_title: bool,
+    /// Its titles, its keywords and its text have the words that matter in the query, and one of the first two has some.
+    pub is_about_query: bool,
+    /// The terms that it has anywhere.
+    terms: Terms,
     /// The rarity of the rarest title or keyword that the query has in full.
     name_rarity: u32,
     score: u32,
@@ -44,8 +50,14 @@ pub struct Ranked {
 
 /// The chapters to read, best first; `evidence` is by passage.
 pub fn rank(index: &Index, query: &Query, evidence: &[Evidence]) -> Vec<Ranked> {
-    let unscored =
-        |document: &Document| Ranked { subject: document.subject, has_title: false, name_rarity: 0, score: 0 };
+    let unscored = |document: &Document| Ranked {
+        subject: document.subject,
+        has_title: false,
+        is_about_query: false,
+        terms: 0,
+        name_rarity: 0,
+        score: 0,
+    };
     let ranked = index.documents.all.iter().map(unscored).collect();
     let mut scorer = Scorer { index, query, evidence, rarities: Vec::new(), ranked };
     scorer.add_terms();
@@ -59,6 +71,10 @@ pub fn rank(index: &Index, query: &Query, evidence: &[Evidence]) -> Vec<Ranked> 
 
     let total = scorer.weigh(query.countable()).max(1);
     let mut ranked = scorer.ranked;
+    for it in &mut ranked {
+        let found = sum_over(it.terms & query.countable(), &scorer.rarities);
+        it.is_about_query = it.name_rarity > 0 && 100 * found >= COVERED_MIN * total;
+    }
     let best = ranked.iter().map(|it| it.score).max().unwrap_or(0);
     let is_on_topic = best >= SCORE_MIN * total;
     ranked.retain(|it| is_on_topic || it.name_rarity >= NAME_RARITY_MIN);
@@ -102,6 +118,9 @@ impl Scorer<'_> {
             let frequencies = self.index.documents.frequencies(&self.index.passages, self.having(1 << term));
             let rarity = rarity(&frequencies);
             self.add(&frequencies, rarity);
+            for (ranked, frequency) in self.ranked.iter_mut().zip(&frequencies) {
+                ranked.terms |= Terms::from(*frequency > 0) << term;
+            }
             self.rarities.push(rarity);
         }
     }
@@ -135,7 +154,7 @@ impl Scorer<'_> {
         for (position, document) in self.index.documents.all.iter().enumerate() {
             let mut bonus = 0;
             for title in &document.titles {
-                let (terms, share) = self.spelling(title);
+                let (terms, share) = self.query.spelling(&self.index.tokens(title), self.index);
                 let rarity = self.weigh(terms);
                 bonus = bonus.max(TITLE_WEIGHT * rarity * share / 100);
                 if share == 100 {
@@ -146,16 +165,6 @@ impl Scorer<'_> {
             }
             self.ranked[position].score += bonus;
         }
-    }
-
-    /// The terms that a title has, and the share of it that they spell.
-    fn spelling(&self, title: &[String]) -> (Terms, u32) {
-        let sequence = self.index.tokens(title);
-        let located = self.query.locate(&sequence);
-        let spelt = located.iter().filter(|terms| **terms != 0).count();
-        let rest =
-            located.iter().zip(sequence).filter(|(terms, token)| **terms == 0 && !self.index.is_stop(*token)).count();
-        (located.iter().fold(0, |all, terms| all | terms), (100 * spelt / (spelt + rest).max(1)) as u32)
     }
 }
 

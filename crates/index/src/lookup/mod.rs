@@ -1,7 +1,7 @@
 //! Full-text search over the catalogue, in English and Chinese.
 //!
 //! `tokens` splits and stems text, `passages` lists what is indexed, `index` is the inverted index, `query` turns what was
-//! typed into terms, `rank` orders the scenarios, `chapters` orders the subjects' `documents`, and `excerpt` shows why one
+//! typed into terms, `rank` orders the scenarios, `chapters` orders the subjects' `documents`, `questions` finds those that are answered already, and `excerpt` shows why one
 //! matched.
 
 mod chapters;
@@ -11,6 +11,7 @@ mod excerpt;
 mod index;
 mod passages;
 mod query;
+mod questions;
 mod rank;
 mod tokens;
 mod vocabulary;
@@ -23,7 +24,7 @@ use excerpt::Extent;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_text::{HAN, Language, Text, say};
 use index::Index;
-use passages::Passage;
+use passages::{Kind, Passage};
 use query::Query;
 use std::ops::ControlFlow;
 
@@ -49,6 +50,9 @@ pub struct Results<'a> {
     /// A few scenarios that are only related, best first.
     pub related: Vec<Hit>,
     chapters: Vec<&'static Subject>,
+    /// The indices of passages.
+    questions: Vec<usize>,
+    is_answered: bool,
     index: &'a Index,
     query: Query,
 }
@@ -88,6 +92,16 @@ pub struct Chapter {
     pub subject: &'static Subject,
     pub title: Excerpt,
     /// Its whole thirty-second answer.
+    pub answer: Excerpt,
+}
+
+/// A follow-up question, or one of the interview path, in the results.
+#[non_exhaustive]
+pub struct Question {
+    pub subject: &'static Subject,
+    /// The ID of its stop on the interview path, if it is not in the subject's chapter.
+    pub stop: Option<&'static str>,
+    pub question: Excerpt,
     pub answer: Excerpt,
 }
 
@@ -167,9 +181,39 @@ impl Results<'_> {
         }
     }
 
+    /// What to say before any chapter, if none of the results answers the query.
+    pub fn admission(&self) -> Option<Text> {
+        let typed = &self.query.typed;
+        (!self.is_answered && !self.chapters.is_empty()).then(|| {
+            say!(
+                "Nothing here answers “{typed}” directly. These chapters are the closest:",
+                "没有直接回答“{typed}”的内容。以下是最接近的专题："
+            )
+        })
+    }
+
+    /// The questions that ask what the query asks, best first.
+    pub fn questions(&self, language: Language) -> Vec<Question> {
+        let question = |position: &usize| {
+            let Passage { field: Field::Chapter(subject), paragraph: Some(paragraph), .. } =
+                self.index.passages[*position]
+            else {
+                return None;
+            };
+            let stop = if let Kind::Stop(id) = paragraph.kind { Some(id) } else { None };
+            let [question, answer] = paragraph.parts()?.map(|text| self.whole(&text, language));
+            Some(Question { subject, stop, question, answer })
+        };
+        self.questions.iter().filter_map(question).collect()
+    }
+
+    fn whole(&self, text: &Text, language: Language) -> Excerpt {
+        Excerpt::of(text.in_language(language), Extent::Whole, &self.query, self.index)
+    }
+
     /// The chapters to read, best first. They need not have every word.
     pub fn chapters(&self, language: Language) -> Vec<Chapter> {
-        let whole = |text: &Text| Excerpt::of(text.in_language(language), Extent::Whole, &self.query, self.index);
+        let whole = |text: &Text| self.whole(text, language);
         let chapter = |subject: &'static Subject| {
             Some(Chapter { subject, title: whole(&subject.name), answer: whole(&passages::answer_of(subject)?) })
         };

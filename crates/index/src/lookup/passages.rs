@@ -12,14 +12,34 @@ use std::rc::Rc;
 pub const INHERITED: u32 = 1;
 
 /// A paragraph of a chapter.
-struct Paragraph {
+pub struct Paragraph {
     chapter: &'static str,
     /// The ID of the scenario that shows it, or of its protocol.
     scenario: &'static str,
-    /// Whether it is the thirty-second answer.
-    is_answer: bool,
+    pub kind: Kind,
+    /// The length of the question with which it may begin, in each language.
+    first_bytes: [usize; 2],
     en: &'static str,
     zh: &'static str,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// The thirty-second answer.
+    Answer,
+    Prose,
+    FollowUp,
+    /// A question of the interview path that has its own answer, with the stop's ID.
+    Stop(&'static str),
+}
+
+impl Paragraph {
+    /// Its question and the answer, if it is such a pair.
+    pub fn parts(&self) -> Option<[Text; 2]> {
+        let [en, zh] = [self.en.split_at(self.first_bytes[0]), self.zh.split_at(self.first_bytes[1])];
+        let parts = [Text::new(en.0, zh.0), Text::new(en.1.trim_start(), zh.1)];
+        matches!(self.kind, Kind::FollowUp | Kind::Stop(_)).then_some(parts)
+    }
 }
 
 static PARAGRAPHS: &[Paragraph] = include!(concat!(env!("OUT_DIR"), "/paragraphs.rs"));
@@ -95,6 +115,7 @@ pub struct Passage {
     pub text: Text,
     /// Indices of scenarios, each with the weight of a match: from [`INHERITED`] to 10 for its question.
     pub scenarios: Vec<(usize, u32)>,
+    pub paragraph: Option<&'static Paragraph>,
 }
 
 /// All passages, made as they are asked for; `scenarios` are those of the catalogue.
@@ -123,7 +144,9 @@ pub fn is_sandbox(listed: &Listed) -> bool {
 
 /// The thirty-second answer of a subject's chapter, if it has one.
 pub fn answer_of(subject: &Subject) -> Option<Text> {
-    paragraphs_of(subject).find(|paragraph| paragraph.is_answer).map(|answer| Text::new(answer.en, answer.zh))
+    paragraphs_of(subject)
+        .find(|paragraph| paragraph.kind == Kind::Answer)
+        .map(|answer| Text::new(answer.en, answer.zh))
 }
 
 fn paragraphs_of(subject: &Subject) -> impl Iterator<Item = &'static Paragraph> + use<> {
@@ -147,7 +170,7 @@ struct Passages<'a> {
 impl Passages<'_> {
     fn add(&mut self, field: Field, text: Text, scenarios: Vec<(usize, u32)>) {
         if !scenarios.is_empty() {
-            self.all.push(Passage { field, text, scenarios });
+            self.all.push(Passage { field, text, scenarios, paragraph: None });
         }
     }
 
@@ -174,13 +197,20 @@ impl Passages<'_> {
     }
 
     fn add_chapter(&mut self, subject: &'static Subject) {
-        for Paragraph { scenario, is_answer, en, zh, .. } in paragraphs_of(subject) {
-            let shown_by: Vec<_> = self.index_of(scenario).map(|position| (position, 5)).into_iter().collect();
-            if *is_answer {
+        for paragraph @ Paragraph { scenario, kind, en, zh, .. } in paragraphs_of(subject) {
+            let Some(position) = self.index_of(scenario) else { continue };
+            let shown_by = vec![(position, 5)];
+            if *kind == Kind::Answer {
                 self.add(Field::Chapter(subject), subject.name.clone(), shown_by.clone());
                 self.add(Field::Chapter(subject), subject.question.clone(), shown_by.clone());
             }
-            self.add(Field::Chapter(subject), Text::new(en, zh), shown_by);
+            let text = Text::new(en, zh);
+            self.all.push(Passage {
+                field: Field::Chapter(subject),
+                text,
+                scenarios: shown_by,
+                paragraph: Some(paragraph),
+            });
         }
     }
 

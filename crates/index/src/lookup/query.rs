@@ -97,6 +97,15 @@ impl Query {
         }
         located
     }
+
+    /// The terms that a sequence has, and the share of it that they spell, in percent.
+    pub fn spelling(&self, sequence: &[Token], index: &Index) -> (Terms, u32) {
+        let located = self.locate(sequence);
+        let spelt = located.iter().filter(|terms| **terms != 0).count();
+        let rest =
+            located.iter().zip(sequence).filter(|(terms, token)| **terms == 0 && !index.is_stop(**token)).count();
+        (located.iter().fold(0, |all, terms| all | terms), (100 * spelt / (spelt + rest).max(1)) as u32)
+    }
 }
 
 /// A pasted heading without its number: "2) Caching" and "2.Redis", but not "2.5" or "2PC".

@@ -6,7 +6,7 @@ use super::index::Index;
 use super::passages::{Field, INHERITED, is_sandbox};
 use super::query::{Query, Terms, sum_over};
 use super::tokens::{joined, keys};
-use super::{Coverage, Hit, Results};
+use super::{Coverage, Hit, Results, questions};
 use faultline_protocol::sandbox::ID_SUFFIX;
 use faultline_sim::sorted::sort_by_key;
 
@@ -63,8 +63,13 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
         chapters.retain(|it| it.has_title || closest.is_some_and(|closest| std::ptr::eq(closest, it.subject)));
     }
 
+    let questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities);
+    let is_answered = !questions.is_empty()
+        || matches!(coverage, Coverage::Exact | Coverage::Corrected(_))
+        || !matches!(coverage, Coverage::Uncovered(_)) && chapters.iter().any(|chapter| chapter.is_about_query);
+
     let chapters = chapters.iter().map(|chapter| chapter.subject).collect();
-    Results { coverage, matches, related, chapters, index, query }
+    Results { coverage, matches, related, chapters, questions, is_answered, index, query }
 }
 
 impl<'a> Ranker<'a> {

@@ -65,6 +65,9 @@ pub const FIGURE_EDITS: &str = "figure.edits";
 /// The `view` of an embed that shows its steps one by one. It is also a key, unless a parameter has this name.
 pub const REVEAL: &str = "reveal";
 
+/// The `view` of a bare embed that teaches a run: responses are arrows of their own, and later rows are faint, not hidden.
+pub const LESSON: &str = "lesson";
+
 /// The `view` of two runs' measures.
 const COMPARISON_VIEW: &str = "compare";
 

@@ -184,6 +184,11 @@ impl Source<'_> {
         self.narrated.is_empty() && self.annotations.omitted.iter().any(|own| own.whole() == item.whole())
     }
 
+    /// Whether a message shares its row with no request.
+    pub fn is_apart(self, response: MessageIndex) -> bool {
+        self.is_lesson || self.annotations.apart.contains(&response)
+    }
+
     /// Anything but a harmful fault, or a message that a fault hits.
     pub fn is_omissible(self, item: Item) -> bool {
         match item {

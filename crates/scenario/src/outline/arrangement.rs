@@ -77,7 +77,7 @@ impl Arrangement<'_> {
         let messages = part.messages();
         let has_response = messages.iter().any(|it| self.traffic.is_response(*it));
         let responses = || messages.iter().filter_map(|request| self.traffic.response(*request));
-        if responses().any(|response| source.annotations.apart.contains(&response)) && !has_response {
+        if responses().any(|response| source.is_apart(response)) && !has_response {
             return Vec::new();
         }
 

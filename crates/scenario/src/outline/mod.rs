@@ -81,6 +81,7 @@ pub struct Outline {
     pub unapplied: Vec<Unapplied>,
     /// The events that have a row because a host page narrates them.
     narrated: Vec<EventIndex>,
+    is_lesson: bool,
     basis: Arc<Basis>,
 }
 
@@ -301,6 +302,8 @@ struct Source<'a> {
     annotations: &'a Annotations,
     identities: &'a OnceLock<Identities>,
     narrated: &'a [EventIndex],
+    /// Whether every response and every narrated event has a row of its own.
+    is_lesson: bool,
 }
 
 impl<'a> Source<'a> {
@@ -399,6 +402,7 @@ impl Basis {
             annotations,
             identities,
             narrated,
+            is_lesson: false,
         }
     }
 }
@@ -439,30 +443,37 @@ impl Outline {
     }
 
     fn source<'a>(&'a self, run: &'a Run) -> Source<'a> {
-        self.basis.source(run.unedited(), &self.narrated)
+        Source { is_lesson: self.is_lesson, ..self.basis.source(run.unedited(), &self.narrated) }
     }
 
     /// The same outline with one more fold open.
     #[must_use]
     pub fn opening(&self, run: &Run, fold: Range<EventIndex>) -> Outline {
-        Outline::build(run, &self.basis, &[&self.opened[..], &[fold]].concat(), &self.narrated)
+        Outline { opened: [&self.opened[..], &[fold]].concat(), ..self.clone() }.redrawn(run)
+    }
+
+    /// The same outline for a first lesson, in which a response is an arrow of its own.
+    #[must_use]
+    pub fn as_lesson(&self, run: &Run) -> Outline {
+        Outline { is_lesson: true, ..self.clone() }.redrawn(run)
     }
 
     /// The same outline with a row at this event, which a caption is about. `None` if it is narrated already.
     pub fn narrating(&self, run: &Run, event: EventIndex) -> Option<Outline> {
         let earlier = &self.narrated[self.narrated.len().saturating_sub(NARRATED_MAX - 1)..];
         let is_new = event < run.len() && !self.narrated.contains(&event);
-        is_new.then(|| Outline::build(run, &self.basis, &self.opened, &[earlier, &[event]].concat()))
+        is_new.then(|| Outline { narrated: [earlier, &[event]].concat(), ..self.clone() }.redrawn(run))
     }
 
     fn build(run: &Run, basis: &Arc<Basis>, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {
-        let empty = Outline {
-            opened: opened.to_vec(),
-            narrated: narrated.to_vec(),
-            basis: basis.clone(),
-            ..Outline::default()
-        };
-        let source = empty.source(run);
+        Outline { opened: opened.to_vec(), narrated: narrated.to_vec(), basis: basis.clone(), ..Outline::default() }
+            .redrawn(run)
+    }
+
+    /// With the rows and the columns that its other fields call for.
+    fn redrawn(self, run: &Run) -> Outline {
+        let Outline { opened, narrated, basis, .. } = &self;
+        let source = self.source(run);
         let (columns, mut rows, unapplied) = match run.figure_edits() {
             Some(figure) => editing::Layer::own(source, figure).draw(source, opened).shown(),
             None => {
@@ -473,7 +484,7 @@ impl Outline {
         };
 
         // A host page tells its own story, in which the origin has no part, and so does the author of an edited figure.
-        let is_marked = basis.is_inherited && narrated.is_empty() && run.figure_edits().is_none();
+        let is_marked = basis.is_inherited && narrated.is_empty() && !self.is_lesson && run.figure_edits().is_none();
         if let Some(origin) = run.origin().filter(|_| is_marked) {
             let before = origin.outline();
             let first = alignment::first_different_row((before.source(origin), &before.rows), (source, &rows));
@@ -483,7 +494,7 @@ impl Outline {
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
         steps.dedup();
-        Outline { columns, rows, steps, unapplied, ..empty }
+        Outline { columns, rows, steps, unapplied, ..self }
     }
 
     pub fn annotations(&self) -> &Annotations {

@@ -13,7 +13,7 @@ const RELEVANCE_MIN: u32 = 120;
 /// Gives the rows that tell most a note.
 pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
     // A host page has its own captions, and a note could give its guess away.
-    if !source.narrated.is_empty() {
+    if source.is_lesson || !source.narrated.is_empty() {
         return;
     }
 

@@ -287,7 +287,7 @@ impl<'a> Order<'a> {
             let Some(arrival) = source.ends(request).next() else { continue };
             let took = source.at(source.sent(response)).since(source.at(arrival));
             let is_whole = self.parts.iter().any(|part| part.is_whole(response)) && !source.is_lost(response);
-            if is_whole && !source.annotations.apart.contains(&response) && took <= source.latencies(LATE_LATENCIES) {
+            if is_whole && !source.is_apart(response) && took <= source.latencies(LATE_LATENCIES) {
                 self.merge(Item::End(request, arrival), Item::Send(response));
             }
         }

@@ -52,8 +52,9 @@ pub(super) fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIn
         }
     }
 
-    let is_minor = &|message| !named.contains(&message);
-    Arrangement { source, traffic, is_minor, is_ordinary: is_minor }.plan(messages, &others, opened)
+    let is_ordinary = &|message| !named.contains(&message);
+    let is_minor = &|message| is_ordinary(message) && !source.is_lesson;
+    Arrangement { source, traffic, is_minor, is_ordinary }.plan(messages, &others, opened)
 }
 
 /// What has a row without being named: the faults, the violation, and the events that a host page narrates.
@@ -79,6 +80,7 @@ fn required(source: Source) -> Vec<Item> {
         let local =
             Some(source.item_at(*event)).filter(|_| source.kind(source.trigger_at_node(*event)) != StepKind::Start);
         items.extend(source.message_at(*event).map(Item::Send).or(local));
+        items.extend(source.lesson_row(*event));
     }
     // A host page may stop at the failure, so the verdict does not wait for the last row.
     let failure = source.run.story().note.as_ref().filter(|_| !source.narrated.is_empty());
@@ -132,7 +134,16 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
     };
     kept.extend(source.annotations.paired.iter().map(candidate));
     kept.extend(source.narrated.iter().flat_map(|event| planner.showing(*event)));
+    kept.extend(source.narrated.iter().filter_map(|event| source.lesson_row(*event)).map(Candidate::Other));
     Planner { source, ..planner }.plan(&kept, opened)
+}
+
+impl Source<'_> {
+    /// In a lesson, an fsync or a timer that a caption is about is not left to the message beside it.
+    fn lesson_row(self, event: EventIndex) -> Option<Item> {
+        let is_local = matches!(self.kind(event), StepKind::Durable(_) | StepKind::Fire(_));
+        (self.is_lesson && is_local).then_some(Item::Local(event))
+    }
 }
 
 impl Planner<'_> {
@@ -196,7 +207,7 @@ impl Planner<'_> {
         };
         merged.retain(|message| is_in_time(*message));
 
-        let is_minor = &|message| self.is_light_response(message);
+        let is_minor = &|message| !source.is_lesson && self.is_light_response(message);
         let is_ordinary = &|message| {
             self.traffic
                 .wave(message)

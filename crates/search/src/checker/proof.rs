@@ -42,7 +42,7 @@ impl Proof {
     pub fn exclusions(&self) -> Vec<Text> {
         let slow_links = self.omits_slow_links.then(|| FaultKind::SlowLink.name(2));
         let disk_stalls = self.omits_disk_stalls.then(|| FaultKind::DiskStall.name(2));
-        let retries = self.retries_max.map(|most| say!("over {most} queued retries", "积压超过 {most} 个的重试"));
+        let retries = self.retries_max.map(|most| say!("over {most} queued retries", "超过 {most} 个重试同时排队"));
         let drift = self.omits_drift.then_some(Text::new("latency that adds up", "累积的延迟"));
         [slow_links, disk_stalls, drift, retries].into_iter().flatten().collect()
     }

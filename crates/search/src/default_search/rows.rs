@@ -176,7 +176,9 @@ impl Search {
 
     /// What a proof leaves out, in parentheses that follow the word "verified".
     fn exclusions(&self, gaps: Vec<Text>) -> Text {
-        let gaps = (!gaps.is_empty()).then(|| Text::list(gaps)).map(|gaps| say!("except for {gaps}", "不含{gaps:#}"));
+        let gaps = (!gaps.is_empty())
+            .then(|| Text::list(gaps))
+            .map(|gaps| say!("except for {gaps}", "未覆盖的情况：{gaps:#}"));
         self.parenthesis(gaps)
     }
 

@@ -17,11 +17,11 @@ pub struct Section {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
     /// So many of the fields of the node's card.
-    Fields(usize),
+    Fields(u8),
     /// The same rows throughout a run.
     Record(Vec<Item>),
     /// Rows that come and go, the oldest first, and how many there can be.
-    Table(Vec<Item>, usize),
+    Table(Vec<Item>, u8),
     /// Cells side by side, the oldest first. Each shows its key.
     Queue(Vec<Item>),
     /// The parts of a whole.
@@ -53,7 +53,7 @@ pub enum Mark {
 }
 
 impl Section {
-    pub fn fields(node: NodeId, count: usize) -> Section {
+    pub fn fields(node: NodeId, count: u8) -> Section {
         Section { node, title: Text::NONE, form: Form::Fields(count) }
     }
 
@@ -62,11 +62,11 @@ impl Section {
     }
 
     pub fn table(node: NodeId, title: Text, items: Vec<Item>) -> Section {
-        Section::bounded_table(node, title, items, usize::MAX)
+        Section::bounded_table(node, title, items, u8::MAX)
     }
 
     /// It takes no room for more than `most` rows.
-    pub fn bounded_table(node: NodeId, title: Text, items: Vec<Item>, most: usize) -> Section {
+    pub fn bounded_table(node: NodeId, title: Text, items: Vec<Item>, most: u8) -> Section {
         Section { node, title, form: Form::Table(items, most) }
     }
 

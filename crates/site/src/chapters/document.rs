@@ -42,8 +42,7 @@ impl Page<'_> {
         let metadata = Metadata { title: name, description: question, preview_title: question, preview: answer };
         let script = html! { script src={ (self.edition.up()) "chapter/main.js" } type="module" {} };
         let actions = html! {
-            a.quiet href={ (self.edition.up()) "?search" } { (self.say("Search", "搜索")) }
-            button.quiet.scripted id="share" aria-live="polite"
+            button.button.scripted id="share" aria-live="polite"
                 data-copied=(self.say("Link copied", "链接已复制")) { (self.say("Share", "分享")) }
         };
         Ok(html! {
@@ -51,7 +50,7 @@ impl Page<'_> {
             html lang=(self.edition.tag) data-chapter=(id) {
                 (self.document.head(&metadata, &script)?)
                 body {
-                    (self.document.bar(&self.words(name), &actions))
+                    (self.document.bar(&actions))
                     main.page.chapter {
                         p.chapter-name.small.muted { (self.words(name)) }
                         h1.question { (self.words(question)) }
@@ -68,6 +67,7 @@ impl Page<'_> {
                         section.said id="answer" {
                             h2 { (self.say("Thirty-second answer", "三十秒讲清楚")) }
                             (bullets(&self.words(answer)))
+                            @for table in &self.runs.alternatives { (table.html(&self.document)) }
                         }
                         section.said id="follow-ups" {
                             h2 { (self.say("Follow-up questions", "常见追问")) }
@@ -180,8 +180,9 @@ impl Page<'_> {
                 (interview::way_back(self.chapter.id, &self.document))
                 (self.playable_link().unwrap_or_default())
                 (self.sql_link())
-                (self.subjects_before_next_chapter())
-                p.following {
+                (interview::next_stops(self.chapter.id, &self.document))
+                div data-in-topic-order { (self.subjects_before_next_chapter()) }
+                p.following data-in-topic-order {
                     @if let Some(next) = next {
                         span { b { (number(next)) " " (self.words(&next.name)) } br; (self.words(&next.question)) }
                         a.button.first href={ (up) (CHAPTERS_FOLDER) "/" (next.id) "/" (self.edition.under) } {

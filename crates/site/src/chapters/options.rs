@@ -1,18 +1,23 @@
 //! The order in which a guess shows its options. Authors tend to write the right one last.
 
-use faultline_chapters::{CHAPTERS, Chapter, INTERVIEW_PATH};
+use faultline_chapters::{CHAPTERS, Chapter};
+use faultline_index::interview::STOPS;
 use faultline_text::Text;
 
 /// The options as shown, each with its index in the chapter's file, under which a reader's guess is stored.
 pub(crate) fn shown_options(chapter: &Chapter) -> Vec<(usize, &Text)> {
     // The positions are dealt out in turn, first along the interview path. Alphabetically, so that reading shows no cycle.
-    let order = |chapter: &Chapter| (!INTERVIEW_PATH.contains(&chapter.id), chapter.id);
+    let order = |chapter: &Chapter| (!is_on_path(chapter), chapter.id);
     let rank = CHAPTERS.iter().filter(|other| order(other) < order(chapter)).count();
 
     let guess = &chapter.guess;
     let mut options: Vec<_> = guess.options.iter().enumerate().collect();
     options.swap(guess.right, rank % guess.options.len());
     options
+}
+
+fn is_on_path(chapter: &Chapter) -> bool {
+    STOPS.iter().any(|stop| stop.chapter == chapter.id)
 }
 
 #[cfg(test)]
@@ -31,8 +36,8 @@ mod tests {
 
     #[test]
     fn the_right_option_is_evenly_placed() {
-        let all = tally(CHAPTERS.iter());
-        assert!(all.iter().max().unwrap() - all.iter().min().unwrap() <= 1, "{all:?}");
-        assert_eq!(tally(CHAPTERS.iter().filter(|chapter| INTERVIEW_PATH.contains(&chapter.id))), [5, 5, 5]);
+        for counts in [tally(CHAPTERS.iter()), tally(CHAPTERS.iter().filter(|chapter| is_on_path(chapter)))] {
+            assert!(counts.iter().max().unwrap() - counts.iter().min().unwrap() <= 1, "{counts:?}");
+        }
     }
 }

@@ -1,12 +1,13 @@
 //! The simulations and searches behind a chapter, which both languages share.
 
+use crate::interview::Alternatives;
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
 use faultline_picture::steps::stage::suited_to;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::{Diagram, Link, Picture};
+use faultline_scenario::link::{Diagram, LESSON, Link, Picture};
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
 use std::collections::BTreeMap;
@@ -20,6 +21,14 @@ pub(super) struct Staged {
 }
 
 impl Staged {
+    /// A first lesson has the plain flow. One about load or placement shows the system itself, unless its link names a picture.
+    fn lesson(mut link: Link) -> Staged {
+        let run = Run::of(link.scenario.clone());
+        link.picture.get_or_insert(if suited_to(&run) == Diagram::Steps { Diagram::Steps } else { Diagram::Live });
+        link.view.push(LESSON.to_owned());
+        Staged { id: "calm", link, run }
+    }
+
     /// Captions describe messages, so a run about load has the timeline beside its charts, unless its link names a picture.
     fn of(id: &'static str, mut link: Link) -> Staged {
         let run = Run::of(link.scenario.clone());
@@ -53,6 +62,8 @@ pub(super) struct Runs {
     /// Of the chapter's further search.
     pub further: Option<Outcome>,
     pub follow_ups: Vec<Thumbnail>,
+    /// The tables of its stop on the interview path.
+    pub alternatives: Vec<Alternatives>,
 }
 
 impl Runs {
@@ -61,7 +72,7 @@ impl Runs {
         let (property, _) = guess.shown_by;
         let guess = Staged::of("guess", asking(guess.story.run, property, catalogue)?);
         Ok(Runs {
-            calm: Staged::of("calm", Link::read(calm.run, catalogue)?),
+            calm: Staged::lesson(Link::read(calm.run, catalogue)?),
             fix: Staged::of("cure", asking(fix.run, property, catalogue)?).beside(&guess),
             guess,
             task: Staged::of("task", asking(task.search.run, task.search.property, catalogue)?),
@@ -69,6 +80,7 @@ impl Runs {
             searched: asking(chapter.search.run, chapter.search.property, catalogue)?.scenario,
             further: further.as_ref().map(|(_, search)| search.outcome(catalogue, 0, &mut drop)).transpose()?,
             follow_ups: follow_ups.iter().filter_map(|asked| thumbnails.get(asked.run)).cloned().collect(),
+            alternatives: Alternatives::of_stop(chapter.id, catalogue)?,
         })
     }
 }

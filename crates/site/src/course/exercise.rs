@@ -1,7 +1,7 @@
 //! An exercise's page. `static/study/exercise.js` fills it in, from `data-exercise` or from the exercise in a link.
 
 use super::legend::legend;
-use super::{Lesson, SYLLABUS, onward, status};
+use super::{Lesson, onward, status};
 use crate::document::Document;
 use crate::edition::Edition;
 use crate::failure::Failure;
@@ -10,6 +10,7 @@ use crate::prose::{with_code, without_code_marks};
 use faultline_chapters::CHAPTERS;
 use faultline_course::Listed;
 use faultline_course::live::Shown;
+use faultline_index::front::COURSE_FOLDER;
 use faultline_index::front::MANUAL_FOLDER;
 use faultline_text::{Text, say};
 use maud::{Markup, html};
@@ -41,7 +42,7 @@ pub(super) fn page(
         p.whole-chapter.small { a href="./" { (edition.words(&title)) " · Faultline" } }
     };
     let brief = without_code_marks(&exercise.brief);
-    document.study_page([&title, &brief], "exercise", SYLLABUS, &main)
+    document.study_page([&title, &brief], "exercise", &main)
 }
 
 /// The page for an exercise that comes in a link or a file.
@@ -66,7 +67,7 @@ pub(super) fn own_page(document: &Document) -> Result<(String, String), Failure>
         footer hidden { (sharing(edition)) }
         p.whole-chapter.small { a href="./" { "Faultline" } }
     };
-    document.study_page([&title, &brief], "exercise", SYLLABUS, &main)
+    document.study_page([&title, &brief], "exercise", &main)
 }
 
 fn workspace(shown: Option<&str>, origin: &Markup, document: &Document) -> Markup {
@@ -135,7 +136,7 @@ fn answer(document: &Document) -> Markup {
             }
             p.small.muted id="stored" hidden {
                 (say("Saved in this browser, which may clear it. ", "已保存在这个浏览器里，但可能被浏览器清除。"))
-                a href={ (document.href(SYLLABUS.0)) "#backup" } { (say("Back up", "去备份")) }
+                a href={ (document.href(COURSE_FOLDER)) "#backup" } { (say("Back up", "去备份")) }
             }
         }
     }

@@ -15,9 +15,6 @@ use faultline_text::{Text, say};
 use maud::{Markup, html};
 use std::sync::LazyLock;
 
-/// The link to the syllabus.
-const SYLLABUS: (&str, &Text) = (COURSE_FOLDER, &Text::new("All exercises", "全部练习"));
-
 /// A page of the course, as others link to it.
 struct Lesson {
     folder: String,
@@ -102,7 +99,7 @@ fn onward(next: Option<&Lesson>, document: &Document) -> Markup {
     };
     match next {
         Some(next) => next.link(document, &document.edition.say("Next", "下一题"), false),
-        None => syllabus.link(document, &document.edition.words(SYLLABUS.1), false),
+        None => syllabus.link(document, &document.edition.say("All exercises", "全部练习"), false),
     }
 }
 

@@ -1,7 +1,7 @@
 //! A puzzle's page: its run, into which the reader injects faults.
 
 use super::legend::legend;
-use super::{Lesson, SYLLABUS, onward, status};
+use super::{Lesson, onward, status};
 use crate::document::Document;
 use crate::failure::Failure;
 use crate::prose::{with_code, without_code_marks};
@@ -73,5 +73,5 @@ pub(super) fn files(
         footer { (onward(next, document)) }
     };
     let picture = svg::picture(&run, &Link { language: Some(edition.language), ..link }).map_err(failed)?;
-    Ok([document.study_page([&puzzle.title, &brief], "puzzle", SYLLABUS, &main)?, (document.file(PICTURE), picture)])
+    Ok([document.study_page([&puzzle.title, &brief], "puzzle", &main)?, (document.file(PICTURE), picture)])
 }

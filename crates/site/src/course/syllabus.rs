@@ -4,7 +4,6 @@ use super::folder_of;
 use crate::document::Document;
 use crate::failure::Failure;
 use faultline_course::{OWN, TRACKS, numbered};
-use faultline_index::front::{INTERVIEW, INTERVIEW_FOLDER};
 use faultline_text::Text;
 use maud::{Markup, html};
 
@@ -55,7 +54,7 @@ pub(super) fn page(document: &Document) -> Result<(String, String), Failure> {
         }
         (footer(document))
     };
-    document.study_page([&TITLE, &INTRODUCTION], "syllabus", (INTERVIEW_FOLDER, &INTERVIEW), &main)
+    document.study_page([&TITLE, &INTRODUCTION], "syllabus", &main)
 }
 
 fn footer(document: &Document) -> Markup {

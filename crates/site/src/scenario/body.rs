@@ -3,6 +3,7 @@
 use super::page::Page;
 use crate::edition::Edition;
 use crate::files::CHAPTERS_FOLDER;
+use crate::files::SCENARIOS;
 use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
 use faultline_index::subjects::subject_of;
@@ -29,15 +30,10 @@ const SIZES: Sizes = Sizes {
 /// in place of the stage.
 pub(super) fn frame(page: &Page, run: &Run) -> Markup {
     let edition = page.edition;
-    let protocol = page.listed.protocol;
-    let (_, other_path, other_name) = edition.other();
+    let header = edition.header(edition.up(), SCENARIOS);
     html! {
         div.app.first-frame {
-            header.bar {
-                a.mark href=(edition.up()) { "Faultline" }
-                span.place { (edition.words(&protocol.family().title())) " / " (edition.words(&protocol.name())) }
-                a.quiet href=(other_path) { (other_name) }
-            }
+            (header.html(&html! {}))
             main.page {
                 div.screen {
                     div.opening { (lead(page, run)) (chips(run, edition)) }

@@ -11,7 +11,7 @@ use faultline_text::say;
 use std::sync::Arc;
 
 /// The value of `index.LINE` for no index.
-const TABLE_SCAN: &str = "table-scan";
+pub const TABLE_SCAN: &str = "table-scan";
 
 pub(crate) struct Design<'w> {
     pub workload: &'w Workload,

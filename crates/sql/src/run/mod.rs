@@ -13,6 +13,8 @@ pub use state::{Outcome, Report};
 pub(crate) use state::{PURGED_ROWS_MAX, State, Transition};
 pub(crate) use trace::Trace;
 
+pub use design::TABLE_SCAN;
+
 use faultline_database::{Database, Datum, Effects, Error, Event, Session, Statement};
 use siphasher::sip::SipHasher13;
 

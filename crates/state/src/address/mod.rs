@@ -297,6 +297,7 @@ fn open(state: &mut State, mut link: Link) {
     state.frame.only = link.only.or(state.frame.only.filter(|_| is_embed)).filter(|_| state.frame.embedded);
     let reveals = link.view.iter().any(|key| key == link::REVEAL) || is_embed && state.frame.reveals;
     state.frame.reveals = reveals && state.frame.embedded && !link.scenario.values.is_sandbox();
+    state.frame.is_lesson = state.frame.only.is_some() && link.view.iter().any(|key| key == link::LESSON);
     // The fault menu previews verdicts.
     state.frame.read_only = link.readonly || state.frame.reveals || is_embed && state.frame.read_only;
     state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
@@ -316,6 +317,9 @@ fn open(state: &mut State, mut link: Link) {
     player.compare_settings(link.beside);
     if opens_comparison && player.compared.is_some() {
         player.section = Some(Section::Compare);
+    }
+    if state.frame.is_lesson {
+        player.unfolded = Some(Shared::new(player.run.outline().as_lesson(&player.run)));
     }
     state.bench = player;
     state.place = Route::Scenario;
@@ -401,6 +405,7 @@ pub fn of(state: &State) -> String {
             }
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
             link.view.extend(state.frame.reveals.then(|| link::REVEAL.to_owned()));
+            link.view.extend(state.frame.is_lesson.then(|| link::LESSON.to_owned()));
             link.to_string()
         }
     }

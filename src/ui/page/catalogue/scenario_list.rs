@@ -13,7 +13,7 @@ use faultline::scenario::catalogue::Listed;
 use faultline::scenario::run::{IncrementalRun, Run};
 use faultline::sim::driver::Limits;
 use faultline::state::address::{self, CATALOGUE};
-use faultline::state::{Action, Unfolded, verdict, words};
+use faultline::state::{Action, Unfolded, verdict};
 use faultline::text::{Language, Text};
 use gloo::timers::callback::Interval;
 use std::rc::Rc;
@@ -31,19 +31,18 @@ pub(super) struct RunSummary {
     id: &'static str,
     picture: Rc<Thumbnail>,
     status: verdict::PropertyStatus,
-    /// "No two databases decide differently: violated".
-    property: Text,
-    word: Text,
+    /// "All decisions agree", or the violation.
+    verdict: Text,
 }
 
 impl RunSummary {
     fn of(listed: Listed, run: &Run) -> RunSummary {
         let asked = run.asked();
-        let (status, property, word) = match asked {
-            Some(result) => (verdict::at_end(result), result.property.title.clone(), verdict::word(result)),
-            None => (verdict::PropertyStatus::Undecided, Text::same(""), Text::same("")),
+        let (status, verdict) = match asked {
+            Some(result) => (verdict::at_end(result), run.verdict_text(result, run.len().saturating_sub(1)).clone()),
+            None => (verdict::PropertyStatus::Undecided, Text::NONE),
         };
-        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(run)), status, property, word }
+        RunSummary { id: listed.entry.id, picture: Rc::new(Thumbnail::of(run)), status, verdict }
     }
 }
 
@@ -121,7 +120,6 @@ pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
 pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, question: Html, notes: Html) -> Html {
     let translate = |text: &Text| text.in_language(language).to_owned();
     let summary = summary_of(known, listed);
-    let colon = translate(&words::COLON);
     html! {
         <li key={listed.entry.id}>
             <a class="entry" href={address::of_scenario(listed.entry.id)}>
@@ -131,7 +129,7 @@ pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, ques
                 <span class="ends">
                     if let Some(summary) = summary {
                         { glyph(summary.status) }
-                        <span>{ translate(&summary.property) }{ colon }{ translate(&summary.word) }</span>
+                        <span>{ translate(&summary.verdict) }</span>
                     }
                 </span>
             </a>
@@ -169,8 +167,10 @@ pub fn all(contents: &ContentsProps) -> Html {
     };
     html! {
         <section class="all" id="scenarios" tabindex="-1">
-            <h2>{ say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language) }</h2>
-            <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
+            <details open={unfolded.protocol.is_some()}>
+                <summary><h2>{ say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language) }</h2></summary>
+                <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
+            </details>
         </section>
     }
 }

@@ -1,12 +1,13 @@
-//! The results of a search: the chapters to read, how well the catalogue covers the query, and the scenarios with the
+//! The results of a search: the questions that match, the chapters to read, how well the catalogue covers the query, and the scenarios with the
 //! reason for each.
 
 use super::scenario_list::{entry, use_outcomes};
-use crate::ui::page::subjects::beginning;
-use crate::ui::{history, shop, sql};
+use crate::ui::page::subjects::{beginning, chapter};
+use crate::ui::{environment, history, shop, sql};
 use faultline::say;
 use faultline::scenario::catalogue::Listed;
-use faultline::scenario::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Reason};
+use faultline::scenario::front::{INTERVIEW, INTERVIEW_FOLDER};
+use faultline::scenario::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Question, Reason};
 use faultline::state::address::CATALOGUE;
 use faultline::state::words;
 use faultline::text::{Language, Text};
@@ -118,12 +119,15 @@ impl Shown {
         let summary =
             if is_empty && results.coverage == Coverage::Partial { words::NO_MATCH } else { results.summary() };
         let class = if results.matches.is_empty() && chapters.is_empty() { "summary none" } else { "summary muted" };
+        let admission = results.admission().filter(|_| !(is_shop || is_history || is_sql));
         let heading = html! {
             <>
+                if let Some(admission) = admission { <p class="summary none" role="status">{ admission.in_language(language) }</p> }
+                { for results.questions(language).iter().map(|question| question_card(question, language)) }
+                if is_sql { { sql::search_link(query, language) } }
                 { for chapters.iter().map(|chapter| card(chapter, language)) }
                 if is_shop { { shop::search_link(language) } }
                 if is_history { { history::search_link(language) } }
-                if is_sql { { sql::search_link(language) } }
                 if !(is_empty && (is_shop || is_history || is_sql)) {
                     <p {class} role="status">{ summary.in_language(language) }</p>
                 }
@@ -131,6 +135,18 @@ impl Shown {
         };
         let omitted = results.matches.len().saturating_sub(SHOWN_MAX);
         Shown { heading, matches: rows(&results.matches), related: rows(&results.related), omitted }
+    }
+}
+
+fn question_card(Question { subject, stop, question, answer, .. }: &Question, language: Language) -> Html {
+    let on_path = stop.zip(environment::page_of(INTERVIEW_FOLDER, language)).map(|(id, page)| format!("{page}#{id}"));
+    let place = if on_path.is_some() { INTERVIEW } else { subject.name.clone() };
+    let in_chapter = || chapter(subject, language).map(|page| page + "#follow-ups");
+    html! {
+        <a class="to-chapter question-found" href={on_path.or_else(in_chapter).unwrap_or_else(|| beginning(subject, language))}>
+            <b>{ marked(question) }<small>{ place.in_language(language) }</small></b>
+            <span class="short-answer">{ marked(answer) }</span>
+        </a>
     }
 }
 

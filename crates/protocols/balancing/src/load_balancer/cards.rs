@@ -6,6 +6,7 @@ use super::message::Message;
 use super::picks::Picks;
 use super::provider::Provider;
 use super::settings::{Settings, Weights};
+use faultline_components::balancing::Algorithm;
 use faultline_components::balancing::Index;
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_protocol::prelude::*;
@@ -76,7 +77,7 @@ fn balancer_card(balancer: Option<&Balancer>, context: &EventContext, settings: 
             card.optional(Text::new("recent picks", "最近选中"), latest)
         }
     };
-    card.field(Text::new("algorithm", "算法"), Text::same(settings.algorithm.key()))
+    card.field(Text::new("algorithm", "算法"), algorithm_name(settings))
         .optional(Text::new("retries", "重试"), number(picks.map(|picks| picks.retries)))
         .band(balancer.and_then(|balancer| marked_down(balancer, context, settings)))
         .alert(is_miscounted.then_some(Text::new("Miscounted", "计数错误")))
@@ -162,4 +163,9 @@ pub(super) fn label(message: &Message, context: &EventContext, settings: &Settin
         Message::Leave => ("deregister", "注销"),
     };
     MessageLabel::of(Text::new(en, zh))
+}
+
+fn algorithm_name(settings: &Settings) -> Text {
+    let choice = <Algorithm as Choices>::ALL.iter().find(|choice| choice.key == settings.algorithm.key());
+    choice.map_or(Text::NONE, |choice| choice.name.clone())
 }

@@ -11,7 +11,7 @@ pub(super) fn label(message: &Message, settings: &Settings) -> MessageLabel {
         // Random IDs never recur, so their digits carry no information.
         let long = match key > settings.next_key() {
             true => say!("{verb} random ID", "{verb} 随机 ID"),
-            false => say!("{verb} key {key}", "{verb} 键 {key}"),
+            false => literal(format_args!("{verb} key {key}")),
         };
         MessageLabel::new(long, Text::same(verb))
     };

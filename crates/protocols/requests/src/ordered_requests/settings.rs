@@ -102,7 +102,7 @@ settings! {
             .named("Multithreading within a partition", "分区内多线程")
             .help(
                 "Whether a consumer distributes a partition's messages across its threads by key.",
-                "消费者是否把一个分区的消息按键分给多个线程。",
+                "消费者是否把一个分区的消息按 key 分给多个线程。",
             ),
         idempotent_producer: bool = on("idempotence")
             .named("Idempotent producer", "幂等生产者")

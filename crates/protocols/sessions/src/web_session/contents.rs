@@ -14,7 +14,7 @@ const SESSIONS: Text = Text::new("sessions", "会话");
 
 pub(super) fn of(context: &EventContext, world: &World, settings: &Settings) -> Panel {
     let view = context.view();
-    let table = |node, title, rows| Section::bounded_table(node, title, rows, settings.users.into());
+    let table = |node, title, rows| Section::bounded_table(node, title, rows, settings.users);
     let mut sections: Vec<Section> = view.all().map(|(node, browser)| cookie(node, browser)).collect();
 
     for (node, server) in view.all::<Server>() {

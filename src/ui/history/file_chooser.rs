@@ -1,21 +1,10 @@
-//! The front page's drop zone and the file chooser for histories. `sharing/import.rs` handles drops anywhere on the
-//! page.
+//! The file chooser for histories. `sharing/import.rs` handles drops anywhere on the page.
 
 use crate::ui::history;
-use faultline::scenario::front::{CHECK_HISTORY, CHOOSE_FILE, HISTORY_INVITATION};
+use faultline::scenario::front::CHOOSE_FILE;
 use faultline::text::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-pub fn drop_zone(language: Language) -> Html {
-    html! {
-        <section class="drop-zone">
-            <h2>{ CHECK_HISTORY.in_language(language) }</h2>
-            <p>{ HISTORY_INVITATION.in_language(language) }</p>
-            { file_chooser(language, "button") }
-        </section>
-    }
-}
 
 /// A button that opens the chosen file on the history page.
 pub fn file_chooser(language: Language, class: &'static str) -> Html {

@@ -1,0 +1,74 @@
+//! Compiles `interview.toml`.
+
+use crate::document::{Node, Result, list, option};
+use crate::tree::Tree;
+
+/// The keys of a stop that has an answer of its own, and not that of the chapter with its ID.
+const OWN_KEYS: [&str; 5] = ["chapter", "run", "name", "question", "answer"];
+
+pub fn stops(tree: &Tree) -> Result<Vec<Node<'_>>> {
+    let parts = tree.arrays("interview.toml", "part")?;
+    Ok(parts.iter().map(|part| part.items_of("stop")).collect::<Result<Vec<_>>>()?.concat())
+}
+
+/// `PARTS` is a separate table, so that the front page does not load the stops.
+pub fn compile(tree: &Tree) -> Result<String> {
+    let parts = list(tree.arrays("interview.toml", "part")?, |part| {
+        let title = part.with_keys(&["title", "stop"])?.get("title")?.text()?;
+        let ids = list(part.get("stop")?.items()?, |stop| stop.get("id")?.literal())?;
+        Ok(format!("Part {{ title: {title}, stops: &[{ids}] }}"))
+    })?;
+    let stops = list(stops(tree)?, |node| stop(tree, node))?;
+    Ok(format!("pub static PARTS: &[Part] = &[{parts}];\npub static STOPS: &[Stop] = &[{stops}];\n"))
+}
+
+fn stop(tree: &Tree, node: Node) -> Result<String> {
+    let own_keys = if node.optional("chapter").is_some() { &OWN_KEYS[..] } else { &[] };
+    node.with_keys(&[&["id", "point", "table"], own_keys].concat())?;
+
+    let chapter = node.get("chapter").or_else(|_| node.get("id"))?;
+    if !tree.chapters().any(|(id, _)| chapter.string() == Some(id)) {
+        return Err(chapter.error("no chapter has this ID"));
+    }
+
+    let own = option(node.optional("chapter"), |_| {
+        Ok(format!(
+            "Answer {{ {}, run: {} }}",
+            node.texts(&["name", "question", "answer"])?,
+            tree.link(node.get("run")?)?
+        ))
+    })?;
+    let points = list(node.items_of("point")?, |point| {
+        let text = point.with_keys(&["text", "scenario"])?.get("text")?.text()?;
+        Ok(format!(
+            "Point {{ text: {text}, scenario: {} }}",
+            option(point.optional("scenario"), |id| tree.scenario(id))?
+        ))
+    })?;
+    let tables = list(node.items_of("table")?, |it| table(tree, it))?;
+    let [id, chapter] = [node.get("id")?.literal()?, chapter.literal()?];
+    Ok(format!("Stop {{ id: {id}, chapter: {chapter}, own: {own}, points: &[{points}], tables: &[{tables}] }}"))
+}
+
+fn table(tree: &Tree, node: Node) -> Result<String> {
+    node.with_keys(&["title", "words", "columns", "results", "row"])?;
+    let columns = node.get("columns")?.items()?;
+    let rows = list(node.get("row")?.items()?, |row| {
+        let cells = row.with_keys(&["name", "run", "cells"])?.get("cells")?.items()?;
+        if cells.len() != columns.len() {
+            return Err(row.error(format!("expected {} cells, one for each column", columns.len())));
+        }
+
+        let name = row.get("name")?.text()?;
+        Ok(format!(
+            "Row {{ name: {name}, run: {}, cells: &[{}] }}",
+            tree.link(row.get("run")?)?,
+            list(cells, Node::text)?
+        ))
+    })?;
+
+    let texts = node.texts(&["title", "words"])?;
+    let columns = list(columns, Node::text)?;
+    let results = list(node.get("results")?.items()?, Node::literal)?;
+    Ok(format!("Table {{ {texts}, columns: &[{columns}], results: &[{results}], rows: &[{rows}] }}"))
+}

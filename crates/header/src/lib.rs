@@ -1,0 +1,116 @@
+//! The header of every page. Static pages write it with [`Header::html`], and the app renders the same from these constants.
+
+use faultline_text::{Language, Text};
+use maud::{Markup, html};
+
+/// Where a link leads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// The folder of a static page.
+    Page(&'static str),
+    /// A path in the app.
+    App(&'static str),
+    /// The topics on the front page.
+    Topics,
+}
+
+pub struct Entry {
+    pub name: Text,
+    pub target: Target,
+}
+
+pub const INTERVIEW: Entry =
+    Entry { name: Text::new("Interview path", "面试路线"), target: Target::Page("interview") };
+pub const TOPICS: Entry = Entry { name: Text::new("Topics", "专题"), target: Target::Topics };
+pub const SQL: Entry = Entry { name: Text::new("Check SQL", "检查 SQL"), target: Target::App("1/sql") };
+pub const HISTORY: Entry =
+    Entry { name: Text::new("Check a history", "检查操作历史"), target: Target::App("1/history/") };
+pub const COURSE: Entry = Entry { name: Text::new("Course", "课程"), target: Target::Page("course") };
+pub const MANUAL: Entry = Entry { name: Text::new("Manual", "手册"), target: Target::Page("manual") };
+pub const PLAYGROUND: Entry = Entry { name: Text::new("Playground", "编写协议"), target: Target::App("1/own") };
+
+/// A narrow window has only the first entries, and a phone none: its front page lists them.
+pub static MENU: [Entry; 6] = [INTERVIEW, TOPICS, SQL, HISTORY, COURSE, MANUAL];
+
+/// The front page's tools, and what each is for.
+pub static TOOLS: [(Entry, Text); 5] = [
+    (
+        PLAYGROUND,
+        Text::new(
+            "Model-check your own design, in a few dozen lines of Python.",
+            "用几十行 Python 为自己的设计建模，自动做模型检查。",
+        ),
+    ),
+    (SQL, Text::new("Can your SQL transactions deadlock?", "你的 SQL 事务会死锁吗？")),
+    (HISTORY, Text::new("Is your Jepsen log linearizable?", "Jepsen 日志是否满足线性一致性？")),
+    (COURSE, Text::new("Puzzles and graded exercises.", "故障挑战和自动判题的练习。")),
+    (MANUAL, Text::new("Embedding, the command line and CI.", "嵌入、命令行和 CI。")),
+];
+
+pub const SEARCH: Text = Text::new("Search scenarios", "搜索场景");
+/// In each language, the name of the other.
+pub const OTHER_LANGUAGE: Text = Text::new("中文", "EN");
+
+/// Paths on a grid of 16 × 16.
+pub mod icon {
+    pub const THEME: &str = "M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11";
+    pub const SEARCH: &str = "M7 2.500a4.500 4.500 0 1 0 0 9 4.500 4.500 0 0 0 0-9zM10.500 10.500 14 14";
+    pub const CODE: &str = "M5.500 4l-4 4 4 4M10.500 4l4 4-4 4";
+}
+
+/// The header of a static page.
+pub struct Header<'a> {
+    pub language: Language,
+    /// The path to the site's root, ending in a slash.
+    pub root: &'a str,
+    /// The page's own folder in the site.
+    pub folder: &'a str,
+    /// The URL of the page in the other language, if it has one.
+    pub translation: Option<&'a str>,
+}
+
+impl Header<'_> {
+    pub fn href(&self, target: Target) -> String {
+        let root = self.root;
+        match target {
+            Target::Page(folder) if self.language == Language::English => format!("{root}{folder}/"),
+            Target::Page(folder) => format!("{root}{folder}/zh/"),
+            Target::App(path) => format!("{root}#{path}"),
+            Target::Topics => format!("{root}?topics"),
+        }
+    }
+
+    /// The page's own `actions` come last. `static/chapter/first.js` runs the theme's button.
+    pub fn html(&self, actions: &Markup) -> Markup {
+        let say = |text: &Text| text.in_language(self.language).to_owned();
+        let is_current =
+            |target| matches!(target, Target::Page(folder) if self.folder.split('/').next() == Some(folder));
+        let other_tag = if self.language == Language::English { "zh-Hans" } else { "en" };
+        let theme = say(&Text::new("Switch the theme", "切换主题"));
+        html! {
+            header.bar {
+                a.mark href=(self.root) { "Faultline" }
+                nav.sections aria-label=(say(&Text::new("Site", "站点"))) {
+                    @for Entry { name, target } in &MENU {
+                        a href=(self.href(*target)) aria-current=[is_current(*target).then_some("page")] { (say(name)) }
+                    }
+                }
+                a.quiet.write href=(self.href(PLAYGROUND.target)) { (glyph(icon::CODE)) span { (say(&PLAYGROUND.name)) } }
+                a.quiet href={ (self.root) "?search" } aria-label=(say(&SEARCH)) { (glyph(icon::SEARCH)) }
+                @if let Some(href) = self.translation {
+                    a.quiet href=(href) hreflang=(other_tag) lang=(other_tag) { (say(&OTHER_LANGUAGE)) }
+                }
+                button.quiet.theme-switch aria-label=(theme) { (glyph(icon::THEME)) }
+                (actions)
+            }
+        }
+    }
+}
+
+fn glyph(path: &str) -> Markup {
+    html! {
+        svg width="1rem" height="1rem" viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.5" aria-hidden="true" {
+            path d=(path) {}
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! The path has a place for every fundamental, its tables have results, and its chapters begin with the plain flow.
+
+use super::*;
+use faultline_catalogue::CATALOGUE;
+use faultline_chapters::Step;
+use faultline_index::interview::Stop;
+use faultline_picture::steps::stage::suited_to;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::outline::{Outline, RowKind};
+use faultline_scenario::run::Run;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::NodeId;
+use std::collections::BTreeSet;
+
+const KNOWN: Catalogue = Catalogue(CATALOGUE);
+
+/// Everything that a stop says in Chinese.
+fn text_of(stop: &'static Stop) -> String {
+    let rows = stop.tables.iter().flat_map(|table| table.rows).flat_map(|row| row.cells.iter().chain([&row.name]));
+    let texts = stops::texts(stop).unwrap().into_iter().chain(stop.points.iter().map(|point| &point.text)).chain(rows);
+    texts.map(|text| &*text.zh).collect()
+}
+
+#[test]
+fn every_fundamental_has_its_stop_in_order() {
+    let mut position = 0;
+    let mut missing = Vec::new();
+    for line in include_str!("fundamentals.txt").lines().filter(|line| !line.starts_with('#')) {
+        let [heading, id, terms] = line.split(" | ").collect::<Vec<_>>()[..] else { panic!("{line}") };
+        position +=
+            STOPS[position..].iter().position(|stop| stop.id == id).unwrap_or_else(|| panic!("out of order: {line}"));
+
+        let text = text_of(&STOPS[position]);
+        missing.extend(
+            terms.split('、').filter(|term| !text.contains(term)).map(|term| format!("{heading}: {id} lacks {term}")),
+        );
+    }
+    assert!(missing.is_empty(), "{missing:#?}");
+}
+
+#[test]
+fn every_flashcard_has_its_own_key_and_the_released_ones_stay_on_the_path() {
+    let keys: Vec<String> =
+        chapters().flat_map(|chapter| chapter.follow_ups.iter().map(|asked| chapter.card_key(asked))).collect();
+    assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), keys.len());
+
+    #[expect(deprecated)]
+    let released = faultline_chapters::INTERVIEW_PATH;
+    assert!(released.iter().all(|id| STOPS.iter().any(|stop| stop.id == *id)));
+}
+
+#[test]
+fn every_row_of_a_table_has_all_its_results() {
+    let tables = STOPS.iter().flat_map(|stop| Alternatives::of_stop(stop.id, KNOWN).unwrap());
+    let counts = tables.map(|Alternatives { table, results }| {
+        assert!(results.iter().all(|row| row.len() == table.results.len()), "{}: {results:?}", table.title);
+        results.len()
+    });
+    assert_eq!(counts.collect::<Vec<_>>(), [7, 2, 4]);
+}
+
+/// What is wrong with the picture at a caption. `previous` is the event of the one before.
+fn flaws(run: &Run, outline: &Outline, Step { event, words, .. }: &Step, previous: Option<u32>) -> Vec<String> {
+    let mut flaws = Vec::new();
+    if outline.reached(*event) <= previous.map_or(0, |previous| outline.reached(previous)) {
+        flaws.push("adds no row".to_owned());
+    }
+
+    let is_drawn = |node: &NodeId| outline.columns.iter().any(|column| column.nodes.contains(node));
+    let names = (0..run.topology.nodes.len() as u8).map(NodeId).filter(|node| !is_drawn(node));
+    let names = names.map(|node| run.topology.display_name(node));
+    flaws.extend(names.filter(|name| words.en.contains(&*name.en)).map(|name| format!("has no column for {name}")));
+
+    let has_response = |kind: &RowKind| matches!(kind, RowKind::Messages(arrow) if !arrow.responses.is_empty());
+    flaws.extend(outline.rows.iter().filter(|row| has_response(&row.kind)).map(|row| format!("merges {}", row.label)));
+    flaws
+}
+
+#[test]
+fn a_first_lesson_has_the_plain_flow() {
+    let mut problems = Vec::new();
+    for Chapter { id, calm, .. } in chapters() {
+        let link = Link::read(calm.run, KNOWN).unwrap();
+        let run = Run::of(link.scenario);
+        let is_fault = |fault: &Fault| !matches!(fault, Fault::Intervention { key: "join", .. });
+        problems.extend(run.scenario.faults.iter().any(is_fault).then(|| format!("{id} has a fault")));
+        if link.picture.unwrap_or(suited_to(&run)) != Diagram::Steps {
+            continue;
+        }
+
+        let mut outline = run.outline().as_lesson(&run);
+        let mut previous = None;
+        for step in calm.steps {
+            outline = outline.narrating(&run, step.event).unwrap_or(outline);
+            let found = flaws(&run, &outline, step, previous.replace(step.event));
+            problems.extend(found.iter().map(|flaw| format!("{id}: “{}” {flaw}", step.words)));
+        }
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+}
