@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { faultline } from "./lib/command.mjs";
-import { address, press } from "./lib/laboratory.mjs";
+import { address, openGroups, press } from "./lib/laboratory.mjs";
 import { found, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true };
@@ -74,6 +74,7 @@ test("on a phone, two taps lead from the front page to each topic's answer", () 
       ["service-registry", /自我保护/],
       ["zab", /zxid/],
     ]) {
+      await openGroups(page);
       await page.locator(`.app:not(.first-frame) .subject[href*="learn/${chapter}/"]`).tap();
       await page.locator('a[href="#answer"]:visible').first().tap();
       assert.match(await page.locator("#answer").innerText(), term);

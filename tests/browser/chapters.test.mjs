@@ -6,7 +6,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { launch, open } from "./lib/browser.mjs";
-import { laboratory } from "./lib/laboratory.mjs";
+import { laboratory, openGroups } from "./lib/laboratory.mjs";
 import { dist, serve } from "./lib/server.mjs";
 
 let browser, site, ids;
@@ -117,6 +117,7 @@ for (const [stage, english, chinese] of [
     for (const [locale, [name, typed, understood]] of [["en", english], ["zh-CN", chinese]]) {
       const visit = await laboratory(browser, site, "", { ...phone, locale });
       const { page } = visit;
+      await openGroups(page);
       await page.locator(".app:not(.first-frame) .subject .name").getByText(name, { exact: true }).tap();
       await page.locator("#calm [aria-current]").waitFor();
       assert.equal(await page.locator("#calm .steps li:visible").count(), 1);
@@ -206,7 +207,7 @@ test("the top of a chapter leads to its sections, shares its link and opens the 
   await page.getByRole("button", { name: "Link copied" }).waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${site.url}learn/tcc/`);
 
-  await page.getByRole("link", { name: "Search", exact: true }).tap();
+  await page.getByRole("link", { name: "Search scenarios", exact: true }).tap();
   await page.locator("input#search:focus").waitFor();
   assert.equal(await page.evaluate(() => location.search), "");
   await visit.close();
@@ -243,7 +244,8 @@ test("a task is solved by pointing at the run", async () => {
 test("whoever comes back sees what was read, and goes on at the step where they were", async () => {
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
-  await page.locator("#go-on").tap();
+  await openGroups(page);
+  await page.locator(".subject").first().tap();
   await page.locator("#answer").scrollIntoViewIfNeeded();
   await page.waitForFunction(() => localStorage.getItem("faultline.opened")?.includes("read/2pc"));
   await page.getByRole("link", { name: "Next chapter" }).tap();
@@ -256,6 +258,7 @@ test("whoever comes back sees what was read, and goes on at the step where they 
   await page.goto(site.url);
   const on = page.locator("#go-on", { hasText: "Continue: 3PC" });
   await on.waitFor();
+  await openGroups(page);
   assert.deepEqual(await page.locator("li.read .name").allInnerTexts(), ["2PC"]);
   await on.tap();
   await page.waitForFunction(() => Math.abs(document.querySelector("#guess")?.getBoundingClientRect().top) < 2);

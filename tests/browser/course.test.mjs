@@ -22,7 +22,7 @@ async function copyable(page, id) {
 
 test("from the front page, a starter fails on its own lines, and a correct answer passes and is remembered", async () => {
   await studying("", async (page) => {
-    await page.locator(".tiles .course:visible").click();
+    await page.locator(".tool-list a[href$='course/']:visible").click();
     await page.getByRole("link", { name: "Charge each order once" }).click();
     assert.match(await graded(page), /Failed: “No order is charged twice.*\n+Faults: Drop/);
     const run = page.frameLocator("#run iframe");

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { open, started } from "./lib/browser.mjs";
-import { address, laboratory, question } from "./lib/laboratory.mjs";
+import { address, laboratory, openGroups, question } from "./lib/laboratory.mjs";
 import { choose, node, pointAt, tool } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
@@ -32,6 +32,7 @@ for (const [sought, name, shown] of [
   test(`a stranger on a phone finds ${sought} by a finger alone`, async () => {
     const visit = await laboratory(browser, site, "", phone);
     const { page } = visit;
+    await openGroups(page);
     await runsOf(page, name).tap();
     const run = below(page).first();
     const asked = await run.innerText();
@@ -51,17 +52,13 @@ test("the first screen says what this is, shows a running sandbox, and has one c
     const { page } = visit;
     await started(page);
     await page.locator("#flow svg.paper[data-written]").waitFor();
-    // A phone's first screen is the sandbox, whose first button is the call to action.
-    const beside = options.viewport.width > 720 ? ["#try"] : [];
-    for (const part of ["h1", ".live h2", ".live-captions", "#flow", "#tool-0", ...beside]) assert.ok(await isInSight(page.locator(part)), part);
+    for (const part of ["h1", ".live h2", ".live-captions", "#flow", "#tool-0", "#try"]) assert.ok(await isInSight(page.locator(part)), part);
     assert.match(await page.locator("h1").innerText(), /^(See how distributed systems break|看懂分布式系统)/);
     assert.match(await page.locator("#play").getAttribute("aria-label"), /^(Pause|暂停)$/);
-    assert.match(await page.locator("#go-on").innerText(), /Start with 2PC|从 2PC 开始/);
     const filled = await page.locator("button, a").evaluateAll((all) => all.filter((element) => element.matches(".first") && element.checkVisibility()).length);
     assert.equal(filled, 1);
     await page.locator("#try").click();
-    await page.locator(".sandbox #scrubber").waitFor();
-    await address(page, /^#1\/raft-sandbox/);
+    await page.locator(".stop#splitting").waitFor();
     visit.assertQuiet();
     await visit.close();
   }
@@ -86,15 +83,13 @@ test("the playground is one click from the front page and from a run, whose bar 
   for (const options of [desk, phone, { ...phone, locale: "en", viewport: { width: 390, height: 844 } }]) {
     const visit = await laboratory(browser, site, "", options);
     const { page } = visit;
-    assert.match(await page.locator(".pitch p").innerText(), /^Models .*counterexamples|模型.*反例/);
-    assert.match(await page.locator(".tiles .write b").innerText(), /own design|自己的设计/);
-    await page.locator("#try").click();
+    await page.locator('.tool-list a[href="#1/own"]').waitFor();
+    await page.goto(`${site.url}#1/raft-sandbox`);
     const link = page.locator(".bar > .write");
     await link.waitFor();
     assert.ok((await page.locator(".bar").boundingBox()).height < 60);
     await link.click();
     await address(page, /^#1\/own/);
-    await link.waitFor({ state: "detached" });
     visit.assertQuiet();
     await visit.close();
   }
@@ -146,7 +141,7 @@ test("fencing, a pause, Undo and Start over all stay on the front page", async (
   await visit.close();
 });
 
-test("every topic has a picture and a question, and the tiles count what is listed", async () => {
+test("every topic has a picture and a question", async () => {
   for (const locale of ["en", "zh-CN"]) {
     const visit = await laboratory(browser, site, "", { ...desk, locale });
     const { page } = visit;
@@ -154,40 +149,38 @@ test("every topic has a picture and a question, and the tiles count what is list
       all.map((card) => [card.querySelector(".asks").textContent, getComputedStyle(card.querySelector(".drawing"), "::before").maskImage]));
     assert.ok(cards.length > 12);
     for (const [asks, picture] of cards) assert.ok(/[?？]$/.test(asks) && picture.startsWith("url("), asks);
-    const count = async (selector) => Number(/\d+/.exec(await page.locator(selector).innerText())[0]);
-    assert.equal(await count(".tiles .learn"), cards.length);
-    assert.equal(await count(".tiles .browse"), await count(".all h2"));
     await visit.close();
   }
 });
 
-test("links lead to a family and to the scenarios, from the front page and from another", async () => {
+test("links lead to a family and to the topics, from the front page and from another", async () => {
   const visit = await laboratory(browser, site, "");
   const { page } = visit;
   await page.locator(".jump a").last().click();
   assert.ok(await isInSight(page.locator(".family").last()));
   await page.locator(".sections a", { hasText: "Check a history" }).click();
   await page.locator("#own-history").waitFor();
-  await page.locator(".sections a", { hasText: "Scenarios" }).click();
-  await page.locator("#scenarios:focus").waitFor();
-  assert.ok(await isInSight(page.locator(".all h2")));
+  await page.locator(".sections a", { hasText: "Topics" }).click();
+  await page.locator("#topics:focus").waitFor();
+  assert.ok(await isInSight(page.locator(".contents h2")));
   visit.assertQuiet();
   await visit.close();
 });
 
-test("a history chosen on the front page is checked", async () => {
+test("a history is chosen and checked from the front page's tools", async () => {
   const visit = await laboratory(browser, site, "");
-  await visit.page.locator(".drop-zone input").setInputFiles(fileURLToPath(new URL("../histories/lost-write.edn", import.meta.url)));
+  await visit.page.locator(".tool-list").getByRole("link", { name: "Check a history" }).click();
+  await visit.page.getByLabel("Choose a file").setInputFiles(fileURLToPath(new URL("../histories/lost-write.edn", import.meta.url)));
   await visit.page.locator(".judged-history").waitFor();
   visit.assertQuiet();
   await visit.close();
 });
 
-test("a file in the drop zone goes to the history checker, even if its fields are unknown", async () => {
+test("a dropped file goes to the history checker, even if its fields are unknown", async () => {
   const visit = await laboratory(browser, site, "");
   const { page } = visit;
   await page.locator("#scenarios").waitFor();
-  await page.locator(".drop-zone").evaluate((zone) => {
+  await page.locator(".tool-list").evaluate((zone) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['{"who":1,"did":"put"}\n'], "log.jsonl"));
     zone.dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
@@ -195,6 +188,53 @@ test("a file in the drop zone goes to the history checker, even if its fields ar
   await page.locator("#own-history").waitFor();
   assert.doesNotMatch(await page.locator("body").innerText(), /recompress/);
   visit.assertQuiet();
+  await visit.close();
+});
+
+test("a phone's front page has at most four screens until a group is opened", async () => {
+  for (const locale of ["en", "zh-CN"]) {
+    const visit = await laboratory(browser, site, "", { ...phone, locale, viewport: { width: 390, height: 664 } });
+    const { page } = visit;
+    await page.locator("#scenarios").waitFor();
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    assert.ok(height <= 4 * 664, `${height} px`);
+
+    await page.locator("#open-family-1").tap();
+    assert.equal(await page.locator(".subject:visible").count(), 5);
+    await visit.close();
+  }
+});
+
+test("Back returns to the query and its results, from a scenario and from a chapter", async () => {
+  const visit = await laboratory(browser, site, "", phone);
+  const { page } = visit;
+  await page.locator("#search").fill("加权随机");
+  for (const [result, opened] of [[".entry", "#scrubber"], [".to-chapter", "#calm"]]) {
+    await page.locator(result).first().tap();
+    await page.locator(".front").waitFor({ state: "detached" });
+    await page.locator(opened).waitFor();
+    await page.goBack();
+    await page.locator(".entry").first().waitFor();
+    assert.equal(await page.locator("#search").inputValue(), "加权随机");
+  }
+  await visit.close();
+});
+
+test("the app, a chapter and the manual have the same header", async () => {
+  const visit = await laboratory(browser, site, "", desk);
+  const { page } = visit;
+  const headers = [];
+  for (const [path, ready] of [["#1/2pc-all-yes", "#scrubber"], ["learn/2pc/", "#calm"], ["manual/", ".manual"]]) {
+    await page.goto(site.url + path);
+    await page.locator(ready).waitFor();
+    headers.push(await page.locator(".bar :is(.mark, .sections a, .write)").allInnerTexts());
+  }
+  assert.equal(headers[0].length, 8);
+  assert.deepEqual(headers.slice(1), [headers[0], headers[0]]);
+
+  await page.locator(".theme-switch").click();
+  await page.locator(".sections a", { hasText: "Topics" }).click();
+  await page.locator(":root[data-theme=light] #topics").waitFor();
   await visit.close();
 });
 
@@ -239,6 +279,7 @@ test("of all runs those of one protocol are unfolded, and only their pictures ar
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
   const chapters = page.locator(".chapters button");
+  await page.locator("#open-scenarios").tap();
   await chapters.first().waitFor();
   assert.equal(await page.locator(".entry, .thumbnail").count(), 0);
   const all = Number(/\d+/.exec(await page.locator(".all h2").innerText())[0]);
@@ -285,6 +326,7 @@ test("whoever comes back goes on where they were, and finds unfolded what was", 
   await page.goto(site.url);
   const on = page.locator("#go-on", { hasText: "接着读：Redis 锁" });
   await on.waitFor();
+  await openGroups(page);
   assert.equal(await page.locator("li.here .name").innerText(), "Redis 锁");
   assert.equal(await page.locator("li.read .name").allInnerTexts().then(String), "2PC");
   await on.tap();
@@ -304,7 +346,6 @@ test("a browser that keeps nothing has the same page, and whoever follows a link
   assert.equal(await page.locator("#go-on, .contents, .subject").count(), 0);
   await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }));
   await page.goto(site.url);
-  await page.locator("#go-on", { hasText: "从 2PC 开始" }).waitFor();
   await runsOf(page, "Saga").tap();
   await below(page).first().tap();
   await question(page).filter({ hasNotText: "看懂分布式系统" }).waitFor();

@@ -7,10 +7,11 @@ import { site } from "./lib/stage.mjs";
 
 test("the path leads from the front page to answers, flashcards and a list of mistakes that empties again", async () => {
   await studying("", async (page) => {
-    await page.locator(".tiles .interview:visible").tap();
-    await page.locator("#cap .bullets", { hasText: "partition" }).waitFor();
-    assert.equal(await page.locator("#path > section").count(), 15);
+    await page.locator(".pitch .first:visible").tap();
+    await page.locator("#cap summary").tap();
+    await page.locator("#cap .bullets", { hasText: "partition" }).first().waitFor();
 
+    await page.locator("#tcc summary").tap();
     await page.locator("#tcc").getByRole("link", { name: "4 flashcards" }).tap();
     const card = page.locator("[data-card]:visible");
     const missed = await card.locator("h2").innerText();
@@ -22,7 +23,7 @@ test("the path leads from the front page to answers, flashcards and a list of mi
     }
     await page.getByText("You knew 3 of 4.").waitFor();
     await page.locator("#onward").tap();
-    await page.locator("#outbox").getByRole("link", { name: "Watch it fail" }).tap();
+    await page.locator("#outbox").getByRole("link", { name: "Read the chapter" }).tap();
     await page.waitForURL(/learn/);
     await page.locator("#guess .options button:not([data-verdict^=Correct])").first().tap();
     await page.getByRole("link", { name: "Back to the path" }).tap();
@@ -37,6 +38,31 @@ test("the path leads from the front page to answers, flashcards and a list of mi
     await page.getByRole("link", { name: "Mistakes 1" }).waitFor();
     await page.getByRole("link", { name: "Questions", exact: true }).tap();
     await page.locator("#tcc .held", { hasText: "4 of 4 known" }).waitFor();
+  }, phone);
+});
+
+test("a stop has a figure and counts as read, and its chapter leads on to the next stop", async () => {
+  await studying("interview/#flexible-transactions", async (page) => {
+    await page.waitForFunction(() => document.querySelector(".stop[open] img").naturalWidth > 0);
+    await page.getByText(/^1 of \d+ read$/).waitFor();
+
+    await page.getByRole("link", { name: "Read the chapter" }).tap();
+    await page.waitForURL(/learn\/base/);
+    await page.getByRole("link", { name: "Next question" }).tap();
+    await page.locator("#queryable-operation[open]").waitFor();
+    await page.getByText(/^2 of \d+ read$/).waitFor();
+
+    await page.goto(`${site.url}learn/base/`);
+    await page.getByRole("link", { name: "Next chapter" }).waitFor();
+    assert.equal(await page.getByRole("link", { name: "Next question" }).count(), 0);
+  }, phone);
+});
+
+test("a row of the schemes' table opens its run", async () => {
+  await studying("interview/#which-scheme", async (page) => {
+    await page.locator("#which-scheme tr", { hasText: "Local message table" }).getByRole("link").tap();
+    await page.locator("#scrubber").waitFor();
+    assert.match(page.url(), /#1\/outbox.*crash=b@0/);
   }, phone);
 });
 

@@ -153,7 +153,7 @@ test("at its limit a sandbox says so, and starts over", () => {
 
 test("the front page's sandbox stops while it is off screen", () =>
   visiting("", async (page) => {
-    await page.locator(".drop-zone").scrollIntoViewIfNeeded();
+    await page.locator(".tool-list").scrollIntoViewIfNeeded();
     await idle(page);
     const position = await page.locator("#scrubber").inputValue();
     await fastForward(page);
@@ -251,7 +251,7 @@ function clippedNames() {
 for (const locale of ["en", "zh-CN"]) {
   test(`every sandbox opens healthy on a phone, and no button is clipped: ${locale}`, () =>
     visiting("", async (page) => {
-      await page.locator(".to-sandbox").first().waitFor();
+      await page.locator(".to-sandbox").first().waitFor({ state: "attached" });
       const links = new Set(await page.locator(".to-sandbox").evaluateAll((all) => all.map(({ hash }) => hash.slice(1))));
       assert.ok(links.size >= 30, `only ${links.size} sandboxes`);
 

@@ -45,7 +45,7 @@ test("every page fits a phone under the strict policy, is linked to, and has no 
     // The app's links are parsed by tests/repository/docs.rs.
     const exists = anchors.has(target)
       ? !anchor || anchors.get(target).includes(anchor)
-      : target === site.url || files.includes(target.replace(`${site.url}manual/`, ""));
+      : [site.url, ...["course/", "interview/"].flatMap((page) => [site.url + page, `${site.url}${page}zh/`])].includes(target) || files.includes(target.replace(`${site.url}manual/`, ""));
     assert.ok(exists, `${from} links to ${to}`);
     if (target !== from) unlinked.delete(target);
   }

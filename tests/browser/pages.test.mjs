@@ -134,7 +134,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     });
     const caption = path ? ".narration" : ".live-status span";
     const both = { question: "h1.question", sentence: caption, flow: path ? ".flow" : ".live-picture" };
-    if (!path) Object.assign(both, { asks: ".live h2", captions: ".live-captions", tools: ".live-tools button", way: ".pitch .first", tiles: ".tiles", search: ".find", subject: ".subject .name", last: "li:last-child .subject" });
+    if (!path) Object.assign(both, { asks: ".live h2", captions: ".live-captions", tools: ".live-tools button", way: ".pitch .first", path: ".path", search: ".find", group: ".family h3", last: ".family:last-child h3" });
     else Object.assign(both, { answer: ".answer", verdict: ".verdict-line" });
     const places = async () => {
       const found = {};

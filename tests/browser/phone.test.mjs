@@ -47,7 +47,7 @@ test("the search field takes what is typed, key by key, whatever is found", asyn
   await page.locator(".contents .none").waitFor();
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.press("Backspace");
-  await page.locator(".subject").nth(3).waitFor();
+  await page.locator(".family").nth(3).waitFor();
   assert.equal(await page.evaluate(() => document.activeElement.dataset.first), "yes", "it is another field, or lost the focus");
   visit.assertQuiet();
   await visit.close();

@@ -23,7 +23,7 @@ const press = (page, name) => page.getByRole("button", { name }).click();
 
 test("the front page and its search lead to the page", () =>
   visit("", async (page) => {
-    assert.equal(await page.locator(".tiles .sql:visible").getAttribute("href"), "#1/sql");
+    assert.equal(await page.locator(".tool-list:visible").getByRole("link", { name: "Check SQL" }).getAttribute("href"), "#1/sql");
     await page.locator("#search").fill("deadlock");
     await page.locator(".onward[href='#1/sql']").click();
     assert.match(await answer(page), /^Yes/);

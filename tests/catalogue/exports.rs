@@ -23,7 +23,7 @@ fn subject_marks(topic: Topic) -> (&'static str, &'static [Mark]) {
         Topic::Panel(Kind::Tables { .. }) => ("tables", &[("rect", "card")]),
         Topic::Panel(Kind::Views { .. }) => ("views", &[("text", "name")]),
         Topic::Charts => ("charts", &[("path", "series"), ("path", "playhead")]),
-        Topic::Nodes => ("nodes", &[("path", "hatch"), ("text", "datum")]),
+        Topic::Nodes => ("nodes", &[("rect", "body"), ("text", "name")]),
         // Logs and lists may be empty.
         Topic::Logs => ("logs", &[("path", "hatch"), ("text", "name")]),
         Topic::Lists => ("lists", &[("text", "name"), ("text", "key")]),

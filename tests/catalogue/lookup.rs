@@ -137,6 +137,34 @@ fn a_follow_up_question_of_a_chapter_finds_its_scenario() {
 }
 
 #[test]
+fn a_question_that_is_answered_already_comes_first() {
+    let first = |query: &str| Some(LOOKUP.search(query).questions(language_of(query)).first()?.question.text.clone());
+    for (query, question) in [
+        ("为什么要进行系统拆分", "为什么要进行系统拆分？代价是什么？"),
+        ("柔性事务", "什么是刚性事务和柔性事务？"),
+        ("Confirm 失败了怎么办", "Confirm 失败了，是不是执行 Cancel？"),
+        ("延迟双删要延迟多久", "延迟双删的延迟时间应设为多久？"),
+        ("does kafka guarantee ordering", "Does Kafka guarantee ordering?"),
+    ] {
+        assert_eq!(first(query).as_deref(), Some(question));
+    }
+    assert_eq!(["2PC", "分库分表", "Raft"].map(first), [None, None, None]);
+}
+
+#[test]
+fn chapters_that_only_share_words_follow_an_admission() {
+    let admits = |query: &&str| LOOKUP.search(query).admission().is_some();
+    assert!(
+        ["消息积压了几百万条怎么处理", "Redis 集群的哈希槽是怎么回事", "RDB 和 AOF 的区别", "单点登录怎么实现"]
+            .iter()
+            .all(admits)
+    );
+    assert!(
+        !["分布式锁怎么实现", "缓存和数据库怎么保证一致", "how does raft elect a leader", "2PC"].iter().any(admits)
+    );
+}
+
+#[test]
 fn a_related_word_is_a_match_only_where_a_text_has_it() {
     for topic in topics() {
         for word in topic.related {

@@ -14,6 +14,9 @@ use std::cell::Cell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The list of all scenarios opens like a group, after all others.
+const ALL_SCENARIOS: usize = u32::BITS as usize - 1;
+
 thread_local! {
     /// A bit for each group that is open on a phone. It outlives the page, so that Back finds them open.
     static OPENED: Cell<u32> = const { Cell::new(0) };
@@ -92,7 +95,7 @@ pub fn Contents(contents: &ContentsProps) -> Html {
                     }
                 </div>
             </nav>
-            if contents.has_all_chunks { { all(contents) } }
+            if contents.has_all_chunks { { all(contents, *opened >> ALL_SCENARIOS & 1 == 1, toggle.reform(|_| ALL_SCENARIOS)) } }
         </>
     }
 }

@@ -35,8 +35,7 @@ pub fn families(contents: &ContentsProps, visited: &Visited, opened: u32, toggle
         { for SUBJECTS.iter().enumerate().map(|(index, group)| html! {
             <section class="family" id={family_id(index)} tabindex="-1">
                 <h3>{ translate(&group.title) }<small>{ translate(&topic_count(group.subjects.len())) }</small></h3>
-                <button class="open-family" id={format!("open-{}", family_id(index))} aria-label={translate(&group.title)}
-                    aria-expanded={(opened >> index & 1 == 1).to_string()} onclick={toggle.reform(move |_| index)} />
+                { group_button(format!("open-{}", family_id(index)), translate(&group.title), opened >> index & 1 == 1, toggle.reform(move |_| index)) }
                 <ol>
                     { for all.by_ref().take(group.subjects.len()).map(|(number, subject)| {
                         card(contents, visited, number, subject, here == Some(number))
@@ -45,6 +44,11 @@ pub fn families(contents: &ContentsProps, visited: &Visited, opened: u32, toggle
             </section>
         }) }
     }
+}
+
+/// On a phone it covers a group's heading, and opens what follows it.
+pub fn group_button(id: String, name: String, is_open: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button class="open-family" {id} aria-label={name} aria-expanded={is_open.to_string()} {onclick} /> }
 }
 
 /// The URL of a subject's chapter, if available. Chapters are not in the offline cache.

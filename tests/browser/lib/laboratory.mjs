@@ -4,6 +4,14 @@ import assert from "node:assert/strict";
 import { open, started } from "./browser.mjs";
 
 /** Opens a link (what stands after the `#`) in an empty profile, still, so that nothing plays by itself. */
+/** Opens every group of the front page's topics, which a phone lists closed. */
+export async function openGroups(page) {
+  const closed = page.locator(".app:not(.first-frame) .contents .open-family[aria-expanded=false]");
+  await page.locator(".app:not(.first-frame) .family").first().waitFor();
+  await closed.evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+  await closed.first().waitFor({ state: "detached" });
+}
+
 export async function laboratory(browser, site, link = "", options = {}) {
   const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", warm: site.cache && site.url, ...options });
   await started(visit.page);

@@ -59,6 +59,8 @@ impl Documents {
     pub fn add(&mut self, passage: &Passage, scenarios: &[Listed]) {
         let mut owners = passage.scenarios.iter().filter_map(|(scenario, _)| self.locate(*scenario, scenarios));
         let owners = match passage.field {
+            // A stop of the interview path only leads to its chapter.
+            Field::Chapter(_) if passage.scenarios.is_empty() => Vec::new(),
             Field::Chapter(subject) => Vec::from_iter(self.position(subject)),
             Field::Keyword => {
                 let owners: Vec<usize> = owners.collect();

@@ -198,8 +198,8 @@ impl Passages<'_> {
 
     fn add_chapter(&mut self, subject: &'static Subject) {
         for paragraph @ Paragraph { scenario, kind, en, zh, .. } in paragraphs_of(subject) {
-            let Some(position) = self.index_of(scenario) else { continue };
-            let shown_by = vec![(position, 5)];
+            let position = self.index_of(scenario).filter(|_| !matches!(kind, Kind::Stop(_)));
+            let shown_by = Vec::from_iter(position.map(|position| (position, 5)));
             if *kind == Kind::Answer {
                 self.add(Field::Chapter(subject), subject.name.clone(), shown_by.clone());
                 self.add(Field::Chapter(subject), subject.question.clone(), shown_by.clone());

@@ -27,12 +27,13 @@ pub fn rank(index: &Index, query: &Query, evidence: &[Evidence], rarities: &[u32
         let Field::Chapter(subject) = passage.field else { return None };
         let [question, _] = passage.paragraph.filter(|_| share(evidence[position].terms) >= ASKED_MIN)?.parts()?;
 
-        let named = spelling(&subject.name.en).0 | spelling(&subject.name.zh).0;
+        let names = [&subject.name.en, &subject.name.zh].map(|it| spelling(it));
+        let is_only_name = names.iter().any(|(terms, spelt)| *spelt == 100 && query.countable() & !terms == 0);
         let (asked, spelt) = [&question.en, &question.zh].map(|it| spelling(it)).into_iter().max_by_key(|it| it.1)?;
-        let is_match = share(evidence[position].terms | named) >= ANSWERED_MIN
+        let is_match = share(evidence[position].terms | names[0].0 | names[1].0) >= ANSWERED_MIN
             && share(asked) >= ASKED_MIN
             && spelt >= SPELT_MIN
-            && asked & query.countable() & !named != 0;
+            && !is_only_name;
         is_match.then(|| share(asked) + spelt)
     };
 

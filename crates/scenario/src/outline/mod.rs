@@ -57,7 +57,7 @@ use faultline_sim::driver::Limits;
 use faultline_sim::payload::Tone;
 use faultline_sim::recorder::Status;
 use faultline_sim::time::Instant;
-use faultline_sim::trace::{EventIndex, MessageIndex, NodeId};
+use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 use identity::Identities;
 use inheritance::Inheritance;
@@ -82,6 +82,8 @@ pub struct Outline {
     /// The events that have a row because a host page narrates them.
     narrated: Vec<EventIndex>,
     is_lesson: bool,
+    /// The narrated fsyncs and timers of a lesson that no other row would show.
+    singled_out: Vec<EventIndex>,
     basis: Arc<Basis>,
 }
 
@@ -302,8 +304,9 @@ struct Source<'a> {
     annotations: &'a Annotations,
     identities: &'a OnceLock<Identities>,
     narrated: &'a [EventIndex],
-    /// Whether every response and every narrated event has a row of its own.
+    /// Whether every response has a row of its own.
     is_lesson: bool,
+    singled_out: &'a [EventIndex],
 }
 
 impl<'a> Source<'a> {
@@ -403,6 +406,7 @@ impl Basis {
             identities,
             narrated,
             is_lesson: false,
+            singled_out: &[],
         }
     }
 }
@@ -443,7 +447,11 @@ impl Outline {
     }
 
     fn source<'a>(&'a self, run: &'a Run) -> Source<'a> {
-        Source { is_lesson: self.is_lesson, ..self.basis.source(run.unedited(), &self.narrated) }
+        Source {
+            is_lesson: self.is_lesson,
+            singled_out: &self.singled_out,
+            ..self.basis.source(run.unedited(), &self.narrated)
+        }
     }
 
     /// The same outline with one more fold open.
@@ -461,8 +469,20 @@ impl Outline {
     /// The same outline with a row at this event, which a caption is about. `None` if it is narrated already.
     pub fn narrating(&self, run: &Run, event: EventIndex) -> Option<Outline> {
         let earlier = &self.narrated[self.narrated.len().saturating_sub(NARRATED_MAX - 1)..];
-        let is_new = event < run.len() && !self.narrated.contains(&event);
-        is_new.then(|| Outline { narrated: [earlier, &[event]].concat(), ..self.clone() }.redrawn(run))
+        if event >= run.len() || self.narrated.contains(&event) {
+            return None;
+        }
+        let mut outline = Outline { narrated: [earlier, &[event]].concat(), ..self.clone() }.redrawn(run);
+
+        // Every caption of a lesson adds a row.
+        let previous = earlier.iter().copied().filter(|other| *other < event).max();
+        let adds_no_row = outline.reached(event) <= previous.map_or(0, |previous| outline.reached(previous));
+        let is_local = matches!(run.trace.event(event).kind, StepKind::Durable(_) | StepKind::Fire(_));
+        if self.is_lesson && adds_no_row && is_local {
+            outline.singled_out.push(event);
+            outline = outline.redrawn(run);
+        }
+        Some(outline)
     }
 
     fn build(run: &Run, basis: &Arc<Basis>, opened: &[Range<EventIndex>], narrated: &[EventIndex]) -> Outline {

@@ -80,8 +80,9 @@ fn required(source: Source) -> Vec<Item> {
         let local =
             Some(source.item_at(*event)).filter(|_| source.kind(source.trigger_at_node(*event)) != StepKind::Start);
         items.extend(source.message_at(*event).map(Item::Send).or(local));
-        items.extend(source.lesson_row(*event));
     }
+    items.extend(source.singled_out.iter().copied().map(Item::Local));
+
     // A host page may stop at the failure, so the verdict does not wait for the last row.
     let failure = source.run.story().note.as_ref().filter(|_| !source.narrated.is_empty());
     items.extend(failure.map(|_| Item::Verdict(source.decisive)));
@@ -134,16 +135,8 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
     };
     kept.extend(source.annotations.paired.iter().map(candidate));
     kept.extend(source.narrated.iter().flat_map(|event| planner.showing(*event)));
-    kept.extend(source.narrated.iter().filter_map(|event| source.lesson_row(*event)).map(Candidate::Other));
+    kept.extend(source.singled_out.iter().map(|event| Candidate::Other(Item::Local(*event))));
     Planner { source, ..planner }.plan(&kept, opened)
-}
-
-impl Source<'_> {
-    /// In a lesson, an fsync or a timer that a caption is about is not left to the message beside it.
-    fn lesson_row(self, event: EventIndex) -> Option<Item> {
-        let is_local = matches!(self.kind(event), StepKind::Durable(_) | StepKind::Fire(_));
-        (self.is_lesson && is_local).then_some(Item::Local(event))
-    }
 }
 
 impl Planner<'_> {

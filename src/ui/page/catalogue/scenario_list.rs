@@ -4,6 +4,7 @@
 use crate::ui::environment::now_ms;
 use crate::ui::icon::glyph;
 use crate::ui::page::contents::ContentsProps;
+use crate::ui::page::subjects::group_button;
 use crate::ui::page::thumbnail::thumbnail;
 use faultline::picture::thumbnail::Thumbnail;
 use faultline::protocols::Protocol;
@@ -147,9 +148,10 @@ pub fn protocol_button_id(protocol: &str) -> String {
 }
 
 /// All scenarios, grouped by protocol. One group is expanded at a time.
-pub fn all(contents: &ContentsProps) -> Html {
+pub fn all(contents: &ContentsProps, is_open: bool, toggle: Callback<MouseEvent>) -> Html {
     let ContentsProps { language, dispatcher, unfolded, .. } = contents;
     let count = CATALOGUE.scenarios().count();
+    let title = say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language).to_owned();
     let protocol_button = |protocol: &'static dyn Protocol| {
         let id = protocol.id();
         let is_open = unfolded.protocol == Some(id);
@@ -167,10 +169,9 @@ pub fn all(contents: &ContentsProps) -> Html {
     };
     html! {
         <section class="all" id="scenarios" tabindex="-1">
-            <details open={unfolded.protocol.is_some()}>
-                <summary><h2>{ say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language) }</h2></summary>
-                <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
-            </details>
+            <h2>{ title.clone() }</h2>
+            { group_button("open-scenarios".to_owned(), title, is_open || unfolded.protocol.is_some(), toggle) }
+            <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
         </section>
     }
 }

@@ -61,7 +61,7 @@ impl Topic {
         match kind {
             Some(kind) => Topic::Panel(kind),
             None if logs::has_logs(&scene) => Topic::Logs,
-            None if lists::of(&scene).is_some() => Topic::Lists,
+            None if lists::of(&scene).is_some() && crate::contents::sections(&scene).is_none() => Topic::Lists,
             None => Topic::Nodes,
         }
     }
