@@ -301,6 +301,7 @@ test("of all runs those of one protocol are unfolded, and only their pictures ar
 test("all runs of a subject are one tap from it", async () => {
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
+  await openGroups(page);
   await runsOf(page, "TCC").tap();
   await page.locator(".all-of").tap();
   await page.locator(".entry").first().waitFor();
@@ -314,6 +315,7 @@ test("all runs of a subject are one tap from it", async () => {
 test("whoever comes back goes on where they were, and finds unfolded what was", async () => {
   const visit = await laboratory(browser, site, "", phone);
   const { page } = visit;
+  await openGroups(page);
   await runsOf(page, "2PC").tap();
   await below(page).first().tap();
   await address(page, /2pc-coordinator-dies/);
@@ -346,6 +348,7 @@ test("a browser that keeps nothing has the same page, and whoever follows a link
   assert.equal(await page.locator("#go-on, .contents, .subject").count(), 0);
   await page.addInitScript(() => Object.defineProperty(window, "localStorage", { get() { throw new DOMException("no", "SecurityError"); } }));
   await page.goto(site.url);
+  await openGroups(page);
   await runsOf(page, "Saga").tap();
   await below(page).first().tap();
   await question(page).filter({ hasNotText: "看懂分布式系统" }).waitFor();

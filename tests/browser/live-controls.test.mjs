@@ -126,7 +126,7 @@ test("a program's action is a button", async () =>
   visiting((await exampleLink("commit.py")).replace("?", "?picture=live&t=0us&"), async (page) => {
     await tool(page, "Abort before voting").click();
     await choose(page, /2/);
-    await watchUntil(page, '#flow [data-node][aria-label*="abort"]');
+    await watchUntil(page, '#flow [data-node][aria-description*="abort"]');
     await address(page, /do=[^&]*2@[^&]+:give.up/);
   }));
 

@@ -59,8 +59,9 @@ test("three taps block two-phase commit", () =>
 test("a try waits at the message that it names, and ends with its result", () =>
   visiting("1/outbox-sandbox", async (page) => {
     await tap(page.getByRole("button", { name: "Break it" }));
-    await tap(page.locator(".live-guide").getByRole("button", { name: "Place an order" }));
     await watchUntilStop(page);
+    await tap(page.locator(".live-guide").getByRole("button", { name: "Place an order" }));
+    await watchUntil(page, "#flow [data-message][aria-current]");
     assert.match(await page.locator("#flow [data-message][aria-current]").getAttribute("aria-label"), /^Payments → Broker: ack/);
 
     await tap(page.getByRole("button", { name: "Drop it" }));

@@ -123,7 +123,8 @@ fn the_high_concurrency_chapter_links_to_the_shop_and_the_next_chapter() {
     let page = built.read("learn/one-shop/zh/index.html");
     let (_, footer) = page.split_once("<footer>").unwrap();
     let links: Vec<_> = footer.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-    assert_eq!(links, ["../../../#1/shop?lang=zh", "../../../learn/cache-consistency/zh/", "./"]);
+    let [back, next_stop] = ["../../../interview/zh/#one-shop", "../../../interview/zh/#cache-consistency"];
+    assert_eq!(links, [back, "../../../#1/shop?lang=zh", next_stop, "../../../learn/cache-consistency/zh/", "./"]);
 }
 
 #[test]

@@ -201,7 +201,9 @@ fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
     if let Some(description) =
         sprite.description.as_ref().filter(|_| before.is_none_or(|it| it.description != sprite.description))
     {
-        set(element, "aria-label", description);
+        // A node's button is named by the text that it shows.
+        let is_named = matches!(sprite.key, Key::Node(_)) && element.has_attribute("tabindex");
+        set(element, if is_named { "aria-description" } else { "aria-label" }, description);
     }
 }
 

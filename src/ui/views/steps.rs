@@ -89,7 +89,9 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
             </div>
         }
     });
-    html! { <div ref={container} class="sequence" data-event={player.cursor.to_string()}>{ contents }</div> }
+    // Without its rows' buttons, the keyboard could not scroll it.
+    let tabindex = (app.state.frame.only.is_some() && app.state.frame.read_only).then_some("0");
+    html! { <div ref={container} class="sequence" {tabindex} data-event={player.cursor.to_string()}>{ contents }</div> }
 }
 
 /// A picture whose meaning is given in text beside it.

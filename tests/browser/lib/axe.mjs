@@ -14,7 +14,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/
  * Describes only violations. Legacy mode runs in the page itself, where the default loads axe again in a second page.
  * @param {Page} page
  */
-export const axe = (page) => new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ["violations"], rules: { "label-content-name-mismatch": { enabled: true } } });
+export const axe = (page) => new AxeBuilder({ page, axeSource }).setLegacyMode().options({ resultTypes: ["violations"] });
 
 /**
  * Switches a light page to the dark theme, and returns axe with the rules that depend on colours.

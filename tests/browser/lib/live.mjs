@@ -25,7 +25,7 @@ export async function inLive(browser, site, link, use, options = {}) {
 }
 
 /** The selector of every node with this status, or with a field that reads so. */
-export const nodesWith = (status) => `#flow [data-node][aria-label*=", ${status}"]`;
+export const nodesWith = (status) => `#flow [data-node]:is([aria-label*=", ${status}"], [aria-description*=", ${status}"])`;
 
 /** The selector of one node, optionally only while it has a status. */
 export const node = (id, status = "") => `${nodesWith(status)}[data-node="${id}"]`;

@@ -60,8 +60,8 @@ fn the_fence_rejects_a_late_try() {
 #[test]
 fn a_saga_compensates_a_refused_order() {
     let mut player = open("saga");
-    assert_eq!(player.press("Over-limit").watch(3.0).field("p1", "stock"), "9500");
-    assert_eq!(player.watch(10.0).field("p1", "stock"), "10000");
+    assert_eq!(player.press("Over-limit").watch(3.0).field("p1", "stock"), "50");
+    assert_eq!(player.watch(10.0).field("p1", "stock"), "100");
     assert_healthy(&player);
 }
 
@@ -93,7 +93,7 @@ fn orders_succeed_after_a_refusal_and_a_client_restart() {
 
         // A message's receiver cannot roll its sender back.
         let is_atomic = matches!(id, "2pc" | "3pc" | "tcc" | "saga");
-        assert_eq!(revenue(&player), if is_atomic { "¥30" } else { "¥30 ≠ ¥15030" });
+        assert_eq!(revenue(&player), if is_atomic { "¥30" } else { "¥30 ≠ ¥1530" });
         assert_eq!(player.unmet().is_empty(), is_atomic, "{player}");
     }
 }

@@ -44,7 +44,7 @@ impl Page<'_> {
                 div.scene {
                     h2 { (title) }
                     fault-line src=(source) theme="host" data-step=(event + 1) {
-                        a href=(whole) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }
+                        a href=(whole) aria-label=(title) { img src={ (staged.id) ".svg" } loading="lazy" alt=(title); }
                     }
                     div.telling { (telling) }
                 }

@@ -61,7 +61,7 @@ impl Topic {
         match kind {
             Some(kind) => Topic::Panel(kind),
             None if logs::has_logs(&scene) => Topic::Logs,
-            None if lists::of(&scene).is_some() && crate::contents::sections(&scene).is_none() => Topic::Lists,
+            None if lists::of(&scene).is_some() && contents::sections(&scene).is_none() => Topic::Lists,
             None => Topic::Nodes,
         }
     }
@@ -227,8 +227,8 @@ impl Subject {
                 large.unwrap_or_else(|| panel(&mut canvas, painter, kind, (width, self.ring_px), scene))
             }
             Topic::Charts => charts::draw(&mut canvas, width, (&self.charts, &self.axes), &self.notes, scene),
-            Topic::Lists if contents::sections(scene).is_none() => lists::draw(&mut canvas, width, scene, size),
-            Topic::Lists | Topic::Nodes => cards::draw(&mut canvas, width, scene),
+            Topic::Lists => lists::draw(&mut canvas, width, scene, size),
+            Topic::Nodes => cards::draw(&mut canvas, width, scene),
             Topic::Logs => logs::draw(&mut canvas, width, scene, size),
         };
 
