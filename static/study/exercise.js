@@ -195,7 +195,7 @@ async function openOwn() {
   const link = exercise && (await fragmentOf({ file: exercise.file }));
   if (!exercise || !link) return;
   find("#choose").hidden = true;
-  find("h1").textContent = find(".bar .place").textContent = exercise.title;
+  find("h1").textContent = exercise.title;
   document.title = `${exercise.title} · Faultline`;
   find("#brief").replaceChildren(...withCode(exercise.brief));
   const showShared = begin(exercise, link);

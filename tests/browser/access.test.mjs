@@ -4,6 +4,7 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe, axeInDark } from "./lib/axe.mjs";
+import { open } from "./lib/browser.mjs";
 import { laboratory, press } from "./lib/laboratory.mjs";
 import { browser, site } from "./lib/stage.mjs";
 import { fastForward, frames } from "./lib/wait.mjs";

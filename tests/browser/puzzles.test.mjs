@@ -39,7 +39,7 @@ test("a puzzle is solved by taps alone, and the course remembers it", async () =
     await (await tapLabel(page, "save([1])")).getByRole("menuitem", { name: /Delay by \d+ s/ }).tap();
     await headline(page, "Solved with 1 fault, the fewest possible").waitFor();
     await page.getByText("fencing token").waitFor();
-    await page.getByRole("link", { name: "All exercises" }).tap();
+    await page.locator(".bar").getByRole("link", { name: "Course" }).tap();
     await page.locator("[data-puzzle=overwrite-document] .held", { hasText: "1 fault" }).waitFor();
   }, phone);
 });

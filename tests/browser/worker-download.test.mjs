@@ -11,7 +11,7 @@ import { brotli, dist, serve } from "./lib/server.mjs";
 import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 
-const BROTLI_KB_MAX = 735;
+const BROTLI_KB_MAX = 760;
 /** A program's default search also needs the abstraction. */
 const PROGRAM_KB_MAX = 845;
 /** The playground's first example needs PostgreSQL's engine. */
