@@ -129,7 +129,7 @@ for (const [stage, english, chinese] of [
       await page.goto(site.url);
       await page.locator("#search").tap();
       await page.keyboard.type(typed);
-      await page.waitForFunction((to) => document.querySelector(".contents a.to-chapter")?.href === to, reached);
+      await page.waitForFunction((to) => document.querySelector(".contents a.to-chapter:not(.question-found)")?.href === to, reached);
       await visit.close();
     }
   });

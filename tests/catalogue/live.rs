@@ -13,7 +13,7 @@ use faultline_testkit::Player;
 use std::collections::BTreeSet;
 
 /// The picture on a phone, in a blog's column, on a laptop, and on a phone in landscape.
-const SIZES: [(f64, f64); 4] = [(376.0, 340.0), (666.0, 340.0), (996.0, 500.0), (482.0, 332.0)];
+const SIZES: [(f64, f64); 4] = [(376.0, 340.0), (666.0, 340.0), (996.0, 500.0), (466.0, 336.0)];
 
 fn sandboxes() -> impl Iterator<Item = Player> {
     KNOWN.sandboxes().map(|listed| Player::open(KNOWN, &format!("1/{}", listed.entry.id)))

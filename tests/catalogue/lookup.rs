@@ -148,7 +148,7 @@ fn a_question_that_is_answered_already_comes_first() {
     ] {
         assert_eq!(first(query).as_deref(), Some(question));
     }
-    assert_eq!(["2PC", "分库分表", "Raft"].map(first), [None, None, None]);
+    assert_eq!(["2PC", "一致性哈希", "锁过期", "split brain"].map(first), [None, None, None, None]);
 }
 
 #[test]

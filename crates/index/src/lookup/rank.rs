@@ -63,7 +63,8 @@ pub fn rank(index: &Index, query: Query) -> Results<'_> {
         chapters.retain(|it| it.has_title || closest.is_some_and(|closest| std::ptr::eq(closest, it.subject)));
     }
 
-    let questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities);
+    let best = chapters.first().map(|chapter| chapter.subject);
+    let questions = questions::rank(index, &query, &ranker.evidence, &ranker.rarities, best);
     let is_answered = !questions.is_empty()
         || matches!(coverage, Coverage::Exact | Coverage::Corrected(_))
         || !matches!(coverage, Coverage::Uncovered(_)) && chapters.iter().any(|chapter| chapter.is_about_query);
