@@ -36,7 +36,9 @@ test("the source is beside the run and follows the playhead, and a copy keeps th
 
 test("the gallery leads to an incident with its source, its fix and its limits", () =>
   visiting("", async (page) => {
-    const cards = page.locator(".app:not(.first-frame) .family", { hasText: "Real incidents" }).locator(".subject");
+    const family = page.locator(".app:not(.first-frame) .family", { hasText: "Real incidents" });
+    await family.locator(".open-family").tap();
+    const cards = family.locator(".subject");
     await cards.nth(7).waitFor();
     await cards.filter({ hasText: "GitHub 2018" }).tap();
     await violation(page).waitFor();

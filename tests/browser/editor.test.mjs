@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
 import { question } from "./lib/laboratory.mjs";
 import { edit, editor, exampleLink, text } from "./lib/program.mjs";
-import { found, visiting } from "./lib/search.mjs";
+import { found, openDetails, visiting } from "./lib/search.mjs";
 
 const desk = { viewport: { width: 1440, height: 900 } };
 const titled = (page, hasText) => question(page).filter({ hasText }).waitFor();
@@ -37,6 +37,8 @@ test("all errors appear beside their lines, and a warning withdraws the pass", a
     await edit(page, (broken) => broken.replace("def main", "def mian"));
     await page.locator(".message.line-warning", { hasText: "is named main" }).waitFor();
     await page.locator("#default-search").click();
+    await page.locator("#result[aria-busy=false] h2:not([data-verdict=verified])").waitFor();
+    await openDetails(page);
     await page.locator("tr[data-verdict=not-checked]", { hasText: "has a warning" }).waitFor();
   }, desk);
 });

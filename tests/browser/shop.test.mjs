@@ -18,7 +18,9 @@ const tier = (page, hasText) => page.locator(".tiers tbody tr", { has: page.loca
 test("on a phone nine presses lead from a small shop to an answer and its link", async () => {
   const visit = await laboratory(browser, site, "", { ...phone, locale: "zh-CN", permissions: ["clipboard-read", "clipboard-write"] });
   const { page } = visit;
-  await page.locator(".app:not(.first-frame) li", { has: page.locator(".name", { hasText: "高并发架构" }) }).locator(".unfold").tap();
+  const has = page.locator(".name", { hasText: "高并发架构" });
+  await page.locator(".app:not(.first-frame) .family", { has }).locator(".open-family").tap();
+  await page.locator(".family li", { has }).locator(".unfold").tap();
   await page.getByRole("link", { name: "打开商店模拟器" }).tap();
   await says(page, "一个小店");
   const place = () => page.locator(".techniques").evaluate((buttons) => buttons.getBoundingClientRect().top + scrollY);

@@ -2,29 +2,9 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { faultline } from "./lib/command.mjs";
 import { address } from "./lib/laboratory.mjs";
 import { exampleLink } from "./lib/program.mjs";
 import { concluded, openDetails, rows, verdicts, visiting } from "./lib/search.mjs";
-
-test("a fixed design is verified, as on the command line", async () => {
-  const link = await exampleLink("cache.py?set-nx=on");
-  const native = JSON.parse((await faultline("explore", link, "--json")).output);
-  const printed = (await faultline("explore", link)).output;
-  await visiting(link, async (page) => {
-    await page.locator("#default-search").click();
-    const brief = [await concluded(page), ...(await page.locator(".brief p").allInnerTexts())];
-    assert.match(brief[0], /^Verified: /);
-    assert.ok(printed.startsWith(`✓ ${brief.join("\n")}\nAdd --verbose`), printed);
-    assert.ok(await page.locator(".assumed").isHidden());
-
-    await openDetails(page);
-    assert.deepEqual(await verdicts(page), ["verified", "verified", "verified"]);
-    assert.deepEqual(await page.locator(".verdict-table td").allInnerTexts(), native.verdicts.map(({ detail }) => detail.en));
-    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes any number of faults/);
-    assert.equal(await page.locator("#search-longer").count(), 0);
-  });
-});
 
 test("an edited assumption is searched, survives a reload, and moves the violation beyond the assumptions", async () => {
   await visiting(await exampleLink("pay.py"), async (page) => {

@@ -3,10 +3,30 @@
 import { test } from "node:test";
 import assert from "node:assert/strict";
 import { axe } from "./lib/axe.mjs";
+import { faultline } from "./lib/command.mjs";
 import { exampleLink } from "./lib/program.mjs";
 import { concluded, openDetails, verdicts, visiting } from "./lib/search.mjs";
 
 const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
+
+test("a fixed design is verified, as on the command line", async () => {
+  const link = await exampleLink("cache.py?set-nx=on");
+  const native = JSON.parse((await faultline("explore", link, "--json")).output);
+  const printed = (await faultline("explore", link)).output;
+  await visiting(link, async (page) => {
+    await page.locator("#default-search").click();
+    const brief = [await concluded(page), ...(await page.locator(".brief p").allInnerTexts())];
+    assert.match(brief[0], /^Verified: /);
+    assert.ok(printed.startsWith(`✓ ${brief.join("\n")}\nAdd --verbose`), printed);
+    assert.ok(await page.locator(".assumed").isHidden());
+
+    await openDetails(page);
+    assert.deepEqual(await verdicts(page), ["verified", "verified", "verified"]);
+    assert.deepEqual(await page.locator(".verdict-table td").allInnerTexts(), native.verdicts.map(({ detail }) => detail.en));
+    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes any number of faults/);
+    assert.equal(await page.locator("#search-longer").count(), 0);
+  });
+});
 
 test("Paxos has no violation inside its assumptions, and offers a longer search and what lies beyond them", async () => {
   await visiting("1/paxos", async (page) => {
