@@ -73,7 +73,7 @@ pub fn describe_success(sql: &str, rows: impl Iterator<Item = String>, count: &s
 /// They are sorted unless the query orders them.
 fn describe_rows(sql: &str, rows: impl Iterator<Item = String>) -> String {
     let mut rows: Vec<String> = rows.map(|row| format!("({row})")).collect();
-    if !sql.contains("ORDER BY") {
+    if !(sql.starts_with("SELECT") && sql.contains("ORDER BY")) {
         rows.sort();
     }
     if rows.is_empty() { "no rows".to_owned() } else { rows.join(" ") }

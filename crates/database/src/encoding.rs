@@ -95,6 +95,16 @@ impl<T: Encode + ?Sized> Encode for Arc<T> {
     }
 }
 
+/// State that only some statements have. While it is absent, it adds nothing to an encoding.
+#[derive(Clone, Default)]
+pub(crate) struct Rare<T>(pub Option<T>);
+
+impl<T: Encode> Encode for Rare<T> {
+    fn encode(&self, out: &mut Encoding) {
+        self.0.iter().for_each(|value| out.variant(u8::MAX, &[value]));
+    }
+}
+
 impl<A: Encode, B: Encode> Encode for (A, B) {
     fn encode(&self, out: &mut Encoding) {
         self.0.encode(out);

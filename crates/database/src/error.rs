@@ -33,6 +33,8 @@ pub enum Error {
     Check(String),
     /// PostgreSQL's upsert has met a row that it has written itself.
     AffectedTwice,
+    /// A scalar subquery has returned several rows.
+    TooManyRows,
     /// Of a value for a column.
     OutOfRange,
     /// Of a value inside an expression.
@@ -77,6 +79,7 @@ impl Error {
             Error::NoDefault(_) => ["1364"; 2],
             Error::Check(_) => ["23514", "3819"],
             Error::AffectedTwice => ["21000"; 2],
+            Error::TooManyRows => ["21000", "1242"],
             Error::OutOfRange => ["22003", "1264"],
             Error::Overflow => ["22003", "1690"],
             Error::TooLong => ["22001", "1406"],
@@ -106,6 +109,7 @@ impl Error {
             Error::NoDefault(column) => say!("{column} has no default value", "{column} 没有默认值"),
             Error::Check(name) => say!("check constraint {name} is violated", "违反 CHECK 约束 {name}"),
             Error::AffectedTwice => Text::new("the upsert affects a row twice", "upsert 两次修改同一行"),
+            Error::TooManyRows => Text::new("the subquery returns more than one row", "子查询返回了多行"),
             Error::OutOfRange | Error::Overflow => Text::new("value out of range", "数值超出范围"),
             Error::TooLong => Text::new("value too long", "值过长"),
             Error::DivisionByZero => Text::new("division by zero", "除数为零"),

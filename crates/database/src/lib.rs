@@ -8,9 +8,11 @@
 mod encoding;
 
 mod assignment;
+mod compound;
 mod database;
 mod error;
 mod expression;
+mod footprint;
 mod foreign_key;
 mod innodb;
 pub mod overview;
@@ -27,10 +29,12 @@ mod table;
 mod value;
 
 pub use assignment::Assignment;
+pub use compound::{Block, Compound, JoinOrder, Rows, Source, Subquery, SubqueryKind};
 pub use database::{Change, Database, Deadlock, Effects, Event, IndexEntry, Session};
 pub use encoding::Encoding;
 pub use error::{Cause, Error};
 pub use expression::{Aggregate, Arithmetic, Expression, Function, Operator, Scope};
+pub use footprint::Footprint;
 pub use foreign_key::{ForeignKey, Reference, ReferentialAction};
 pub use plan::{Doubt, Plan};
 pub use projection::{Order, Projection};

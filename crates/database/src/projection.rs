@@ -53,7 +53,7 @@ impl Order {
 }
 
 /// The positions of the scopes, in a stable order.
-fn ordering(order: &[Order], scopes: &[Scope]) -> Result<Vec<usize>, Error> {
+pub(crate) fn ordering(order: &[Order], scopes: &[Scope]) -> Result<Vec<usize>, Error> {
     let keys = scopes.iter().map(|scope| order.iter().map(|item| item.key(scope)).collect());
     let keys: Vec<Vec<SortKey>> = keys.collect::<Result<_, _>>()?;
     Ok(sorted(keys.iter().zip(0..)).into_iter().map(|(_, position)| position).collect())
@@ -70,6 +70,10 @@ impl Projection {
 
     pub(crate) fn expressions(&self) -> impl Iterator<Item = &Expression> {
         self.items.iter().chain(&self.group_by).chain(&self.having)
+    }
+
+    pub(crate) fn expressions_mut(&mut self) -> impl Iterator<Item = &mut Expression> {
+        self.items.iter_mut().chain(&mut self.group_by).chain(&mut self.having)
     }
 
     fn has_aggregate(&self) -> bool {
@@ -97,7 +101,7 @@ impl Projection {
         Ok(groups.into_iter().map(|(_, members)| members).collect())
     }
 
-    fn apply(&self, engine: Engine, rows: Vec<Row>, order: &[Order]) -> Result<Vec<Vec<Datum>>, Error> {
+    pub(crate) fn apply(&self, engine: Engine, rows: Vec<Row>, order: &[Order]) -> Result<Vec<Vec<Datum>>, Error> {
         let groups = self.groups(engine, rows)?;
         let scopes: Vec<Scope> = groups.iter().map(|rows| Scope { rows, ..Scope::new(engine) }).collect();
 

@@ -167,7 +167,6 @@ impl Query {
         }
     }
 
-    /// Its conditions, with every `AND` at their top taken apart.
     /// Whether InnoDB may mark a record of an index as deleted.
     pub fn may_leave_deleted_records(&self, schema: &Schema) -> bool {
         let mut columns = schema.tables[self.table].indexes().iter().flat_map(|index| &index.columns);
@@ -190,7 +189,8 @@ impl Query {
             || used.any(|it| it.contains(&|part| is_ordering(part) && part.contains(&is_column)))
     }
 
-    pub(crate) fn conjuncts(&self) -> Vec<&Expression> {
+    /// Its conditions, with every `AND` at their top taken apart.
+    pub fn conjuncts(&self) -> Vec<&Expression> {
         self.conditions.iter().flat_map(Expression::conjuncts).collect()
     }
 
@@ -201,12 +201,16 @@ impl Query {
         tests
     }
 
+    /// Whether a condition or the order refers to a column.
+    pub fn searches(&self, column: &Column) -> bool {
+        let mut all = self.conditions.iter().chain(self.order.iter().map(|order| &order.expression));
+        all.any(|expression| !expression.reads_only(&|own| own != column))
+    }
+
     pub(crate) fn expressions_mut(&mut self) -> Vec<&mut Expression> {
         let mut all: Vec<&mut Expression> = self.conditions.iter_mut().collect();
         all.extend(self.order.iter_mut().map(|order| &mut order.expression));
-        if let Some(Projection { items, group_by, having, .. }) = &mut self.projection {
-            all.extend(items.iter_mut().chain(group_by).chain(having));
-        }
+        all.extend(self.projection.iter_mut().flat_map(Projection::expressions_mut));
 
         match &mut self.action {
             Action::Update(assignments) => all.extend(assignments.iter_mut().filter_map(Assignment::expression_mut)),

@@ -7,7 +7,7 @@ use crate::value::{Collation, Datum, Row};
 use std::fmt;
 use std::sync::Arc;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Engine {
     Postgres,
     InnoDb,
@@ -42,6 +42,8 @@ pub enum Column {
     /// An item of a key that is a tuple, with its name.
     KeyPart(usize, Arc<str>),
     Named(Datum),
+    /// A value of a [`Compound`](crate::Compound) statement. A joined row has all of them as its key.
+    Slot(usize),
 }
 
 /// A row's values in [`Table::entry_columns`].
@@ -137,7 +139,9 @@ impl Column {
     pub fn of<'r>(&self, row: &'r Row) -> &'r Datum {
         match (self, &row.value) {
             (Column::Key, _) => &row.key,
-            (Column::KeyPart(position, _), _) => row.key.parts().get(*position).unwrap_or(&Datum::Null),
+            (Column::KeyPart(position, _) | Column::Slot(position), _) => {
+                row.key.parts().get(*position).unwrap_or(&Datum::Null)
+            }
             (Column::Named(name), Datum::Columns(columns)) => {
                 columns.iter().find(|(own, _)| own == name).map_or(&Datum::Null, |(_, value)| value)
             }
@@ -149,7 +153,7 @@ impl Column {
     pub(crate) fn set(&self, row: &mut Row, value: Datum) {
         match (self, &row.value) {
             (Column::Key, _) => row.key = value,
-            (Column::KeyPart(position, _), _) => {
+            (Column::KeyPart(position, _) | Column::Slot(position), _) => {
                 let mut parts = row.key.parts().to_vec();
                 parts.resize(parts.len().max(position + 1), Datum::Null);
                 parts[*position] = value;
@@ -171,6 +175,7 @@ impl fmt::Display for Column {
             Column::Key => out.write_str(Column::KEY),
             Column::Named(name) => name.fmt(out),
             Column::KeyPart(_, name) => out.write_str(name),
+            Column::Slot(_) => out.write_str("?"),
         }
     }
 }
@@ -181,6 +186,7 @@ impl Encode for Column {
             Column::Key => out.variant(0, &[]),
             Column::Named(name) => out.variant(1, &[name]),
             Column::KeyPart(position, _) => out.variant(2, &[position]),
+            Column::Slot(slot) => out.variant(3, &[slot]),
         }
     }
 }

@@ -1,8 +1,9 @@
 //! Statements and their results.
 
+use crate::compound::Compound;
 use crate::encoding::{Encode, Encoding};
 use crate::expression::Expression;
-use crate::query::Query;
+use crate::query::{Query, RowOrder};
 use crate::schema::Isolation;
 use crate::value::{Datum, Row};
 use std::sync::Arc;
@@ -27,6 +28,7 @@ pub enum Statement {
     /// Returns one value, as the server's function does.
     Advisory(Advisory),
     Query(Arc<Query>),
+    Compound(Arc<Compound>),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -79,11 +81,29 @@ encode_as_number!(Mode, Level);
 encode_fields!(Begin { isolation, is_read_only, takes_snapshot });
 
 impl Statement {
+    /// Its queries on single tables, the main one first.
+    pub fn queries(&self) -> &[Query] {
+        match self {
+            Statement::Query(query) => std::slice::from_ref(query),
+            Statement::Compound(compound) => compound.parts(),
+            _ => &[],
+        }
+    }
+
+    pub fn set_row_order(&mut self, order: RowOrder) {
+        match self {
+            Statement::Query(query) => Arc::make_mut(query).row_order = order,
+            Statement::Compound(compound) => Arc::make_mut(compound).set_row_order(order),
+            _ => {}
+        }
+    }
+
     /// With each [`Expression::Variable`] replaced by its value.
     pub fn bound(&self, values: &[Datum]) -> Statement {
         let mut statement = self.clone();
         let expressions = match &mut statement {
             Statement::Query(query) => Arc::make_mut(query).expressions_mut(),
+            Statement::Compound(compound) => Arc::make_mut(compound).expressions_mut(),
             Statement::Evaluate(all)
             | Statement::Advisory(Advisory::Lock { key: all, .. } | Advisory::Unlock { key: all, .. }) => {
                 all.iter_mut().collect()
@@ -134,6 +154,7 @@ impl Encode for Statement {
             }
             Statement::Advisory(Advisory::Unlock { key, mode }) => out.variant(11, &[key, mode]),
             Statement::Advisory(Advisory::UnlockAll) => out.variant(12, &[]),
+            Statement::Compound(compound) => out.variant(13, &[compound]),
         }
     }
 }

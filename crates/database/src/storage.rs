@@ -3,6 +3,7 @@
 use crate::database::{Change, IndexEntry, Session};
 use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
+use crate::innodb::Scan;
 use crate::overview::{IndexOverview, TransactionOverview};
 use crate::query::Query;
 use crate::schema::Isolation;
@@ -33,6 +34,10 @@ pub(crate) struct Task<'a> {
     pub rows: &'a [Row],
     /// A typed table's counter, from which the engine generates a row's key when it reaches the row.
     pub next_key: Option<&'a Cell<i64>>,
+    /// A row that an earlier query of the statement has read. It takes the place of the search.
+    pub found: Option<&'a Row>,
+    /// Whether it is the outer loop of an update of joined tables, which InnoDB reads as it does an updated table.
+    pub leads_update: bool,
     pub pace: Pace,
 }
 
@@ -56,7 +61,7 @@ impl Pace {
 }
 
 /// What a query has found or written, before its offset and its projection.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Outcome {
     /// A read's rows, in order and up to the plan's limit. For `RETURNING`, the new rows or the deleted ones.
     pub rows: Vec<Row>,
@@ -68,6 +73,8 @@ pub(crate) struct Outcome {
     pub has_unchanged: bool,
 }
 
+encode_fields!(Outcome { rows, count, generated, has_unchanged });
+
 /// Rows, their versions and their locks. A method that takes a session needs it to have a transaction.
 pub(crate) trait Storage: Encode + Send + Sync {
     fn begin(&mut self, session: Session, isolation: Isolation, is_autocommit: bool, is_read_only: bool);
@@ -75,6 +82,16 @@ pub(crate) trait Storage: Encode + Send + Sync {
     fn take_snapshot(&mut self, session: Session);
     /// Starts a query, or continues the one that has stopped. A failed query leaves no writes that a commit would keep.
     fn run(&mut self, task: &Task) -> Progress<Outcome>;
+    /// Starts a statement of several queries. They share a snapshot, and succeed or fail together.
+    fn start_compound(&mut self, session: Session, pace: &Pace) -> Progress<()>;
+    /// Ends that statement, or continues to.
+    fn finish_compound(&mut self, session: Session, pace: &Pace) -> Progress<()>;
+    /// Undoes it after an error. In PostgreSQL, the rollback that follows does that.
+    fn undo_compound(&mut self, _session: Session) {}
+    /// Goes on with a search until it finds a row. Only InnoDB, which locks as it reads, is asked.
+    fn next_row(&mut self, _task: &Task, _scan: &mut Scan) -> Progress<Option<Row>> {
+        Ok(None)
+    }
     /// Checks the constraints that are deferred until `COMMIT`, or continues to.
     fn check_deferred(&mut self, _session: Session, _pace: &Pace) -> Progress<()> {
         Ok(())

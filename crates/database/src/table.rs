@@ -123,6 +123,13 @@ impl Table {
         self.columns.iter().find(|definition| definition.initial == Initial::Generated)
     }
 
+    /// The row with these values in its columns. A hidden key is null.
+    pub fn row(&self, values: &[Datum]) -> Row {
+        let columns = self.columns.iter().zip(values).map(|(it, value)| (Datum::Text(it.name.clone()), value.clone()));
+        let row = Row { key: Datum::Null, value: Datum::Columns(columns.collect()) };
+        Row { key: Datum::key(&self.entry(PRIMARY, &row)), ..row }
+    }
+
     /// A row's value in that column.
     pub(crate) fn generated_key(&self, row: &Row) -> Option<i64> {
         if let Datum::Int(key) = self.generated()?.column().of(row) { Some(*key) } else { None }
@@ -163,7 +170,7 @@ impl Table {
     }
 
     /// The entry of the primary key that an entry points to. [`Datum::key`] makes a row's key of it.
-    pub(crate) fn primary_entry(&self, index: usize, entry: &Entry) -> Entry {
+    pub fn primary_entry(&self, index: usize, entry: &Arc<[Datum]>) -> Arc<[Datum]> {
         if index == PRIMARY {
             return entry.clone();
         }

@@ -29,7 +29,7 @@ pub(crate) struct Block<'a> {
 pub(crate) fn is_query(lexemes: &[Lexeme]) -> bool {
     let second = lexemes.get(1);
     lexemes.begin(WRITES)
-        || lexemes.begin("SELECT")
+        || lexemes.begin("SELECT|WITH")
         || lexemes.begin("SET") && second.and_then(Lexeme::variable).is_some()
         || lexemes.begin("DO") && second.and_then(Lexeme::word).is_some()
 }
@@ -39,7 +39,6 @@ impl<'a> Block<'a> {
         Block { catalog, variables, commands: Vec::new(), place, inserted_rows: 0 }
     }
 
-    /// Adds the commands for a statement's subqueries, and returns its own.
     pub fn query(&mut self, entry: &Entry) -> Result<Command> {
         let engine = self.catalog.schema.engine;
         screen::clauses(&entry.lexemes, engine)?;
@@ -51,10 +50,9 @@ impl<'a> Block<'a> {
         self.capture_status(&extensions.standard)?;
         let resolved = Resolver::new(self.catalog, &mut self.variables, self.place).statement(&tree, &extensions)?;
         let replay = replay::pieces(self.catalog, &self.variables, &extensions, &resolved);
-        let captures = self.captures(entry, extensions.targets, &resolved.labels)?;
-        for (statement, variable) in resolved.subqueries {
-            let captures = vec![Capture { variable, source: Source::Subquery(0) }];
-            self.commands.push(Command { captures, replay: Vec::new(), ..Command::new(entry.line, "", statement) });
+        let captures = self.captures(entry, extensions.targets.clone(), &resolved.labels)?;
+        if self.place == Place::Session {
+            self.catalog.check_omissions(resolved.statement.queries())?;
         }
 
         let command = Command { replay, captures, ..entry.command(resolved.statement) };

@@ -1,5 +1,7 @@
 //! Groups a file's statements into the setup, sessions and assertions.
 
+use std::collections::BTreeSet;
+
 use faultline_database::{Engine, Statement};
 use faultline_sql::workload::Command;
 use faultline_sql::{ASSERTIONS_MAX, NO_DEADLOCK, SERIALIZABLE, SESSIONS_MAX};
@@ -57,6 +59,12 @@ impl Document {
             document.sessions.push(session);
         }
         Ok(document)
+    }
+
+    /// The names and keywords of the sessions and the assertions, in lower case.
+    pub fn words(&self) -> BTreeSet<String> {
+        let entries = self.sessions.iter().chain(&self.assertions).flat_map(|section| &section.entries);
+        entries.flat_map(|entry| &entry.lexemes).filter_map(Lexeme::word).map(str::to_lowercase).collect()
     }
 
     /// One statement after the rows asks which locks it takes. Several might belong to different connections.

@@ -5,7 +5,9 @@
 
 mod block;
 mod document;
+mod engines;
 mod limits;
+mod log;
 mod notes;
 mod refusal;
 mod replay;
@@ -23,7 +25,7 @@ use std::{panic, thread};
 
 use faultline_database::Engine;
 use faultline_sql::workload::{Assertion, Session};
-use faultline_sql::{Error, SOURCE_BYTES_MAX, Workload};
+use faultline_sql::{Answer, Budget, Error, Options, Progress, SOURCE_BYTES_MAX, Watch, Workload};
 
 use block::Block;
 use document::{Document, Section};
@@ -32,6 +34,32 @@ use resolve::Place;
 use script::Script;
 use script::marker::{self, Marker};
 use syntax::Lexemes;
+
+/// Checks a text: its sessions, or the deadlock log in it. `watch` gets the states of all searches so far, and can stop them.
+///
+/// # Errors
+///
+/// Those of [`parse`], a log that is cut off, or a statement that the model cannot run.
+pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Vec<Error>> {
+    check_size(source).map_err(|error| vec![error])?;
+
+    let mut earlier = 0;
+    let mut latest = 0;
+    let mut watch = |mut progress: Progress| {
+        earlier += if progress.distinct < latest { latest } else { 0 };
+        latest = progress.distinct;
+        progress.distinct += earlier;
+        watch(progress)
+    };
+    match log::find(source).map_err(|error| vec![error])? {
+        Some(found) => Ok(log::answer(found, options, budget, &mut watch)),
+        None => engines::answer(source, options, budget, &mut watch),
+    }
+}
+
+fn check_size(source: &str) -> Result<(), Error> {
+    limits::enforce(source.len(), SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数")
+}
 
 /// Reads a file for an engine, or for the one whose syntax it uses.
 ///
@@ -53,14 +81,15 @@ pub fn parse(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error
 
 fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
     let only = |error| vec![error];
-    limits::enforce(source.len(), SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数").map_err(only)?;
+    check_size(source).map_err(only)?;
     let script = Script::split(source, engine).map_err(only)?;
     let dialect = script.dialect;
     let engine = engine.unwrap_or(dialect);
 
     let document = Document::of(script).map_err(only)?;
     let mut notes = notes::of(&document, engine, dialect);
-    let setup = setup::read(document.setup, engine, dialect, &mut notes).map_err(only)?;
+    let used = document.words();
+    let setup = setup::read(document.setup, engine, dialect, &used, &mut notes).map_err(only)?;
     let doubts = notes::compared_float(&document.sessions, &document.assertions, &setup.catalog).into_iter().collect();
 
     let mut errors = Vec::new();
@@ -77,9 +106,11 @@ fn workload(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>
     let sessions: Vec<Session> = document.sessions.into_iter().map(session).collect();
     notes.extend(sessions.iter().filter_map(notes::nested_begin));
 
-    let assertion =
-        |section: Section| Assertion { commands: commands(&section, Place::Assertion), name: section.name.text };
-    let assertions = document.assertions.into_iter().map(assertion).collect();
+    let assertion = |section: Section| {
+        let command = commands(&section, Place::Assertion).pop()?;
+        Some(Assertion { command, name: section.name.text })
+    };
+    let assertions = document.assertions.into_iter().filter_map(assertion).collect();
 
     if !errors.is_empty() {
         return Err(errors);

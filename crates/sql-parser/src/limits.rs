@@ -14,6 +14,8 @@ pub(crate) const INDEXES: usize = 32;
 const ROWS: usize = 1000;
 /// In one session.
 pub(crate) const STATEMENTS: usize = 50;
+/// In one statement.
+pub(crate) const SUBQUERIES: usize = 16;
 /// The recursion depth of `sqlparser`, which must fit WebAssembly's stack of 1 MB even in unoptimised code.
 pub(crate) const RECURSION: usize = 16;
 /// Native frames are about twice as large.

@@ -14,7 +14,7 @@ pub(crate) enum Unsupported {
     Join,
     Subquery,
     Compound,
-    InsertSelect,
+    Series,
     Clause,
     Modifier,
     Window,
@@ -41,24 +41,24 @@ impl From<Unsupported> for Error {
     fn from(feature: Unsupported) -> Error {
         let (en, zh) = match feature {
             Unsupported::Join => (
-                "Statements on several tables are not modelled. Write one statement per table, and pass values in variables.",
-                "未建模涉及多张表的语句（JOIN 等）。请每张表写一条语句，并用变量传递值。",
+                "Only an inner join of two tables is modelled, with ON or USING. Use JOIN instead of an outer join, or write a statement for each further table.",
+                "只建模了两张表的内连接（使用 ON 或 USING）。请用 JOIN 代替外连接，或把多出的表写成单独的语句。",
             ),
             Unsupported::Subquery => (
-                "This subquery is not modelled. Run it as a statement of its own with `SELECT … INTO @x`, and use `@x` here. For the subquery of a MySQL write at repeatable read, add FOR SHARE to keep its locks.",
-                "未建模这种子查询。请先用 `SELECT … INTO @x` 单独执行，再在这里使用 `@x`。在 MySQL 的可重复读级别下，写语句中的子查询会加共享锁，请用 FOR SHARE 保留。",
+                "This kind of subquery is not modelled here. Use EXISTS, or run it as a statement of its own with `SELECT … INTO @x`.",
+                "这里未建模这种子查询。请改用 EXISTS，或先用 `SELECT … INTO @x` 单独执行。",
             ),
             Unsupported::Compound => (
-                "WITH, UNION, INTERSECT and EXCEPT are not modelled. Write each part as a statement of its own.",
-                "未建模 WITH、UNION、INTERSECT 和 EXCEPT。请把各部分写成单独的语句。",
+                "UNION, INTERSECT and EXCEPT are not modelled, and WITH only for one SELECT that is used once. Write each part as a statement of its own.",
+                "未建模 UNION、INTERSECT 和 EXCEPT；WITH 只能定义一条 SELECT，且只能引用一次。请把各部分写成单独的语句。",
             ),
-            Unsupported::InsertSelect => (
-                "INSERT … SELECT from a table or with a condition is not modelled. Read with `SELECT … INTO @x`, and then use INSERT … VALUES. In MySQL at repeatable read, add FOR SHARE to keep the read's locks.",
-                "未建模读取表或带条件的 INSERT … SELECT。请先用 `SELECT … INTO @x` 读取，再用 INSERT … VALUES。在 MySQL 的可重复读级别下，请加上 FOR SHARE，以保留读取时加的锁。",
+            Unsupported::Series => (
+                "An insert can select only from tables, an ascending generate_series, or unnest of one array. List the rows with VALUES.",
+                "INSERT … SELECT 只能读取表、递增的 generate_series，或对单个数组的 unnest。请用 VALUES 列出各行。",
             ),
             Unsupported::Clause => (
-                "This statement has a clause that is not modelled. Use one table, with WHERE, GROUP BY, HAVING, ORDER BY, LIMIT and a locking clause.",
-                "这条语句含有未建模的子句。请只使用单表，以及 WHERE、GROUP BY、HAVING、ORDER BY、LIMIT 和加锁子句。",
+                "This statement has a clause that is not modelled. Use FROM, JOIN, WHERE, GROUP BY, HAVING, ORDER BY, LIMIT and a locking clause.",
+                "这条语句含有未建模的子句。请只使用 FROM、JOIN、WHERE、GROUP BY、HAVING、ORDER BY、LIMIT 和加锁子句。",
             ),
             Unsupported::Modifier => (
                 "Priorities, and IGNORE outside a plain INSERT, are not modelled. Remove the modifier.",
@@ -73,8 +73,8 @@ impl From<Unsupported> for Error {
                 "这个表达式含有未建模的运算符或字面量。请使用比较、四则运算、AND、OR、NOT、IN、BETWEEN、LIKE、IS NULL 或 CASE，或直接写出结果值。",
             ),
             Unsupported::Interval => (
-                "Only constant intervals of a fixed length are modelled. Write a whole number of seconds, minutes, hours, days or weeks.",
-                "只建模了长度固定的常量时间间隔。请写成整数个秒、分钟、小时、天或周。",
+                "Only constant intervals of a fixed length are modelled, and months or years with a constant time. Write a whole number of seconds, minutes, hours, days or weeks.",
+                "只建模了长度固定的常量时间间隔，月和年只能与常量时间运算。请写成整数个秒、分钟、小时、天或周。",
             ),
             Unsupported::Placeholder => (
                 "This placeholder has no value, and locks depend on values. Replace it with the value that the application sends.",
@@ -121,12 +121,12 @@ impl From<Unsupported> for Error {
                 "只建模了普通的 InnoDB 表和 PostgreSQL 表，不含分区和继承。如果问题与这个子句无关，请去掉它。",
             ),
             Unsupported::Index => (
-                "Only visible, ascending B-tree indexes on whole columns are modelled. List plain columns, without a prefix length, DESC or an expression, or remove the index.",
-                "只建模了建在完整列上、可见且升序的 B 树索引。请只写列名，不带前缀长度、DESC 或表达式，或删除该索引。",
+                "Only visible, ascending B-tree indexes on whole columns are modelled. List plain columns, without a prefix length, DESC, an expression, DEFERRABLE or NULLS NOT DISTINCT, or remove the index.",
+                "只建模了建在完整列上、可见且升序的 B 树索引。请只写列名，不带前缀长度、DESC、表达式、DEFERRABLE 或 NULLS NOT DISTINCT，或删除该索引。",
             ),
             Unsupported::Deferred => (
-                "Deferrable unique keys, SET CONSTRAINTS and DEFERRABLE transactions are not modelled. Remove the clause if the race does not depend on it.",
-                "未建模可延迟的唯一键、SET CONSTRAINTS 和 DEFERRABLE 事务。如果问题与这个子句无关，请去掉它。",
+                "SET CONSTRAINTS and DEFERRABLE transactions are not modelled. Remove the clause if the race does not depend on it.",
+                "未建模 SET CONSTRAINTS 和 DEFERRABLE 事务。如果问题与这个子句无关，请去掉它。",
             ),
             Unsupported::Sequence => (
                 "A sequence must belong to the only generated key of one table, in steps of 1. Check its name, or insert explicit values instead.",

@@ -1,11 +1,12 @@
 //! A statement as the replay script sends it to a real server.
 
-use faultline_database::{Action, Engine, Locking, Statement, Wait};
+use faultline_database::{Engine, Locking, Statement, Wait};
 use faultline_sql::workload::Piece;
+use sqlparser::tokenizer::Token;
 
 use crate::resolve::Resolved;
 use crate::schema::Catalog;
-use crate::syntax::{Extensions, Lexeme, Lexemes, string_literal};
+use crate::syntax::{Extensions, Lexeme, Lexemes, LockingClause, string_literal};
 use crate::variables::Variables;
 
 /// The script has the values of the run in place of variables, as an application would send them.
@@ -15,7 +16,10 @@ pub(crate) fn pieces(
     extensions: &Extensions,
     resolved: &Resolved,
 ) -> Vec<Piece> {
-    let lexemes = portable(&extensions.standard, catalog.schema.engine);
+    let lexemes = portable(&with_locking_clauses(extensions), catalog.schema.engine);
+    let hint = hint(catalog, extensions, resolved);
+    let hinted = if lexemes.begin("INSERT|REPLACE") { lexemes.locate("SELECT") } else { Some(0) };
+
     let mut pieces = Vec::new();
     for (position, lexeme) in lexemes.iter().enumerate() {
         if lexeme.follows_space && position > 0 {
@@ -25,30 +29,39 @@ pub(crate) fn pieces(
             Some(variable) => pieces.push(Piece::Variable(variable)),
             None => append(&mut pieces, &lexeme.text),
         }
-        if position == 0 {
-            pieces.extend(hint(catalog, extensions, resolved));
-        }
+        pieces.extend(hint.clone().filter(|_| Some(position) == hinted));
     }
+    pieces
+}
 
-    if let Some(clause) = &extensions.locking {
-        let Locking { mode, wait } = clause.locking;
+/// Each clause follows any `LIMIT`, where both engines accept it.
+fn with_locking_clauses(extensions: &Extensions) -> Vec<Lexeme> {
+    let mut lexemes = extensions.standard.clone();
+    for LockingClause { locking: Locking { mode, wait }, of, select, end } in extensions.lockings.iter().rev() {
+        let names = Vec::from_iter(of.iter().map(|name| &*name.text)).join(", ");
+        let of = if of.is_empty() { names } else { format!(" OF {names}") };
         let wait = match wait {
             Wait::Block => "",
             Wait::NoWait => " NOWAIT",
             Wait::SkipLocked => " SKIP LOCKED",
         };
-        append(&mut pieces, &format!(" {}{wait}", mode.clause()));
+
+        let select = lexemes[*select].clone();
+        let limit = lexemes[*end..].iter().take_while(|it| it.depth >= select.depth && !it.is_any("ON|RETURNING"));
+        let text = format!("{}{of}{wait}", mode.clause());
+        lexemes.insert(end + limit.count(), Lexeme { token: Token::EOF, text, follows_space: true, ..select });
     }
-    pieces
+    lexemes
 }
 
 fn hint(catalog: &Catalog, extensions: &Extensions, resolved: &Resolved) -> Option<Piece> {
-    let Statement::Query(query) = &resolved.statement else { return None };
-    if catalog.schema.engine != Engine::InnoDb || matches!(query.action, Action::Insert(..)) {
-        return None;
-    }
-    let name = &resolved.relation.as_ref()?.name;
-    (query.access.is_none() || extensions.hint.is_some()).then(|| Piece::IndexHint(name.clone()))
+    let is_open = match &resolved.statement {
+        _ if catalog.schema.engine != Engine::InnoDb => false,
+        Statement::Query(query) => resolved.name.is_some() && (query.access.is_none() || extensions.hint.is_some()),
+        Statement::Compound(compound) => !compound.block().sources.is_empty(),
+        _ => false,
+    };
+    is_open.then(|| Piece::IndexHint(resolved.name.clone().unwrap_or_default()))
 }
 
 fn append(pieces: &mut Vec<Piece>, text: &str) {
@@ -86,11 +99,14 @@ pub(crate) fn portable(lexemes: &[Lexeme], engine: Engine) -> Vec<Lexeme> {
 
 fn is_schema(before: &[Lexeme], rest: &[Lexeme]) -> bool {
     let [name, dot, _, after @ ..] = rest else { return false };
+    let is_join_condition = before.last().is_some_and(|last| last.is("ON")) && before.include("JOIN|STRAIGHT_JOIN");
+    let is_assignment = before.last_chunk::<2>().is_some_and(|words| words.begin("KEY UPDATE"));
     let precedes_table = match before {
+        _ if is_join_condition || is_assignment => false,
         [.., distinct, _] if distinct.is("DISTINCT") => false,
-        [.., last] => {
-            last.is_any("FROM|INTO|INSERT|REPLACE|IGNORE|UPDATE|TABLE|ONLY|EXISTS|REFERENCES|ON|SEQUENCE|NAME|TYPE|::")
-        }
+        [.., last] => last.is_any(
+            "FROM|JOIN|INTO|INSERT|REPLACE|IGNORE|UPDATE|TABLE|ONLY|EXISTS|REFERENCES|ON|SEQUENCE|NAME|TYPE|::",
+        ),
         [] => false,
     };
     dot.is(".") && (precedes_table || name.value() == "public" || after.begin("."))

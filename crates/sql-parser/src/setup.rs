@@ -2,6 +2,8 @@
 //!
 //! The DDL is read first and the rows afterwards, because a dump adds keys after its rows.
 
+use std::collections::BTreeSet;
+
 use faultline_database::{Action, Assignment, Column, Engine, Isolation, OnConflict, Schema};
 use faultline_sql::answer::Note;
 use faultline_sql::workload::{self, Command};
@@ -53,7 +55,13 @@ struct Reader<'a> {
     notes: &'a mut Vec<Note>,
 }
 
-pub(crate) fn read(entries: Vec<Entry>, engine: Engine, dialect: Engine, notes: &mut Vec<Note>) -> Result<Setup> {
+pub(crate) fn read(
+    entries: Vec<Entry>,
+    engine: Engine,
+    dialect: Engine,
+    used: &BTreeSet<String>,
+    notes: &mut Vec<Note>,
+) -> Result<Setup> {
     let draft = Draft::new(engine, dialect);
     let mut reader = Reader {
         engine,
@@ -70,7 +78,7 @@ pub(crate) fn read(entries: Vec<Entry>, engine: Engine, dialect: Engine, notes: 
         let line = entry.line;
         reader.statement(entry).map_err(|error| error.at(line))?;
     }
-    reader.finish()
+    reader.finish(used)
 }
 
 impl Reader<'_> {
@@ -226,10 +234,10 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn finish(self) -> Result<Setup> {
+    fn finish(self, used: &BTreeSet<String>) -> Result<Setup> {
         let Reader { draft, mut sql, checks_foreign_keys, .. } = self;
         let has_ignored_reference = draft.has_ignored_reference;
-        let mut catalog = draft.build(self.notes)?;
+        let mut catalog = draft.build(used, self.notes)?;
         catalog.schema.isolation = self.isolation.unwrap_or(catalog.schema.isolation);
         let schema = &catalog.schema;
 

@@ -2,7 +2,7 @@
 
 use faultline_database::{
     Action, Column, Datum, Definition, Engine, Expression, ForeignKey, Initial, NewRow, OnConflict, PRIMARY, Query,
-    Schema, Scope, Table, Type, sql,
+    Schema, Scope, Statement, Table, Type, sql,
 };
 use faultline_sql::workload::{Command, Setup};
 
@@ -49,9 +49,7 @@ pub(crate) fn setup_sql(schema: &Schema, steps: &[Setup], checks_foreign_keys: b
     let tables = schema.tables.iter().flat_map(|table| writer.table(table)).collect();
     let keys = schema.foreign_keys.iter().map(|key| writer.foreign_key(key)).collect();
     let rows = Vec::from_iter(steps.iter().filter_map(|step| match step {
-        Setup::Run(command) => {
-            writer.insert(command).or_else(|| Some(command.sql.clone()).filter(|sql| !sql.is_empty()))
-        }
+        Setup::Run(command) => writer.insert(command).or_else(|| Some(command.sql.clone())),
         Setup::NextKey { table, value } => writer.next_key(&schema.tables[*table], *value),
     }));
     if checks_foreign_keys { [tables, keys, rows] } else { [tables, rows, keys] }.concat()
@@ -130,7 +128,8 @@ impl Writer<'_> {
     }
 
     fn insert(&self, command: &Command) -> Option<String> {
-        let Query { table, action: Action::Insert(rows, OnConflict::Fail), .. } = command.query()? else { return None };
+        let Statement::Query(query) = &command.statement else { return None };
+        let Query { table, action: Action::Insert(rows, OnConflict::Fail), .. } = &**query else { return None };
         let table = &self.schema.tables[*table];
         let cell = |row, column| value(row, column).map_or_else(|| "DEFAULT".to_owned(), |it| self.stored(column, it));
         let row = |row| format!("({})", list(table.columns.iter().map(|column| cell(row, column))));

@@ -21,11 +21,6 @@ impl Variables {
         })
     }
 
-    /// One that no statement can name, because names are in lower case.
-    pub fn temporary(&mut self) -> usize {
-        self.define(&format!("T{}", self.count()))
-    }
-
     pub fn position(&self, name: &str) -> Option<usize> {
         self.0.iter().position(|own| own == name)
     }

@@ -1,5 +1,6 @@
 //! The result of a check, ready to show. Lines count from 1, and sessions are positions in [`Answer::sessions`].
 
+use crate::error::Error;
 use crate::schedule::Schedule;
 use faultline_database::{Engine, Isolation};
 use faultline_text::{Text, counted, say};
@@ -28,6 +29,50 @@ pub struct Answer {
     pub states: u64,
     pub transitions: u64,
     pub depth: u32,
+    /// Whether the search at this level has stopped at its memory budget.
+    pub is_out_of_memory: bool,
+    /// For a deadlock log.
+    pub reproduction: Option<Reproduction>,
+    /// What the other engine does, if neither the text nor an option chooses one.
+    pub other_engine: Option<Text>,
+}
+
+/// Whether the model has the deadlock of a log.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reproduction {
+    pub is_reproduced: bool,
+    /// "Reproduced: …" or "Not reproduced: …".
+    pub text: Text,
+    /// The rows and the sessions that were drafted from the log, to append to the file.
+    pub draft: Option<Text>,
+}
+
+/// An arrow of a deadlock's cycle. It leads to the next one's waiter, and the last to the first.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Wait {
+    pub waiter: Text,
+    /// "waits for Bob's X gap lock on (10, 20) in idx_no".
+    pub text: Text,
+    pub is_victim: bool,
+}
+
+/// Something to do about a deadlock.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Advice {
+    pub text: Text,
+    /// The level that it suggests, as a value of the option `isolation`.
+    pub isolation: Option<String>,
+    /// The statements that it suggests.
+    pub sql: Vec<String>,
+}
+
+/// What the worker sends during a check, and at its end.
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Update {
+    Searched { states: u64 },
+    Finished(Box<Result<Answer, Vec<Error>>>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -50,6 +95,10 @@ pub struct Finding {
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
+    /// For a deadlock: why its locks were taken, who waits for whom, and what to do.
+    pub cause: Option<Text>,
+    pub cycle: Vec<Wait>,
+    pub advice: Vec<Advice>,
 }
 
 /// From best to worst.
@@ -233,15 +282,36 @@ impl Answer {
         let count = self.notes.len();
         let notes = counted(count as u64, "note");
         let notes = (count > 0).then(|| say!("{notes}", "{count} 条提示"));
-        notes
-            .into_iter()
-            .chain([Text::new("the assumed indexes", "假定的索引"), Text::new("the faults", "故障")])
-            .collect()
+        let assumptions = [Text::new("the assumed indexes", "假定的索引"), Text::new("the faults", "故障")];
+        notes.into_iter().chain(assumptions.into_iter().filter(|_| !self.is_only_logged())).collect()
+    }
+
+    /// Whether all that it shows comes from a log.
+    pub fn is_only_logged(&self) -> bool {
+        self.reproduction.as_ref().is_some_and(|it| !it.is_reproduced)
     }
 
     /// The run to show with a finding.
     pub fn run<'a>(&'a self, finding: &'a Finding) -> &'a Run {
         finding.counterexample.as_ref().unwrap_or(&self.example)
+    }
+}
+
+impl Wait {
+    /// What it waits for, and whether it is rolled back.
+    pub fn outcome(&self) -> Text {
+        let Wait { waiter, text, is_victim } = self;
+        if *is_victim {
+            say!("{text}; {waiter} is rolled back", "{text:#}；{waiter:#}被回滚")
+        } else {
+            text.clone()
+        }
+    }
+
+    pub fn sentence(&self) -> Text {
+        let waiter = &self.waiter;
+        let outcome = self.outcome();
+        say!("{waiter} {outcome}.", "{waiter:#}{outcome:#}。")
     }
 }
 

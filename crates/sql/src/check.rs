@@ -2,32 +2,65 @@
 
 use crate::answer::{Answer, Level, Verdict};
 use crate::error::Error;
-use crate::explain;
+use crate::explain::{self, advice};
+use crate::log::Log;
 use crate::options::{Budget, Options, levels};
-use crate::run::Design;
+use crate::run::{Design, Trace};
 use crate::schedule::Schedule;
-use crate::search::{Property, Results, Sample, Stage};
+use crate::search::{Conclusion, Property, Results, Sample, Stage};
 use crate::workload::Workload;
 use faultline_check::search::Watch;
 
 /// Searches every interleaving, or checks the one in [`Options::order`]. `watch` can stop the search.
 pub fn check(workload: &Workload, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Error> {
-    let properties = Property::selected(workload, options)?;
-    let design = Design::new(workload, options)?;
-    let results = match &options.order {
-        Some(schedule) => Results::of_run(&design, &properties, schedule)?,
-        None => Results::of_search(&design, &properties, budget.states, watch)?,
-    };
-    let mut answer = explain::answer(&design, &properties, &results, options.order.as_ref())?;
+    answer(&Design::new(workload, options)?, &Property::selected(workload, options)?, options, budget, watch)
+}
 
-    for &isolation in levels(answer.engine).iter().filter(|it| budget.other_levels && **it != answer.isolation) {
-        let design = Design::new(workload, &Options { isolation: Some(isolation), ..options.clone() })?;
+/// Searches for the deadlock of a log. `None` if it finds none like it.
+pub fn check_against(
+    log: &Log,
+    workload: &Workload,
+    options: &Options,
+    budget: Budget,
+    watch: &mut Watch,
+) -> Result<Option<Answer>, Error> {
+    let design = Design { logged: Some(log), ..Design::new(workload, options)? };
+    let answer = answer(&design, &[Property::NoDeadlock], options, budget, watch)?;
+    Ok((answer.verdict() == Verdict::Violated).then_some(answer))
+}
+
+fn answer(
+    design: &Design,
+    properties: &[Property],
+    options: &Options,
+    budget: Budget,
+    watch: &mut Watch,
+) -> Result<Answer, Error> {
+    let results = match &options.order {
+        Some(schedule) => Results::of_run(design, properties, schedule)?,
+        None => Results::of_search(design, properties, budget, watch)?,
+    };
+    let mut answer = explain::answer(design, properties, &results, options.order.as_ref())?;
+    if !budget.other_levels || (design.logged.is_some() && answer.verdict() != Verdict::Violated) {
+        return Ok(answer);
+    }
+
+    let mut failing = Vec::new();
+    for &isolation in levels(answer.engine).iter().filter(|it| **it != answer.isolation) {
+        let design = Design::new(design.workload, &Options { isolation: Some(isolation), ..options.clone() })?;
         // What cannot be modelled at another level leaves only that level undecided.
-        let results = Results::of_search(&design, &properties, budget.states, watch);
+        let results = Results::of_search(&design, properties, budget, watch);
+        failing.extend(results.as_ref().is_ok_and(|it| it.examples[0].is_some()).then_some(isolation));
         for (position, finding) in answer.findings.iter_mut().enumerate() {
             let verdict = results.as_ref().map_or(Verdict::NoViolationFound, |it| it.conclusions[position].verdict());
             finding.other_levels.push(Level { isolation, verdict });
         }
+    }
+
+    if let ([Property::NoDeadlock, ..], [Conclusion::Violated(schedule), ..]) = (properties, &results.conclusions[..]) {
+        let order = advice::lock_order(design, &Trace::of(design, schedule)?, budget, watch);
+        let level = advice::other_level(answer.isolation, &answer.findings, &failing);
+        answer.findings[0].advice.splice(..0, order.into_iter().chain(level));
     }
     Ok(answer)
 }

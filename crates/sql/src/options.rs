@@ -29,13 +29,18 @@ pub struct Options {
 pub struct Budget {
     /// The most states in each stage of the search at each level.
     pub states: u32,
-    /// Whether to search the engine's other levels too.
+    /// Whether to search the engine's other levels too, and to try fixes for a deadlock.
     pub other_levels: bool,
+    /// The most memory for the states of one stage.
+    pub memory_bytes: u64,
+    /// Whether independent statements run in only one order. The verdicts are the same.
+    pub reduces: bool,
 }
 
 impl Budget {
-    pub const PAGE: Budget = Budget { states: 30_000, other_levels: true };
-    pub const COMMAND_LINE: Budget = Budget { states: 300_000, other_levels: true };
+    pub const PAGE: Budget = Budget { states: 30_000, other_levels: true, memory_bytes: 250_000_000, reduces: true };
+    pub const COMMAND_LINE: Budget =
+        Budget { states: 300_000, other_levels: true, memory_bytes: 500_000_000, reduces: true };
 }
 
 impl Options {

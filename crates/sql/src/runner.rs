@@ -4,7 +4,7 @@ use crate::answer::Lock;
 use crate::error::Error;
 use crate::explain::Locks;
 use crate::options::Options;
-use crate::run::{Design, Outcome, Report, State, committed_rows};
+use crate::run::{Design, Outcome, Report, State, committed_rows, hash};
 use crate::schedule::Move;
 use crate::search::Stage;
 use crate::workload::Workload;
@@ -47,7 +47,7 @@ impl<'w> Runner<'w> {
         while let Some((mut state, mut finished, next)) = pending.pop() {
             let reports = state.apply(&self.design, next)?.reports;
             finished.extend(reports.into_iter().filter(|it| matches!(it.outcome, Outcome::Finished(_))));
-            if !seen.insert((state.fingerprint(true), format!("{finished:?}"))) {
+            if !seen.insert((hash(&state.encoding(true)), format!("{finished:?}"))) {
                 continue;
             }
 

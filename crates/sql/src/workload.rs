@@ -44,8 +44,7 @@ pub struct Session {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assertion {
     pub name: String,
-    /// The last is the query. Any others put its subqueries' values in variables.
-    pub commands: Vec<Command>,
+    pub command: Command,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,11 +135,17 @@ impl Command {
         if let Statement::Begin(begin) = self.statement { begin.isolation } else { self.isolation }
     }
 
+    /// Whether it writes, or has a locking clause.
+    pub(crate) fn locks(&self) -> bool {
+        self.statement.queries().iter().any(|query| query.locking().is_some())
+    }
+
     pub(crate) fn inserted_table(&self) -> Option<usize> {
         self.query().filter(|it| matches!(it.action, Action::Insert(..))).map(|it| it.table)
     }
 
+    /// Its query, or the main one if it has several.
     pub fn query(&self) -> Option<&Query> {
-        if let Statement::Query(query) = &self.statement { Some(query) } else { None }
+        self.statement.queries().first()
     }
 }

@@ -1,6 +1,9 @@
 //! One session: autocommit, savepoints, and the state of a transaction after an error.
 
 use super::{Database, Effects, Event, Session};
+use crate::compound::Execution;
+use crate::compound::Journal;
+use crate::encoding::Rare;
 use crate::error::Error;
 use crate::expression::Scope;
 use crate::projection::evaluate_all;
@@ -11,6 +14,7 @@ use crate::storage::{Pace, Progress, Task};
 use crate::value::Row;
 use faultline_text::say;
 use std::cell::Cell;
+use std::sync::Arc;
 
 #[derive(Clone, Default)]
 pub(super) struct Connection {
@@ -27,6 +31,7 @@ pub(super) struct Connection {
     /// Of the first statement, as are the rows to insert.
     pub phase: Phase,
     pub rows: Vec<Row>,
+    journal: Rare<Journal>,
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -56,7 +61,8 @@ encode_fields!(Connection {
     savepoints,
     statements,
     phase,
-    rows
+    rows,
+    journal
 });
 
 impl Database {
@@ -98,7 +104,12 @@ impl Database {
                     self.storage.take_snapshot(session);
                 }
             }
+            (Statement::Compound(compound), _) => {
+                compound.parts().iter().try_for_each(|part| self.check_read_only(session, part))?;
+                self.begin(session, Begin::default());
+            }
             (Statement::Query(query), _) => {
+                self.check_read_only(session, query)?;
                 self.prepare(session, query)?;
                 self.begin(session, Begin::default());
             }
@@ -130,12 +141,30 @@ impl Database {
             }
             (Statement::Query(query), _) => {
                 let next_key = self.counters.get_mut(query.table).map(|it| Cell::from_mut(&mut it.key));
-                let outcome = self.storage.run(&Task { session, query, rows: &connection.rows, next_key, pace })?;
+                let task =
+                    Task { session, query, rows: &connection.rows, next_key, found: None, leads_update: false, pace };
+                let outcome = self.storage.run(&task)?;
                 effects.events.extend(outcome.generated.iter().map(|&key| Event::Generated(session, query.table, key)));
                 effects
                     .events
                     .extend((outcome.has_unchanged && connection.has_begun).then_some(Event::Unchanged(session)));
                 Ok(query.output(engine, outcome)?)
+            }
+            (Statement::Compound(compound), _) => {
+                let execution = Execution {
+                    schema: &self.schema,
+                    storage: &mut *self.storage,
+                    counters: &mut self.counters,
+                    journal: connection.journal.0.get_or_insert_default(),
+                    session,
+                    isolation: connection.isolation.unwrap_or(self.schema.isolation),
+                    pace,
+                };
+                let (output, generated, finished) = execution.run(compound)?;
+                let table = compound.parts().first().map_or(0, |main| main.table);
+                effects.events.extend(generated.into_iter().map(|key| Event::Generated(session, table, key)));
+                connection.statements[0] = Statement::Compound(Arc::new(finished));
+                Ok(output)
             }
             _ => Ok(Output::Done),
         }
@@ -147,6 +176,7 @@ impl Database {
         let statement = connection.statements.remove(0);
         connection.phase = Phase::Queued;
         connection.rows.clear();
+        connection.journal = Rare(None);
 
         match (&statement, &result) {
             (Statement::Commit | Statement::Rollback, _) => {
@@ -168,16 +198,17 @@ impl Database {
         }
     }
 
+    fn check_read_only(&self, session: Session, query: &Query) -> Result<(), Error> {
+        let needs_writing =
+            query.locking().is_some_and(|it| self.schema.engine == Engine::Postgres || it.mode == Mode::Exclusive);
+        if needs_writing && self.connections[session].is_read_only { Err(Error::ReadOnly) } else { Ok(()) }
+    }
+
     /// Refuses a query that cannot run, and builds an insert's rows.
     fn prepare(&mut self, session: Session, query: &Query) -> Result<(), Error> {
         let engine = self.schema.engine;
         let table = &self.schema.tables[query.table];
         let connection = &mut self.connections[session];
-        if connection.is_read_only
-            && query.locking().is_some_and(|it| engine == Engine::Postgres || it.mode == Mode::Exclusive)
-        {
-            return Err(Error::ReadOnly);
-        }
         if !table.is_typed() {
             query.check_types(&|| self.storage.versions(query.table))?;
         }
@@ -267,7 +298,8 @@ impl Database {
 
 /// `INSERT IGNORE` would store another value instead of failing.
 fn unless_ignored(engine: Engine, statement: &Statement, error: Error) -> Error {
-    let ignores = matches!(statement, Statement::Query(query) if matches!(query.action, Action::Insert(_, OnConflict::Ignore { .. })));
+    let ignores =
+        statement.queries().iter().any(|it| matches!(it.action, Action::Insert(_, OnConflict::Ignore { .. })));
     let is_adjusted = matches!(
         error,
         Error::NotNull(_) | Error::NoDefault(_) | Error::OutOfRange | Error::TooLong | Error::DivisionByZero

@@ -16,7 +16,7 @@ use crate::storage::{BySession, Storage};
 use crate::value::{Datum, Row};
 use advisory::AdvisoryLocks;
 use connection::{Connection, State};
-use new_rows::Counters;
+pub(crate) use new_rows::Counters;
 use std::fmt;
 use std::sync::Arc;
 

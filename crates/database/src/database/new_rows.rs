@@ -8,7 +8,7 @@ use crate::value::{Datum, Row};
 
 /// The next values of one table.
 #[derive(Clone)]
-pub(super) struct Counters {
+pub(crate) struct Counters {
     pub key: i64,
     /// For a hidden key.
     row_number: i64,

@@ -159,7 +159,7 @@ impl Expression {
         is_wanted(self) || self.arguments().iter().any(|argument| argument.contains(is_wanted))
     }
 
-    pub(crate) fn reads_only(&self, is_allowed: &dyn Fn(&Column) -> bool) -> bool {
+    pub fn reads_only(&self, is_allowed: &dyn Fn(&Column) -> bool) -> bool {
         !self.contains(&|part| matches!(part, Expression::Column(column) if !is_allowed(column)))
     }
 

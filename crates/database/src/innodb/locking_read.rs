@@ -92,8 +92,8 @@ impl Scanner<'_> {
     ) -> Progress<Option<Visit>> {
         let query = self.task.query;
         let is_scan = self.pass.index == PRIMARY && !self.pass.is_unique() && !self.plan.needs_sort;
-        if self.locks_gaps() || !is_scan || !matches!((grant, &query.action), (Grant::BlockedBy(_), Action::Update(_)))
-        {
+        let is_update = self.task.leads_update || matches!(query.action, Action::Update(_));
+        if self.locks_gaps() || !is_scan || !is_update || !matches!(grant, Grant::BlockedBy(_)) {
             return Ok(None);
         }
 

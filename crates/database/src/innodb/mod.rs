@@ -12,11 +12,15 @@ mod records;
 mod scan;
 mod write;
 
+pub(crate) use scan::Scan;
+
 use crate::database::{Change, IndexEntry, Session};
+use crate::encoding::Rare;
 use crate::error::Error;
 use crate::overview::{IndexOverview, RecordOverview, TransactionOverview};
+use crate::plan::Plan;
 use crate::schema::{Entry, Isolation, PRIMARY, Schema};
-use crate::storage::{BySession, Outcome, Progress, Stamp, Stop, Storage, Task};
+use crate::storage::{BySession, Outcome, Pace, Progress, Stamp, Stop, Storage, Task};
 use crate::value::{Datum, Row};
 use locks::Locks;
 use query::Cursor;
@@ -38,7 +42,7 @@ pub(crate) struct InnoDb {
 struct Transaction {
     isolation: Isolation,
     is_autocommit: bool,
-    /// The read view of repeatable read, which the first plain read creates.
+    /// The read view, which the first plain read creates. Except at repeatable read, only a compound statement keeps one.
     snapshot: Option<u32>,
     undo: Vec<Undo>,
     /// The length of the undo log at each savepoint. `None` if no query had run by then.
@@ -48,6 +52,8 @@ struct Transaction {
     cursor: Option<Cursor>,
     /// Whether the current query has locked for a constraint. Then, at any level, a lock on a removed record passes to the gap.
     checks_constraint: bool,
+    /// The length of the undo log before the compound statement that is running.
+    compound: Rare<usize>,
 }
 
 encode_fields!(InnoDb { tables, transactions, locks, commits; schema });
@@ -59,7 +65,8 @@ encode_fields!(Transaction {
     savepoints,
     has_run,
     cursor,
-    checks_constraint
+    checks_constraint,
+    compound
 });
 
 impl InnoDb {
@@ -86,6 +93,21 @@ impl InnoDb {
         })
     }
 
+    fn open_view(&mut self, session: Session) {
+        self.take_snapshot(session);
+        let transaction = &mut self.transactions[session];
+        if transaction.compound.0.is_some() && transaction.isolation != Isolation::ReadUncommitted {
+            transaction.snapshot.get_or_insert(self.commits);
+        }
+    }
+
+    /// Returns the length of the undo log before the statement.
+    fn end_compound(&mut self, session: Session) -> Option<usize> {
+        let transaction = &mut self.transactions[session];
+        transaction.snapshot.take_if(|_| transaction.isolation != Isolation::RepeatableRead);
+        transaction.compound.0.take()
+    }
+
     fn locks_gaps(&self, session: Session) -> bool {
         self.transactions[session].isolation >= Isolation::RepeatableRead
     }
@@ -109,6 +131,7 @@ impl Storage for InnoDb {
                 has_run: false,
                 cursor: None,
                 checks_constraint: false,
+                compound: Rare(None),
             },
         );
     }
@@ -125,7 +148,7 @@ impl Storage for InnoDb {
         let session = task.session;
         let transaction = &mut self.transactions[session];
         transaction.has_run = true;
-        let mut cursor = transaction.cursor.take().unwrap_or_else(|| Cursor::new(transaction.undo.len()));
+        let mut cursor = transaction.cursor.take().unwrap_or_else(|| Cursor::new(transaction.undo.len(), task.found));
 
         let progress = self.advance(task, &mut cursor);
         match progress {
@@ -138,6 +161,31 @@ impl Storage for InnoDb {
         }
         self.transactions[session].checks_constraint = false;
         progress
+    }
+
+    fn start_compound(&mut self, session: Session, _pace: &Pace) -> Progress<()> {
+        let transaction = &mut self.transactions[session];
+        transaction.has_run = true;
+        transaction.compound = Rare(Some(transaction.undo.len()));
+        Ok(())
+    }
+
+    fn finish_compound(&mut self, session: Session, pace: &Pace) -> Progress<()> {
+        if self.transactions[session].is_autocommit && self.locks.count(session) > 0 {
+            pace.step()?;
+        }
+        self.end_compound(session);
+        Ok(())
+    }
+
+    fn undo_compound(&mut self, session: Session) {
+        if let Some(length) = self.end_compound(session) {
+            self.undo(session, length, true);
+        }
+    }
+
+    fn next_row(&mut self, task: &Task, scan: &mut Scan) -> Progress<Option<Row>> {
+        self.next_match(task, &Plan::of(&self.schema, task.query), scan)
     }
 
     fn commit(&mut self, session: Session, changes: &mut Vec<Change>) -> Result<(), Error> {

@@ -30,8 +30,8 @@ pub(super) struct Cursor {
 encode_fields!(Cursor { undo_start, scan, insertion, writes, rows, count; has_unchanged });
 
 impl Cursor {
-    pub fn new(undo_start: usize) -> Cursor {
-        Cursor { undo_start, ..Cursor::default() }
+    pub fn new(undo_start: usize, found: Option<&Row>) -> Cursor {
+        Cursor { undo_start, rows: Vec::from_iter(found.cloned()), ..Cursor::default() }
     }
 }
 
@@ -45,7 +45,8 @@ impl InnoDb {
         }
 
         // Its commit follows at once, but `NOWAIT` and `SKIP LOCKED` can still meet its locks.
-        if self.transactions[task.session].is_autocommit && self.locking(task).is_some() {
+        let transaction = &self.transactions[task.session];
+        if transaction.is_autocommit && transaction.compound.0.is_none() && self.locking(task).is_some() {
             task.pace.step()?;
         }
         Ok(Outcome {
@@ -66,7 +67,7 @@ impl InnoDb {
 
     /// Finishes the scan. A sort comes after it, so it locks the rows beyond the limit too.
     fn collect(&mut self, task: &Task, plan: &Plan, cursor: &mut Cursor) -> Progress<()> {
-        while let Some(row) = self.next_row(task, plan, &mut cursor.scan)? {
+        while let Some(row) = self.next_match(task, plan, &mut cursor.scan)? {
             cursor.rows.push(row);
         }
 
@@ -87,7 +88,7 @@ impl InnoDb {
         loop {
             self.flush(task, &mut cursor.writes)?;
             let old = match self.next_collected(query.table, &mut cursor.rows) {
-                None => self.next_row(task, plan, &mut cursor.scan)?,
+                None => self.next_match(task, plan, &mut cursor.scan)?,
                 collected => collected,
             };
 

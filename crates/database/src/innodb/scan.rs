@@ -6,14 +6,14 @@ use crate::encoding::{Encode, Encoding};
 use crate::plan::Plan;
 use crate::query::Locking;
 use crate::schema::{Entry, Isolation, Schema};
-use crate::storage::{Progress, Storage, Task};
+use crate::storage::{Progress, Task};
 use crate::value::Row;
 
 /// Where a scan goes on.
 #[derive(Clone, Default)]
-pub(super) struct Scan {
+pub(crate) struct Scan {
     pub pass: usize,
-    pub place: Place,
+    pub(super) place: Place,
     /// In this pass, whether or not the row matched.
     pub has_read_row: bool,
     /// The number of rows that have matched.
@@ -57,12 +57,13 @@ impl Visit {
 
 impl InnoDb {
     /// The next row that matches. A locking read returns its newest version, once it is locked.
-    pub(super) fn next_row(&mut self, task: &Task, plan: &Plan, scan: &mut Scan) -> Progress<Option<Row>> {
+    pub(super) fn next_match(&mut self, task: &Task, plan: &Plan, scan: &mut Scan) -> Progress<Option<Row>> {
         let schema = &*self.schema.clone();
         let locking = self.locking(task);
         let limit = if plan.needs_sort && plan.limit > 0 { usize::MAX } else { plan.limit };
 
         while scan.matches < limit
+            && task.found.is_none()
             && let Some(pass) = Pass::of(scan, schema, task.query, plan)
         {
             let Visit { row, ends_pass } = Scanner { engine: self, schema, task, plan, pass, scan }.step(locking)?;
@@ -94,7 +95,7 @@ impl Scanner<'_> {
                     self.lock_gap(mode, boundary)?;
                 }
             }
-            None => self.engine.take_snapshot(self.task.session),
+            None => self.engine.open_view(self.task.session),
         }
 
         let Some((offset, entry)) = offset.zip(entry) else { return Ok(Visit::END) };

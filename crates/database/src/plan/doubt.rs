@@ -4,6 +4,7 @@ use super::Plan;
 use crate::expression::{Expression, Function};
 use crate::query::{Access, Action, Query};
 use crate::schema::{Engine, PRIMARY, Schema};
+use crate::statement::Statement;
 
 /// What a server may do instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,15 +44,16 @@ impl Plan {
     }
 
     /// Whether PostgreSQL may as well find the rows in heap order, and that can change what it locks or returns.
-    pub fn may_use_heap_order(schema: &Schema, query: &Query) -> bool {
-        let depends_on_order = query.locking().is_some() || query.limit.is_some();
-        let is_free = query.access.is_none() && query.order.is_empty() && !matches!(query.action, Action::Insert(..));
-        if schema.engine != Engine::Postgres || !depends_on_order || !is_free {
-            return false;
-        }
-
-        let plan = Plan::of(schema, query);
-        plan.access() != Access::TableScan && plan.scanned_index().is_some()
+    pub fn may_use_heap_order(schema: &Schema, statement: &Statement) -> bool {
+        let queries = statement.queries();
+        let depends_on_order = queries.iter().any(|query| query.locking().is_some() || query.limit.is_some());
+        let is_free = |query: &Query| {
+            let plan = Plan::of(schema, query);
+            let is_open =
+                query.access.is_none() && query.order.is_empty() && !matches!(query.action, Action::Insert(..));
+            is_open && plan.access() != Access::TableScan && plan.scanned_index().is_some()
+        };
+        schema.engine == Engine::Postgres && depends_on_order && queries.iter().any(is_free)
     }
 
     /// The index in whose order it may find several rows. In PostgreSQL, a table has no such order.

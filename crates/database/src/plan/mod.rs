@@ -103,6 +103,15 @@ impl Plan {
         }
     }
 
+    pub fn finds_one_row(&self) -> bool {
+        self.merit.finds_one_row
+    }
+
+    /// A better plan has a greater one.
+    pub(crate) fn merit(&self) -> impl Ord + use<> {
+        self.merit
+    }
+
     /// Whether no row can match, so that it reads none.
     pub fn is_empty(&self) -> bool {
         self.ranges.is_empty()

@@ -10,6 +10,7 @@ mod triggers;
 mod write;
 
 use crate::database::{Change, Session};
+use crate::encoding::Rare;
 use crate::error::Error;
 use crate::overview::{IndexOverview, Lock, LockKind, RecordOverview};
 use crate::query::Action;
@@ -50,10 +51,22 @@ struct Transaction {
     /// The query that has stopped.
     cursor: Option<Cursor>,
     triggers: Triggers,
+    /// The snapshot of the compound statement that is running.
+    compound: Rare<u32>,
 }
 
 encode_fields!(Postgres { heap, transactions, locks, dependencies, commits, next_xid; schema });
-encode_fields!(Transaction { isolation, is_autocommit, is_read_only, snapshot, xid, savepoints, cursor, triggers });
+encode_fields!(Transaction {
+    isolation,
+    is_autocommit,
+    is_read_only,
+    snapshot,
+    xid,
+    savepoints,
+    cursor,
+    triggers,
+    compound
+});
 
 impl Postgres {
     pub fn new(schema: Arc<Schema>, rows: &[Vec<Row>]) -> Postgres {
@@ -78,11 +91,13 @@ impl Postgres {
         self.transactions[session].snapshot.unwrap_or(self.commits)
     }
 
-    fn open(&mut self, &Task { session, query, .. }: &Task) -> Result<Cursor, Error> {
+    fn open(&mut self, &Task { session, query, found, .. }: &Task) -> Result<Cursor, Error> {
         self.take_snapshot(session);
-        match query.action {
-            Action::Insert(..) => Ok(Cursor::default()),
-            _ => self.scan(session, query, self.snapshot(session)).map(Cursor::over),
+        let snapshot = self.transactions[session].compound.0.unwrap_or(self.snapshot(session));
+        match (&query.action, found) {
+            (Action::Insert(..), _) => Ok(Cursor::default()),
+            (_, Some(row)) => Ok(Cursor::over(self.revisit(session, query.table, row, snapshot))),
+            (_, None) => self.scan(session, query, snapshot).map(Cursor::over),
         }
     }
 
@@ -132,6 +147,7 @@ impl Storage for Postgres {
             savepoints: 0,
             cursor: None,
             triggers: Triggers::default(),
+            compound: Rare(None),
         };
         self.transactions.insert(session, transaction);
     }
@@ -149,14 +165,21 @@ impl Storage for Postgres {
 
     fn run(&mut self, task: &Task) -> Progress<Outcome> {
         let Task { session, query, .. } = *task;
-        // The call's one step: the snapshot, or whatever the query has stopped before.
-        task.pace.step()?;
+        // The call's one step: the snapshot, or whatever the query has stopped before. A plain read of a compound
+        // statement's snapshot cannot tell when it runs.
+        let is_part = self.transactions[session].compound.0.is_some();
+        if !is_part || query.locking().is_some() {
+            task.pace.step()?;
+        }
         let mut cursor = match self.transactions[session].cursor.take() {
             Some(cursor) => cursor,
             None => self.open(task)?,
         };
 
-        if let Err(stop) = self.advance(task, &mut cursor).and_then(|()| self.end_statement(session, &task.pace)) {
+        let progress = self.advance(task, &mut cursor);
+        if let Err(stop) =
+            progress.and_then(|()| if is_part { Ok(()) } else { self.end_statement(session, &task.pace) })
+        {
             self.transactions[session].cursor = Some(cursor);
             return Err(stop);
         }
@@ -168,6 +191,18 @@ impl Storage for Postgres {
             generated: cursor.generated,
             has_unchanged: false,
         })
+    }
+
+    fn start_compound(&mut self, session: Session, pace: &Pace) -> Progress<()> {
+        pace.step()?;
+        self.take_snapshot(session);
+        self.transactions[session].compound = Rare(Some(self.snapshot(session)));
+        Ok(())
+    }
+
+    fn finish_compound(&mut self, session: Session, pace: &Pace) -> Progress<()> {
+        self.transactions[session].compound = Rare(None);
+        self.end_statement(session, pace)
     }
 
     fn check_deferred(&mut self, session: Session, pace: &Pace) -> Progress<()> {
@@ -203,6 +238,7 @@ impl Storage for Postgres {
         let transaction = &mut self.transactions[session];
         transaction.savepoints = kept;
         transaction.cursor = None;
+        transaction.compound = Rare(None);
         self.heap.undo(session, kept);
         transaction.triggers.undo(&self.heap);
         self.locks.cancel(session);
@@ -228,11 +264,13 @@ impl Storage for Postgres {
 
     fn normalize(&mut self) {
         self.dependencies.forget_finished();
-        let snapshots = self.transactions.iter().filter_map(|(_, it)| it.snapshot).chain(self.dependencies.snapshots());
+        let own = self.transactions.iter().filter_map(|(_, it)| it.snapshot.or(it.compound.0));
+        let snapshots = own.chain(self.dependencies.snapshots());
         let horizon = snapshots.min().unwrap_or(self.commits);
         let mut references: Vec<&mut usize> = self.locks.tuples().collect();
-        for Transaction { snapshot, cursor, triggers, .. } in self.transactions.values_mut() {
+        for Transaction { snapshot, cursor, triggers, compound, .. } in self.transactions.values_mut() {
             *snapshot = snapshot.map(|snapshot| snapshot - horizon);
+            compound.0 = compound.0.map(|snapshot| snapshot - horizon);
             references.extend(cursor.iter_mut().flat_map(Cursor::tuples));
             references.extend(triggers.tuples());
         }

@@ -8,6 +8,7 @@ use crate::plan::Plan;
 use crate::query::{Access, Query, RowOrder};
 use crate::schema::{Isolation, PRIMARY, sorted};
 use crate::storage::Task;
+use crate::value::Row;
 
 #[derive(Clone, Default)]
 pub(super) struct Scan {
@@ -78,6 +79,13 @@ impl Postgres {
 
         pending.reverse();
         Ok(Scan { pending, has_read, limit: Some(plan.limit).filter(|limit| *limit != usize::MAX) })
+    }
+
+    /// The tuple of a row that the statement has read already.
+    pub(super) fn revisit(&self, session: Session, table: usize, row: &Row, snapshot: u32) -> Scan {
+        let found = self.heap.of(table).find(|(_, it)| it.row.key == row.key && it.is_visible(session, snapshot));
+        let pending = Vec::from_iter(found.map(|(tuple, _)| Visit { tuple, is_visible: true }));
+        Scan { pending, has_read: true, limit: None }
     }
 
     fn in_order(&self, order: RowOrder, visits: Vec<Visit>) -> Vec<Visit> {

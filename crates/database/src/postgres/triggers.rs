@@ -148,7 +148,18 @@ impl Postgres {
             Some(cursor) => cursor,
             None => cursor.insert(Cursor::over(self.scan(session, &query, snapshot)?)),
         };
-        self.advance(&Task { session, query: &query, rows: &[], next_key: None, pace: pace.clone() }, cursor)?;
+        self.advance(
+            &Task {
+                session,
+                query: &query,
+                rows: &[],
+                next_key: None,
+                found: None,
+                leads_update: false,
+                pace: pace.clone(),
+            },
+            cursor,
+        )?;
 
         match (trigger.kind, &cursor.results[..]) {
             (Kind::FindParent, []) => Err(Error::MissingParent(trigger.key).into()),

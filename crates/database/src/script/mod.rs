@@ -96,8 +96,7 @@ impl Script<'_> {
     }
 
     fn queries(&self) -> impl Iterator<Item = &Query> {
-        self.events()
-            .filter_map(|it| if let Event::Started(_, Statement::Query(query)) = it { Some(&**query) } else { None })
+        self.events().flat_map(|event| if let Event::Started(_, statement) = event { statement.queries() } else { &[] })
     }
 
     /// Whether InnoDB may have left a deleted record in an index, where the model keeps it.
@@ -244,7 +243,7 @@ impl Writer<'_> {
 
     /// PostgreSQL has no hints, so its planner is left only one kind of scan. A rollback undoes `SET`, so each query has its own.
     fn choose_scan(&mut self, statement: &Statement) {
-        let Statement::Query(query) = statement else { return };
+        let Some(query) = statement.queries().first() else { return };
         if self.script.queries().all(|query| query.row_order == RowOrder::Index) {
             return;
         }

@@ -19,7 +19,7 @@ pub(super) fn text(
     statement: &Statement,
     result: &Result<Output, Error>,
 ) -> Option<Text> {
-    let query = if let Statement::Query(query) = statement { Some(&**query) } else { None };
+    let query = statement.queries().first();
     let is_void = matches!(statement, Statement::Advisory(Advisory::Lock { waits: true, .. } | Advisory::UnlockAll));
     let tuple = |values: &Vec<Datum>| format!("({})", joined(values.iter().map(Datum::literal)));
 

@@ -88,6 +88,10 @@ pub fn wordings(schema: &Schema, statement: &Statement) -> Vec<String> {
         Statement::Query(query) => {
             return Clauses::of(schema, query, &Plain(&schema.tables[query.table].name)).wordings();
         }
+        Statement::Compound(compound) => {
+            let main = compound.parts().first().map(|query| Statement::Query(query.clone().into()));
+            return main.map_or_else(|| vec!["SELECT".to_owned()], |main| wordings(schema, &main));
+        }
         Statement::Begin(Begin { isolation: Some(isolation), .. }) => {
             (format!("BEGIN ({})", isolation.name()), "BEGIN")
         }

@@ -8,6 +8,9 @@ use faultline_text::say;
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+/// 2028-12-31, in days since 1970.
+const SAMPLE_DAY: i32 = 21_549;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Type {
     /// PostgreSQL's. MySQL's is an integer.
@@ -76,6 +79,23 @@ impl Type {
                     .zip(1..=u16::MAX)
                     .find(|(label, at)| is_named(label) || value == Datum::Int((*at).into()));
                 found.map(|(label, position)| Datum::Label(label.clone(), position)).ok_or_else(|| value.misfit())
+            }
+        }
+    }
+
+    /// A value of this type. Different small numbers, from 1, give different values where the type has enough.
+    pub fn sample(&self, number: usize) -> Datum {
+        let days = number as i32 + SAMPLE_DAY;
+        match self {
+            Type::Boolean => Datum::Bool(number % 2 == 1),
+            Type::Integer { .. } => Datum::Int(number as i64),
+            Type::Decimal(_) => Datum::Decimal((number as i64).into()),
+            Type::Text { collation, .. } => Datum::Collated(number.to_string().into(), *collation),
+            Type::Date => Datum::Date(days),
+            Type::Timestamp { .. } => Datum::Timestamp(i64::from(days) * DAY),
+            Type::Enum(labels) => {
+                let position = number.saturating_sub(1).checked_rem(labels.len());
+                position.map_or(Datum::Null, |at| Datum::Label(labels[at].clone(), at as u16 + 1))
             }
         }
     }

@@ -3,8 +3,8 @@
 use faultline_database::Expression::{self, Call, Constant};
 use faultline_database::{Arithmetic, Datum, Engine, Function, Operator};
 use sqlparser::ast::{
-    Array, ArrayElemTypeDef, BinaryOperator, CaseWhen, CastKind, DataType, Expr, InTarget, SetExpr, UnaryOperator,
-    Value,
+    Array, ArrayElemTypeDef, BinaryOperator, CaseWhen, CastKind, DataType, DateTimeField, Expr, InTarget, SetExpr,
+    UnaryOperator, Value,
 };
 
 use super::Resolver;
@@ -72,6 +72,8 @@ impl Resolver<'_> {
                 self.case(operand.as_deref(), conditions, else_result.as_deref())
             }
             Expr::Subquery(query) => self.subquery(query),
+            Expr::AtTimeZone { timestamp, time_zone } => self.in_zone(timestamp, time_zone),
+            Expr::Extract { field: DateTimeField::Epoch, syntax: _, expr } => self.epoch(expr),
             Expr::Function(_) | Expr::Floor { .. } | Expr::Ceil { .. } => self.function(tree),
             Expr::Value(_) | Expr::Prefixed { .. } | Expr::TypedString(_) | Expr::Cast { .. } | Expr::Interval(_) => {
                 self.literal(tree)
@@ -93,6 +95,9 @@ impl Resolver<'_> {
             Expr::Between { expr, negated, low, high } => (self.between(expr, low, high), *negated),
             Expr::In { expr, target: InTarget::List(list), negated, global: false } => {
                 (self.membership(expr, list), *negated)
+            }
+            Expr::In { expr, target: InTarget::Subquery(query), negated, global: false } => {
+                (self.in_subquery(expr, query), *negated)
             }
             Expr::In { .. } => return Err(Unsupported::Subquery.into()),
             Expr::AnyOp { left, compare_op: BinaryOperator::Eq, right, is_some: _ } => (self.any(left, right), false),
@@ -224,9 +229,10 @@ impl Resolver<'_> {
     }
 
     /// `= ANY (ARRAY[…])`, which is how PostgreSQL prints `IN`. A cast of the array applies to each element.
-    fn any(&mut self, value: &Expr, array: &Expr) -> Result<Expression> {
+    pub(super) fn any(&mut self, value: &Expr, array: &Expr) -> Result<Expression> {
         match array {
             Expr::Nested(inner) => self.any(value, inner),
+            Expr::Subquery(query) => self.in_subquery(value, query),
             Expr::Array(Array { elem, named: true }) => self.membership(value, elem),
             Expr::Cast {
                 kind: CastKind::Cast | CastKind::DoubleColon,

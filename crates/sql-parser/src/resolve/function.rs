@@ -10,7 +10,7 @@ use sqlparser::ast::{
 
 use super::expression::without_aggregate;
 use super::{Resolver, absent};
-use crate::refusal::{At, Result, Unsupported, excerpt};
+use crate::refusal::{At, Result, Unsupported, excerpt, invalid};
 use crate::syntax::Name;
 
 /// The functions that return the current time or date.
@@ -113,6 +113,10 @@ impl<'t> Call<'t> {
     }
 }
 
+pub(crate) fn is_random_uuid(tree: &Expr) -> bool {
+    Call::of(tree).is_ok_and(|call| matches!(&*call.name, "gen_random_uuid" | "uuid_generate_v4" | "uuidv4" | "uuidv7"))
+}
+
 pub(super) fn plain_arguments(arguments: &[FunctionArg]) -> Result<Vec<&Expr>> {
     let plain = arguments.iter().map(|argument| match argument {
         FunctionArg::Unnamed(FunctionArgExpr::Expr(value)) => Ok(value),
@@ -134,6 +138,9 @@ impl Resolver<'_> {
         };
         match call.scalar(self.engine) {
             Some(Function::Coalesce) if self.engine == Engine::InnoDb => return self.coalesce(&call.arguments),
+            Some(Function::Arithmetic(operator)) if call.name.starts_with("date_") => {
+                return self.arithmetic(call.arguments[0], operator, call.arguments[1]);
+            }
             Some(function) => return self.call(function, &call.arguments),
             None => {}
         }
@@ -145,11 +152,15 @@ impl Resolver<'_> {
         match (&*call.name, &call.arguments[..]) {
             ("current_date" | "curdate" | "utc_date", []) => Ok(self.folded(Expression::Cast(now.into(), Type::Date))),
             ("unix_timestamp", []) => Ok(Constant(Datum::Int(self.place.unix_time()))),
+            ("unix_timestamp", [time]) => self.epoch(time),
+            ("from_unixtime" | "to_timestamp", [seconds]) => self.after_epoch(seconds),
+            ("timezone", [zone, time]) => self.in_zone(time, zone),
+            _ if is_random_uuid(tree) && self.engine == Engine::Postgres => self.random_uuid(),
             ("unix_timestamp", _) => Err(call.unknown()),
             (name, [] | [Expr::Value(_)]) if CLOCKS.split('|').any(|clock| clock == name) => Ok(now),
             ("date", [value]) => Ok(Expression::Cast(self.expression(value)?.into(), Type::Date)),
             // Every timing is searched anyway.
-            ("sleep" | "pg_sleep", [Expr::Value(_)]) if self.relation.is_none() => Ok(Constant(Datum::Int(0))),
+            ("sleep" | "pg_sleep", [Expr::Value(_)]) if self.relations.is_empty() => Ok(Constant(Datum::Int(0))),
             ("concat", [_, ..]) => self.concatenation(&call.arguments),
             ("values", [column]) if self.proposed.is_some() => match self.copied(column)? {
                 Expression::Column(column) => Ok(Expression::Proposed(column)),
@@ -158,6 +169,19 @@ impl Resolver<'_> {
             _ if call.is_advisory() => Err(Unsupported::Advisory.at(call.line)),
             _ => Err(call.unknown()),
         }
+    }
+
+    /// PostgreSQL locks no gaps, so it only matters that each is new. That needs one row for each call in the text.
+    pub(super) fn random_uuid(&self) -> Result<Expression> {
+        let is_repeated = self.bindings.iter().any(|(_, value)| matches!(value, Expression::Column(_)));
+        if is_repeated || !self.relations.is_empty() {
+            return Err(invalid(
+                "A random UUID is modelled only in the values of an insert. Write a value instead.",
+                "只有 INSERT 的 VALUES 中可以使用随机 UUID。请直接写出具体的值。",
+            ));
+        }
+        let number = self.catalog.uuids.replace(self.catalog.uuids.get() + 1);
+        Ok(Constant(self.engine.text(&format!("ffffffff-0000-4000-8000-{number:012}"))))
     }
 
     fn aggregate(&mut self, function: Aggregate, call: &Call) -> Result<Expression> {
@@ -197,8 +221,11 @@ impl Resolver<'_> {
                 self.scale(argument)
             }
             Expression::Column(column) => {
-                let table = &self.catalog.schema.tables[self.relation.as_ref()?.table];
-                if let Type::Decimal(Some((_, scale))) = table.definition(column)?.kind { Some(scale) } else { None }
+                if let Type::Decimal(Some((_, scale))) = self.definition(column)?.kind {
+                    Some(scale)
+                } else {
+                    None
+                }
             }
             _ => None,
         }

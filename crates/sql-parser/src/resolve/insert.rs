@@ -1,8 +1,9 @@
 //! `INSERT`, `REPLACE` and upserts.
 
 use std::iter::successors;
+use std::mem::take;
 
-use faultline_database::{Action, Engine, Expression, Index, NewRow, OnConflict, Query};
+use faultline_database::{Action, Block, Datum, Engine, Expression, Function, Index, NewRow, OnConflict, Query};
 use faultline_sql::Error;
 use faultline_text::say;
 use sqlparser::ast::{
@@ -10,6 +11,7 @@ use sqlparser::ast::{
     OnInsert, SetExpr, TableObject, Values,
 };
 
+use super::from::FromKind;
 use super::function::Call;
 use super::literal::string;
 use super::select::{Core, Outer, labelled};
@@ -20,7 +22,8 @@ use crate::refusal::{At, Result, Unsupported, invalid};
 use crate::schema::sequence_name;
 use crate::syntax::Name;
 
-const SERIES: &str = "generate_series";
+/// The functions that return several rows.
+const SERIES: [&str; 2] = ["generate_series", "unnest"];
 
 /// Where the values of a row go.
 struct Destination {
@@ -32,7 +35,8 @@ struct Destination {
 }
 
 impl Resolver<'_> {
-    pub(super) fn insert(&mut self, tree: &Insert) -> Result<Query> {
+    /// Returns the block that its values come from, and the insert.
+    pub(super) fn insert(&mut self, tree: &Insert) -> Result<(Block, Query)> {
         let Insert {
             insert_token: _,
             optimizer_hints,
@@ -81,10 +85,17 @@ impl Resolver<'_> {
             columns: self.targets(table, columns.iter().chain(names))?,
             overrides: overriding.is_some(),
         };
-        let rows = match source {
+
+        // The values cannot refer to the table's own columns.
+        let mut target = take(&mut self.relations);
+        let (block, rows) = match source {
             Some(source) => self.rows(&destination, source)?,
-            None => vec![self.row(&destination, &values)?],
+            None => (Block::default(), vec![self.row(&destination, &values)?]),
         };
+        self.depth += 2;
+        target.iter_mut().for_each(|relation| relation.depth = self.depth);
+        self.relations.append(&mut target);
+        let subqueries = self.subqueries.len();
 
         let on_conflict = match (on, ignore, replace_into) {
             (None, false, false) => OnConflict::Fail,
@@ -93,7 +104,11 @@ impl Resolver<'_> {
             (Some(clause), false, false) => self.upsert(table, clause, insert_alias.as_ref())?,
             _ => return Err(Unsupported::Modifier.into()),
         };
-        self.returning(Query::new(table, Action::Insert(rows, on_conflict)), returning.as_deref())
+        let projection = self.returning(returning.as_deref())?;
+        if self.subqueries.len() > subqueries {
+            return Err(Unsupported::Subquery.into());
+        }
+        Ok((block, Query { projection, ..Query::new(table, Action::Insert(rows, on_conflict)) }))
     }
 
     fn targets<'t>(&self, table: usize, names: impl Iterator<Item = &'t ObjectName>) -> Result<Vec<usize>> {
@@ -108,58 +123,101 @@ impl Resolver<'_> {
         Ok(columns)
     }
 
-    fn rows(&mut self, destination: &Destination, source: &ast::Query) -> Result<Vec<NewRow>> {
-        let outer = Outer::of(source).ok().filter(Outer::is_bare).ok_or(Unsupported::InsertSelect)?;
+    fn rows(&mut self, destination: &Destination, source: &ast::Query) -> Result<(Block, Vec<NewRow>)> {
+        let outer = Outer::of(source)?;
         let rows = match outer.body {
-            SetExpr::Values(Values { explicit_row: _, value_keyword: _, rows }) => rows,
+            _ if !outer.is_bare() => None,
             SetExpr::Query(parenthesised) => return self.rows(destination, parenthesised),
-            body => return self.selected_rows(destination, body),
+            SetExpr::Values(Values { explicit_row: _, value_keyword: _, rows }) => {
+                limits::rows(rows.len())?;
+                let rows = rows.iter().map(|row| {
+                    let line = row.opening_token.0.span.start.line as u32;
+                    self.row(destination, &Vec::from_iter(&row.content)).map_err(|error| error.at(line))
+                });
+                Some(rows.collect::<Result<_>>()?)
+            }
+            body => self.listed_rows(destination, &Core::of(body)?)?,
         };
-
-        limits::rows(rows.len())?;
-        let rows = rows.iter().map(|row| {
-            let line = row.opening_token.0.span.start.line as u32;
-            self.row(destination, &Vec::from_iter(&row.content)).map_err(|error| error.at(line))
-        });
-        rows.collect()
+        rows.map_or_else(|| self.selected_rows(destination, source), |rows| Ok((Block::default(), rows)))
     }
 
-    /// The rows of a `SELECT` that reads no table.
-    fn selected_rows(&mut self, destination: &Destination, body: &SetExpr) -> Result<Vec<NewRow>> {
-        let core = Core::of(body).ok().filter(Core::is_bare).ok_or(Unsupported::InsertSelect)?;
-        let values: Option<Vec<&Expr>> = core.items.iter().map(|item| Some(labelled(item)?.0)).collect();
-        let mut values = values.ok_or(Unsupported::InsertSelect)?;
-        let call = values.iter().position(|value| Call::of(value).is_ok_and(|call| call.name == SERIES));
-        let (name, arguments) = match (core.from, call) {
-            (None, None) => return Ok(vec![self.row(destination, &values)?]),
-            (Some(from), None) if from.name.is(SERIES) => {
-                (from.alias.map_or(SERIES, |alias| &alias.value), from.arguments.unwrap_or_default())
+    /// A `SELECT` that reads tables or has a condition, and the row to insert for each of its results.
+    fn selected_rows(&mut self, destination: &Destination, source: &ast::Query) -> Result<(Block, Vec<NewRow>)> {
+        let selected = self.select(source)?;
+        let block = selected.block;
+        self.bindings = block.results.clone().map(|slot| (slot.to_string(), Expression::slot(slot))).collect();
+        let names: Vec<Expr> = self.bindings.iter().map(|(name, _)| Expr::Identifier(name.as_str().into())).collect();
+        let row = self.row(destination, &Vec::from_iter(&names))?;
+        self.bindings.clear();
+
+        // MySQL's upsert can use the columns of the row that it has selected.
+        if self.engine == Engine::InnoDb && !block.is_summary() {
+            self.relations = selected.relations;
+        }
+        Ok((block, vec![row]))
+    }
+
+    /// The rows of a `SELECT` without a table or a condition, which may call a function that returns several.
+    fn listed_rows(&mut self, destination: &Destination, core: &Core) -> Result<Option<Vec<NewRow>>> {
+        let mut series = match &core.from[..] {
+            _ if !core.is_bare() => return Ok(None),
+            [] => Vec::new(),
+            [item] => {
+                let FromKind::Function(name, arguments) = &item.kind else { return Ok(None) };
+                let column = item.alias.map_or(&name.text, |alias| &alias.value);
+                vec![(column.clone(), self.series(&name.text.to_ascii_lowercase(), arguments)?)]
             }
-            (None, Some(call)) => (SERIES, Call::of(values[call])?.arguments),
-            _ => return Err(Unsupported::InsertSelect.into()),
-        };
-        let (first, last, step) = match arguments[..] {
-            [first, last] => (first, last, 1),
-            [first, last, step] if self.integer(step)? > 0 => (first, last, self.integer(step)?),
-            _ => return Err(Unsupported::InsertSelect.into()),
+            _ => return Ok(None),
         };
 
-        // A call in the select list stands for the series' column.
-        let column = Expr::Identifier(name.into());
-        if let Some(call) = call {
-            values[call] = &column;
+        // Each item is a value, or else the name of a series. A call in the select list stands for one.
+        let mut items: Vec<(Option<&Expr>, Expr)> = Vec::new();
+        let named = |name: &str| Expr::Identifier(name.into());
+        for item in core.items {
+            let Some((value, _)) = labelled(item) else {
+                items.extend(series.iter().map(|(name, _)| (None, named(name))));
+                continue;
+            };
+            let name = series.len().to_string();
+            let call = Call::of(value).ok().filter(|call| core.from.is_empty() && SERIES.contains(&&*call.name));
+            items.push((call.is_none().then_some(value), named(&name)));
+            if let Some(call) = call {
+                series.push((name, self.series(&call.name, &call.arguments)?));
+            }
         }
+        let values = Vec::from_iter(items.iter().map(|(value, name)| value.unwrap_or(name)));
 
         let mut rows = Vec::new();
-        let series = successors(Some(self.integer(first)?), |value| value.checked_add(step));
-        let last = self.integer(last)?;
-        for value in series.take_while(|value| *value <= last) {
-            self.series = Some((name.to_owned(), value));
+        for position in 0..series.iter().map(|(_, values)| values.len()).max().unwrap_or(1) {
+            let value = |all: &[Expression]| all.get(position).cloned().unwrap_or(Expression::Constant(Datum::Null));
+            self.bindings = series.iter().map(|(name, all)| (name.clone(), value(all))).collect();
             rows.push(self.row(destination, &values)?);
-            limits::rows(rows.len())?;
         }
-        self.series = None;
-        Ok(rows)
+        self.bindings.clear();
+        Ok(Some(rows))
+    }
+
+    fn series(&mut self, function: &str, arguments: &[&Expr]) -> Result<Vec<Expression>> {
+        let (first, last, step) = match (function, arguments) {
+            ("generate_series", [first, last]) => (first, last, 1),
+            ("generate_series", [first, last, step]) if self.integer(step)? > 0 => (first, last, self.integer(step)?),
+            ("unnest", [array]) => {
+                let null = Expr::Value(ast::Value::Null.with_empty_span());
+                let Expression::Call(Function::In, mut items) = self.any(&null, array)? else {
+                    return Err(Unsupported::Series.into());
+                };
+                return Ok(items.split_off(1));
+            }
+            _ => return Err(Unsupported::Series.into()),
+        };
+
+        let last = self.integer(last)?;
+        let mut values = Vec::new();
+        for value in successors(Some(self.integer(first)?), |it| it.checked_add(step)).take_while(|it| *it <= last) {
+            values.push(Expression::Constant(Datum::Int(value)));
+            limits::rows(values.len())?;
+        }
+        Ok(values)
     }
 
     fn row(&mut self, destination: &Destination, values: &[&Expr]) -> Result<NewRow> {
@@ -188,7 +246,10 @@ impl Resolver<'_> {
             match position.and_then(|position| values.get(position)) {
                 Some(value) if !is_default(value) && !self.asks_for_key(table, column, value) => {
                     self.check_writable(table, column, overrides)?;
-                    row.push((definition.column(), self.inserted(table, column, value)?));
+                    row.push((definition.column(), self.stored(table, column, value)?));
+                }
+                _ if self.catalog.traits[table][column].is_random => {
+                    row.push((definition.column(), self.random_uuid()?))
                 }
                 _ => self.check_default(table, column)?,
             }
@@ -196,12 +257,10 @@ impl Resolver<'_> {
         Ok(NewRow::Values(row))
     }
 
-    /// A value of a new row, which cannot refer to columns.
-    pub fn inserted(&mut self, table: usize, column: usize, value: &Expr) -> Result<Expression> {
-        let relation = self.relation.take();
-        let value = self.stored(table, column, value);
-        self.relation = relation;
-        value
+    /// A column's default, which cannot refer to columns.
+    pub fn initial(&mut self, table: usize, column: usize, value: &Expr) -> Result<Expression> {
+        self.relations.clear();
+        self.stored(table, column, value)
     }
 
     /// Whether a value is `nextval` of the column's own sequence, or MySQL's `NULL` for the next key.
@@ -242,7 +301,9 @@ impl Resolver<'_> {
             }
             None => "excluded".to_owned(),
         });
-        let assignments = self.assignments(table, assignments)?;
+        let trees = pairs(assignments)?;
+        let mut assignments = Vec::new();
+        trees.into_iter().try_for_each(|(name, value)| self.assign(table, name, value, &mut assignments))?;
         let condition = self.scalars(condition)?.pop();
         self.proposed = None;
         Ok(OnConflict::Update { target, assignments, condition })

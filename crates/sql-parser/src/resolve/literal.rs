@@ -17,6 +17,14 @@ fn without_offset(timestamp: &str) -> &str {
     &timestamp[..timestamp[time..].find(['+', '-']).map_or(timestamp.len(), |offset| time + offset)]
 }
 
+/// A `bytea` as PostgreSQL prints it, which sorts as its bytes do.
+fn hexadecimal(text: &str) -> String {
+    match text.strip_prefix("\\x") {
+        Some(digits) => format!("\\x{}", digits.to_ascii_lowercase()),
+        None => text.bytes().fold("\\x".to_owned(), |all, byte| format!("{all}{byte:02x}")),
+    }
+}
+
 impl Resolver<'_> {
     pub(super) fn literal(&mut self, tree: &Expr) -> Result<Expression> {
         match tree {
@@ -88,6 +96,9 @@ impl Resolver<'_> {
             Expr::Cast { kind: _, expr, data_type: _, format: None } if class == Class::Opaque => {
                 return string(expr).map(|text| self.engine.text(text));
             }
+            Expr::Cast { kind: _, expr, data_type: DataType::Bytea, format: None } => {
+                return self.literal_for(table, column, expr);
+            }
             _ => return None,
         };
 
@@ -103,6 +114,11 @@ impl Resolver<'_> {
             }
             Value::SingleQuotedString(text) if self.is_padded(table, column) => {
                 return Some(self.engine.text(text.trim_end_matches(' ')));
+            }
+            Value::SingleQuotedString(text)
+                if class == Class::Bytes && self.catalog.types.dialect == Engine::Postgres =>
+            {
+                return Some(Datum::Collated(hexadecimal(text).into(), Collation::Binary));
             }
             Value::SingleQuotedByteStringLiteral(bits) if is_integer => {
                 return i64::from_str_radix(bits, 2).ok().map(Datum::Int);
@@ -151,8 +167,8 @@ impl Resolver<'_> {
         };
 
         // PostgreSQL only relabels text as text, so the column keeps its collation and its indexes.
-        if let (Expression::Column(column), Some(relation), DataType::Text) = (&value, &self.relation, declared)
-            && let Some(definition) = self.catalog.schema.tables[relation.table].definition(column)
+        if let (Expression::Column(column), DataType::Text) = (&value, declared)
+            && let Some(definition) = self.definition(column)
             && matches!(
                 definition.kind,
                 Type::Text { is_fixed: false, collation: Collation::English | Collation::Binary, .. }

@@ -4,22 +4,28 @@
 
 mod advisory;
 mod expression;
+mod from;
 mod function;
 mod insert;
 mod literal;
 mod overflow;
 mod relation;
 mod select;
+mod subquery;
+mod time;
 mod write;
 
-use faultline_database::{Datum, Engine, Statement};
+use std::ops::Range;
+
+use faultline_database::{Access, Block, Compound, Datum, Engine, Expression, Statement, Subquery};
 use sqlparser::ast;
 
-use crate::refusal::{Result, Unsupported, foreign};
+use crate::refusal::{At, Result, Unsupported, foreign};
 use crate::schema::Catalog;
-use crate::syntax::Extensions;
+use crate::syntax::{Extensions, LockingClause};
 use crate::variables::Variables;
-pub(crate) use function::CLOCKS;
+pub(crate) use function::{CLOCKS, is_random_uuid};
+use relation::Relation;
 
 /// 2030-01-01 12:00:00 UTC, in seconds.
 const SETUP_TIME: i64 = 1_893_499_200;
@@ -37,31 +43,31 @@ pub(crate) struct Resolver<'a> {
     variables: &'a mut Variables,
     engine: Engine,
     place: Place,
-    relation: Option<Relation>,
+    lockings: &'a [LockingClause],
+    /// Those in scope, the innermost last.
+    relations: Vec<Relation>,
+    /// The number of blocks around the current expression, and of subqueries so far.
+    depth: usize,
+    blocks: usize,
+    /// For each slot, the table and the column that its values come from, if there is one.
+    slots: Vec<Option<(usize, usize)>>,
     /// The name of the row that an upsert proposes, within its update.
     proposed: Option<String>,
-    /// The name and the current value of `generate_series`.
-    series: Option<(String, i64)>,
+    /// The names that stand for the values of the row that an insert selects.
+    bindings: Vec<(String, Expression)>,
     /// Of the current expression.
     height: usize,
     terms: usize,
-    /// What must run first, each with the variable for its value.
-    subqueries: Vec<(Statement, usize)>,
-    /// The names of the result's columns. One that has none is empty.
+    /// Of the current block.
+    subqueries: Vec<Subquery>,
+    /// The names of its result's columns. One that has none is empty.
     labels: Vec<String>,
-}
-
-/// The table whose columns are in scope.
-pub(crate) struct Relation {
-    table: usize,
-    /// Its alias, if it has one.
-    pub name: String,
 }
 
 pub(crate) struct Resolved {
     pub statement: Statement,
-    pub relation: Option<Relation>,
-    pub subqueries: Vec<(Statement, usize)>,
+    /// The alias or the name of its first table, unless it is an insert.
+    pub name: Option<String>,
     pub labels: Vec<String>,
 }
 
@@ -83,9 +89,13 @@ impl<'a> Resolver<'a> {
             variables,
             engine: catalog.schema.engine,
             place,
-            relation: None,
+            lockings: &[],
+            relations: Vec::new(),
+            depth: 0,
+            blocks: 0,
+            slots: Vec::new(),
             proposed: None,
-            series: None,
+            bindings: Vec::new(),
             height: 0,
             terms: 0,
             subqueries: Vec::new(),
@@ -93,18 +103,51 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    pub fn statement(mut self, tree: &ast::Statement, extensions: &Extensions) -> Result<Resolved> {
-        let mut statement = match tree {
-            ast::Statement::Query(query) => self.select(query, extensions.locking.as_ref())?,
-            ast::Statement::Insert(insert) => Statement::Query(self.insert(insert)?.into()),
-            ast::Statement::Update(update) => Statement::Query(self.update(update)?.into()),
-            ast::Statement::Delete(delete) => Statement::Query(self.delete(delete)?.into()),
+    pub fn statement(mut self, tree: &ast::Statement, extensions: &'a Extensions) -> Result<Resolved> {
+        self.lockings = &extensions.lockings;
+        if let Some(call) = self.advisory_statement(tree)? {
+            return Ok(Resolved { statement: Statement::Advisory(call), name: None, labels: self.labels });
+        }
+
+        let (mut block, insert) = match tree {
+            ast::Statement::Query(query) => {
+                let selected = self.select(query)?;
+                self.labels = selected.labels;
+                (selected.block, None)
+            }
+            ast::Statement::Insert(insert) => self.insert(insert).map(|(block, insert)| (block, Some(insert)))?,
+            ast::Statement::Update(update) => (self.update(update)?, None),
+            ast::Statement::Delete(delete) => (self.delete(delete)?, None),
             _ => return Err(Unsupported::Clause.into()),
         };
+        block.subqueries.append(&mut self.subqueries);
+
         if let Some((table, index)) = &extensions.hint {
-            self.apply_hint(&mut statement, table, index)?;
+            if insert.is_some() || block.sources.is_empty() {
+                return Err(Unsupported::Hint.at(table.line));
+            }
+            let query = self.named_source(&mut block, table)?;
+            query.access = Some(Access::Index(self.catalog.index(query.table, index)?));
         }
-        Ok(Resolved { statement, relation: self.relation, subqueries: self.subqueries, labels: self.labels })
+        self.check_own_table(&block, insert.as_ref())?;
+
+        let name = block.sources.first().filter(|_| insert.is_none()).map(|source| source.name.clone());
+        let statement = Compound::statement(&self.catalog.schema, block, insert, self.slots.len());
+        Ok(Resolved { statement, name, labels: self.labels })
+    }
+
+    fn new_slots(&mut self, origins: impl IntoIterator<Item = Option<(usize, usize)>>) -> Range<usize> {
+        let start = self.slots.len();
+        self.slots.extend(origins);
+        start..self.slots.len()
+    }
+
+    /// Gives a block's select list or `RETURNING` its slots.
+    fn add_results(&mut self, block: &mut Block) {
+        let items = block.projection.iter().flat_map(|projection| &projection.items);
+        let origin = |item: &Expression| if let Expression::Column(column) = item { self.origin(column) } else { None };
+        let origins: Vec<_> = items.map(origin).collect();
+        block.results = self.new_slots(origins);
     }
 
     /// Refuses syntax that only one engine has on the other.

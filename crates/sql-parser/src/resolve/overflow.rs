@@ -14,6 +14,10 @@ const UNSIGNED: Type = Type::Integer { bytes: 8, is_unsigned: true };
 impl Resolver<'_> {
     /// Values do not carry their width or signedness, so a cast checks the result.
     pub(super) fn arithmetic(&mut self, left: &Expr, operator: Arithmetic, right: &Expr) -> Result<Expression> {
+        if let Some(time) = self.shifted(left, operator, right) {
+            return time;
+        }
+
         let operation = self.call(Function::Arithmetic(operator), &[left, right])?;
         let operands = operation.arguments();
         let left = self.operand_type(left, &operands[0]);
@@ -74,9 +78,7 @@ impl Resolver<'_> {
         match expression {
             Constant(Datum::Int(_)) => Some(SIGNED),
             Expression::Cast(_, kind) => Some(kind.clone()),
-            Expression::Column(column) | Expression::Proposed(column) => {
-                Some(self.catalog.schema.tables[self.relation.as_ref()?.table].definition(column)?.kind.clone())
-            }
+            Expression::Column(column) | Expression::Proposed(column) => Some(self.definition(column)?.kind.clone()),
             // A negation, which is signed.
             Call(Function::Arithmetic(Arithmetic::Subtract), operands) if operands[0] == Constant(Datum::Int(0)) => {
                 let Type::Integer { bytes, .. } = self.resolved_type(&operands[1])? else { return None };

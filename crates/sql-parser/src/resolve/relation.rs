@@ -1,66 +1,25 @@
-//! A statement's table, its index hints, and references to its columns.
+//! The tables in scope, and references to their columns.
 
-use std::sync::Arc;
-
-use faultline_database::{Access, Action, Datum, Engine, Expression, Query, Statement};
+use faultline_database::{Column, Definition, Engine, Expression};
 use faultline_text::say;
-use sqlparser::ast::{
-    Expr, Ident, ObjectName, TableAlias, TableFactor, TableIndexDirective, TableIndexHintType, TableIndexHints,
-    TableWithJoins,
-};
+use sqlparser::ast::{Expr, Ident, ObjectName};
 
-use super::function::plain_arguments;
-use super::{Relation, Resolver, absent};
-use crate::refusal::{At, Result, Unsupported};
+use super::Resolver;
+use crate::refusal::{At, Result};
 use crate::syntax::{Name, Noun};
 
-/// The only item of a `FROM` clause.
-pub(super) struct FromItem<'t> {
-    pub name: Name,
-    /// Of a function.
-    pub arguments: Option<Vec<&'t Expr>>,
-    /// For a function, the name of its column.
-    pub alias: Option<&'t Ident>,
-    hints: &'t [TableIndexDirective],
-}
-
-/// `None` without a table, or with `DUAL`.
-pub(super) fn from_item(from: &[TableWithJoins]) -> Result<Option<FromItem<'_>>> {
-    let relation = match from {
-        [] => return Ok(None),
-        [TableWithJoins { relation, joins }] if joins.is_empty() => relation,
-        _ => return Err(Unsupported::Join.into()),
-    };
-    // `ONLY` has no effect, because no table has children.
-    let TableFactor::Table {
-        name,
-        alias,
-        args,
-        with_hints,
-        version: None,
-        with_ordinality: false,
-        partitions,
-        json_path: None,
-        sample: None,
-        index_directives,
-        inheritance: _,
-    } = relation
-    else {
-        let is_derived = matches!(relation, TableFactor::Derived { .. });
-        return Err(if is_derived { Unsupported::Subquery } else { Unsupported::Clause }.into());
-    };
-    absent(&[with_hints.len(), partitions.len()])?;
-
-    let alias = match alias {
-        None => None,
-        Some(TableAlias { explicit: _, name, columns, at: None }) if columns.len() <= args.iter().len() => {
-            Some(columns.first().map_or(name, |column| &column.name))
-        }
-        Some(_) => return Err(Unsupported::Clause.into()),
-    };
-    let name = Name::last(name)?;
-    let arguments = args.as_ref().map(|call| plain_arguments(&call.args)).transpose()?;
-    Ok((!name.is("dual")).then_some(FromItem { name, arguments, alias, hints: index_directives }))
+/// A table, or a subquery in `FROM`.
+pub(super) struct Relation {
+    /// Its alias, if it has one.
+    pub name: String,
+    pub table: Option<usize>,
+    pub labels: Vec<String>,
+    /// `None` where columns keep their names: in a table's definition, and in the table that an insert writes.
+    pub first_slot: Option<usize>,
+    /// The columns of `USING`, which are the other table's unless they are qualified.
+    pub shared: Vec<usize>,
+    /// The number of blocks around it.
+    pub depth: usize,
 }
 
 /// The qualifier and the name, if the expression is only an identifier.
@@ -75,96 +34,117 @@ pub(super) fn reference(expression: &Expr) -> Option<(Option<Name>, Name)> {
     }
 }
 
+pub(super) fn qualifier(name: &ObjectName) -> Option<Name> {
+    name.0.iter().nth_back(1).and_then(|part| part.as_ident()).map(Name::of)
+}
+
+impl Relation {
+    pub fn position(&self, name: &Name) -> Result<usize> {
+        name.find(Noun::Column, self.labels.iter().map(String::as_str))
+    }
+
+    fn has(&self, name: &Name) -> bool {
+        self.labels.iter().enumerate().any(|(position, label)| name.is(label) && !self.shared.contains(&position))
+    }
+}
+
 impl Resolver<'_> {
-    /// Brings a table's columns into scope.
+    /// Brings a table's columns into scope by their names.
     pub fn enter(&mut self, table: usize, alias: Option<&Ident>) {
-        let name = alias.map_or(&self.catalog.schema.tables[table].name, |alias| &alias.value).clone();
-        self.relation = Some(Relation { table, name });
+        self.relations.push(self.table_relation(table, alias));
     }
 
-    /// Enters a table, and starts a query on the rows that satisfy `filter`.
-    pub(super) fn scan(&mut self, from: &FromItem, filter: Option<&Expr>) -> Result<Query> {
-        if from.arguments.is_some() {
-            return Err(Unsupported::Clause.at(from.name.line));
+    pub(super) fn table_relation(&self, table: usize, alias: Option<&Ident>) -> Relation {
+        let definition = &self.catalog.schema.tables[table];
+        Relation {
+            name: alias.map_or(&definition.name, |alias| &alias.value).clone(),
+            table: Some(table),
+            labels: definition.columns.iter().map(|column| column.name.to_string()).collect(),
+            first_slot: None,
+            shared: Vec::new(),
+            depth: self.depth,
         }
-        let table = self.catalog.table(&from.name)?;
-        self.enter(table, from.alias);
-
-        let access = match from.hints {
-            [] => None,
-            [
-                TableIndexDirective::MySql(TableIndexHints {
-                    hint_type: TableIndexHintType::Force | TableIndexHintType::Use,
-                    index_type: _,
-                    for_clause: None,
-                    index_names,
-                }),
-            ] => match &index_names[..] {
-                [] => Some(Access::TableScan),
-                [name] => Some(Access::Index(self.catalog.index(table, &Name::of(name))?)),
-                _ => return Err(Unsupported::Hint.at(from.name.line)),
-            },
-            _ => return Err(Unsupported::Hint.at(from.name.line)),
-        };
-        let conditions = self.scalars(filter)?;
-        Ok(Query { conditions, access, ..Query::new(table, Action::Select(None)) })
     }
 
-    pub(super) fn apply_hint(&self, statement: &mut Statement, table: &Name, index: &Name) -> Result<()> {
-        match statement {
-            Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => {
-                Arc::make_mut(query).access = Some(Access::Index(self.catalog.index(self.qualified(table)?, index)?));
-                Ok(())
+    /// The innermost relation with this name.
+    pub(super) fn qualified(&self, qualifier: &Name) -> Result<&Relation> {
+        let outer = qualifier.find(Noun::Table, self.relations.iter().rev().map(|relation| &*relation.name))?;
+        Ok(&self.relations[self.relations.len() - 1 - outer])
+    }
+
+    /// The relation that has a column, and the column's position in it.
+    pub(super) fn locate(&self, qualifier: Option<&Name>, name: &Name) -> Result<(&Relation, usize)> {
+        let relation = match qualifier {
+            Some(qualifier) if !self.is_proposed(qualifier) => self.qualified(qualifier)?,
+            _ => {
+                let mut owners = self.relations.iter().rev().filter(|relation| relation.has(name));
+                match (owners.next(), owners.next()) {
+                    (Some(one), Some(other)) if one.depth == other.depth => {
+                        return Err(ambiguous(name, &other.name, &one.name));
+                    }
+                    (owner, _) => owner.or(self.relations.last()).ok_or_else(|| name.unknown(Noun::Column, &[]))?,
+                }
             }
-            _ => Err(Unsupported::Hint.at(table.line)),
-        }
-    }
-
-    /// The table in scope, which must have this name.
-    pub(super) fn qualified(&self, qualifier: &Name) -> Result<usize> {
-        let relations = self.relation.as_slice();
-        Ok(relations[qualifier.find(Noun::Table, relations.iter().map(|relation| &*relation.name))?].table)
-    }
-
-    /// The position of a column that a statement sets.
-    pub(super) fn target(&self, table: usize, name: &ObjectName) -> Result<usize> {
-        if let Some(qualifier) = name.0.iter().nth_back(1).and_then(|part| part.as_ident()) {
-            self.qualified(&Name::of(qualifier))?;
-        }
-        self.catalog.column(table, &Name::last(name)?)
+        };
+        Ok((relation, relation.position(name)?))
     }
 
     /// `is_copied` if its value is only returned, stored or tested for null, which every type allows.
     pub(super) fn column(&self, qualifier: Option<&Name>, name: &Name, is_copied: bool) -> Result<Expression> {
-        if let Some((_, value)) = self.series.as_ref().filter(|(own, _)| name.is(own)) {
-            return Ok(Expression::Constant(Datum::Int(*value)));
+        if let Some((_, value)) = self.bindings.iter().find(|(own, _)| name.is(own)) {
+            return Ok(value.clone());
         }
 
-        let is_proposed = qualifier.zip(self.proposed.as_ref()).is_some_and(|(qualifier, row)| qualifier.is(row));
-        let table = match (qualifier, &self.relation) {
-            (Some(qualifier), _) if !is_proposed => self.qualified(qualifier)?,
-            (None, Some(relation)) if self.proposed.is_some() && self.engine == Engine::Postgres => {
-                let [table, column] = [&relation.name, &name.text];
-                let message = say!(
-                    "`{column}` is ambiguous here. Write `{table}.{column}` or `excluded.{column}`.",
-                    "`{column}` 在这里有歧义。请写 `{table}.{column}` 或 `excluded.{column}`。"
-                );
-                return Err(message.at(name.line));
-            }
-            (_, Some(relation)) => relation.table,
-            (_, None) => return Err(name.unknown(Noun::Column, &[])),
-        };
-        let column = if is_copied {
-            self.catalog.schema.tables[table].columns[self.catalog.column(table, name)?].column()
-        } else {
-            self.catalog.comparable(table, name)?
-        };
+        let (relation, position) = self.locate(qualifier, name)?;
+        if let (None, Some(proposed), Engine::Postgres) = (qualifier, &self.proposed, self.engine) {
+            return Err(ambiguous(name, &relation.name, proposed));
+        }
+
+        let column = self.column_at(relation, position);
+        if !is_copied {
+            self.check_comparable(&column).map_err(|error| error.at(name.line))?;
+        }
+        let is_proposed = qualifier.is_some_and(|qualifier| self.is_proposed(qualifier));
         Ok(if is_proposed { Expression::Proposed(column) } else { Expression::Column(column) })
+    }
+
+    pub(super) fn column_at(&self, relation: &Relation, position: usize) -> Column {
+        relation.first_slot.map_or_else(|| Column::named(&relation.labels[position]), |it| Column::Slot(it + position))
     }
 
     /// The table and the position of the column that an expression names.
     pub(super) fn named_column(&self, expression: &Expr) -> Option<(usize, usize)> {
-        let table = self.relation.as_ref()?.table;
-        Some((table, self.catalog.column(table, &reference(expression)?.1).ok()?))
+        let (qualifier, name) = reference(expression)?;
+        let (relation, position) = self.locate(qualifier.as_ref(), &name).ok()?;
+        self.origin(&self.column_at(relation, position))
     }
+
+    pub(super) fn origin(&self, column: &Column) -> Option<(usize, usize)> {
+        if let Column::Slot(slot) = column {
+            return self.slots[*slot];
+        }
+        let table = self.relations.iter().rfind(|relation| relation.first_slot.is_none())?.table?;
+        Some((table, self.catalog.schema.tables[table].columns.iter().position(|it| it.column() == *column)?))
+    }
+
+    pub(super) fn definition(&self, column: &Column) -> Option<&Definition> {
+        self.origin(column).map(|(table, position)| &self.catalog.schema.tables[table].columns[position])
+    }
+
+    pub(super) fn check_comparable(&self, column: &Column) -> Result<()> {
+        self.origin(column).map_or(Ok(()), |(table, position)| self.catalog.check_comparable(table, position))
+    }
+
+    fn is_proposed(&self, qualifier: &Name) -> bool {
+        self.proposed.as_ref().is_some_and(|row| qualifier.is(row))
+    }
+}
+
+fn ambiguous(name: &Name, one: &str, other: &str) -> faultline_sql::Error {
+    let column = &name.text;
+    say!(
+        "`{column}` is ambiguous here. Write `{one}.{column}` or `{other}.{column}`.",
+        "`{column}` 在这里有歧义。请写 `{one}.{column}` 或 `{other}.{column}`。"
+    )
+    .at(name.line)
 }

@@ -1,8 +1,8 @@
 //! `SELECT`, and the clauses that other statements share with it.
 
-use std::sync::Arc;
+use std::mem::{replace, take};
 
-use faultline_database::{Action, Datum, Engine, Expression, Function, Order, PRIMARY, Projection, Query, Statement};
+use faultline_database::{Advisory, Block, Column, Engine, Expression, Order, PRIMARY, Projection};
 use sqlparser::ast::{
     self, Distinct, Expr, Fetch, GroupByExpr, LimitClause, OrderBy, OrderByExpr, OrderByKind, OrderByOptions,
     OrderBySort, Select, SelectFlavor, SelectItem, SelectItemQualifiedWildcardKind, SelectModifiers, SetExpr,
@@ -10,12 +10,13 @@ use sqlparser::ast::{
 };
 
 use super::expression::{has_aggregate, without_aggregate};
+use super::from::{FromItem, from_items};
 use super::function::Call;
-use super::relation::{FromItem, from_item, reference};
+use super::relation::{Relation, reference};
 use super::{Place, Resolver, absent};
 use crate::limits;
 use crate::refusal::{Result, Unsupported, invalid};
-use crate::syntax::{LockingClause, Name};
+use crate::syntax::Name;
 
 /// The modelled clauses around a query's body.
 pub(super) struct Outer<'t> {
@@ -28,17 +29,29 @@ pub(super) struct Outer<'t> {
 /// The modelled clauses of a body that is a `SELECT`.
 pub(super) struct Core<'t> {
     pub items: &'t [SelectItem],
-    pub from: Option<FromItem<'t>>,
+    pub from: Vec<FromItem<'t>>,
+    /// That of its `SELECT` among the statement's lexemes.
+    position: usize,
     filter: Option<&'t Expr>,
     group_by: &'t [Expr],
     having: Option<&'t Expr>,
     is_distinct: bool,
 }
 
+pub(super) struct Selected {
+    pub block: Block,
+    pub labels: Vec<String>,
+    /// Its sources, which are no longer in scope.
+    pub relations: Vec<Relation>,
+}
+
 impl<'t> Outer<'t> {
     pub fn of(query: &'t ast::Query) -> Result<Outer<'t>> {
+        if query.with.is_some() {
+            return Err(Unsupported::Compound.into());
+        }
         let ast::Query {
-            with: None,
+            with: _,
             body,
             order_by,
             limit_clause,
@@ -71,7 +84,7 @@ impl<'t> Core<'t> {
     pub fn of(body: &'t SetExpr) -> Result<Core<'t>> {
         let SetExpr::Select(select) = body else { return Err(Unsupported::Subquery.into()) };
         let Select {
-            select_token: _,
+            select_token,
             optimizer_hints,
             distinct: distinct @ (None | Some(Distinct::All | Distinct::Distinct)),
             select_modifiers,
@@ -111,7 +124,8 @@ impl<'t> Core<'t> {
         let is_distinct = matches!(distinct, Some(Distinct::Distinct));
         Ok(Core {
             items: projection,
-            from: from_item(from)?,
+            from: from_items(from)?,
+            position: select_token.0.span.start.column as usize,
             filter: selection.as_ref(),
             group_by,
             having: having.as_ref(),
@@ -137,19 +151,32 @@ pub(super) fn labelled(item: &SelectItem) -> Option<(&Expr, String)> {
 }
 
 impl Resolver<'_> {
-    pub(super) fn select(&mut self, tree: &ast::Query, locking: Option<&LockingClause>) -> Result<Statement> {
+    /// Resolves it as a block of its own, inside the current one.
+    pub(super) fn select(&mut self, tree: &ast::Query) -> Result<Selected> {
         let outer = Outer::of(tree)?;
-        let core = Core::of(outer.body)?;
-        let Some(from) = &core.from else {
-            return if outer.is_bare() && core.is_bare() {
-                self.without_table(core.items)
-            } else {
-                Err(Unsupported::Clause.into())
-            };
-        };
+        if let SetExpr::Query(parenthesised) = outer.body
+            && outer.is_bare()
+        {
+            return self.select(parenthesised);
+        }
 
-        let mut query = self.scan(from, core.filter)?;
-        let items = self.items(core.items)?;
+        let subqueries = take(&mut self.subqueries);
+        let labels = take(&mut self.labels);
+        let in_scope = self.relations.len();
+        self.depth += 1;
+        let block = self.block(&outer);
+        self.depth -= 1;
+
+        let subqueries = replace(&mut self.subqueries, subqueries);
+        let labels = replace(&mut self.labels, labels);
+        let relations = self.relations.split_off(in_scope);
+        Ok(Selected { block: Block { subqueries, ..block? }, labels, relations })
+    }
+
+    fn block(&mut self, outer: &Outer) -> Result<Block> {
+        let core = Core::of(outer.body)?;
+        let mut block = self.scan(&core.from, core.filter)?;
+        let items = if core.from.is_empty() { self.scalar_items(core.items)? } else { self.items(core.items)? };
         let mut group_by = Vec::new();
         for key in core.group_by {
             // Unlike ORDER BY, it prefers a column to an alias.
@@ -157,37 +184,46 @@ impl Resolver<'_> {
                 if self.named_column(key).is_some() { self.expression(key)? } else { self.sort_key(key, &items)? };
             group_by.push(without_aggregate(key)?);
         }
-        query.order = self.order(outer.order, &items)?;
-        self.window(&mut query, &outer)?;
+        block.order = self.order(outer.order, &items)?;
+        self.window(&mut block, outer)?;
 
         let having = core.having.map(|condition| self.expression(condition)).transpose()?;
         let projection = Projection { items, group_by, having, is_distinct: core.is_distinct };
-        self.check_groups(&query, &projection)?;
-        self.check_having(&projection)?;
-        self.check_distinct(&query, &projection)?;
-        if let Some(LockingClause { locking, of }) = locking {
-            of.as_ref().map(|table| self.qualified(table)).transpose()?;
+        if core.from.is_empty() && (projection.is_summary() || block.offset > 0) {
+            return Err(Unsupported::Clause.into());
+        }
+        self.check_groups(&block, &projection)?;
+        self.check_having(&block, &projection)?;
+        self.check_distinct(&block, &projection)?;
+
+        if let Some(clause) = self.lockings.iter().find(|clause| clause.select == core.position) {
             if projection.is_summary() && self.engine == Engine::Postgres {
                 return Err(invalid(
                     "PostgreSQL allows no locking clause with aggregates, GROUP BY or DISTINCT. Lock the rows in a separate SELECT.",
                     "PostgreSQL 不允许加锁子句与聚合函数、GROUP BY 或 DISTINCT 同时使用。请用单独的 SELECT 加锁。",
                 ));
             }
-            query.action = Action::Select(Some(*locking));
+            self.lock(&mut block, clause)?;
         }
-        Ok(Statement::Query(Query { projection: Some(projection), ..query }.into()))
+        block.projection = Some(projection);
+        self.add_results(&mut block);
+        Ok(block)
     }
 
-    fn without_table(&mut self, items: &[SelectItem]) -> Result<Statement> {
-        if let [item] = items
+    /// The call, if the statement only takes or releases an advisory lock.
+    pub(super) fn advisory_statement(&mut self, tree: &ast::Statement) -> Result<Option<Advisory>> {
+        let ast::Statement::Query(query) = tree else { return Ok(None) };
+        let outer = Outer::of(query)?;
+        if let Ok(core @ Core { items: [item], .. }) = &Core::of(outer.body)
             && let Some((tree, label)) = labelled(item)
             && let Some(call) = Call::of(tree).ok().filter(Call::is_advisory)
-            && self.place == Place::Session
+            && (self.place == Place::Session && core.from.is_empty() && core.is_bare() && outer.is_bare())
         {
             self.labels.push(label);
-            return self.advisory(&call).map(Statement::Advisory);
+            let call = self.advisory(&call)?;
+            return if self.subqueries.is_empty() { Ok(Some(call)) } else { Err(Unsupported::Subquery.into()) };
         }
-        self.scalar_items(items).map(Statement::Evaluate)
+        Ok(None)
     }
 
     pub(super) fn scalar_items(&mut self, items: &[SelectItem]) -> Result<Vec<Expression>> {
@@ -201,24 +237,32 @@ impl Resolver<'_> {
                 values.push(self.copied(tree)?);
                 self.labels.push(label);
             } else {
-                let columns = &self.catalog.schema.tables[self.wildcard(item)?].columns;
-                values.extend(columns.iter().map(|definition| Expression::Column(definition.column())));
-                self.labels.extend(columns.iter().map(|definition| definition.name.to_string()));
+                let (labels, columns): (Vec<String>, Vec<Expression>) = self.wildcard(item)?.into_iter().unzip();
+                values.extend(columns);
+                self.labels.extend(labels);
             }
             limits::enforce(values.len(), limits::COLUMNS, "columns in a result", "结果列数")?;
         }
         Ok(values)
     }
 
-    /// The table of `*` or `t.*`.
-    fn wildcard(&self, item: &SelectItem) -> Result<usize> {
-        let (table, options) = match (item, &self.relation) {
-            (SelectItem::Wildcard(options), Some(relation)) => (relation.table, options),
-            (SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), options), _) => {
-                (self.qualified(&Name::last(name)?)?, options)
+    /// The columns of `*` or `t.*`, with their names.
+    fn wildcard(&self, item: &SelectItem) -> Result<Vec<(String, Expression)>> {
+        let own = Vec::from_iter(self.relations.iter().filter(|relation| relation.depth == self.depth));
+        let (relations, options) = match item {
+            SelectItem::Wildcard(options) if !own.is_empty() => (own, options),
+            SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), options) => {
+                (vec![self.qualified(&Name::last(name)?)?], options)
             }
             _ => return Err(Unsupported::Clause.into()),
         };
+
+        let mut columns = Vec::new();
+        for relation in &relations {
+            let labels = relation.labels.iter().enumerate();
+            let listed = labels.filter(|(position, _)| relations.len() == 1 || !relation.shared.contains(position));
+            columns.extend(listed.map(|(at, label)| (label.clone(), Expression::Column(self.column_at(relation, at)))));
+        }
         match options {
             WildcardAdditionalOptions {
                 wildcard_token: _,
@@ -228,7 +272,7 @@ impl Resolver<'_> {
                 opt_replace: None,
                 opt_rename: None,
                 opt_alias: None,
-            } => Ok(table),
+            } => Ok(columns),
             _ => Err(Unsupported::Clause.into()),
         }
     }
@@ -264,13 +308,13 @@ impl Resolver<'_> {
                 "查询列表中没有这个序号的项。请写列名。",
             )
         })?;
-        if let (Expression::Column(column), Some(relation)) = (item, &self.relation) {
-            self.catalog.check_comparable(relation.table, column)?;
+        if let Expression::Column(column) = item {
+            self.check_comparable(column)?;
         }
         Ok(item.clone())
     }
 
-    fn window(&mut self, query: &mut Query, outer: &Outer) -> Result<()> {
+    fn window(&mut self, block: &mut Block, outer: &Outer) -> Result<()> {
         let (limit, offset) = match outer.limit {
             None => (None, None),
             Some(LimitClause::OffsetCommaLimit { offset, limit }) => (Some(limit), Some(offset)),
@@ -279,8 +323,8 @@ impl Resolver<'_> {
                 (limit.as_ref(), offset.as_ref().map(|offset| &offset.value))
             }
         };
-        query.offset = offset.map_or(Ok(0), |offset| self.count(offset))?;
-        query.limit = match (limit, outer.fetch) {
+        block.offset = offset.map_or(Ok(0), |offset| self.count(offset))?;
+        block.limit = match (limit, outer.fetch) {
             (limit, None) => limit.map(|limit| self.count(limit)).transpose()?,
             (None, Some(Fetch { with_ties: false, percent: false, quantity })) => {
                 Some(quantity.as_ref().map_or(Ok(1), |limit| self.count(limit))?)
@@ -299,15 +343,16 @@ impl Resolver<'_> {
     }
 
     /// Both servers refuse a column that has several values in a group.
-    fn check_groups(&self, query: &Query, projection: &Projection) -> Result<()> {
+    fn check_groups(&self, block: &Block, projection: &Projection) -> Result<()> {
         let keys = &projection.group_by;
         let mut results =
-            projection.items.iter().chain(&projection.having).chain(query.order.iter().map(|key| &key.expression));
-        let primary = &self.catalog.schema.tables[query.table].indexes()[PRIMARY].columns;
-        if keys.is_empty() && !results.clone().any(has_aggregate)
-            || primary.iter().all(|column| keys.contains(&Expression::Column(column.clone())))
-            || results.all(|result| is_grouped(result, keys))
-        {
+            projection.items.iter().chain(&projection.having).chain(block.order.iter().map(|key| &key.expression));
+        if keys.is_empty() && !results.clone().any(has_aggregate) {
+            return Ok(());
+        }
+
+        let constant = Vec::from_iter(keys.iter().cloned().chain(self.constant_slots(block, keys)));
+        if results.all(|result| is_grouped(result, &constant)) {
             return Ok(());
         }
         Err(invalid(
@@ -317,13 +362,13 @@ impl Resolver<'_> {
     }
 
     /// Rows that `DISTINCT` merges must have one sort key. MySQL also allows an expression of selected columns.
-    fn check_distinct(&self, query: &Query, Projection { items, is_distinct, .. }: &Projection) -> Result<()> {
+    fn check_distinct(&self, block: &Block, Projection { items, is_distinct, .. }: &Projection) -> Result<()> {
         let is_unselected = |part: &Expression| {
             matches!(part, Expression::Column(_) | Expression::Aggregate { .. }) && !items.contains(part)
         };
         let is_allowed =
             |key: &Expression| items.contains(key) || (self.engine == Engine::InnoDb && !key.contains(&is_unselected));
-        if !is_distinct || query.order.iter().all(|key| is_allowed(&key.expression)) {
+        if !is_distinct || block.order.iter().all(|key| is_allowed(&key.expression)) {
             return Ok(());
         }
 
@@ -334,9 +379,9 @@ impl Resolver<'_> {
     }
 
     /// In MySQL's `HAVING`, a name that is neither a grouped nor a selected column can only be an alias.
-    fn check_having(&self, Projection { items, group_by, having, .. }: &Projection) -> Result<()> {
+    fn check_having(&self, block: &Block, Projection { items, group_by, having, .. }: &Projection) -> Result<()> {
         let selected = items.iter().filter(|item| matches!(item, Expression::Column(_)));
-        let visible = Vec::from_iter(selected.chain(group_by).cloned());
+        let visible = Vec::from_iter(selected.chain(group_by).cloned().chain(self.constant_slots(block, &[])));
         if self.engine == Engine::Postgres || having.iter().all(|condition| is_grouped(condition, &visible)) {
             return Ok(());
         }
@@ -346,46 +391,22 @@ impl Resolver<'_> {
         ))
     }
 
-    pub(super) fn subquery(&mut self, tree: &ast::Query) -> Result<Expression> {
-        match self.inner_query(tree)? {
-            (statement, 1) => Ok(self.hoist(statement)),
-            _ => Err(invalid(
-                "This subquery must return one column. Remove the others.",
-                "这个子查询只能返回一列。请去掉其他列。",
-            )),
+    /// The slots that have one value in a group: those of other blocks, and of a table whose primary key is among the keys.
+    fn constant_slots(&self, block: &Block, keys: &[Expression]) -> Vec<Expression> {
+        let mut slots = Vec::from_iter(0..self.slots.len());
+        for source in &block.sources {
+            let is_key = |column: &Column| {
+                source.slots.clone().any(|slot| {
+                    let definition = self.definition(&Column::Slot(slot));
+                    keys.contains(&Expression::slot(slot)) && definition.is_some_and(|it| it.column() == *column)
+                })
+            };
+            let primary = source.table().map(|query| &self.catalog.schema.tables[query.table].indexes()[PRIMARY]);
+            if !primary.is_some_and(|index| index.columns.iter().all(is_key)) {
+                slots.retain(|slot| !source.slots.contains(slot));
+            }
         }
-    }
-
-    pub(super) fn exists(&mut self, tree: &ast::Query) -> Result<Expression> {
-        let (Statement::Query(mut shared), _) = self.inner_query(tree)? else {
-            return Err(Unsupported::Subquery.into());
-        };
-        let query = Arc::make_mut(&mut shared);
-        query.limit = Some(query.limit.unwrap_or(1).min(1));
-        query.projection.get_or_insert_default().items.insert(0, Expression::Constant(Datum::Int(1)));
-        Ok(Expression::Call(Function::IsNull, vec![self.hoist(Statement::Query(shared))]).negated())
-    }
-
-    /// Returns it with its number of columns. It can run as a statement of its own only where nothing is concurrent.
-    fn inner_query(&mut self, tree: &ast::Query) -> Result<(Statement, usize)> {
-        if matches!(self.place, Place::Session | Place::Schema) || self.series.is_some() {
-            return Err(Unsupported::Subquery.into());
-        }
-        let mut inner = Resolver {
-            height: self.height,
-            terms: self.terms,
-            ..Resolver::new(self.catalog, self.variables, self.place)
-        };
-        let statement = inner.select(tree, None)?;
-        self.terms = inner.terms;
-        self.subqueries.append(&mut inner.subqueries);
-        Ok((statement, inner.labels.len()))
-    }
-
-    fn hoist(&mut self, statement: Statement) -> Expression {
-        let variable = self.variables.temporary();
-        self.subqueries.push((statement, variable));
-        Expression::Variable(variable)
+        slots.into_iter().map(Expression::slot).collect()
     }
 }
 

@@ -1,31 +1,43 @@
 //! Resolves the collected definitions, and adds the keys and names that an engine creates implicitly.
 
+use std::cell::Cell;
+use std::collections::BTreeSet;
+
 use faultline_database::{
-    Column, Datum, Definition, Engine, Expression, ForeignKey, Index, Initial, Operator, PRIMARY, Reference, Schema,
-    Table, Type,
+    Collation, Column, Datum, Definition, Engine, Expression, ForeignKey, Index, Initial, Operator, PRIMARY, Reference,
+    Schema, Table, Type,
 };
+use faultline_sql::Error;
 use faultline_sql::answer::Note;
 use faultline_text::Text;
 
 use super::column::{ColumnDraft, Origin};
 use super::constraint::{Constraint, Foreign, Key, Rule, Strength};
+use super::omission::Role;
 use super::{Catalog, Class, Draft, TableDraft, Traits};
 use crate::limits;
 use crate::refusal::{At, Result, Unsupported, foreign, invalid};
-use crate::resolve::{Place, Resolver};
+use crate::resolve::{Place, Resolver, is_random_uuid};
 use crate::syntax::Name;
 use crate::variables::Variables;
 
 impl Draft {
-    pub fn build(mut self, notes: &mut Vec<Note>) -> Result<Catalog> {
+    /// `used` has the words of the sessions and the assertions, in lower case.
+    pub fn build(mut self, used: &BTreeSet<String>, notes: &mut Vec<Note>) -> Result<Catalog> {
         let engine = self.types.engine;
         let schema =
             Schema { engine, isolation: engine.default_isolation(), tables: Vec::new(), foreign_keys: Vec::new() };
-        let mut catalog = Catalog { schema, types: self.types.clone(), traits: Vec::new() };
+        let mut catalog = Catalog {
+            schema,
+            types: self.types.clone(),
+            traits: Vec::new(),
+            omissions: Vec::new(),
+            uuids: Cell::new(1),
+        };
 
         for (position, draft) in self.tables.iter().enumerate() {
             self.add_table(&mut catalog, draft)?;
-            catalog.add_expressions(position, draft)?;
+            catalog.add_expressions(position, draft, used)?;
             catalog.add_indexes(position, draft).map_err(|error| error.at(draft.name.line))?;
         }
 
@@ -79,7 +91,12 @@ impl Draft {
                 table.checks.push((format!("{} UNSIGNED", definition.name), check));
             }
             table.columns.push(definition);
-            traits.push(Traits { class: column.class, default_error: None, sequence });
+
+            let type_error = column.type_error.clone().or_else(|| self.collation_of(draft, column)?.err());
+            let class = if type_error.is_some() { Class::Opaque } else { column.class };
+            let is_random = self.types.engine == Engine::Postgres
+                && matches!(&column.origin, Origin::Default(value) if is_random_uuid(value));
+            traits.push(Traits { class, default_error: None, type_error, is_random, sequence });
         }
 
         catalog.schema.tables.push(table);
@@ -96,13 +113,17 @@ impl Draft {
         definition.is_nullable = column.is_nullable && !table.constraints.iter().any(is_primary);
         definition.on_update = column.is_stamped_on_update.then(|| Place::Session.now());
 
-        // After a translation, comparisons follow the engine's default.
-        if let (Type::Text { collation, .. }, Class::Characters) = (&mut definition.kind, column.class)
-            && self.types.engine == self.types.dialect
+        if let (Type::Text { collation, .. }, Some(Ok(own))) = (&mut definition.kind, self.collation_of(table, column))
         {
-            *collation = column.collation.or(table.collation).or(self.collation).unwrap_or(*collation);
+            *collation = own;
         }
         definition
+    }
+
+    /// After a translation, comparisons follow the engine's default.
+    fn collation_of(&self, table: &TableDraft, column: &ColumnDraft) -> Option<Result<Collation>> {
+        let declared = column.collation.as_ref().or(table.collation.as_ref()).or(self.collation.as_ref());
+        declared.filter(|_| column.class == Class::Characters && self.types.engine == self.types.dialect).cloned()
     }
 }
 
@@ -114,26 +135,38 @@ impl Catalog {
         resolve(&mut resolver).map_err(|error| error.at(line))
     }
 
-    fn add_expressions(&mut self, table: usize, draft: &TableDraft) -> Result<()> {
+    fn add_expressions(&mut self, table: usize, draft: &TableDraft, used: &BTreeSet<String>) -> Result<()> {
         for (position, column) in draft.columns.iter().enumerate() {
             let line = column.name.line;
             let initial = match &column.origin {
                 Origin::Null | Origin::Sequence(_) => continue,
-                Origin::Computed(value) => Initial::Computed(self.resolve(table, line, |it| it.scalar(value))?),
-                Origin::Default(value) => match self.resolve(table, line, |it| it.inserted(table, position, value)) {
-                    Ok(value) => Initial::Default(value),
-                    Err(error) => {
-                        self.traits[table][position].default_error = Some(error);
-                        continue;
-                    }
-                },
+                Origin::Computed(value) => self.resolve(table, line, |it| it.scalar(value)).map(Initial::Computed),
+                Origin::Default(_) if self.traits[table][position].is_random => continue,
+                Origin::Default(value) => {
+                    self.resolve(table, line, |it| it.initial(table, position, value)).map(Initial::Default)
+                }
             };
-            self.schema.tables[table].columns[position].initial = initial;
+
+            let is_inert = !used.contains(&column.name.text.to_lowercase()) && !draft.constrains(&column.name);
+            let definition = &mut self.schema.tables[table].columns[position];
+            match (initial, &column.origin) {
+                (Ok(initial), _) => definition.initial = initial,
+                // Nothing depends on its value, so it may as well be null.
+                (Err(_), _) if is_inert => definition.is_nullable = true,
+                (Err(error), Origin::Default(_)) => self.traits[table][position].default_error = Some(error),
+                (Err(error), _) => return Err(error),
+            }
         }
 
         for constraint in &draft.constraints {
-            let Rule::Check(condition) = &constraint.rule else { continue };
-            let condition = self.resolve(table, constraint.line, |it| it.scalar(condition))?;
+            let Rule::Check(condition, words) = &constraint.rule else { continue };
+            let condition = match self.resolve(table, constraint.line, |it| it.scalar(condition)) {
+                Ok(condition) => condition,
+                Err(error) => {
+                    self.omit(table, words, Role::Constraint, error);
+                    continue;
+                }
+            };
             let table = &mut self.schema.tables[table];
             let name = constraint.name_or(|| format!("{}_chk_{}", table.name, table.checks.len() + 1));
             table.checks.push((name, condition));
@@ -152,8 +185,18 @@ impl Catalog {
                 Rule::Foreign(key) if is_mysql && !draft.has_index_on(&key.columns) => {
                     &Key::new(Strength::Plain, key.columns.clone())
                 }
-                Rule::Foreign(_) | Rule::Check(_) => continue,
+                Rule::Foreign(_) | Rule::Check(..) => continue,
             };
+            if let Some(error) = self.unmodelled(position, constraint, key)? {
+                let role = match key.strength {
+                    Strength::Primary => Role::PrimaryKey,
+                    Strength::Unique => Role::UniqueIndex,
+                    Strength::Plain => Role::Index,
+                };
+                self.omit(position, &key.columns, role, error);
+                continue;
+            }
+
             let index = self.resolve_index(position, constraint, key, &indexes)?;
             if key.strength == Strength::Primary {
                 if primary.replace(index).is_some() {
@@ -177,6 +220,19 @@ impl Catalog {
         }
         indexes.into_iter().for_each(|index| table.append_index(index));
         Ok(())
+    }
+
+    /// Why the model cannot have an index. A mistake in its definition is an error.
+    fn unmodelled(&self, table: usize, constraint: &Constraint, key: &Key) -> Result<Option<Error>> {
+        if !key.is_modelled {
+            return Ok(Some(Unsupported::Index.at(constraint.line)));
+        }
+        key.columns.iter().try_for_each(|name| self.column(table, name).map(drop))?;
+
+        let column = key.columns.iter().find_map(|name| self.comparable(table, name).err());
+        let predicate = key.predicate.as_ref().filter(|_| key.strength == Strength::Plain);
+        Ok(column
+            .or_else(|| predicate.and_then(|tree| self.resolve(table, constraint.line, |it| it.scalar(tree)).err())))
     }
 
     fn resolve_index(&self, table: usize, constraint: &Constraint, key: &Key, earlier: &[Index]) -> Result<Index> {
@@ -233,7 +289,14 @@ impl Catalog {
         }
 
         let child = Reference { table, columns: self.key_columns(table, &key.columns)? };
-        let parent = self.table(&key.parent)?;
+        // People often paste a table without the tables that it refers to.
+        let parent = match self.table(&key.parent) {
+            Ok(parent) => parent,
+            Err(error) => {
+                self.omit(table, &key.columns, Role::Constraint, error);
+                return Ok(());
+            }
+        };
         let indexes = self.schema.tables[parent].indexes();
         let columns = match &key.parent_columns {
             Some(names) => self.key_columns(parent, names)?,
@@ -268,10 +331,24 @@ impl Catalog {
 }
 
 impl TableDraft {
+    /// Whether a unique key, a foreign key or a check has a column.
+    fn constrains(&self, column: &Name) -> bool {
+        self.constraints.iter().any(|constraint| {
+            let names = match &constraint.rule {
+                Rule::Key(key) if key.strength == Strength::Plain => return false,
+                Rule::Key(Key { columns, .. }) | Rule::Foreign(Foreign { columns, .. }) | Rule::Check(_, columns) => {
+                    columns
+                }
+            };
+            names.iter().any(|name| name.is(&column.text))
+        })
+    }
+
     fn has_index_on(&self, columns: &[Name]) -> bool {
         self.constraints.iter().any(|constraint| {
             let Rule::Key(key) = &constraint.rule else { return false };
-            key.columns.len() >= columns.len()
+            key.is_modelled
+                && key.columns.len() >= columns.len()
                 && key.columns.iter().zip(columns).all(|(own, other)| own.is(&other.text))
         })
     }

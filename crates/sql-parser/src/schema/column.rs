@@ -1,6 +1,7 @@
 //! A column's definition.
 
 use faultline_database::{Collation, Engine, Type};
+use faultline_sql::Error;
 use faultline_sql::answer::Note;
 use faultline_text::Text;
 use sqlparser::ast::Expr;
@@ -19,7 +20,8 @@ pub(super) struct ColumnDraft {
     pub name: Name,
     pub kind: Type,
     pub class: Class,
-    pub collation: Option<Collation>,
+    pub type_error: Option<Error>,
+    pub collation: Option<Result<Collation>>,
     pub is_nullable: bool,
     pub is_unsigned: bool,
     pub origin: Origin,
@@ -39,12 +41,15 @@ impl Draft {
     pub(super) fn column(&mut self, cursor: &mut Cursor, table: usize) -> Result<ColumnDraft> {
         let name = cursor.name()?;
         let declared = cursor.parse(Parser::parse_data_type)?;
-        let (kind, class) = self.types.resolve(&declared).map_err(|error| error.at(name.line))?;
+        let resolved = self.types.resolve(&declared).map_err(|error| error.at(name.line));
+        let type_error = resolved.clone().err();
+        let (kind, class) = resolved.unwrap_or_else(|_| types::opaque());
         let is_unsigned = types::is_unsigned(&declared);
         let mut column = ColumnDraft {
             name,
             kind,
             class,
+            type_error,
             collation: None,
             is_nullable: true,
             is_unsigned,
@@ -74,7 +79,7 @@ impl Draft {
         } else if cursor.eat("COMMENT|COMPRESSION|COLUMN_FORMAT|STORAGE") {
             cursor.value()?;
         } else if cursor.eat("BINARY") {
-            column.collation = Some(Collation::BinaryPadded);
+            column.collation = Some(Ok(Collation::BinaryPadded));
         } else {
             return types::read_collation(cursor, &mut column.collation);
         }
@@ -119,10 +124,13 @@ impl Draft {
         let rule = if let Some(strength) =
             cursor.choose(&[("PRIMARY KEY|KEY", Strength::Primary), ("UNIQUE KEY|UNIQUE", Strength::Unique)])
         {
-            cursor.refuse("DEFERRABLE|INITIALLY DEFERRED", Unsupported::Deferred)?;
-            Rule::Key(Key::new(strength, columns))
+            let mut key = Key::new(strength, columns);
+            while cursor.eat("DEFERRABLE|INITIALLY DEFERRED|NULLS NOT DISTINCT") {
+                key.is_modelled = false;
+            }
+            Rule::Key(key)
         } else if cursor.eat("CHECK") {
-            Rule::Check(cursor.parenthesised()?.into())
+            constraint::check(cursor)?
         } else if cursor.sees("REFERENCES") {
             Rule::Foreign(constraint::references(cursor, columns)?)
         } else {

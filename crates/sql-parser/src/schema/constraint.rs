@@ -3,8 +3,8 @@
 use faultline_database::{Engine, ReferentialAction};
 use sqlparser::ast::Expr;
 
-use crate::refusal::{At, Result, Unsupported};
-use crate::syntax::{Cursor, Lexemes, Name};
+use crate::refusal::{Result, Unsupported};
+use crate::syntax::{Cursor, Lexeme, Lexemes, Name};
 
 pub(super) struct Constraint {
     pub name: Option<Name>,
@@ -14,7 +14,8 @@ pub(super) struct Constraint {
 
 pub(super) enum Rule {
     Key(Key),
-    Check(Box<Expr>),
+    /// With the words in its condition.
+    Check(Box<Expr>, Vec<Name>),
     Foreign(Foreign),
 }
 
@@ -22,6 +23,8 @@ pub(super) struct Key {
     pub strength: Strength,
     pub columns: Vec<Name>,
     pub predicate: Option<Box<Expr>>,
+    /// Whether it is a visible, ascending B-tree on whole columns. If not, `columns` has every word of its definition.
+    pub is_modelled: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -43,35 +46,57 @@ pub(super) struct Foreign {
 
 impl Key {
     pub fn new(strength: Strength, columns: Vec<Name>) -> Key {
-        Key { strength, columns, predicate: None }
+        Key { strength, columns, predicate: None, is_modelled: true }
     }
 
     /// Reads the list of columns and the options around it.
     pub fn read(cursor: &mut Cursor, strength: Strength, dialect: Engine) -> Result<Key> {
-        index_options(cursor, dialect)?;
-        let columns = cursor.list(|cursor| {
-            cursor.refuse("(", Unsupported::Index)?;
-            let name = cursor.name()?;
-            cursor.eat("ASC");
-            cursor.eat("NULLS LAST");
-            if cursor.sees(",|)") { Ok(name) } else { Err(Unsupported::Index.at(name.line)) }
-        })?;
-        index_options(cursor, dialect)?;
-        Ok(Key::new(strength, columns))
+        let mut is_modelled = index_options(cursor, dialect)?;
+        let parts = cursor.list(|cursor| Ok(cursor.until(",")?.rest()))?;
+        is_modelled &= index_options(cursor, dialect)?;
+
+        let is_plain = |part: &&[Lexeme]| {
+            let options = part.get(1..).unwrap_or_default();
+            options.is_empty() || options.prefix("ASC NULLS LAST|ASC|NULLS LAST") == Some(options.len())
+        };
+        is_modelled &= parts.iter().all(is_plain);
+        let columns = match is_modelled {
+            true => parts.iter().map(|part| Cursor::new(part, dialect).name()).collect::<Result<_>>()?,
+            false => parts.into_iter().flat_map(words).collect(),
+        };
+        Ok(Key { is_modelled, ..Key::new(strength, columns) })
     }
 }
 
-pub(super) fn index_options(cursor: &mut Cursor, dialect: Engine) -> Result<()> {
+fn words(lexemes: &[Lexeme]) -> Vec<Name> {
+    lexemes.iter().filter_map(|lexeme| Some(Name { text: lexeme.word()?.to_owned(), line: lexeme.line })).collect()
+}
+
+/// Reads what follows `CHECK`.
+pub(super) fn check(cursor: &mut Cursor) -> Result<Rule> {
+    let before = cursor.rest();
+    let condition = cursor.parenthesised()?;
+    Ok(Rule::Check(condition.into(), words(&before[..before.len() - cursor.rest().len()])))
+}
+
+/// Returns whether they leave the index an ordinary, visible B-tree.
+pub(super) fn index_options(cursor: &mut Cursor, dialect: Engine) -> Result<bool> {
     // InnoDB builds a B-tree for USING HASH too.
     let methods = if dialect == Engine::InnoDb { "USING BTREE|USING HASH" } else { "USING BTREE" };
+    let mut is_modelled = true;
     loop {
-        if cursor.eat("COMMENT|KEY_BLOCK_SIZE|TABLESPACE") {
+        if cursor.eat("COMMENT|KEY_BLOCK_SIZE|TABLESPACE|WITH PARSER") {
             cursor.value()?;
-        } else if cursor.eat("WITH") {
+        } else if cursor.eat("WITH|INCLUDE") {
             storage_parameters(cursor)?;
-        } else if !cursor.eat(methods) && !cursor.eat("VISIBLE|NULLS DISTINCT|NOT DEFERRABLE|INITIALLY IMMEDIATE") {
-            cursor.refuse("DEFERRABLE|INITIALLY", Unsupported::Deferred)?;
-            return cursor.refuse("USING|INVISIBLE|INCLUDE", Unsupported::Index);
+        } else if cursor.eat(methods) || cursor.eat("VISIBLE|NULLS DISTINCT|NOT DEFERRABLE|INITIALLY IMMEDIATE") {
+            continue;
+        } else if cursor.eat("USING") {
+            is_modelled = cursor.value().map(|_| false)?;
+        } else if cursor.eat("INVISIBLE|DEFERRABLE|INITIALLY DEFERRED|NULLS NOT DISTINCT") {
+            is_modelled = false;
+        } else {
+            return Ok(is_modelled);
         }
     }
 }
@@ -91,24 +116,25 @@ pub(super) fn read(cursor: &mut Cursor, dialect: Engine) -> Result<Option<Constr
     let line = cursor.line();
     let mut name = name(cursor)?;
     let index_name = |cursor: &mut Cursor| (!cursor.sees("(|USING|NULLS")).then(|| cursor.name()).transpose();
-    cursor.refuse("FULLTEXT|SPATIAL|EXCLUDE USING|EXCLUDE (", Unsupported::Index)?;
+    cursor.refuse("EXCLUDE USING|EXCLUDE (", Unsupported::Index)?;
+    let is_special = cursor.eat("FULLTEXT|SPATIAL");
 
     let keys = [
         ("PRIMARY KEY", Strength::Primary),
         ("UNIQUE KEY|UNIQUE INDEX|UNIQUE", Strength::Unique),
         ("KEY|INDEX", Strength::Plain),
     ];
-    let rule = if !is_column_named_key(cursor)
-        && let Some(strength) = cursor.choose(&keys)
-    {
+    let strength = if is_column_named_key(cursor) { None } else { cursor.choose(&keys) };
+    let rule = if let Some(strength) = strength.or(is_special.then_some(Strength::Plain)) {
         name = index_name(cursor)?.or(name);
-        Rule::Key(Key::read(cursor, strength, dialect)?)
+        let key = Key::read(cursor, strength, dialect)?;
+        Rule::Key(Key { is_modelled: key.is_modelled && !is_special, ..key })
     } else if cursor.eat("FOREIGN KEY") {
         name = name.or(index_name(cursor)?);
         let columns = cursor.list(Cursor::name)?;
         Rule::Foreign(references(cursor, columns)?)
     } else if cursor.eat("CHECK") {
-        Rule::Check(cursor.parenthesised()?.into())
+        check(cursor)?
     } else {
         return if name.is_none() { Ok(None) } else { Err(cursor.unexpected()) };
     };

@@ -20,7 +20,6 @@ const SEARCH_INDEXES: &str = "USING gin|USING gist|USING spgist|USING brin|varch
 
 impl Draft {
     pub fn create(&mut self, cursor: &mut Cursor) -> Result<()> {
-        cursor.refuse("CREATE FULLTEXT|CREATE SPATIAL", Unsupported::Index)?;
         cursor.refuse("CREATE TEMPORARY|CREATE TEMP", Unsupported::Storage)?;
 
         if cursor.eat("CREATE TABLE|CREATE UNLOGGED TABLE") {
@@ -28,7 +27,9 @@ impl Draft {
         } else if let Some(strength) =
             cursor.choose(&[("CREATE UNIQUE INDEX", Strength::Unique), ("CREATE INDEX", Strength::Plain)])
         {
-            self.create_index(cursor, strength)?;
+            self.create_index(cursor, strength, true)?;
+        } else if cursor.eat("CREATE FULLTEXT INDEX|CREATE SPATIAL INDEX") {
+            self.create_index(cursor, Strength::Plain, false)?;
         } else if cursor.eat("CREATE SEQUENCE IF NOT EXISTS|CREATE SEQUENCE") {
             let mut sequence = Sequence::new(cursor.name()?.text);
             sequence.read_options(cursor)?;
@@ -122,12 +123,12 @@ impl Draft {
         Ok(true)
     }
 
-    fn create_index(&mut self, cursor: &mut Cursor, strength: Strength) -> Result<()> {
+    fn create_index(&mut self, cursor: &mut Cursor, strength: Strength, is_b_tree: bool) -> Result<()> {
         let line = cursor.line();
         cursor.eat("CONCURRENTLY");
         cursor.eat("IF NOT EXISTS");
         let name = (!cursor.sees("ON")).then(|| cursor.name()).transpose()?;
-        constraint::index_options(cursor, self.types.dialect)?;
+        let is_b_tree = constraint::index_options(cursor, self.types.dialect)? && is_b_tree;
         cursor.expect("ON ONLY|ON")?;
         let table = self.find(&cursor.name()?)?;
 
@@ -143,6 +144,7 @@ impl Draft {
         }
 
         let mut key = Key::read(cursor, strength, self.types.dialect)?;
+        key.is_modelled &= is_b_tree;
         if cursor.eat("WHERE") {
             key.predicate = Some(cursor.parse(Parser::parse_expr)?.into());
         }

@@ -8,7 +8,10 @@ mod build;
 mod column;
 mod constraint;
 mod create;
+mod omission;
 mod types;
+
+use std::cell::Cell;
 
 use faultline_database::{Collation, Column, Engine, Schema};
 use faultline_sql::Error;
@@ -19,6 +22,7 @@ use crate::refusal::{At, Result};
 use crate::syntax::{Lexeme, Name, Noun};
 use column::ColumnDraft;
 use constraint::Constraint;
+use omission::Omission;
 pub(crate) use types::{Class, Types};
 
 /// The schema, and what only the reader needs to know about it.
@@ -27,12 +31,19 @@ pub(crate) struct Catalog {
     pub types: Types,
     /// By table and column.
     pub traits: Vec<Vec<Traits>>,
+    omissions: Vec<Omission>,
+    /// How many random UUIDs the statements so far have needed.
+    pub uuids: Cell<u32>,
 }
 
 pub(crate) struct Traits {
     pub class: Class,
     /// Why its default cannot be evaluated. That matters only to a statement that uses the default.
     pub default_error: Option<Error>,
+    /// Why its type or its collation is not modelled. Its class is then [`Class::Opaque`].
+    type_error: Option<Error>,
+    /// Whether its default is a random UUID.
+    pub is_random: bool,
     pub sequence: Option<Sequence>,
 }
 
@@ -49,7 +60,7 @@ pub(crate) struct Draft {
     tables: Vec<TableDraft>,
     sequences: Vec<Sequence>,
     /// The database's default.
-    collation: Option<Collation>,
+    collation: Option<Result<Collation>>,
     notes: Vec<Note>,
     /// Whether MySQL ignores a column's `REFERENCES`.
     pub has_ignored_reference: bool,
@@ -61,7 +72,7 @@ struct TableDraft {
     constraints: Vec<Constraint>,
     /// How many of them it had when MySQL last built the table, which sorts its indexes.
     built_with: usize,
-    collation: Option<Collation>,
+    collation: Option<Result<Collation>>,
     next_key: Option<i64>,
     /// Rows are inserted under the final definition, so its columns must not change once it may have some.
     may_have_rows: bool,
@@ -117,15 +128,18 @@ impl Catalog {
     /// A column whose values the model can compare and compute with.
     pub fn comparable(&self, table: usize, name: &Name) -> Result<Column> {
         let position = self.column(table, name)?;
-        let column = self.schema.tables[table].columns[position].column();
-        self.check_comparable(table, &column).map_err(|error| error.at(name.line))?;
-        Ok(column)
+        self.check_comparable(table, position).map_err(|error| error.at(name.line))?;
+        Ok(self.schema.tables[table].columns[position].column())
     }
 
-    pub fn check_comparable(&self, table: usize, column: &Column) -> Result<()> {
-        let mut columns = self.schema.tables[table].columns.iter().zip(&self.traits[table]);
-        if !columns.any(|(definition, traits)| traits.class == Class::Opaque && definition.column() == *column) {
-            return Ok(());
+    pub fn check_comparable(&self, table: usize, position: usize) -> Result<()> {
+        let Traits { class: Class::Opaque, type_error, .. } = &self.traits[table][position] else { return Ok(()) };
+        let column = &self.schema.tables[table].columns[position].name;
+        if let Some(cause) = type_error.as_ref().map(Error::text) {
+            return Err(Error::new(say!(
+                "`{column}` cannot be compared or computed with. {cause}",
+                "`{column}` 不能比较或参与计算。{cause:#}"
+            )));
         }
         Err(Error::new(say!(
             "The type of `{column}` can be stored and selected, but not indexed, compared or computed with. Declare it as a number or as text.",

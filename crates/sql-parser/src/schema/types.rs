@@ -65,7 +65,7 @@ impl Types {
             }
             D::Text | D::TinyText | D::MediumText | D::LongText => characters(None, false),
             D::Uuid => (text(Collation::Insensitive), Class::Exact),
-            D::Binary(_) | D::Varbinary(_) | D::Blob(_) | D::TinyBlob | D::MediumBlob | D::LongBlob => {
+            D::Bytea | D::Binary(_) | D::Varbinary(_) | D::Blob(_) | D::TinyBlob | D::MediumBlob | D::LongBlob => {
                 (text(Collation::Binary), Class::Bytes)
             }
             D::Date => (Type::Date, Class::Exact),
@@ -76,9 +76,7 @@ impl Types {
                 (Type::Timestamp { precision: digits.unwrap_or(default).min(6) as u8 }, class)
             }
             D::Enum(members, None) => (Type::Enum(members.iter().map(label).collect()), Class::Exact),
-            D::JSON | D::JSONB | D::Array(_) | D::Set(_) | D::Time(..) | D::Interval { .. } | D::Bytea | D::Bit(_) => {
-                opaque()
-            }
+            D::JSON | D::JSONB | D::Array(_) | D::Set(_) | D::Time(..) | D::Interval { .. } | D::Bit(_) => opaque(),
             D::BitVarying(_) | D::VarBit(_) | D::TsVector | D::GeometricType(_) | D::Regclass => opaque(),
             D::Custom(name, _) => self.named(&Name::last(name)?)?,
             _ => return Err(unknown()),
@@ -161,15 +159,16 @@ pub(super) fn is_unsigned(declared: &DataType) -> bool {
     )
 }
 
-/// Reads `CHARACTER SET …`, `COLLATE …` or a database's locale, if one follows.
-pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Collation>) -> Result<bool> {
+/// Reads `CHARACTER SET …`, `COLLATE …` or a database's locale, if one follows. An unknown collation is an error only for a
+/// statement that compares by it.
+pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Result<Collation>>) -> Result<bool> {
     if cursor.eat("CHARACTER SET|CHARSET") {
-        collation.get_or_insert(match &*cursor.value()?.to_ascii_lowercase() {
+        collation.get_or_insert(Ok(match &*cursor.value()?.to_ascii_lowercase() {
             "utf8mb4" => Collation::Insensitive,
             "binary" => Collation::Binary,
             "utf8" | "utf8mb3" => Collation::General,
             _ => Collation::Legacy,
-        });
+        }));
         return Ok(true);
     }
     if !cursor.eat("COLLATE =|COLLATE|LC_COLLATE =|LC_COLLATE|LOCALE =|LOCALE") {
@@ -184,7 +183,7 @@ pub(super) fn read_collation(cursor: &mut Cursor, collation: &mut Option<Collati
             "未建模排序规则 `{text}`。去掉它即可使用数据库的默认排序规则。"
         )
         .at(name.line)
-    })?);
+    }));
     Ok(true)
 }
 
@@ -196,7 +195,7 @@ fn text(collation: Collation) -> Type {
     Type::Text { length: None, is_fixed: false, collation }
 }
 
-fn opaque() -> (Type, Class) {
+pub(super) fn opaque() -> (Type, Class) {
     (text(Collation::Binary), Class::Opaque)
 }
 

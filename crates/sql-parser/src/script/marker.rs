@@ -46,6 +46,23 @@ pub(super) fn read_with_labels(line: &str) -> Result<Option<Marker>, Text> {
     Ok(Some(Marker::Session(name)))
 }
 
+/// The session that a heading or a column's title names: `Session 1:`, `**事务A**` or `T2 (the transfer)`.
+pub(super) fn bare_label(text: &str) -> Option<String> {
+    let text = text.trim_matches(|letter: char| letter.is_whitespace() || "#*_`=[]【】:：".contains(letter));
+    let title = text.split(['(', '（']).next().unwrap_or(text).trim_end();
+    let short = title.strip_prefix('S').filter(|rest| rest.parse::<u8>().is_ok());
+    let name = after(title, "session").or_else(|| after(title, "会话")).or_else(|| label(title)).or(short)?;
+    (ordinal(name) == Some(name) && !text.contains(';')).then(|| name.to_owned())
+}
+
+/// The session that a comment beside a statement names. Any remark may follow.
+pub(super) fn comment_label(line: &str) -> Option<String> {
+    let comment = comment(line)?;
+    let named = after(comment, "session").or_else(|| after(comment, "会话"));
+    let word = named.and_then(|rest| ordinal(rest).map(str::to_owned).or(name(rest, "").ok()));
+    word.or_else(|| Some(ordinal(label(comment)?)?.to_owned()))
+}
+
 /// Whether a comment begins with a label other than that of this session, which may be named `2` or `T2`.
 pub(super) fn has_other_label(line: &str, session: &str) -> bool {
     let own = label(session).unwrap_or(session);

@@ -4,9 +4,11 @@
 
 mod boundary;
 mod detect;
+pub(crate) mod layout;
 pub(crate) mod marker;
+mod orm;
 mod scanner;
-mod transcript;
+pub(crate) mod transcript;
 
 use faultline_database::Engine;
 
@@ -17,7 +19,18 @@ use scanner::Scanner;
 pub(crate) struct Script {
     /// The engine for whose quoting and types the text was written. It may be checked on the other one.
     pub dialect: Engine,
+    /// Whether its syntax shows that.
+    pub has_evidence: bool,
     pub items: Vec<Item>,
+}
+
+#[derive(Clone)]
+pub(crate) struct Line {
+    /// In the file. A row of a table has a line for each of its cells.
+    pub number: u32,
+    pub text: String,
+    /// The session that begins or goes on with it, if a label or a column says so.
+    pub session: Option<String>,
 }
 
 pub(crate) enum Item {
@@ -48,21 +61,26 @@ pub(crate) struct Record {
 impl Script {
     /// `engine` decides the dialect of a text that shows no preference.
     pub fn split(text: &str, engine: Option<Engine>) -> Result<Script> {
-        let text = text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n");
-        let lines: Vec<&str> = text.lines().collect();
-        let has_markers = crate::has_sessions(&text);
+        let arranged = layout::arranged(orm::filled(lines(text))?)?;
+        let lines: Vec<&str> = arranged.iter().map(|line| &*line.text).collect();
+        let has_markers = crate::has_sessions(text);
 
         let scan = |dialect| {
             let mut scanner = Scanner::new(dialect, has_markers);
-            let outcome = scanner.scan(&lines);
+            let outcome = scanner.scan(&arranged, &lines);
             let evidence = detect::evidence(dialect, &scanner.items, &lines);
             let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));
-            (rank, outcome.map(|()| Script { dialect, items: scanner.items }))
+            (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, items: scanner.items }))
         };
         let (mysql_rank, mysql) = scan(Engine::InnoDb);
         let (postgres_rank, postgres) = scan(Engine::Postgres);
         if mysql_rank > postgres_rank { mysql } else { postgres }
     }
+}
+
+pub(crate) fn lines(text: &str) -> Vec<Line> {
+    let text = text.trim_start_matches('\u{FEFF}').replace("\r\n", "\n").replace('\r', "\n");
+    text.split('\n').zip(1..).map(|(text, number)| Line { number, text: text.to_owned(), session: None }).collect()
 }
 
 /// Whether `text` begins with `phrase`, in any case, and no word continues past it.
@@ -73,7 +91,7 @@ fn begins(text: &str, phrase: &str) -> bool {
 }
 
 /// [`begins`] for alternatives that are separated by `|`.
-fn begins_any(text: &str, phrases: &str) -> bool {
+pub(crate) fn begins_any(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| begins(text, phrase))
 }
 

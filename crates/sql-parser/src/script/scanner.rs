@@ -6,7 +6,7 @@ use faultline_database::Engine;
 use faultline_text::{Text, say};
 
 use super::marker::{self, Marker};
-use super::{Item, Record, Source, begins, begins_any, boundary, is_in_word, transcript};
+use super::{Item, Line, Record, Source, begins, begins_any, boundary, is_in_word, transcript};
 use crate::refusal::{At, Result, Unsupported, excerpt};
 
 /// Client commands that do not affect the statements.
@@ -65,18 +65,24 @@ impl Scanner {
         }
     }
 
-    pub fn scan(&mut self, mut lines: &[&str]) -> Result<()> {
+    /// `lines` has the text of each of `numbered`.
+    pub fn scan(&mut self, numbered: &[Line], mut lines: &[&str]) -> Result<()> {
+        let mut numbered = numbered.iter();
         while let Some(line) = lines.first() {
             let is_idle = matches!(self.mode, Mode::Code) && self.pending.text.is_empty();
             let table = transcript::psql_table(lines).filter(|_| is_idle);
             let (current, rest) = lines.split_at(table.unwrap_or(1));
-            for (index, row) in current.iter().enumerate() {
+            for (index, (row, Line { number, session, .. })) in current.iter().zip(&mut numbered).enumerate() {
+                self.line = *number;
+                if let Some(name) = session.clone().filter(|_| matches!(self.mode, Mode::Code)) {
+                    self.finish_statement();
+                    self.items.push(Item::Marker { line: self.line, marker: Marker::Session(name) });
+                }
                 match table {
                     None => self.scan_line(line)?,
                     Some(_) if index == 1 => {}
                     Some(_) => self.record(transcript::cells(row, "")),
                 }
-                self.line += 1;
             }
             lines = rest;
         }

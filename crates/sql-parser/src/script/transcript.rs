@@ -17,14 +17,14 @@ const COUNTS: &str = "0 row in set|0 rows in set|(0 row)|(0 rows)|(0 行记录)|
 const COMMAND_TAGS: &str =
     "BEGIN|START TRANSACTION|COMMIT|ROLLBACK|SET|SAVEPOINT|RELEASE|CREATE TABLE|CREATE INDEX|ALTER TABLE|DROP TABLE";
 
-pub(super) struct Prompt {
+pub(crate) struct Prompt {
     pub client: Engine,
     /// In bytes.
     pub length: usize,
     pub is_continuation: bool,
 }
 
-pub(super) fn prompt(line: &str) -> Option<Prompt> {
+pub(crate) fn prompt(line: &str) -> Option<Prompt> {
     let end = line.find(['>', '#'])?;
     let label = line[..end].trim_start();
     let found = |client, is_continuation| Some(Prompt { client, length: end + 1, is_continuation });
@@ -62,7 +62,7 @@ pub(super) fn is_field(line: &str) -> bool {
 }
 
 /// Where the statement begins in the output of `SHOW CREATE TABLE`.
-pub(super) fn shown_definition(line: &str) -> Option<usize> {
+pub(crate) fn shown_definition(line: &str) -> Option<usize> {
     let start = line.find("CREATE TABLE ")?;
     let label = line[..start].trim();
     (label.starts_with('|') || begins(label, "Create Table:")).then_some(start)

@@ -2,6 +2,7 @@
 
 use faultline_database::{Engine, Locking, Mode, Wait};
 use faultline_sql::workload::Source;
+use sqlparser::keywords::Keyword;
 use sqlparser::tokenizer::{Token, Whitespace};
 
 use super::{Cursor, Lexeme, Lexemes, Name, lex};
@@ -18,7 +19,7 @@ const MODES: [(&str, Mode); 4] = [
 pub(crate) struct Extensions {
     /// The rest of the statement. `SET @x = …` and `DO …` have become a `SELECT`.
     pub standard: Vec<Lexeme>,
-    pub locking: Option<LockingClause>,
+    pub lockings: Vec<LockingClause>,
     /// The table and the index of `/*+ INDEX(…) */`.
     pub hint: Option<(Name, Name)>,
     /// The variables that it sets.
@@ -27,13 +28,17 @@ pub(crate) struct Extensions {
 
 pub(crate) struct LockingClause {
     pub locking: Locking,
-    pub of: Option<Name>,
+    pub of: Vec<Name>,
+    /// The positions in the rest of the statement of its `SELECT`, and of what followed it.
+    pub select: usize,
+    pub end: usize,
 }
 
 impl Extensions {
     pub fn extract(lexemes: &[Lexeme], engine: Engine) -> Result<Extensions> {
         let mut extensions = Extensions::default();
-        let mut lexemes = lexemes.to_vec();
+        let mut lexemes = without_with(lexemes)?;
+        end_select_list(&mut lexemes, engine)?;
         if let Some(Lexeme { token: Token::Whitespace(Whitespace::MultiLineComment(hint)), line, .. }) = lexemes.get(1)
         {
             extensions.hint = Some(index_hint(hint, *line).map_err(|_| Unsupported::Hint.at(*line))?);
@@ -50,9 +55,15 @@ impl Extensions {
         };
         extensions.scan(query, engine)?;
         extensions.targets.push((variable.to_owned(), Source::Subquery(0)));
-        if engine == Engine::InnoDb {
+        if engine == Engine::InnoDb && extensions.lockings.iter().all(|clause| clause.select > 0) {
             // InnoDB gives a consistent read only to a statement that is itself a SELECT.
-            extensions.locking.get_or_insert(LockingClause { locking: Locking::blocking(Mode::Shared), of: None });
+            let locking = Locking::blocking(Mode::Shared);
+            extensions.lockings.push(LockingClause {
+                locking,
+                of: Vec::new(),
+                select: 0,
+                end: extensions.standard.len(),
+            });
         }
         Ok(extensions)
     }
@@ -67,19 +78,19 @@ impl Extensions {
             first.clone()
         });
 
+        let mut lists_tables = first.is("UPDATE");
         let mut has_result = is_select;
         // The position in the select list, until that ends.
         let mut item = is_select.then_some(0);
         while let [next, after @ ..] = cursor.rest() {
-            if next.depth != first.depth {
+            if let Some(select) = self.unlocked_select(next)
+                && let Some(mode) = cursor.choose(&MODES)
+            {
+                self.lockings.push(locking_clause(&mut cursor, mode, select, self.standard.len())?);
+            } else if next.depth != first.depth {
                 self.standard.push(cursor.read(Some)?.clone());
             } else if has_result && cursor.eat("INTO") {
                 self.read_targets(&mut cursor)?;
-            } else if is_select
-                && self.locking.is_none()
-                && let Some(mode) = cursor.choose(&MODES)
-            {
-                self.locking = Some(locking_clause(&mut cursor, mode)?);
             } else if let (Some(position), Some(variable)) = (item, next.variable())
                 && self.standard.last().is_some_and(|last| last.is_any("SELECT|,"))
                 && after.begin(if first.is("SET") { "=|:=" } else { ":=" })
@@ -88,13 +99,27 @@ impl Extensions {
                 cursor.read(Some)?;
                 cursor.read(Some)?;
                 self.standard.push(Lexeme { follows_space: true, ..cursor.read(Some)?.clone() });
+            } else if lists_tables && next.is(",") {
+                // `sqlparser` reads several tables after UPDATE only as a join.
+                self.standard.push(Lexeme { token: Token::make_keyword("JOIN"), ..cursor.read(Some)?.clone() });
             } else {
+                lists_tables &= !next.is("SET");
                 has_result |= next.is("RETURNING");
                 item = item.filter(|_| !next.is("FROM")).map(|position| position + usize::from(next.is(",")));
                 self.standard.push(cursor.read(Some)?.clone());
             }
         }
         self.check_assignments()
+    }
+
+    /// The position of the `SELECT` that a locking clause here would belong to, unless that has one already.
+    fn unlocked_select(&self, next: &Lexeme) -> Option<usize> {
+        if !next.is_any("FOR|LOCK") {
+            return None;
+        }
+        let start = self.standard.iter().rposition(|it| it.depth < next.depth).map_or(0, |open| open + 1);
+        let select = start + self.standard[start..].iter().position(|it| it.depth == next.depth && it.is("SELECT"))?;
+        self.lockings.iter().all(|clause| clause.select != select).then_some(select)
     }
 
     fn read_targets(&mut self, cursor: &mut Cursor) -> Result<()> {
@@ -131,14 +156,57 @@ fn assigned_query(lexemes: &[Lexeme]) -> Option<(&str, &[Lexeme])> {
     (set.is("SET") && equals.is_any("=|:=") && is_whole).then_some((variable.variable()?, query))
 }
 
-fn locking_clause(cursor: &mut Cursor, mode: Mode) -> Result<LockingClause> {
-    let of = cursor.eat("OF").then(|| cursor.name()).transpose()?;
+/// In `INSERT … SELECT 1 ON CONFLICT`, `sqlparser` would read `ON` as an alias, so the item gets one.
+fn end_select_list(lexemes: &mut Vec<Lexeme>, engine: Engine) -> Result<()> {
+    let mut clauses =
+        (0..lexemes.len()).filter(|at| lexemes[*at].depth == 0 && lexemes[*at].is_any("SELECT|FROM|WHERE|ON"));
+    if let (Some(select), Some(on)) = (clauses.next(), clauses.next())
+        && lexemes[select].is("SELECT")
+        && lexemes[on].is("ON")
+        && !lexemes[on.saturating_sub(2)].is("AS")
+    {
+        let alias = lex(" AS item", lexemes[on].line, engine)?;
+        lexemes.splice(on..on, alias);
+    }
+    Ok(())
+}
+
+/// Puts the only query of `WITH` in the one place that names it. Both servers treat the two forms alike.
+fn without_with(lexemes: &[Lexeme]) -> Result<Vec<Lexeme>> {
+    let Some(([_, name], rest)) = lexemes.split_first_chunk().filter(|_| lexemes.begin("WITH")) else {
+        return Ok(lexemes.to_vec());
+    };
+
+    let open = rest.prefix("AS ( SELECT|AS MATERIALIZED ( SELECT").ok_or(Unsupported::Compound)? - 2;
+    let close = rest.iter().skip(open + 1).position(|it| it.depth == 0).ok_or(Unsupported::Compound)? + open + 1;
+    let (query, statement) = rest[open..].split_at(close + 1 - open);
+    let is_use = |at: &usize| {
+        let is_table = statement[at - 1].is_any("FROM|JOIN|USING|,") && !statement[at + 1..].begin(".");
+        is_table && statement[*at].value().eq_ignore_ascii_case(name.value())
+    };
+    let uses = Vec::from_iter((1..statement.len()).filter(is_use));
+    let ([at], true) = (&uses[..], statement.begin("SELECT|INSERT|UPDATE|DELETE")) else {
+        return Err(Unsupported::Compound.into());
+    };
+
+    let is_alias =
+        |next: &Lexeme| next.is("AS") || matches!(&next.token, Token::Word(it) if it.keyword == Keyword::NoKeyword);
+    let after = at + usize::from(statement.get(at + 1).is_some_and(is_alias));
+    let moved = query.iter().map(|lexeme| Lexeme { depth: lexeme.depth + statement[*at].depth, ..lexeme.clone() });
+    Ok(statement[..*at].iter().cloned().chain(moved).chain(statement[after..].iter().cloned()).collect())
+}
+
+fn locking_clause(cursor: &mut Cursor, mode: Mode, select: usize, end: usize) -> Result<LockingClause> {
+    let mut of = Vec::new();
+    while cursor.eat(if of.is_empty() { "OF" } else { "," }) {
+        of.push(cursor.name()?);
+    }
     let wait = cursor.choose(&[("NOWAIT", Wait::NoWait), ("SKIP LOCKED", Wait::SkipLocked)]).unwrap_or(Wait::Block);
     // Another word would become the table's alias.
-    if !cursor.sees("INTO|LIMIT|OFFSET|FETCH") {
+    if !cursor.sees("INTO|LIMIT|OFFSET|FETCH|)|ON|RETURNING") {
         cursor.finish()?;
     }
-    Ok(LockingClause { locking: Locking { mode, wait }, of })
+    Ok(LockingClause { locking: Locking { mode, wait }, of, select, end })
 }
 
 fn index_hint(comment: &str, line: u32) -> Result<(Name, Name)> {

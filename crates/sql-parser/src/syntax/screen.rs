@@ -13,7 +13,7 @@ use crate::limits::{self, HEIGHT, NESTING, RECURSION};
 use crate::refusal::{At, Result, Unsupported, excerpt, foreign};
 
 const CLAUSES: [(&str, Unsupported); 5] = [
-    ("JOIN|STRAIGHT_JOIN", Unsupported::Join),
+    ("LEFT JOIN|RIGHT JOIN|FULL JOIN|OUTER JOIN|NATURAL JOIN|LATERAL", Unsupported::Join),
     ("UNION|INTERSECT|EXCEPT", Unsupported::Compound),
     (") OVER", Unsupported::Window),
     ("UPDATE IGNORE|DELETE IGNORE|LOW_PRIORITY|HIGH_PRIORITY|INSERT DELAYED", Unsupported::Modifier),
@@ -105,11 +105,6 @@ pub(crate) fn too_deep() -> Error {
 
 /// For a `SELECT`, `INSERT`, `UPDATE` or `DELETE`.
 pub(crate) fn clauses(lexemes: &[Lexeme], engine: Engine) -> Result<()> {
-    if lexemes.begin("UPDATE")
-        && lexemes.locate("SET").is_some_and(|end| lexemes[..end].iter().any(|it| it.depth == 0 && it.is(",")))
-    {
-        return Err(Unsupported::Join.into());
-    }
     for (pattern, feature) in CLAUSES {
         if let Some(index) = lexemes.locate(pattern) {
             return Err(feature.at(lexemes[index].line));
@@ -130,8 +125,6 @@ pub(crate) fn unknown_statement(lexemes: &[Lexeme]) -> Error {
         Unsupported::Routine
     } else if creates("VIEW") {
         Unsupported::View
-    } else if lexemes.begin("WITH") {
-        Unsupported::Compound
     } else if lexemes.begin("LOCK|UNLOCK|FLUSH") {
         Unsupported::TableLock
     } else if lexemes.begin("PREPARE|EXECUTE|DECLARE|FETCH") {

@@ -114,12 +114,15 @@ fn hints_and_conversions_decide_the_index() {
 }
 
 #[test]
-fn subqueries_run_first_where_nothing_is_concurrent() {
+fn the_setup_and_an_assertion_can_have_subqueries() {
     let query =
         "SELECT (SELECT max(n) FROM t) = 20, EXISTS (SELECT n FROM t WHERE id > 2), NOT EXISTS (SELECT * FROM t)";
     let setup = START.replace("-- session", &format!("{query} INTO @a, @b, @c;\n-- session"));
     assert_eq!(result(MYSQL, &format!("{setup}SELECT @a, @b, @c")), "1, 1, 0");
-    assert_eq!(read(MYSQL, &format!("{START}BEGIN\n-- assert all\n{query}")).assertions[0].commands.len(), 4);
+    assert_eq!(
+        read(MYSQL, &format!("{START}BEGIN\n-- assert all\n{query}")).assertions[0].command.statement.queries().len(),
+        3
+    );
 }
 
 #[test]
@@ -196,4 +199,14 @@ fn distinct_is_ordered_only_by_what_it_selects() {
 
     check(MYSQL, "SELECT DISTINCT id FROM t ORDER BY -id => 3; 2; 1");
     assert_eq!(error(POSTGRES, &format!("{START}SELECT DISTINCT id FROM t ORDER BY -id")).line, Some(4));
+}
+
+#[test]
+fn an_upsert_can_select_without_a_table() {
+    let sql =
+        "INSERT INTO t (id) SELECT unnest(ARRAY[1, 4]) ON CONFLICT (id) DO UPDATE SET n = t.n + 1 RETURNING id, n";
+    assert_eq!(result(POSTGRES, &format!("{START}{sql}")), "1, 11; 4, NULL");
+
+    let sql = "INSERT INTO t (id) SELECT 1 ON DUPLICATE KEY UPDATE n = 0; SELECT n FROM t WHERE id = 1";
+    assert_eq!(result(MYSQL, &format!("{START}{sql}")), "0");
 }

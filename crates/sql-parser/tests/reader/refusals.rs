@@ -18,16 +18,13 @@ fn check(engine: Engine, before: &str, table: &str) {
 #[test]
 fn in_a_session() {
     let table = r"
-        SELECT * FROM t ¶JOIN t u ON u.id = t.n => several tables
-        SELECT * FROM t, t u => several tables
-        UPDATE t, t u SET t.n = 1 => several tables
-        UPDATE t SET n = 1 FROM t u => several tables
-        DELETE FROM t USING t u => several tables
-        DELETE FROM t ¶WHERE id IN (SELECT id FROM t FOR UPDATE) => subquery
-        UPDATE t ¶SET n = (SELECT 1) => subquery
+        SELECT * FROM t LEFT JOIN t u ON u.id = t.n => inner join of two tables
+        SELECT * FROM t, t u, t w => inner join of two tables
+        SELECT * FROM t, t => an alias
+        SELECT * FROM t WHERE id = (SELECT id, n FROM t) => one column
+        SELECT * FROM t WHERE id > ALL (SELECT id FROM t) => operator
         SELECT 1 ¶UNION SELECT 2 => UNION
-        WITH x AS (SELECT 1) SELECT * FROM x => WITH
-        INSERT INTO t SELECT * FROM t => INSERT … SELECT
+        WITH x AS (SELECT 1) SELECT * FROM x, x y => WITH
         SELECT count(*) OVER () FROM t => Window
         SELECT * FROM t ¶WHERE id = ? => placeholder
         SELECT * FROM t WHERE id = $1 => placeholder
@@ -40,7 +37,7 @@ fn in_a_session() {
         SELECT id, n INTO @x FROM t => one variable for each
         SELECT * FROM t ORDER BY ¶rand() => `rand`
         SELECT * FROM t ¶WHERE n & 1 = 1 => operator
-        SELECT now() + INTERVAL '1' MONTH => fixed length
+        SELECT now() + INTERVAL '1.5' MONTH => fixed length
         SELECT id, count(*) FROM t => neither grouped
         DELETE FROM t WHERE n = max(n) => aggregate
         SELECT * FROM t ¶WHERE idd = 1 => Did you mean `id`
@@ -107,16 +104,8 @@ fn in_the_setup() {
         CREATE VIEW v AS SELECT 1 => Views
         CREATE TABLE t (a INT) ¶ENGINE=MyISAM => InnoDB
         CREATE TABLE t (a INT) ¶/*!50100 PARTITION BY HASH (a) */ => partitions
-        CREATE TABLE t (a TEXT, ¶KEY k (a(5))) => prefix length
-        CREATE TABLE t (a INT, KEY k (a DESC)) => DESC
-        CREATE TABLE t (a INT, KEY k (a) /*!80000 INVISIBLE */) => visible
-        CREATE TABLE t (a INT UNIQUE DEFERRABLE) => Deferrable
-        CREATE TABLE t (a INT, UNIQUE NULLS NOT DISTINCT (a)) => NULLS NOT DISTINCT
         CREATE TABLE t (a INT, ¶A INT) => already in use
-        CREATE TABLE t (a INT, ¶b INTT) => type is unknown
         CREATE TABLE t (a INT ¶b INT) => missing comma
-        CREATE TABLE t (a JSON, ¶CHECK (a > '1')) => not indexed, compared
-        CREATE TABLE t (a INT, ¶FOREIGN KEY (a) REFERENCES p (id)) => no table `p`
         CREATE TABLE t (a INT, FOREIGN KEY (a) REFERENCES t (a)) => primary or unique key
         CREATE TABLE t (a INT); ¶DROP TABLE t => final definition
         CREATE TABLE t (a INT); ALTER TABLE t ENABLE ROW LEVEL SECURITY => final definition
@@ -126,6 +115,29 @@ fn in_the_setup() {
         SET sql_mode = '' => could change locks";
     check(MYSQL, "", table);
     check(POSTGRES, "", table);
+}
+
+#[test]
+fn a_part_of_a_table_is_refused_only_where_it_matters() {
+    let table = "
+        a TEXT, KEY k (a(5)) | SELECT * FROM t WHERE a = 'x' => prefix length
+        a INT, KEY k (a DESC) | DELETE FROM t WHERE a > 1 => DESC
+        a INT, UNIQUE KEY k (a) /*!80000 INVISIBLE */ | UPDATE t SET a = 1 WHERE id = 1 => visible
+        a INT UNIQUE DEFERRABLE | INSERT INTO t (id) VALUES (2) => DEFERRABLE
+        a INT, UNIQUE NULLS NOT DISTINCT (a) | UPDATE t SET a = NULL WHERE id = 1 => NULLS NOT DISTINCT
+        a JSON, CHECK (a > '1') | INSERT INTO t (id) VALUES (2) => not indexed, compared
+        a INT, FOREIGN KEY (a) REFERENCES p (id) | UPDATE t SET a = 1 WHERE id = 1 => no table `p`
+        a MADE_UP | SELECT * FROM t WHERE a = 1 => type is unknown";
+    for (case, words) in cases(table) {
+        let (columns, sql) = case.split_once(" | ").unwrap();
+        let start = format!("CREATE TABLE t (id INT PRIMARY KEY, n INT, {columns});\n-- session A\n");
+        for engine in [MYSQL, POSTGRES] {
+            read(engine, &format!("{start}UPDATE t SET n = 1 WHERE id = 1"));
+
+            let error = error(engine, &format!("{start}{sql}"));
+            assert!(error.line == Some(3) && error.message.en.contains(words), "{case}: {error}");
+        }
+    }
 }
 
 #[test]

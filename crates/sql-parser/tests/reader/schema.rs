@@ -79,9 +79,9 @@ fn keys_added_after_the_rows_apply_to_them() {
 
 #[test]
 fn a_default_that_is_not_modelled_matters_only_when_it_is_used() {
-    let start = "CREATE TABLE t (id uuid DEFAULT gen_random_uuid());\n-- session A\nINSERT INTO t";
+    let start = "CREATE TABLE t (id text DEFAULT md5(random()::text));\n-- session A\nINSERT INTO t";
     assert_eq!(result(POSTGRES, &format!("{start} VALUES (NULL) RETURNING id")), "NULL");
-    assert_eq!(error(POSTGRES, &format!("{start} DEFAULT VALUES")).line, Some(3));
+    assert_eq!(error(POSTGRES, &format!("{start} DEFAULT VALUES RETURNING id")).line, Some(3));
 }
 
 #[test]
@@ -145,7 +145,8 @@ fn postgres_leaves_out_search_indexes_with_a_note() {
         let workload = setup(POSTGRES, &format!("{table} CREATE INDEX i ON t {index};"));
         assert!(workload.notes[0].text.en.contains("left out"));
 
-        let unique = format!("{table} CREATE UNIQUE INDEX i ON t {index}; DELETE FROM t");
+        let unique =
+            format!("{table} CREATE UNIQUE INDEX i ON t {index};\n-- session A\nINSERT INTO t (s) VALUES ('a')");
         assert!(error(POSTGRES, &unique).message.en.contains("B-tree"));
     }
 }

@@ -1,10 +1,14 @@
 //! From SQL text to its answer.
 
+mod advice;
 mod answers;
 mod designs;
 mod doubts;
+mod layouts;
 mod links;
+mod logs;
 mod recordings;
+mod reduction;
 
 use faultline_sql::{Answer, Budget, Error, Example, Options, check};
 use faultline_text::Language;
@@ -36,4 +40,9 @@ fn checked(source: &str, query: &str, budget: Budget) -> Result<Answer, Error> {
 
 fn answer(source: &str, query: &str) -> Answer {
     checked(source, query, one_level()).unwrap()
+}
+
+/// As the page answers it.
+fn answered(source: &str, query: &str) -> Result<Answer, Vec<Error>> {
+    faultline_sql_parser::answer(source, &Options::parse(query).unwrap(), Budget::PAGE, &mut |_| None)
 }

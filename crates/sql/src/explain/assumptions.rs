@@ -3,18 +3,16 @@
 use super::caveat::Caveats;
 use super::words;
 use crate::answer::{Note, Plan};
-use crate::run::{Design, Trace, access_name};
+use crate::run::{Design, Trace, access_name, join_orders};
 use crate::search::{Conclusion, Results};
 use crate::workload::{Command, Session};
-use faultline_database::{self as database, Access, Engine, Isolation, Mode, Query, Statement};
+use faultline_database::{self as database, Access, Action, Block, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
-/// The queries that look for rows, with their lines. `alone` has a run of each session by itself, which gives values
-/// to its variables.
-pub(super) fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc<Query>)> {
-    let mut queries = Vec::new();
+/// The statements, with their lines. `alone` has a run of each session by itself, which gives values to its variables.
+pub(super) fn bound_statements(design: &Design, alone: &[Trace]) -> Vec<(u32, Statement)> {
+    let mut statements = Vec::new();
     for (session, own) in design.sessions.iter().enumerate() {
         for (position, command) in own.commands.iter().enumerate() {
             let sent = alone
@@ -22,19 +20,36 @@ pub(super) fn planned_queries(design: &Design, alone: &[Trace]) -> Vec<(u32, Arc
                 .flat_map(Trace::reports)
                 .find(|(_, it)| (it.session, it.command) == (session, Some(position)));
             let variables = sent.map_or(&design.variables[..], |(state, _)| state.variables(session));
-
-            if let Statement::Query(query) = command.statement.bound(variables)
-                && command.inserted_table().is_none()
-            {
-                queries.push((command.line, query));
-            }
+            statements.push((command.line, command.statement.bound(variables)));
         }
     }
-    queries
+    statements
 }
 
 pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
-    planned_queries(design, alone).iter().map(|(line, query)| plan(design, *line, query)).collect()
+    let plan = |(line, statement): &(u32, Statement)| match statement {
+        Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => Some(plan(design, *line, query)),
+        Statement::Compound(compound) => join_plan(design, *line, compound.block()),
+        _ => None,
+    };
+    bound_statements(design, alone).iter().filter_map(plan).collect()
+}
+
+/// The order of a join takes the place of an index.
+fn join_plan(design: &Design, line: u32, block: &Block) -> Option<Plan> {
+    let scans = block.scans(design.schema());
+    let plans =
+        Vec::from_iter(scans.iter().map(|(source, query)| (words::verbatim(&source.name), plan(design, line, query))));
+    let [(outer, first), (inner, second)] = &plans[..] else { return plans.into_iter().next().map(|(_, plan)| plan) };
+
+    let [first, second] = [first, second].map(|plan| &plan.description);
+    let description = say!(
+        "reads {outer} first ({first}), and then {inner} ({second})",
+        "先读{outer:#}（{first:#}），再读{inner:#}（{second:#}）"
+    );
+    let mut alternatives = join_orders(block);
+    let index = alternatives.remove(block.join_order.is_reversed.into());
+    Some(Plan { line, index, description, alternatives })
 }
 
 fn plan(design: &Design, line: u32, query: &Query) -> Plan {
@@ -64,6 +79,8 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
     let any = |is: fn(&Conclusion) -> bool| results.conclusions.iter().any(is);
     let extent = if results.states == 0 {
         Text::new("Checked one run", "只检查了一次运行")
+    } else if results.is_out_of_memory {
+        say!("Reached the memory budget after {states} states", "搜索了 {states} 个状态后达到内存上限")
     } else if any(|it| matches!(it, Conclusion::Unknown | Conclusion::HoldsWithoutRaces)) {
         say!("Reached a search limit after {states} states", "搜索了 {states} 个状态后达到上限")
     } else if design.sessions.len() == 1 {
@@ -119,8 +136,9 @@ fn predicate_locks(design: &Design) -> Option<Note> {
 
 fn empty_table(design: &Design, table: usize) -> Option<Note> {
     let name = words::verbatim(&design.schema().tables[table].name);
-    let command =
-        design.commands().find(|it| it.query().is_some_and(|it| it.table == table) && it.inserted_table().is_none())?;
+    let command = design.commands().find(|it| {
+        it.statement.queries().iter().any(|it| it.table == table && !matches!(it.action, Action::Insert(..)))
+    })?;
     let text = say!(
         "{name} starts without rows, and locks depend on the rows. If yours has some, insert a few before the first session.",
         "{name:#}一开始没有数据，而加哪些锁取决于数据。如果实际的表不是空的，请在第一个会话之前插入几行。"

@@ -6,7 +6,7 @@ use super::{doubts, split, words};
 use crate::answer::Note;
 use crate::run::{Design, Outcome, Report, Trace};
 use crate::search::Property;
-use crate::workload::{Command, Session};
+use crate::workload::Session;
 use faultline_database::Engine;
 use faultline_text::{Text, say};
 
@@ -143,8 +143,7 @@ impl Ineffective {
 
 fn autocommit(design: &Design) -> Option<Text> {
     let session = design.sessions.iter().find(|session| {
-        let locking = session.commands.iter().filter_map(Command::query).filter(|it| it.locking().is_some());
-        !session.has_begin() && locking.count() > 1
+        !session.has_begin() && session.commands.iter().filter(|command| command.locks()).count() > 1
     })?;
     let name = words::session_name(&session.name);
     Some(say!(

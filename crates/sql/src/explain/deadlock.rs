@@ -1,37 +1,77 @@
-//! The sentence that explains a deadlock.
+//! A deadlock's cycle, and the sentence that explains it.
 
-use super::locks::Locks;
+use super::locks::{Locks, NamedLock};
 use super::words;
-use crate::answer::Span;
+use crate::answer::{Span, Wait};
 use crate::run::{Design, Trace, connection, position};
 use crate::schedule::Move;
 use crate::search::Incident;
 use faultline_text::{Text, say};
 
-pub(super) fn sentence(design: &Design, trace: &Trace) -> Option<Text> {
-    let frame = Incident::Deadlock.frame(trace)?;
-    let detected = trace.frames[frame].1.effects.deadlock.as_ref();
-    let (database, cycle) = match detected {
-        Some(deadlock) => (&deadlock.before, deadlock.cycle.clone()),
-        None => {
-            let database = &trace.last.database;
-            (database, (0..design.sessions.len()).find_map(|session| database.cycle(connection(session)))?)
-        }
-    };
+pub(super) struct Cycle {
+    /// Each waits for the next, and the last for the first.
+    sessions: Vec<usize>,
+    /// `None` if the server does not detect the cycle.
+    pub victim: Option<usize>,
+    locks: Locks,
+    /// The move that closes it.
+    frame: usize,
+}
 
-    let mut cycle: Vec<usize> = cycle.into_iter().map(position).collect();
-    let first = (0..cycle.len()).min_by_key(|at| cycle[*at])?;
-    cycle.rotate_left(first);
+impl Cycle {
+    pub fn of(design: &Design, trace: &Trace) -> Option<Cycle> {
+        let frame = Incident::Deadlock.frame(design, trace)?;
+        let detected = trace.frames[frame].1.effects.deadlock.as_ref();
+        let (database, cycle) = match detected {
+            Some(deadlock) => (&deadlock.before, deadlock.cycle.clone()),
+            None => {
+                let database = &trace.last.database;
+                (database, (0..design.sessions.len()).find_map(|session| database.cycle(connection(session)))?)
+            }
+        };
 
-    let locks = Locks::of(database);
-    let cause = symmetric(design, &locks, &cycle).or_else(|| waits(design, &locks, &cycle))?;
-    let condition = condition(design, trace, frame);
-    let ending = if detected.is_some() {
-        Text::NONE
-    } else {
-        Text::new("; the server does not detect this cycle", "；数据库检测不到这个环")
-    };
-    Some(say!("Yes{condition}: {cause}{ending}.", "会{condition:#}：{cause:#}{ending:#}。"))
+        let mut sessions: Vec<usize> = cycle.into_iter().map(position).collect();
+        let victim = detected.and(sessions.first().copied());
+        let first = (0..sessions.len()).min_by_key(|at| sessions[*at])?;
+        sessions.rotate_left(first);
+        Some(Cycle { sessions, victim, locks: Locks::of(database), frame })
+    }
+
+    fn pairs(&self) -> impl Iterator<Item = (usize, usize)> {
+        self.sessions.iter().copied().zip(self.sessions.iter().copied().cycle().skip(1))
+    }
+
+    /// Each request, and the lock that it waits for.
+    pub fn conflicts(&self) -> Vec<(&NamedLock, &NamedLock)> {
+        self.pairs().filter_map(|(waiter, blocker)| self.locks.conflict(waiter, blocker)).collect()
+    }
+
+    pub fn waits(&self, design: &Design) -> Vec<Wait> {
+        let wait = |(waiter, blocker)| Wait {
+            waiter: words::name(design, waiter),
+            text: self.locks.wait(waiter, blocker, &words::name(design, blocker)),
+            is_victim: self.victim == Some(waiter),
+        };
+        self.pairs().map(wait).collect()
+    }
+
+    pub fn sentence(&self, design: &Design, trace: &Trace) -> Text {
+        let cause = symmetric(design, &self.locks, &self.sessions).unwrap_or_else(|| match &self.waits(design)[..] {
+            [Wait { waiter: one, text: first, .. }, Wait { waiter: other, text: second, .. }] => {
+                say!("{one} {first}, and {other} {second}", "{one:#}{first:#}，而{other:#}{second:#}")
+            }
+            _ => {
+                let names = words::names(design, &self.sessions);
+                say!("{names} wait for each other in a cycle", "{names:#}循环等待")
+            }
+        });
+        let condition = condition(design, trace, self.frame);
+        let ending = match self.victim {
+            Some(_) => Text::NONE,
+            None => Text::new("; the server does not detect this cycle", "；数据库检测不到这个环"),
+        };
+        say!("Yes{condition}: {cause}{ending}.", "会{condition:#}：{cause:#}{ending:#}。")
+    }
 }
 
 fn condition(design: &Design, trace: &Trace, frame: usize) -> Text {
@@ -98,17 +138,4 @@ fn symmetric(design: &Design, locks: &Locks, cycle: &[usize]) -> Option<Text> {
             "{both:#}持有{target:#} 上的共享锁，然后又都申请排他锁"
         )
     })
-}
-
-fn waits(design: &Design, locks: &Locks, cycle: &[usize]) -> Option<Text> {
-    let mut clauses = (0..cycle.len()).map(|at| {
-        let blocker = cycle[(at + 1) % cycle.len()];
-        let name = words::name(design, cycle[at]);
-        let wait = locks.wait(cycle[at], blocker, &words::name(design, blocker));
-        say!("{name} {wait}", "{name:#}{wait:#}")
-    });
-
-    let last = clauses.next_back()?;
-    let others = clauses.reduce(|earlier, next| say!("{earlier}, {next}", "{earlier:#}，{next:#}"))?;
-    Some(say!("{others}, and {last}", "{others:#}，而{last:#}"))
 }

@@ -1,17 +1,22 @@
 //! Where a server may differ from the model in a way that can change a verdict: its plans and its collations.
 
-use super::assumptions::planned_queries;
+use super::assumptions::bound_statements;
 use super::words;
 use crate::answer::Note;
 use crate::run::{Design, Trace, index_name};
 use crate::workload::Command;
 use faultline_database::{
-    Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, PRIMARY, Plan, Query, Table,
-    Type,
+    Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, PRIMARY, Plan, Query,
+    Statement, Table, Type,
 };
 use faultline_text::{Text, say};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+
+const OTHER_ORDER: Text = Text::new(
+    "The server may read these tables in another order, and so take its locks in another order. Choose the join order that EXPLAIN shows.",
+    "数据库可能以另一种顺序读取这些表，加锁顺序也会随之改变。请选择 EXPLAIN 显示的连接顺序。",
+);
 
 /// A note for each locking statement whose plan is in doubt. `alone` has a run of each session by itself.
 pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Note> {
@@ -19,13 +24,20 @@ pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Note> {
     let mut levels = design.commands().filter_map(Command::chosen_level).chain([schema.isolation]);
     let reads_may_lock = schema.engine == Engine::InnoDb && levels.any(|level| level == Isolation::Serializable);
 
-    let queries = planned_queries(design, alone);
-    let locking = queries.iter().filter(|(_, query)| query.locking().is_some() || reads_may_lock);
-    let note = |line: u32, query: &Query| {
-        let doubt = Plan::doubt(schema, query)?;
-        Some(Note::new(Some(line), about_plan(doubt, &schema.tables[query.table])))
+    let doubt = |statement: &Statement| {
+        let queries = statement.queries();
+        if !reads_may_lock && queries.iter().all(|query| query.locking().is_none()) {
+            return None;
+        }
+
+        let mut searches = queries.iter().filter(|query| !matches!(query.action, Action::Insert(..)));
+        let index =
+            searches.find_map(|query| Some(about_plan(Plan::doubt(schema, query)?, &schema.tables[query.table])));
+        let has_doubtful_order = matches!(statement, Statement::Compound(it) if it.block().has_doubtful_order(schema));
+        index.or(has_doubtful_order.then_some(OTHER_ORDER))
     };
-    locking.filter_map(|(line, query)| note(*line, query)).collect()
+    let statements = bound_statements(design, alone);
+    statements.iter().filter_map(|(line, statement)| Some(Note::new(Some(*line), doubt(statement)?))).collect()
 }
 
 fn about_plan(doubt: Doubt, table: &Table) -> Text {
@@ -54,11 +66,12 @@ fn about_plan(doubt: Doubt, table: &Table) -> Text {
 
 /// A note for the first column whose values a server may compare differently, where a statement depends on that.
 pub(super) fn collation(design: &Design, alone: &[Trace]) -> Option<Note> {
-    let asserted = design.workload.assertions.iter().flat_map(|assertion| &assertion.commands);
+    let asserted = design.workload.assertions.iter().map(|assertion| &assertion.command);
     let commands: Vec<&Command> = design.commands().chain(asserted).collect();
 
-    commands.iter().find_map(|command| {
-        let query = command.query()?;
+    let mut queries =
+        commands.iter().flat_map(|command| command.statement.queries().iter().map(move |it| (command, it)));
+    queries.find_map(|(command, query)| {
         design.schema().tables[query.table].columns.iter().find_map(|definition| {
             let collation = deciding_collation(design, query, definition)?;
             let values = values(alone, &commands, query.table, definition);
@@ -118,7 +131,7 @@ fn values(alone: &[Trace], commands: &[&Command], table: usize, definition: &Def
     let states = alone.iter().flat_map(|trace| trace.frames.iter().map(|(state, _)| state).chain([&trace.last]));
     states.flat_map(|state| state.database.versions(table)).for_each(|row| add(column.of(&row)));
 
-    let queries = commands.iter().filter_map(|command| command.query()).filter(|query| query.table == table);
+    let queries = commands.iter().flat_map(|command| command.statement.queries()).filter(|query| query.table == table);
     for condition in queries.flat_map(|query| &query.conditions) {
         condition.contains(&|part| {
             let arguments = part.arguments();

@@ -1,13 +1,14 @@
 //! A property's question, and the sentence that answers it.
 
 use super::caveat::Caveats;
-use super::{anomaly, deadlock, run, words};
-use crate::answer::{Finding, Run, Status};
+use super::deadlock::Cycle;
+use super::{advice, anomaly, cause, run, words};
+use crate::answer::{Finding, Run, Status, Verdict};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
 use crate::search::{Conclusion, Property, Results, evaluate};
-use crate::workload::Assertion;
+use crate::workload::{Assertion, Session};
 use faultline_text::{Text, say};
 
 pub(super) fn of(
@@ -24,10 +25,13 @@ pub(super) fn of(
         omission.clone().or_else(|| caveats.doubt(property)).filter(|_| matches!(conclusion, Conclusion::Holds));
 
     let mut counterexample = None;
+    let mut cycle = None;
     let sentence = match conclusion {
         Conclusion::Violated(schedule) => {
             let trace = Trace::of(design, schedule)?;
+            cycle = Cycle::of(design, &trace).filter(|_| matches!(property, Property::NoDeadlock));
             let sentence = violated(design, property, &trace, counterexample.insert(run(design, &trace)))?;
+            let sentence = sentence.or_else(|| Some(cycle.as_ref()?.sentence(design, &trace)));
             sentence.unwrap_or_else(|| say!("This run violates “{name}”.", "这次运行违反了“{name}”。"))
         }
         Conclusion::Holds => warning.clone().unwrap_or_else(|| verified(design, property, results)),
@@ -45,9 +49,12 @@ pub(super) fn of(
     };
 
     let verdict = conclusion.verdict();
+    let cause =
+        cycle.as_ref().zip(counterexample.as_ref()).and_then(|(it, run)| cause::of(design, run, &it.conflicts()));
+    let is_detected = cycle.as_ref().is_some_and(|cycle| cycle.victim.is_some());
     Ok(Finding {
         property: name.to_owned(),
-        title,
+        title: if verdict == Verdict::Violated { violated_title(property) } else { title },
         question,
         verdict,
         sentence,
@@ -55,7 +62,38 @@ pub(super) fn of(
         is_in_doubt: warning.is_some() && omission.is_none(),
         counterexample,
         other_levels: Vec::new(),
+        cause: cause.map(|cause| cause.text()),
+        cycle: cycle.map(|cycle| cycle.waits(design)).unwrap_or_default(),
+        advice: Vec::from_iter(is_detected.then(|| advice::retry(design.schema().engine))),
     })
+}
+
+/// The finding for a deadlock that no search has found.
+pub(crate) fn deadlock(sentence: Text, run: Run) -> Finding {
+    let property = Property::NoDeadlock;
+    Finding {
+        property: property.name().to_owned(),
+        title: violated_title(property),
+        question: wording(property).1,
+        verdict: Verdict::Violated,
+        sentence,
+        has_warning: false,
+        is_in_doubt: false,
+        counterexample: Some(run),
+        other_levels: Vec::new(),
+        cause: None,
+        cycle: Vec::new(),
+        advice: Vec::new(),
+    }
+}
+
+/// A crossed-out "No deadlock" under "Yes" would read as a contradiction.
+fn violated_title(property: Property) -> Text {
+    match property {
+        Property::NoDeadlock => Text::new("Deadlock", "死锁"),
+        Property::Serializable => Text::new("Not serializable", "结果不可串行化"),
+        Property::Assertion(_) => wording(property).0,
+    }
 }
 
 /// A property's title, its question, and what its violation is called.
@@ -102,8 +140,21 @@ fn verified(design: &Design, property: Property, results: &Results) -> Text {
             "{claim}, but a transaction can get a serialization failure (40001), and must then be retried.",
             "{claim:#}，但事务可能遇到串行化失败（40001），需要重试。"
         ),
+        None if matches!(property, Property::NoDeadlock) && may_be_last_statements(design) => say!(
+            "{claim}. If these statements are from a deadlock log, paste the log itself: it omits the earlier ones that took the locks.",
+            "{claim:#}。如果这些语句摘自死锁日志，请直接粘贴日志：日志不包含此前加锁的语句。"
+        ),
         None => say!("{claim}.", "{claim:#}。"),
     }
+}
+
+/// A deadlock log has one statement for each transaction.
+fn may_be_last_statements(design: &Design) -> bool {
+    let has_one = |session: &Session| {
+        let mut queries = session.commands.iter().filter(|command| command.query().is_some());
+        queries.next().is_some_and(|only| only.locks()) && queries.next().is_none()
+    };
+    design.sessions.len() > 1 && design.workload.assertions.is_empty() && design.sessions.iter().all(has_one)
 }
 
 /// Also points the run at the step that the sentence is about.
@@ -115,7 +166,7 @@ fn violated(design: &Design, property: Property, trace: &Trace, run: &mut Run) -
                     run.steps.iter().rposition(|step| step.status == Status::Waiting).unwrap_or(run.key_step);
             }
             run.steps.iter_mut().skip(run.key_step + 1).for_each(|step| step.is_minor = true);
-            deadlock::sentence(design, trace)
+            None
         }
         Property::Serializable => anomaly::sentence(design, trace).map(|(sentence, subject)| {
             let place = subject.map(|it| (it.session, design.command(it.session, it.command).line));
@@ -131,7 +182,7 @@ fn violated(design: &Design, property: Property, trace: &Trace, run: &mut Run) -
 fn failed_assertion(design: &Design, assertion: &Assertion, trace: &Trace) -> Result<Text, Error> {
     let name = &assertion.name;
     let result = words::rows(&evaluate(design, assertion, &trace.last)?.1.rows);
-    let rows = assertion.commands.iter().find_map(|it| it.query()).map_or(Text::NONE, |query| {
+    let rows = assertion.command.query().map_or(Text::NONE, |query| {
         let table = words::verbatim(&design.schema().tables[query.table].name);
         let rows = words::rows(&committed_rows(&trace.last.database, query.table));
         say!("{table} ends with {rows}, and ", "{table:#}最终为 {rows:#}，")

@@ -2,7 +2,8 @@
 
 use super::words::{abridged, literals, tuple, verbatim};
 use crate::answer::{Index, Lock, Record, Span};
-use crate::run::{index_name, position};
+use crate::log::RecordLock;
+use crate::run::{connection, index_name, position};
 use faultline_database::overview::{self, IndexOverview, LockKind, TransactionOverview};
 use faultline_database::{Database, Datum, Engine, Mode, PRIMARY, Schema, Table};
 use faultline_text::{Text, say};
@@ -26,6 +27,8 @@ pub(crate) struct NamedLock {
     place: Place,
     /// "X gap lock".
     pub(super) kind: Text,
+    /// The table and the primary key of the row that it is on, unless it is only on a gap.
+    pub(super) row: Option<(usize, Vec<Datum>)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -103,6 +106,10 @@ impl Locks {
                 let data =
                     overview.records.get(record).map_or_else(|| SUPREMUM.to_owned(), |it| lock_data(table, &it.entry));
                 let mut named = NamedLock::new(lock, place, &index, record, data);
+                let entry =
+                    overview.records.get(record).filter(|_| matches!(lock.kind, LockKind::Record | LockKind::NextKey));
+                named.row = entry
+                    .map(|it| (overview.table, table.primary_entry(overview.index, &it.entry[..].into()).to_vec()));
                 if lock.is_waiting
                     && lock.kind == LockKind::InsertIntention
                     && let Some(transaction) = transactions.iter().find(|it| it.session == lock.session)
@@ -173,6 +180,7 @@ impl NamedLock {
 
         NamedLock {
             strength: lock.mode,
+            row: None,
             place,
             kind: say!("{label} lock", "{label:#}"),
             lock: Lock {
@@ -251,6 +259,26 @@ impl NamedLock {
             (Place::Secondary, _) => say!("{intervals} in {index}", "{index:#}的 {intervals:#}"),
         }
     }
+}
+
+/// A lock of a log, on the record at this position in its picture.
+pub(crate) fn logged(session: usize, lock: &RecordLock, index: &Index, record: usize) -> Lock {
+    let kind = match lock.span {
+        Span::Record => LockKind::Record,
+        Span::Gap => LockKind::Gap,
+        Span::NextKey => LockKind::NextKey,
+        Span::InsertIntention => LockKind::InsertIntention,
+    };
+    let mode = if lock.is_exclusive { Mode::Exclusive } else { Mode::Shared };
+    let held =
+        overview::Lock { session: connection(session), mode, kind, is_waiting: lock.is_waiting, is_implicit: false };
+    let data = index.records.get(record).map_or(SUPREMUM, |it| it.label.trim_matches(['(', ')'])).to_owned();
+
+    let mut drawn = NamedLock::new(&held, Place::Secondary, index, record, data).lock;
+    if lock.span == Span::InsertIntention {
+        drawn.label = Text::new("insert waits", "插入等待");
+    }
+    drawn
 }
 
 /// "takes an X gap lock on (10, 20) in idx_no". Secondary indexes come first, as they do in a search.

@@ -1,16 +1,18 @@
 //! Results as sentences, steps and pictures.
 
+pub(crate) mod advice;
 mod anomaly;
 mod assumptions;
+pub(crate) mod cause;
 mod caveat;
 mod deadlock;
 mod doubts;
-mod finding;
-mod locks;
+pub(crate) mod finding;
+pub(crate) mod locks;
 mod script;
 mod split;
 mod steps;
-mod words;
+pub(crate) mod words;
 
 pub(crate) use locks::Locks;
 
@@ -54,6 +56,9 @@ pub(crate) fn answer(
         states: results.states,
         transitions: results.transitions,
         depth: results.depth,
+        is_out_of_memory: results.is_out_of_memory,
+        reproduction: None,
+        other_engine: None,
     })
 }
 

@@ -3,7 +3,7 @@
 use crate::run::{Design, Trace, index_name, position};
 use crate::workload::{Command, Piece};
 use faultline_database::script::{Entry, Script, Source};
-use faultline_database::{Access, Database, Datum, Engine, Event, Plan, Schema, Statement};
+use faultline_database::{Access, Database, Datum, Engine, Event, Plan, Query, Schema, Statement};
 use faultline_text::{Language, Text};
 
 pub(super) fn of(design: &Design, trace: &Trace) -> Text {
@@ -55,14 +55,29 @@ fn literal(engine: Engine, value: &Datum) -> String {
     }
 }
 
-/// Makes MySQL use the index that the model has assumed.
+/// Makes MySQL use the indexes and the join order that the model has assumed, except in subqueries.
 fn hint(schema: &Schema, statement: &Statement, alias: &str) -> Option<String> {
-    let Statement::Query(query) = statement else { return None };
-    let hint = match Plan::of(schema, query).access() {
+    let hints = match statement {
+        Statement::Query(query) => vec![index_hint(schema, query, alias)],
+        Statement::Compound(compound) => {
+            let mut scans = compound.block().scans(schema);
+            scans.retain(|(source, _)| !source.is_semi);
+            let names = Vec::from_iter(scans.iter().map(|(source, _)| &*source.name));
+            let order = (names.len() > 1).then(|| format!("JOIN_ORDER({})", names.join(", ")));
+            scans.iter().map(|(source, query)| index_hint(schema, query, &source.name)).chain(order).collect()
+        }
+        _ => Vec::new(),
+    };
+
+    let hints = hints.join(" ");
+    (schema.engine == Engine::InnoDb && !hints.is_empty() && !hints.contains("*/")).then(|| format!(" /*+ {hints} */"))
+}
+
+fn index_hint(schema: &Schema, query: &Query, alias: &str) -> String {
+    match Plan::of(schema, query).access() {
         Access::Index(index) => {
             format!("INDEX({alias} `{}`)", index_name(&schema.tables[query.table], index).replace('`', "``"))
         }
         Access::TableScan => format!("NO_INDEX({alias})"),
-    };
-    (schema.engine == Engine::InnoDb && !hint.contains("*/")).then(|| format!(" /*+ {hint} */"))
+    }
 }

@@ -156,7 +156,7 @@ impl Stretch<'_> {
             return None;
         };
         let command = design.command(session, position);
-        if self.is_continued || design.is_in_transaction(session, position) || command.query()?.locking().is_none() {
+        if self.is_continued || design.is_in_transaction(session, position) || !command.locks() {
             return None;
         }
 

@@ -8,7 +8,7 @@ use faultline_text::{Text, counted, say};
 const LISTED_MAX: usize = 4;
 
 /// A user's text, which is the same in both languages.
-pub(super) fn verbatim(text: &str) -> Text {
+pub(crate) fn verbatim(text: &str) -> Text {
     Text { en: text.to_owned().into(), zh: text.to_owned().into() }
 }
 
@@ -51,7 +51,7 @@ pub(super) fn tuple(values: &[Datum]) -> String {
     if values.len() == 1 { literals(values) } else { format!("({})", literals(values)) }
 }
 
-pub(super) fn abridged(items: &[String]) -> Text {
+pub(crate) fn abridged(items: &[String]) -> Text {
     let listed = items[..items.len().min(LISTED_MAX)].join(", ");
     match items.len().saturating_sub(LISTED_MAX) {
         0 => verbatim(&listed),
@@ -71,12 +71,12 @@ pub(super) fn rows(rows: &[Vec<Datum>]) -> Text {
 pub(super) fn reply(statement: &Statement, reply: &Reply) -> Text {
     let values = rows(&reply.rows);
     let count = counted(reply.count as u64, "row");
+    let affected = say!("affects {count}", "影响 {} 行", reply.count);
     match statement {
-        Statement::Query(query) if !query.is_select() && query.projection.is_none() => {
-            say!("affects {count}", "影响 {} 行", reply.count)
-        }
+        Statement::Query(query) if !query.is_select() && query.projection.is_none() => affected,
+        Statement::Compound(compound) if !compound.has_result() => affected,
         Statement::Advisory(_) if reply.rows == [[Datum::Null]] => Text::same("OK"),
-        Statement::Query(_) | Statement::Evaluate(_) | Statement::Advisory(_) => {
+        Statement::Query(_) | Statement::Compound(_) | Statement::Evaluate(_) | Statement::Advisory(_) => {
             say!("returns {values}", "返回 {values:#}")
         }
         _ => Text::same("OK"),

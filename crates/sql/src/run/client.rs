@@ -157,9 +157,11 @@ impl Client {
 
         match statement {
             Statement::Rollback => self.uncommitted.clear(),
-            Statement::Query(_) | Statement::Savepoint(_) | Statement::Release(_) | Statement::Restore(_) => {
-                self.record(statement, reply)
-            }
+            Statement::Query(_)
+            | Statement::Compound(_)
+            | Statement::Savepoint(_)
+            | Statement::Release(_)
+            | Statement::Restore(_) => self.record(statement, reply),
             _ => {}
         }
         reply.capture(command, &mut self.variables)?;

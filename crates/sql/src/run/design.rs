@@ -2,10 +2,12 @@
 
 use super::{committed_rows, execute_alone, transactions};
 use crate::error::Error;
+use crate::log::Log;
 use crate::options::Options;
 use crate::workload::{Command, Session, Setup, Workload};
 use faultline_database::{
-    Access, Action, Database, Datum, Engine, Expression, Initial, PRIMARY, Plan, Schema, Statement, Table,
+    Access, Action, Block, Database, Datum, Engine, Expression, Initial, JoinOrder, PRIMARY, Plan, Rows, Schema,
+    Statement, Table,
 };
 use faultline_text::say;
 use std::sync::Arc;
@@ -13,6 +15,7 @@ use std::sync::Arc;
 /// The value of `index.LINE` for no index.
 pub const TABLE_SCAN: &str = "table-scan";
 
+#[derive(Clone)]
 pub(crate) struct Design<'w> {
     pub workload: &'w Workload,
     pub sessions: Vec<Session>,
@@ -22,6 +25,8 @@ pub(crate) struct Design<'w> {
     pub faults: usize,
     /// Whether sessions react to errors as applications do.
     pub handles_errors: bool,
+    /// If there is a log, only a deadlock like its own counts.
+    pub logged: Option<&'w Log>,
 }
 
 impl<'w> Design<'w> {
@@ -49,6 +54,7 @@ impl<'w> Design<'w> {
             variables: vec![Datum::Null; workload.variables],
             faults: options.faults,
             handles_errors: false,
+            logged: None,
         };
 
         workload.setup.iter().try_for_each(|setup| design.set_up(setup))?;
@@ -78,15 +84,15 @@ impl<'w> Design<'w> {
     /// Whether InnoDB may get something to purge, or PostgreSQL may read some rows in heap order.
     pub fn has_server_choices(&self) -> bool {
         let schema = self.schema();
-        let mut queries = self.commands().filter_map(Command::query);
+        let mut queries = self.commands().flat_map(|command| command.statement.queries());
         match schema.engine {
             Engine::InnoDb => queries.any(|query| query.may_leave_deleted_records(schema)),
             // The plan depends on the values of variables, which only a run knows.
-            Engine::Postgres => queries.any(|query| {
-                let has_variables =
-                    query.conditions.iter().any(|it| it.contains(&|part| matches!(part, Expression::Variable(_))));
-                has_variables || Plan::may_use_heap_order(schema, query)
-            }),
+            Engine::Postgres => {
+                let has_variable = |it: &Expression| it.contains(&|part| matches!(part, Expression::Variable(_)));
+                queries.any(|query| query.conditions.iter().any(has_variable))
+                    || self.commands().any(|command| Plan::may_use_heap_order(schema, &command.statement))
+            }
         }
     }
 
@@ -124,13 +130,19 @@ impl<'w> Design<'w> {
     fn force_index(&mut self, line: u32, name: &str) -> Result<(), Error> {
         let mut is_used = false;
         for command in self.sessions.iter_mut().flat_map(|it| &mut it.commands).filter(|it| it.line == line) {
-            if let Statement::Query(query) = &mut command.statement
-                && !matches!(query.action, Action::Insert(..))
-            {
-                let access = named_access(&self.workload.schema.tables[query.table], name, line)?;
-                Arc::make_mut(query).access = Some(access);
-                is_used = true;
+            let schema = &self.workload.schema;
+            match &mut command.statement {
+                Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => {
+                    Arc::make_mut(query).access = Some(named_access(&schema.tables[query.table], name, line)?);
+                }
+                Statement::Compound(compound) => {
+                    let mut block = compound.block().clone();
+                    force_plan(schema, &mut block, name, line)?;
+                    command.statement = compound.with_block(schema, block);
+                }
+                _ => continue,
             }
+            is_used = true;
         }
 
         is_used.then_some(()).ok_or_else(|| {
@@ -151,21 +163,55 @@ fn purged(schema: Arc<Schema>, database: &Database) -> Database {
     purged
 }
 
+/// For a join, the name is that of an order of its tables.
+fn force_plan(schema: &Schema, block: &mut Block, name: &str, line: u32) -> Result<(), Error> {
+    let orders = join_orders(block);
+    if let Some(position) = orders.iter().position(|order| order.eq_ignore_ascii_case(name)) {
+        block.join_order = JoinOrder { is_reversed: position == 1, is_fixed: true };
+        return Ok(());
+    }
+
+    let mut tables = block
+        .sources
+        .iter_mut()
+        .filter_map(|it| if let Rows::Table(query) = &mut it.rows { Some(query) } else { None });
+    let Some(query) = tables.next().filter(|_| orders.is_empty()) else {
+        return Err(no_such_plan(name, &orders, line));
+    };
+    query.access = Some(named_access(&schema.tables[query.table], name, line)?);
+    Ok(())
+}
+
+/// The values of `index.LINE` for a join of two tables: as it is written, and then reversed.
+pub(crate) fn join_orders(block: &Block) -> Vec<String> {
+    match &block.sources[..] {
+        [one, other] if one.table().is_some() && other.table().is_some() => {
+            [(one, other), (other, one)].map(|(outer, inner)| format!("{}-then-{}", outer.name, inner.name)).to_vec()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn no_such_plan(name: &str, choices: &[String], line: u32) -> Error {
+    let names = choices.join(", ");
+    Error::at(
+        line,
+        say!(
+            "This statement cannot use an index “{name}”. Choose one of: {names}.",
+            "这条语句无法使用索引“{name}”。可选：{names}。"
+        ),
+    )
+}
+
 fn named_access(table: &Table, name: &str, line: u32) -> Result<Access, Error> {
     // A partial index could miss rows.
     let indexes = (usize::from(table.has_hidden_key())..table.indexes().len())
         .filter(|it| table.indexes()[*it].predicate.is_none());
     let all = indexes.map(Access::Index).chain([Access::TableScan]);
-    all.clone().find(|access| access_name(table, *access).eq_ignore_ascii_case(name)).ok_or_else(|| {
-        let names = all.map(|access| access_name(table, access)).collect::<Vec<_>>().join(", ");
-        Error::at(
-            line,
-            say!(
-                "This statement cannot use an index “{name}”. Choose one of: {names}.",
-                "这条语句无法使用索引“{name}”。可选：{names}。"
-            ),
-        )
-    })
+    let names = Vec::from_iter(all.clone().map(|access| access_name(table, access).to_owned()));
+    all.clone()
+        .find(|access| access_name(table, *access).eq_ignore_ascii_case(name))
+        .ok_or_else(|| no_such_plan(name, &names, line))
 }
 
 pub(crate) fn access_name(table: &Table, access: Access) -> &str {

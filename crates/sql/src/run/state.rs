@@ -1,10 +1,10 @@
 //! The state of a database and its sessions, and the moves that change it.
 
 use super::client::{Client, Phase};
-use super::{Design, Reply, Transaction, connection, hash, position};
+use super::{Design, Reply, Transaction, connection, position};
 use crate::error::Error;
 use crate::schedule::Move;
-use faultline_database::{self as database, Database, Datum, Effects, Engine, Event, Plan, RowOrder, Statement};
+use faultline_database::{self as database, Database, Datum, Effects, Engine, Event, Plan, RowOrder};
 use std::sync::Arc;
 
 /// Purge can stop between rows. Beyond this many, it is tried only on all of them together.
@@ -103,11 +103,10 @@ impl State {
         self.clients.iter().position(|client| client.row_order != RowOrder::Index)
     }
 
-    /// A session whose next statement neither affects another session nor is affected by one.
-    pub fn independent_session(&self, design: &Design) -> Option<usize> {
-        self.clients.iter().position(|client| {
-            matches!(client.phase, Phase::Ready) && design.command(client.session, client.position).is_independent()
-        })
+    /// The command that a session is running or will send next, unless it must recover from an error first.
+    pub fn current_command(&self, session: usize) -> Option<usize> {
+        let client = &self.clients[session];
+        matches!(client.phase, Phase::Ready | Phase::Running).then_some(client.position)
     }
 
     pub fn allows(&self, design: &Design, next: Move) -> bool {
@@ -127,7 +126,7 @@ impl State {
             |client: &&Arc<Client>| matches!(client.phase, Phase::Ready) && client.row_order == RowOrder::Index;
         let Some(client) = self.clients.get(session).filter(is_ready) else { return false };
         let statement = design.command(session, client.position).statement.bound(&client.variables);
-        matches!(statement, Statement::Query(query) if Plan::may_use_heap_order(design.schema(), &query))
+        Plan::may_use_heap_order(design.schema(), &statement)
     }
 
     fn session_allows(&self, next: Move) -> bool {
@@ -189,7 +188,7 @@ impl State {
     }
 
     /// With `with_results`, it also tells apart states whose sessions have seen different results.
-    pub fn fingerprint(&self, with_results: bool) -> u64 {
+    pub fn encoding(&self, with_results: bool) -> Vec<u8> {
         let mut out = self.database.encoding();
         out.bytes.extend([self.faults_left as u8, self.has_ignored_error.into()]);
         self.clients.iter().for_each(|client| client.encode(&mut out));
@@ -200,7 +199,7 @@ impl State {
             let all = self.committed.iter().flat_map(|it| it.iter()).chain(uncommitted);
             out.bytes.extend(all.map(|it| it.digest).fold(0, u64::wrapping_add).to_le_bytes());
         }
-        hash(&out.bytes)
+        out.bytes
     }
 
     fn proceed(&mut self, design: &Design, session: usize, effects: &mut Effects) {
@@ -210,10 +209,8 @@ impl State {
 
         let client = Arc::make_mut(&mut self.clients[session]);
         let mut statement = client.send(design);
-        if let (order @ (RowOrder::Bitmap | RowOrder::Sequential), Statement::Query(query)) =
-            (std::mem::take(&mut client.row_order), &mut statement)
-        {
-            Arc::make_mut(query).row_order = order;
+        if client.row_order != RowOrder::Index {
+            statement.set_row_order(std::mem::take(&mut client.row_order));
         }
         if let Some(isolation) = design.command(session, client.position).isolation {
             self.database.set_isolation(connection(session), isolation);

@@ -1,6 +1,7 @@
 //! The verdicts at one isolation level. Each stage allows more than the one before, so a counterexample needs an ignored error,
 //! a choice of the server or a race only if no simpler one was found.
 
+mod independence;
 mod model;
 mod property;
 mod sample;
@@ -11,10 +12,12 @@ pub(crate) use sample::Sample;
 
 use crate::answer::Verdict;
 use crate::error::Error;
+use crate::options::Budget;
 use crate::run::{Design, PURGED_ROWS_MAX, Trace};
 use crate::schedule::{Move, Schedule};
 use faultline_check::search::{End, Options, Progress, Search, Watch};
 use faultline_database::Engine;
+use independence::Independence;
 use model::Sessions;
 
 /// A state counts once more against the budget for each this many bytes in the encoding of the rows.
@@ -53,6 +56,7 @@ pub(crate) struct Results {
     pub depth: u32,
     /// Whether the caller has stopped the search.
     pub is_stopped: bool,
+    pub is_out_of_memory: bool,
 }
 
 impl Stage {
@@ -112,17 +116,24 @@ impl Results {
     pub fn of_search(
         design: &Design,
         properties: &[Property],
-        budget: u32,
+        budget: Budget,
         watch: &mut Watch,
     ) -> Result<Results, Error> {
         let weight = 1 + state_bytes(design) / BYTES_PER_STATE;
-        let states_max = (budget / weight as u32).clamp(1, Options::STATES_MAX);
+        let states_max = (budget.states / weight as u32).clamp(1, Options::STATES_MAX);
         let mut results = Results { conclusions: vec![Conclusion::Unknown; properties.len()], ..Results::default() };
+
+        let independence = if budget.reduces { Independence::of(design) } else { Independence::trivial(design) };
+        let limits = Options { states_max, memory_bytes_max: budget.memory_bytes, ..Options::default() };
 
         let mut is_cut_off = false;
         for &stage in Stage::all(design) {
             // A later stage has more states, so it would be cut off too.
-            is_cut_off = is_cut_off || results.search(design, properties, stage, states_max, watch)? == End::States;
+            is_cut_off = is_cut_off || {
+                let end = results.search(design, properties, stage, &independence, &limits, watch)?;
+                results.is_out_of_memory = end == End::Memory;
+                matches!(end, End::States | End::Memory)
+            };
             if results.is_stopped {
                 break;
             }
@@ -156,7 +167,8 @@ impl Results {
         design: &Design,
         properties: &[Property],
         stage: Stage,
-        states_max: u32,
+        independence: &Independence,
+        limits: &Options,
         watch: &mut Watch,
     ) -> Result<End, Error> {
         let open = self.open(design, properties, stage);
@@ -166,10 +178,12 @@ impl Results {
 
         let properties: Vec<Property> = open.iter().map(|it| properties[*it]).collect();
         let moves = stage.moves(design);
-        let model = Sessions::new(design, &properties, &moves);
-        let mut search = Search::new(&model, Options { states_max, ..Options::default() });
-        while !self.is_stopped && !model.is_decided() && search.advance() {
+        let model = Sessions::new(design, &properties, &moves, independence);
+        let mut search = Search::new(&model, limits.clone());
+        model.allow_bytes(limits.memory_bytes_max);
+        while !self.is_stopped && !model.is_decided() && search.advance() && !model.is_out_of_memory() {
             let progress = search.progress();
+            model.allow_bytes(limits.memory_bytes_max.saturating_sub(progress.memory_bytes));
             self.is_stopped = watch(Progress { distinct: self.states + progress.distinct, ..progress }).is_some();
         }
         if let Some(error) = model.refusal.get() {
@@ -177,6 +191,7 @@ impl Results {
         }
 
         let report = search.report();
+        let end = if model.is_out_of_memory() { End::Memory } else { report.end };
         self.states += report.distinct;
         self.transitions += report.generated;
         self.depth = self.depth.max(report.depth);
@@ -188,7 +203,7 @@ impl Results {
                 .map(|path| Schedule(path.steps.iter().filter_map(|(_, node)| node.reached_by).collect()))
         });
         for (position, property) in open.into_iter().enumerate() {
-            let holds = report.end == End::Complete && model.has_held(position);
+            let holds = end == End::Complete && model.has_held(position);
             self.conclusions[property] = match (schedules.next().flatten(), stage) {
                 (Some(schedule), _) => Conclusion::Violated(schedule),
                 (None, _) if holds && design.sessions.len() == 1 => Conclusion::Holds,
@@ -201,7 +216,7 @@ impl Results {
         for (example, found) in self.examples.iter_mut().zip(schedules) {
             *example = example.take().or(found);
         }
-        Ok(report.end)
+        Ok(end)
     }
 
     fn sample(&mut self, design: &Design, properties: &[Property], stage: Stage, states_max: u32) -> Result<(), Error> {

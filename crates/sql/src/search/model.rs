@@ -1,19 +1,26 @@
 //! The sessions as a model for the general checker.
 
+use super::independence::Independence;
 use super::property::{Incident, Property};
 use crate::error::Error;
-use crate::run::{Design, State};
+use crate::run::{Design, Outcome, State, hash};
 use crate::schedule::Move;
 use faultline_check::model::{Model, Predicate, StateProperty};
 use faultline_check::property::PropertyKind;
 use std::sync::OnceLock;
-use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
+use std::sync::atomic::{AtomicI64, AtomicU32, Ordering::Relaxed};
+
+/// An estimate of a state's size in memory.
+const BYTES_PER_ENCODED_BYTE: usize = 8;
 
 /// The checker's properties are `properties`, followed by the absence of each of [`Incident::INSTRUCTIVE`].
 pub(super) struct Sessions<'a> {
     design: &'a Design<'a>,
     properties: &'a [Property<'a>],
     moves: &'a [Move],
+    independence: &'a Independence,
+    /// The bytes that the new states may still take until the search next counts its memory.
+    bytes_left: AtomicI64,
     /// A bit for each property that some state violates. Evaluating one is costly, so it is not evaluated again.
     violated: AtomicU32,
     /// A bit for each property that could not be evaluated in some state.
@@ -29,6 +36,7 @@ pub(super) struct Node {
     pub reached_by: Option<Move>,
     incident: Option<Incident>,
     fingerprint: u64,
+    bytes: usize,
 }
 
 impl PartialEq for Node {
@@ -40,8 +48,22 @@ impl PartialEq for Node {
 impl Eq for Node {}
 
 impl<'a> Sessions<'a> {
-    pub fn new(design: &'a Design, properties: &'a [Property], moves: &'a [Move]) -> Sessions<'a> {
-        Sessions { design, properties, moves, violated: 0.into(), undecided: 0.into(), refusal: OnceLock::new() }
+    pub fn new(
+        design: &'a Design,
+        properties: &'a [Property],
+        moves: &'a [Move],
+        independence: &'a Independence,
+    ) -> Sessions<'a> {
+        Sessions {
+            design,
+            properties,
+            moves,
+            independence,
+            bytes_left: i64::MAX.into(),
+            violated: 0.into(),
+            undecided: 0.into(),
+            refusal: OnceLock::new(),
+        }
     }
 
     /// Whether searching on can change no verdict.
@@ -57,8 +79,34 @@ impl<'a> Sessions<'a> {
     fn node(&self, state: State, reached_by: Option<Move>, incident: Option<Incident>) -> Node {
         let with_results = self.properties.iter().any(|it| matches!(it, Property::Serializable));
         // A state that is also reachable without a deadlock must not hide one.
-        let fingerprint = state.fingerprint(with_results) ^ u64::from(incident == Some(Incident::Deadlock));
-        Node { state, reached_by, incident, fingerprint }
+        let encoding = state.encoding(with_results);
+        let fingerprint = hash(&encoding) ^ u64::from(incident == Some(Incident::Deadlock));
+        let bytes = encoding.len() * BYTES_PER_ENCODED_BYTE;
+        self.bytes_left.fetch_sub(bytes as i64, Relaxed);
+        Node { state, reached_by, incident, fingerprint, bytes }
+    }
+
+    /// A batch of large states could take all the memory before the checker looks at it.
+    pub fn allow_bytes(&self, bytes: u64) {
+        self.bytes_left.store(bytes.try_into().unwrap_or(i64::MAX), Relaxed);
+    }
+
+    /// Whether it has left out states for lack of memory.
+    pub fn is_out_of_memory(&self) -> bool {
+        self.bytes_left.load(Relaxed) < 0
+    }
+
+    /// Whether one order of a session's next step and the others' moves is enough. An error can release locks.
+    fn goes_first(&self, state: &State, session: usize) -> bool {
+        let Some(command) = state.current_command(session).filter(|it| self.independence.has(session, *it)) else {
+            return false;
+        };
+        let step = self.moves.iter().find(|it| matches!(it, Move::Statement(own) | Move::Step(own) if *own == session));
+        let Some(&step) = step.filter(|step| state.allows(self.design, **step)) else { return false };
+        let is_quiet = |outcome: &Outcome| matches!(outcome, Outcome::Interrupted | Outcome::Finished(Ok(_)));
+
+        self.design.command(session, command).is_independent()
+            || state.clone().apply(self.design, step).is_ok_and(|it| it.reports.iter().all(|it| is_quiet(&it.outcome)))
     }
 
     fn unless_refused<T>(&self, result: Result<T, Error>) -> Option<T> {
@@ -92,8 +140,13 @@ impl Model for Sessions<'_> {
     }
 
     fn actions(&self, node: &Node, actions: &mut Vec<Move>) {
-        // A `BEGIN` commutes with every other session's moves, so one order of them is enough. So does planning.
-        let only = node.state.planned_session().or_else(|| node.state.independent_session(self.design));
+        if self.is_out_of_memory() {
+            return;
+        }
+
+        // Planning commutes with every other session's moves too.
+        let mut sessions = 0..self.design.sessions.len();
+        let only = node.state.planned_session().or_else(|| sessions.find(|it| self.goes_first(&node.state, *it)));
         let moves = self.moves.iter().filter(|it| only.is_none() || it.session() == only);
         actions.extend(moves.filter(|it| node.state.allows(self.design, **it)));
     }
@@ -101,7 +154,7 @@ impl Model for Sessions<'_> {
     fn next_state(&self, node: &Node, action: &Move) -> Option<Node> {
         let mut state = node.state.clone();
         let transition = self.unless_refused(state.apply(self.design, *action))?;
-        let incident = Incident::of(&transition, &state);
+        let incident = Incident::of(self.design, &transition, &state);
         Some(self.node(state, Some(*action), incident))
     }
 
@@ -123,6 +176,10 @@ impl Model for Sessions<'_> {
 
     fn fingerprint(&self, node: &Node) -> u64 {
         node.fingerprint
+    }
+
+    fn state_bytes(&self, node: &Node) -> usize {
+        node.bytes
     }
 
     fn action_name(&self, _: &Node, action: &Move) -> String {

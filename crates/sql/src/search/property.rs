@@ -29,9 +29,14 @@ pub(crate) enum Incident {
 impl Incident {
     pub const INSTRUCTIVE: [Incident; 3] = [Incident::SerializationFailure, Incident::Wait, Incident::Overlap];
 
-    pub fn of(transition: &Transition, after: &State) -> Option<Incident> {
+    pub fn of(design: &Design, transition: &Transition, after: &State) -> Option<Incident> {
         let reports = &transition.reports;
-        if transition.effects.deadlock.is_some() || after.is_stuck() {
+        let deadlock = transition.effects.deadlock.as_deref();
+        let is_deadlock = match design.logged {
+            Some(log) => deadlock.is_some_and(|deadlock| log.is_like(deadlock)),
+            None => deadlock.is_some() || after.is_stuck(),
+        };
+        if is_deadlock {
             Some(Incident::Deadlock)
         } else if reports.iter().any(|it| matches!(it.error(), Some(database::Error::Serialization(_)))) {
             Some(Incident::SerializationFailure)
@@ -43,8 +48,9 @@ impl Incident {
     }
 
     /// The first move in which it happens.
-    pub fn frame(self, trace: &Trace) -> Option<usize> {
-        (0..trace.frames.len()).find(|frame| Incident::of(&trace.frames[*frame].1, trace.after(*frame)) == Some(self))
+    pub fn frame(self, design: &Design, trace: &Trace) -> Option<usize> {
+        (0..trace.frames.len())
+            .find(|frame| Incident::of(design, &trace.frames[*frame].1, trace.after(*frame)) == Some(self))
     }
 }
 
@@ -87,22 +93,16 @@ impl<'w> Property<'w> {
     }
 
     pub fn is_violated_by(self, design: &Design, trace: &Trace) -> Result<bool, Error> {
-        Ok(self.holds(design, &trace.last, Incident::Deadlock.frame(trace).is_some())? == Some(false))
+        Ok(self.holds(design, &trace.last, Incident::Deadlock.frame(design, trace).is_some())? == Some(false))
     }
 }
 
 /// Whether an assertion holds, and what its query returns.
 pub(crate) fn evaluate(design: &Design, assertion: &Assertion, state: &State) -> Result<(bool, Reply), Error> {
-    let mut database = state.database.clone();
-    let mut variables = design.variables.clone();
-    let mut reply = Reply::default();
-    let mut line = 0;
-    for command in &assertion.commands {
-        line = command.line;
-        reply = execute_alone(&mut database, command.statement.bound(&variables))
-            .map_err(|error| Error::failed(line, &error))?;
-        reply.capture(command, &mut variables)?;
-    }
+    let command = &assertion.command;
+    let line = command.line;
+    let reply = execute_alone(&mut state.database.clone(), command.statement.bound(&design.variables))
+        .map_err(|error| Error::failed(line, &error))?;
 
     let scope = Scope::new(design.schema().engine);
     let and = |all: bool, value: &Datum| Expression::Constant(value.clone()).holds(&scope).map(|holds| all && holds);

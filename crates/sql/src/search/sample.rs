@@ -31,7 +31,7 @@ impl Sample {
             });
             let next = continued.unwrap_or(allowed[choice as usize]);
             let transition = sample.last.apply(design, next)?;
-            sample.has_deadlocked |= Incident::of(&transition, &sample.last) == Some(Incident::Deadlock);
+            sample.has_deadlocked |= Incident::of(design, &transition, &sample.last) == Some(Incident::Deadlock);
             sample.schedule.0.push(next);
 
             if let Some(session) = next.session() {

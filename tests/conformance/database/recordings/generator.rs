@@ -1,6 +1,7 @@
 //! Random schedules of two or three sessions.
 
 use super::READER;
+use super::compound::Compound;
 use super::schemas::{self, Schema};
 use super::statements::Statements;
 use crate::conformance::sequence::Choices;
@@ -8,15 +9,27 @@ use crate::recording::{Engine, Recording, Step};
 
 const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
 
+/// What a schedule has besides statements on one table.
+#[derive(Clone, Copy)]
+enum Extra {
+    AdvisoryLocks,
+    Compound,
+}
+
+/// From this seed on, half of the statements have a join or a subquery.
+const FIRST_COMPOUND_SEED: u64 = 1_000_000;
+
 /// Consecutive seeds go through the engine's levels.
 pub fn schedule(engine: Engine, seed: u64) -> Recording {
     let choices = &mut Choices::of(seed);
-    let schema = schemas::random(choices, engine);
-    let has_advisory_locks = choices.below(8) == 0;
+    let (schema, extra) = match seed < FIRST_COMPOUND_SEED {
+        true => (schemas::random(choices, engine), (choices.below(8) == 0).then_some(Extra::AdvisoryLocks)),
+        false => (schemas::orders(choices, engine), Some(Extra::Compound)),
+    };
 
     let sessions = choices.one_of(&["ab", "ab", "abc"]).chars();
     let scripts = sessions.map(|session| {
-        let script = script(choices, engine, &schema, has_advisory_locks);
+        let script = script(choices, engine, &schema, extra);
         script.iter().map(|sql| Step::new(session, sql)).collect()
     });
     let mut steps = interleave(scripts.collect(), choices);
@@ -35,11 +48,16 @@ pub fn schedule(engine: Engine, seed: u64) -> Recording {
     }
 }
 
-fn script(choices: &mut Choices, engine: Engine, schema: &Schema, has_advisory_locks: bool) -> Vec<String> {
+fn script(choices: &mut Choices, engine: Engine, schema: &Schema, extra: Option<Extra>) -> Vec<String> {
     let mut script = Vec::new();
     for _ in 0..2 + choices.below(3) {
-        if has_advisory_locks && choices.below(2) == 0 {
-            script.push(advisory_lock(choices, engine));
+        match extra.filter(|_| choices.below(2) == 0) {
+            Some(Extra::AdvisoryLocks) => script.push(advisory_lock(choices, engine)),
+            Some(Extra::Compound) => {
+                script.push(Compound { choices, engine }.random());
+                continue;
+            }
+            None => {}
         }
         let table = &schema.tables[choices.one_of(&[0, 0, 0, 1, 1, 1, 2]) % schema.tables.len()];
         script.push(Statements { choices, engine, table }.random());

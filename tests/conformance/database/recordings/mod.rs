@@ -1,5 +1,6 @@
 //! Records schedules of SQL statements on real servers. The tests of `faultline-sql-parser` compare the model with them.
 
+mod compound;
 mod generator;
 mod recorder;
 mod schemas;

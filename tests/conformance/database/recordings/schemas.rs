@@ -103,6 +103,39 @@ fn foreign_keys(choices: &mut Choices) -> Schema {
     schema("foreign-keys", &[P, C, G], &setup)
 }
 
+/// Parents, their children, and a log.
+pub const ORDERS: &[Table] = &[
+    Table { name: "p", columns: &[ID, V], key: &["id"], unique: &["id"] },
+    Table {
+        name: "c",
+        columns: &[ID, Column::new("p_id", IDS).indexed("by_p").or("NULL"), K, V],
+        key: &["id"],
+        unique: &["id"],
+    },
+    Table {
+        name: "l",
+        columns: &[ID.or("DEFAULT"), Column::new("a", IDS).indexed("by_a"), V],
+        key: &["id"],
+        unique: &["a"],
+    },
+];
+
+pub fn orders(choices: &mut Choices, engine: Engine) -> Schema {
+    let key = choices.one_of(&["", "", ", FOREIGN KEY (p_id) REFERENCES p (id) ON DELETE CASCADE"]);
+    let id = if engine == Engine::MySql { "int AUTO_INCREMENT" } else { "serial" };
+    let setup = [
+        "CREATE TABLE p (id int PRIMARY KEY, v int)",
+        &format!("CREATE TABLE c (id int PRIMARY KEY, p_id int, k int, v int{key})"),
+        &format!("CREATE TABLE l (id {id} PRIMARY KEY, a int, v int, CONSTRAINT by_a UNIQUE (a))"),
+        "CREATE INDEX by_p ON c (p_id)",
+        "CREATE INDEX by_k ON c (k)",
+        "INSERT INTO p VALUES (2, 1), (4, 2), (5, 0), (6, 3)",
+        "INSERT INTO c VALUES (2, 4, 40, 1), (4, 2, 20, 2), (6, 2, 20, 3), (8, 6, NULL, 0)",
+        "INSERT INTO l (a, v) VALUES (5, 1)",
+    ];
+    schema("joins", ORDERS, &setup)
+}
+
 fn composite_key() -> Schema {
     const A: Column = Column::new("a", &["1", "2", "2", "3", "4", "4"]).indexed("PRIMARY");
     const B: Column = Column::new("b", &["1", "2", "3", "4"]);

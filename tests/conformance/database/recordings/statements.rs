@@ -26,7 +26,7 @@ impl Statements<'_> {
     }
 
     /// The column to search by, usually an indexed one.
-    fn column(&mut self) -> Column {
+    pub fn column(&mut self) -> Column {
         loop {
             let column = self.choices.one_of(self.table.columns);
             if column.index.is_some() || self.one_in(4) {
@@ -35,7 +35,7 @@ impl Statements<'_> {
         }
     }
 
-    fn comparison(&mut self, Column { name, values, absent, .. }: Column) -> String {
+    pub fn comparison(&mut self, Column { name, values, absent, .. }: Column) -> String {
         let first = self.choices.below(values.len() as u64 - 1) as usize;
         let low = values[first];
         let high = self.choices.one_of(&values[first + 1..]);
@@ -68,7 +68,7 @@ impl Statements<'_> {
         column.index.or(primary).filter(|_| self.engine == Engine::MySql)
     }
 
-    fn source(&self, column: Column) -> String {
+    pub fn source(&self, column: Column) -> String {
         let hint = self.forced_index(column).map(|index| format!(" FORCE INDEX ({index})"));
         format!("{}{}", self.table.name, hint.unwrap_or_default())
     }
@@ -88,7 +88,7 @@ impl Statements<'_> {
         if is_ordered { self.order(column, &["", " LIMIT 1", " LIMIT 2"]) } else { String::new() }
     }
 
-    fn lock(&mut self) -> String {
+    pub fn lock(&mut self) -> String {
         let strength = self.choices.one_of(match self.engine {
             Engine::Postgres => &["UPDATE", "NO KEY UPDATE", "SHARE", "KEY SHARE"][..],
             Engine::MySql => &["UPDATE", "SHARE"],

@@ -1,0 +1,78 @@
+//! The answer for a text that suits both engines: the worse of the two, with a line on the other.
+
+use faultline_database::Engine;
+use faultline_sql::{Answer, Budget, Error, Options, Verdict, Watch, check, level_title};
+use faultline_text::{Text, say};
+
+use crate::parse;
+use crate::script::Script;
+
+type Outcome = Result<Answer, Vec<Error>>;
+
+pub(crate) fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch) -> Outcome {
+    let mut on = |engine: Option<Engine>, budget| -> Outcome {
+        check(&parse(source, engine)?, options, budget, watch).map_err(|error| vec![error])
+    };
+    let is_one_run = options.order.as_ref().is_some_and(|order| !order.0.is_empty());
+    if options.engine.is_some() || is_one_run || Script::split(source, None).map_or(true, |script| script.has_evidence)
+    {
+        return on(options.engine, budget);
+    }
+
+    let mysql = on(Some(Engine::InnoDb), budget);
+    // Only the engine that is shown needs its other levels.
+    let mut one_level = budget;
+    one_level.other_levels = false;
+    let postgres = on(Some(Engine::Postgres), one_level);
+
+    let is_violated = |outcome: &Outcome| outcome.as_ref().is_ok_and(|answer| answer.verdict() == Verdict::Violated);
+    let prefers_postgres = (mysql.is_err() && postgres.is_ok()) || (is_violated(&postgres) && !is_violated(&mysql));
+    let (mut answer, other) = match prefers_postgres {
+        true if budget.other_levels => (on(Some(Engine::Postgres), budget)?, mysql),
+        true => (postgres?, mysql),
+        false => (mysql?, postgres),
+    };
+    answer.other_engine = Some(comparison(&answer, &other));
+    Ok(answer)
+}
+
+fn comparison(shown: &Answer, other: &Outcome) -> Text {
+    let [own, name] = match shown.engine {
+        Engine::InnoDb => [Engine::InnoDb, Engine::Postgres],
+        Engine::Postgres => [Engine::Postgres, Engine::InnoDb],
+    }
+    .map(Engine::name);
+    let start = say!(
+        "The text suits both engines, and this answer is for {own}.",
+        "这段 SQL 没有指明数据库，以上结论针对 {own}。"
+    );
+
+    let other = match other {
+        Ok(other) => other,
+        Err(errors) => {
+            let cause = errors.first().map_or(Text::NONE, |error| error.message.clone());
+            return say!(
+                "This answer is for {own}, because {name} cannot run the text. {cause}",
+                "{name} 无法执行这段 SQL，因此以上结论针对 {own}。{cause:#}"
+            );
+        }
+    };
+    let level = level_title(other.isolation);
+    let word = level.en.to_lowercase();
+    let pairs = shown.findings.iter().zip(&other.findings);
+    let is_headline = |property: &String| shown.headline().is_some_and(|it| it.property == *property);
+    let difference = pairs
+        .filter(|(ours, theirs)| ours.verdict != theirs.verdict)
+        .max_by_key(|(ours, _)| is_headline(&ours.property));
+    match difference.map(|(_, theirs)| (&theirs.question, &theirs.sentence)) {
+        Some((question, sentence)) => {
+            say!(
+                "{start} {name} differs at {word}. {question} {sentence}",
+                "{start:#}{name} 在{level:#}级别下结论不同。{question:#}{sentence:#}"
+            )
+        }
+        None => {
+            say!("{start} {name} has the same verdicts at {word}.", "{start:#}{name} 在{level:#}级别下的结论相同。")
+        }
+    }
+}

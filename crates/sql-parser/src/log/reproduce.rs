@@ -1,0 +1,271 @@
+//! Whether the model has a logged deadlock: with the file's own sessions, or else with the simplest draft that does.
+
+use faultline_database::{Engine, Isolation, Schema, Type};
+use faultline_sql::answer::{Answer, Reproduction};
+use faultline_sql::log::{Log, Request};
+use faultline_sql::{Budget, Error, Options, Watch, Workload, check_against};
+use faultline_text::{Text, say};
+
+use super::draft::{Draft, STAND_IN, type_of, with_parameters};
+use super::{Found, field, rows};
+use crate::script::{layout, lines};
+
+/// The most drafts to try at one level, and the most states for each.
+const DRAFTS_MAX: usize = 40;
+const DRAFT_STATES_MAX: u32 = 2_000;
+
+/// Why a log is not reproduced, and the draft that was tried.
+struct Miss {
+    reason: Text,
+    draft: Option<Text>,
+}
+
+struct Attempt<'a> {
+    log: Log,
+    /// The text without the log.
+    rest: &'a str,
+    options: Options,
+    budget: Budget,
+}
+
+impl From<Text> for Miss {
+    fn from(reason: Text) -> Miss {
+        Miss { reason, draft: None }
+    }
+}
+
+pub(crate) fn answer(Found { log, rest }: Found, options: &Options, budget: Budget, watch: &mut Watch) -> Answer {
+    let mut options = options.clone();
+    options.engine = Some(log.engine);
+    options.order.take_if(|order| order.0.is_empty());
+    let mut attempt = Attempt { log, rest: &rest, options, budget };
+
+    let outcome =
+        if layout::has_labels(&lines(&rest)) { attempt.with_own_sessions(watch) } else { attempt.with_draft(watch) };
+    outcome.unwrap_or_else(|Miss { reason, draft }| {
+        let text = say!("Not reproduced: {reason}", "未能复现：{reason:#}");
+        attempt.log.answer(attempt.options.isolation, Reproduction { is_reproduced: false, text, draft })
+    })
+}
+
+impl Attempt<'_> {
+    fn with_own_sessions(&mut self, watch: &mut Watch) -> Result<Answer, Miss> {
+        let workload = self.read("")?;
+        field::retype(&mut self.log, &workload.schema);
+        let answer =
+            self.check(&workload, &self.options, self.budget, watch)?.ok_or_else(|| self.missing(&workload))?;
+
+        let text = Text::new(
+            "Reproduced: in the model, your sessions reach a deadlock with the same waits on the same indexes.",
+            "已复现：在模型中，你的会话会发生死锁，等待的锁和所在的索引都与日志相同。",
+        );
+        Ok(self.log.reproduced_by(answer, Reproduction { is_reproduced: true, text, draft: None }))
+    }
+
+    fn with_draft(&mut self, watch: &mut Watch) -> Result<Answer, Miss> {
+        let (statements, has_invented_values) = self.statements()?;
+        let workload = self.read(&sessions(&statements))?;
+        field::retype(&mut self.log, &workload.schema);
+        let draft =
+            Draft::of(&self.log, &workload, statements, has_invented_values).map_err(|error| self.refusal(&error))?;
+
+        let mut small = self.budget;
+        small.states = small.states.min(DRAFT_STATES_MAX);
+        small.other_levels = false;
+        let mut search = self.options.clone();
+        search.order = None;
+
+        let may_vary = self.log.engine == Engine::InnoDb && self.options.isolation.is_none();
+        for level in [None, Some(Isolation::ReadCommitted)].into_iter().take(1 + usize::from(may_vary)) {
+            let without_rows = (false, vec![None; draft.statements.len()]);
+            for (has_rows, choices) in choices(&draft).into_iter().map(|it| (true, it)).chain([without_rows]) {
+                let text = draft.text(&self.log, has_rows, &choices, level);
+                let Ok(workload) = self.read(&text.en) else { continue };
+                if let Ok(Some(_)) = self.check(&workload, &search, small, watch)
+                    && let Some(answer) = self.check(&workload, &self.options, self.budget, watch)?
+                {
+                    let stand_ins = choices.iter().flatten().count();
+                    return Ok(self.drafted(answer, &workload.schema, text, stand_ins, has_invented_values));
+                }
+            }
+        }
+
+        let text = draft.text(&self.log, true, &vec![Some(0); draft.statements.len()], None);
+        Err(Miss { reason: self.missing(&workload), draft: Some(text) })
+    }
+
+    /// The parties' statements, and whether they needed values for their parameters.
+    fn statements(&self) -> Result<(Vec<String>, bool), Text> {
+        if !self.rest.to_ascii_uppercase().contains("CREATE TABLE") {
+            return Err(Text::new(
+                "there is no schema. Paste the CREATE TABLE statements above or below the log.",
+                "缺少表结构。请在日志的上方或下方粘贴 CREATE TABLE 语句。",
+            ));
+        }
+        let logged: Option<Vec<&str>> =
+            self.log.parties.iter().map(|party| Some(&*party.statement.as_ref()?.1)).collect();
+        let logged = logged.ok_or(Text::new(
+            "the log lacks a statement. Paste the server's log, or add the sessions, each after a line `-- session NAME`.",
+            "日志中缺少语句。请粘贴服务器日志，或自行补上各个会话，每个会话以 `-- session 名称` 开头。",
+        ))?;
+
+        // As variables, the parameters show which columns they belong to.
+        let mut parameters: Vec<(usize, usize)> = Vec::new();
+        let mut as_variables = Vec::new();
+        for (party, sql) in logged.iter().enumerate() {
+            as_variables.push(with_parameters(sql, &mut |number| {
+                parameters.extend((!parameters.contains(&(party, number))).then_some((party, number)));
+                format!("@p{party}_{number}")
+            }));
+        }
+        if parameters.is_empty() {
+            return Ok((as_variables, false));
+        }
+
+        let definitions =
+            String::from_iter(parameters.iter().map(|(party, number)| format!("\nSET @p{party}_{number} = NULL;")));
+        let workload = self.read(&(definitions + &sessions(&as_variables)))?;
+        let first = workload.variables.saturating_sub(parameters.len());
+        let with_values = |(party, sql): (usize, &&str)| {
+            with_parameters(sql, &mut |number| {
+                let variable = first + parameters.iter().take_while(|it| **it != (party, number)).count();
+                let mut queries = workload.sessions[party].commands.iter().flat_map(|it| it.statement.queries());
+                let kind = queries.find_map(|query| type_of(&workload.schema, query, variable));
+                rows::literal(&kind.unwrap_or(&Type::Decimal(None)).sample(party + 1), self.log.engine)
+            })
+        };
+        Ok((logged.iter().enumerate().map(with_values).collect(), true))
+    }
+
+    fn read(&self, appended: &str) -> Result<Workload, Text> {
+        let workload = crate::parse(&format!("{}\n{appended}", self.rest), self.options.engine)
+            .map_err(|errors| self.refusal(&errors[0]))?;
+        if appended.is_empty() || workload.sessions.len() == self.log.parties.len() {
+            return Ok(workload);
+        }
+        Err(Text::new(
+            "a logged statement has a comment that reads as a session's name.",
+            "日志的语句中有一条注释会被当作会话名称。",
+        ))
+    }
+
+    fn check(
+        &self,
+        workload: &Workload,
+        options: &Options,
+        budget: Budget,
+        watch: &mut Watch,
+    ) -> Result<Option<Answer>, Text> {
+        check_against(&self.log, workload, options, budget, watch).map_err(|error| self.refusal(&error))
+    }
+
+    /// The number of lines that the file has. The draft's come after them.
+    fn own_lines(&self) -> u32 {
+        self.rest.split('\n').count() as u32
+    }
+
+    fn refusal(&self, error: &Error) -> Text {
+        let cause =
+            if error.line.is_some_and(|line| line <= self.own_lines()) { error.text() } else { error.message.clone() };
+        say!("the model cannot run this SQL. {cause}", "模型无法执行这段 SQL。{cause:#}")
+    }
+
+    /// What may be missing.
+    fn missing(&self, workload: &Workload) -> Text {
+        for party in &self.log.parties {
+            match &party.request {
+                Request::Other(lock) => return say!("the lock {lock} is not modelled.", "没有为 {lock} 这种锁建模。"),
+                Request::Record(lock) if rows::place(&workload.schema, lock).is_none() => {
+                    let index = format!("{}.{}", lock.table, lock.index);
+                    return say!(
+                        "the schema has no index {index}. Paste that table's SHOW CREATE TABLE.",
+                        "表结构中没有索引 {index}。请粘贴该表 SHOW CREATE TABLE 的结果。"
+                    );
+                }
+                _ => {}
+            }
+        }
+
+        let version = match self.log.is_abridged {
+            true => Text::new(
+                " This log is from MySQL 5.7, and the model follows 8.4.",
+                "这份日志来自 MySQL 5.7，而模型依据的是 8.4。",
+            ),
+            false => Text::NONE,
+        };
+        say!(
+            "the search did not find this cycle. An earlier statement, a row, a third transaction or a trigger may be missing, or the server may use another isolation level or index.{version}",
+            "搜索没有找到这个环。可能缺少更早的语句、某一行数据、第三个事务或触发器，也可能数据库使用了其他隔离级别或索引。{version:#}"
+        )
+    }
+
+    /// The draft is not in the file, so nothing can refer to its lines.
+    fn drafted(
+        &self,
+        mut answer: Answer,
+        schema: &Schema,
+        draft: Text,
+        stand_ins: usize,
+        has_invented_values: bool,
+    ) -> Answer {
+        let own = self.own_lines();
+        let is_stand_in = |line: u32| {
+            draft.en.lines().nth(line.saturating_sub(own + 1) as usize).is_some_and(|it| it.contains(STAND_IN))
+        };
+        let runs =
+            answer.findings.iter_mut().flat_map(|finding| &mut finding.counterexample).chain([&mut answer.example]);
+        for step in runs.flat_map(|run| &mut run.steps) {
+            if step.line.take().is_some_and(is_stand_in) {
+                step.sql = format!("{} {STAND_IN}", step.sql);
+            }
+            step.last_line = None;
+        }
+        answer.plans.clear();
+        answer.notes.retain(|note| note.line.is_none_or(|line| line <= own));
+
+        let how = match stand_ins {
+            0 => Text::new(
+                "the logged statements alone reach this cycle in the model.",
+                "仅凭日志中的语句，模型就能得到这个环。",
+            ),
+            _ => Text::new(
+                "the model reaches this cycle once a stand-in has taken a held lock. Replace each stand-in with your own earlier statement.",
+                "由占位语句先加上已持有的锁之后，模型得到了这个环。请把占位语句换成你实际执行的语句。",
+            ),
+        };
+        let values = match has_invented_values {
+            true => Text::new(" The parameters' values are examples.", "参数的值只是示例。"),
+            false => Text::NONE,
+        };
+        if stand_ins > 0 {
+            // The real statements may have another cause, and need another fix.
+            for finding in &mut answer.findings {
+                finding.cause = self.log.cause(Some(schema));
+                finding.advice.retain(|advice| advice.isolation.is_none() && advice.sql.is_empty());
+                finding.other_levels.clear();
+            }
+        }
+        let text = say!("Reproduced: {how}{values}", "已复现：{how:#}{values:#}");
+        self.log.reproduced_by(answer, Reproduction { is_reproduced: true, text, draft: Some(draft) })
+    }
+}
+
+fn sessions(statements: &[String]) -> String {
+    statements.iter().zip(1..).map(|(sql, number)| format!("\n-- session {number}\n{sql}\n;")).collect()
+}
+
+/// Each party's choice of a stand-in, those with the fewest and the likeliest first.
+fn choices(draft: &Draft) -> Vec<Vec<Option<usize>>> {
+    let rank = |choice: &Vec<Option<usize>>| (choice.iter().flatten().sum::<usize>(), choice.iter().flatten().count());
+    let mut all = vec![Vec::new()];
+    for stand_ins in &draft.stand_ins {
+        let own = || [None].into_iter().chain((0..stand_ins.len()).map(Some));
+        all = all.iter().flat_map(|earlier: &Vec<_>| own().map(|choice| [&earlier[..], &[choice]].concat())).collect();
+        all.sort_by_key(rank);
+        all.truncate(DRAFTS_MAX - 1);
+    }
+
+    let likeliest = vec![Some(0); draft.stand_ins.len()];
+    all.extend((!all.contains(&likeliest)).then_some(likeliest));
+    all
+}

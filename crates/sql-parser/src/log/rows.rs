@@ -1,0 +1,179 @@
+//! The rows that a logged deadlock needs: the records in the log, the rows that its statements look for, and their parents.
+
+use faultline_database::{Column, Datum, Engine, Initial, Operator, PRIMARY, Query, Schema, Scope, Table};
+use faultline_sql::log::{LoggedRecord, RecordLock};
+
+use super::field;
+use crate::replay::quoted;
+use crate::syntax::string_literal;
+
+/// Some of a row's values.
+pub(super) type Values = Vec<(Column, Datum)>;
+
+pub(super) struct Rows<'a> {
+    schema: &'a Schema,
+    /// By table: the file's own rows, and then the drafted ones.
+    tables: Vec<Vec<Values>>,
+    /// The statements that insert the drafted ones, parents first.
+    pub inserts: Vec<String>,
+}
+
+/// The table and the index of a lock.
+pub(super) fn place(schema: &Schema, lock: &RecordLock) -> Option<(usize, usize)> {
+    let table = schema.tables.iter().position(|table| table.name.eq_ignore_ascii_case(&lock.table))?;
+    let index = schema.tables[table].indexes().iter().position(|index| index.name.eq_ignore_ascii_case(&lock.index));
+    Some((table, index.or((lock.index == "GEN_CLUST_INDEX" || lock.index == "PRIMARY").then_some(PRIMARY))?))
+}
+
+pub(super) fn get<'v>(values: &'v Values, column: &Column) -> Option<&'v Datum> {
+    values.iter().find(|(own, _)| own == column).map(|(_, value)| value)
+}
+
+/// Adds the values of the columns that it lacks.
+pub(super) fn complete(values: &mut Values, more: Values) {
+    for (column, value) in more {
+        if get(values, &column).is_none() {
+            values.push((column, value));
+        }
+    }
+}
+
+/// The values in a record's key, and those in its other fields.
+pub(super) fn decoded(table: &Table, index: usize, record: &LoggedRecord) -> (Values, Values) {
+    let key = Vec::from_iter(table.entry_columns(index).cloned());
+    let others = Vec::from_iter(table.columns.iter().map(|it| it.column()).filter(|column| !key.contains(column)));
+    let values = |columns: &[Column], fields: &[Option<Vec<u8>>]| {
+        let value = |(column, field): (&Column, &Option<Vec<u8>>)| {
+            Some((column.clone(), field::value(field.as_deref(), &table.definition(column)?.kind)?))
+        };
+        columns.iter().zip(fields).filter_map(value).collect()
+    };
+
+    let rest = record.fields.get(key.len() + 2..).filter(|rest| index == PRIMARY && rest.len() == others.len());
+    (values(&key, &record.fields), values(&others, rest.unwrap_or_default()))
+}
+
+/// Values that satisfy a query's conditions on single columns. Different numbers give different ones where there are several.
+pub(super) fn wanted(schema: &Schema, query: &Query, number: usize) -> Values {
+    let table = &schema.tables[query.table];
+    let satisfying = |column: Column| {
+        let kind = &table.definition(&column)?.kind;
+        let tests = query.tests().into_iter().filter(|(own, ..)| **own == column);
+        let near = tests.flat_map(|(_, operator, value)| match value {
+            Datum::Int(bound) if operator != Operator::Equal => {
+                [0, 1, -1, 2, -2].map(|step| Datum::Int(bound.saturating_add(step))).to_vec()
+            }
+            _ if operator != Operator::Equal => vec![value.clone(), kind.sample(1), kind.sample(9_999)],
+            _ => vec![value.clone()],
+        });
+
+        let own = Vec::from_iter(query.conjuncts().into_iter().filter(|it| it.reads_only(&|read| *read == column)));
+        let is_allowed = |value: &Datum| {
+            let values = table.columns.iter().map(|it| if it.column() == column { value.clone() } else { Datum::Null });
+            let row = table.row(&Vec::from_iter(values));
+            own.iter().all(|condition| condition.holds(&Scope::of(schema.engine, &row)) == Ok(true))
+        };
+        let allowed = Vec::from_iter(near.filter_map(|it| kind.stored(schema.engine, it).ok()).filter(is_allowed));
+        Some((column.clone(), allowed.get(number.checked_rem(allowed.len())?)?.clone()))
+    };
+    table.columns.iter().filter_map(|definition| satisfying(definition.column())).collect()
+}
+
+pub(super) fn literal(value: &Datum, engine: Engine) -> String {
+    if let Datum::Collated(text, _) = value { string_literal(text, engine) } else { value.literal() }
+}
+
+/// With quotes only where they may be needed.
+pub(super) fn identifier(name: &str, engine: Engine) -> String {
+    let is_plain = name.chars().all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '_');
+    let is_reserved =
+        "order|group|key|index|user|table|desc|from|to|rank|limit|check|default|values".split('|').any(|it| it == name);
+    if is_plain && !is_reserved { name.to_owned() } else { quoted(name, engine) }
+}
+
+impl<'a> Rows<'a> {
+    pub fn new(schema: &'a Schema, rows: impl Fn(usize) -> Vec<Vec<Datum>>) -> Rows<'a> {
+        let named = |(position, table): (usize, &Table)| {
+            rows(position)
+                .into_iter()
+                .map(|row| table.columns.iter().map(|it| it.column()).zip(row).collect())
+                .collect()
+        };
+        Rows { schema, tables: schema.tables.iter().enumerate().map(named).collect(), inserts: Vec::new() }
+    }
+
+    /// The row with these values in a unique index, or else a new one with all of them. Of the other rows that have them,
+    /// it takes the one at `preferred`, if there is one.
+    pub fn ensure(&mut self, table: usize, known: Values, preferred: usize) -> Values {
+        self.ensure_within(table, known, preferred, self.schema.foreign_keys.len())
+    }
+
+    /// The rows that a new row with these values refers to, each with its table.
+    pub fn ensure_parents(&mut self, table: usize, values: &Values) -> Vec<(usize, Values)> {
+        self.parents(table, values, self.schema.foreign_keys.len())
+    }
+
+    fn ensure_within(&mut self, table: usize, mut row: Values, preferred: usize, depth: usize) -> Values {
+        let definition = &self.schema.tables[table];
+        let agrees = |other: &Values, column: &Column| {
+            get(&row, column).is_some_and(|it| !it.is_null() && get(other, column) == Some(it))
+        };
+        let is_same = |other: &&Values| {
+            definition.indexes().iter().any(|index| index.is_unique && index.columns.iter().all(|it| agrees(other, it)))
+        };
+        let mut alike = self.tables[table]
+            .iter()
+            .filter(|other| row.iter().all(|(column, value)| get(other, column) == Some(value)));
+        if let Some(found) = self.tables[table].iter().find(is_same).or(alike.nth(preferred)) {
+            return found.clone();
+        }
+
+        for column in &definition.columns {
+            let name = column.column();
+            let is_unique = definition.indexes().iter().any(|index| index.is_unique && index.columns.contains(&name));
+            let is_needed = is_unique || (!column.is_nullable && !matches!(column.initial, Initial::Default(_)));
+            // A sequence does not skip the keys that are written explicitly.
+            let first =
+                if column.initial == Initial::Generated && self.schema.engine == Engine::Postgres { 1_001 } else { 1 };
+            let is_free =
+                |value: &Datum| !is_unique || self.tables[table].iter().all(|other| get(other, &name) != Some(value));
+            let fresh = (first..first + 2_000).map(|number| column.kind.sample(number)).find(is_free);
+            complete(&mut row, Vec::from_iter(fresh.filter(|_| is_needed).map(|value| (name, value))));
+        }
+
+        self.parents(table, &row, depth);
+        self.inserts.push(self.insert(definition, &row));
+        self.tables[table].push(row.clone());
+        row
+    }
+
+    fn parents(&mut self, table: usize, values: &Values, depth: usize) -> Vec<(usize, Values)> {
+        let mut parents = Vec::new();
+        for key in self.schema.foreign_keys.iter().filter(|key| key.child.table == table && depth > 0) {
+            let pairs = key.parent.columns.iter().zip(&key.child.columns);
+            let known: Option<Values> = pairs
+                .map(|(parent, child)| Some((parent.clone(), get(values, child).filter(|it| !it.is_null())?.clone())))
+                .collect();
+            let is_itself = |known: &Values| {
+                key.parent.table == table && known.iter().all(|(column, it)| get(values, column) == Some(it))
+            };
+            if let Some(known) = known.filter(|known| !is_itself(known)) {
+                parents.push((key.parent.table, self.ensure_within(key.parent.table, known, 0, depth - 1)));
+            }
+        }
+        parents
+    }
+
+    fn insert(&self, table: &Table, row: &Values) -> String {
+        let engine = self.schema.engine;
+        let given = table.columns.iter().filter(|it| !matches!(it.initial, Initial::Computed(_)));
+        let given = Vec::from_iter(given.filter_map(|column| Some((column, get(row, &column.column())?))));
+        let columns = Vec::from_iter(given.iter().map(|(column, _)| identifier(&column.name, engine))).join(", ");
+        let values = Vec::from_iter(given.iter().map(|(_, value)| literal(value, engine))).join(", ");
+
+        let overrides =
+            engine == Engine::Postgres && given.iter().any(|(column, _)| column.initial == Initial::Generated);
+        let overriding = if overrides { " OVERRIDING SYSTEM VALUE" } else { "" };
+        format!("INSERT INTO {} ({columns}){overriding} VALUES ({values});", identifier(&table.name, engine))
+    }
+}

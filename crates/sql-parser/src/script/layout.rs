@@ -1,0 +1,241 @@
+//! The ways in which people say whose statement a line is: a column of a table, or a label before or after it.
+//!
+//! A file with `-- session` is left as it is, because a label in it only describes a statement.
+
+use super::marker::{self, Marker, bare_label};
+use super::{Line, begins_any, transcript};
+use crate::refusal::{At, Result, invalid};
+
+/// A cell that starts with none of these, and has no `=` or `;`, is a remark such as "blocks".
+const SQL_WORDS: &str = "SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH|BEGIN|START|COMMIT|ROLLBACK|ABORT|END|SAVEPOINT|RELEASE|SET|\
+    FROM|WHERE|AND|OR|VALUES|VALUE|ON|JOIN|INNER|ORDER|GROUP|LIMIT|FOR|LOCK IN|LOCK TABLE|LOCK TABLES|RETURNING|CREATE|ALTER|DROP|\
+    TRUNCATE|CALL|DO|(|)|,";
+const OPENERS: &str =
+    "SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH|BEGIN|START|COMMIT|ROLLBACK|ABORT|SAVEPOINT|RELEASE|SET";
+const TRANSLATIONS: [(&str, &str); 3] = [
+    ("开启事务|开始事务|事务开始", "BEGIN;"),
+    ("提交|提交事务|事务提交", "COMMIT;"),
+    ("回滚|回滚事务|事务回滚", "ROLLBACK;"),
+];
+
+/// Whether a text names sessions in any way.
+pub(crate) fn has_labels(lines: &[Line]) -> bool {
+    arranged(lines.to_vec()).map_or(true, |lines| lines.iter().any(is_labelled))
+}
+
+fn is_labelled(line: &Line) -> bool {
+    line.session.is_some() || matches!(marker::read_with_labels(&line.text), Ok(Some(Marker::Session(_))))
+}
+
+/// The lines with their labels taken off and their columns one after another.
+pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
+    if lines.iter().any(|line| crate::has_sessions(&line.text)) {
+        return Ok(lines);
+    }
+
+    let mut arranged = Vec::new();
+    let mut rest = &lines[..];
+    while let Some((line, later)) = rest.split_first() {
+        rest = later;
+        match Columns::of(&line.text) {
+            Some(columns) => {
+                let (rows, later) = rest.split_at(rest.iter().take_while(|row| columns.has(&row.text)).count());
+                arranged.extend(columns.lines(line, rows)?);
+                rest = later;
+            }
+            None => arranged.push(with_leading_label(line)),
+        }
+    }
+    with_trailing_labels(arranged)
+}
+
+/// `Session 1:`, `T2> UPDATE …`, `[A] COMMIT` or `/* T1 */ BEGIN`.
+fn with_leading_label(line: &Line) -> Line {
+    let text = line.text.trim();
+    let labelled = |session: String, sql: &str| Line { session: Some(session), text: sql.to_owned(), ..line.clone() };
+    if let Some(session) = bare_label(text).filter(|_| !text.starts_with(['-', '/']) && !text.starts_with("# ")) {
+        return labelled(session, "");
+    }
+
+    let pairs = [("/*", "*/"), ("[", "]"), ("", ":"), ("", "："), ("", ">")];
+    let split = pairs.iter().find_map(|(open, close)| {
+        let (label, sql) = text.strip_prefix(open)?.split_once(close)?;
+        let is_letter = label.len() == 1 && label.starts_with(|letter: char| letter.is_ascii_uppercase());
+        let session = bare_label(label)
+            .or(is_letter.then(|| label.to_owned()))
+            .filter(|_| !label.starts_with(['-', '#', '/']))?;
+        let is_sql = begins_any(sql.trim_start(), OPENERS) || transcript::prompt(sql).is_some();
+        (is_sql || (is_letter && sql.is_empty())).then(|| labelled(session, sql))
+    });
+    split.unwrap_or_else(|| line.clone())
+}
+
+/// `COMMIT; -- T1`. The label belongs to the statements since the last one, or since the last empty line or statement
+/// of the setup.
+fn with_trailing_labels(mut lines: Vec<Line>) -> Result<Vec<Line>> {
+    if lines.iter().any(is_labelled) || lines.iter().all(|line| trailing_label(&line.text).is_none()) {
+        return Ok(lines);
+    }
+
+    let mut start = 0;
+    let mut has_begun = false;
+    for position in 0..lines.len() {
+        let text = lines[position].text.trim().to_owned();
+        let is_assertion = matches!(marker::read(&text), Ok(Some(_)));
+        if let Some((sql, session)) = trailing_label(&text) {
+            lines[position].text = sql.to_owned();
+            lines[start].session = Some(session);
+            has_begun = true;
+        } else if is_assertion {
+            break;
+        } else if has_begun
+            && !text.starts_with("--")
+            && text.split("--").next().is_some_and(|sql| sql.trim_end().ends_with(';'))
+        {
+            return Err(invalid(
+                "This statement has no session's label, unlike those before it. Add one, such as `-- T1`.",
+                "这条语句没有像前面的语句那样标明会话。请加上标记，例如 `-- T1`。",
+            )
+            .at(lines[position].number));
+        } else if !(text.is_empty() || text.contains(';') || (start == position && text.starts_with("--"))) {
+            continue;
+        }
+        start = position + 1;
+    }
+    Ok(lines)
+}
+
+fn trailing_label(text: &str) -> Option<(&str, String)> {
+    ["--", "#", "//", "/*"].iter().find_map(|opener| {
+        let (sql, comment) = text.split_at(text.find(opener)?);
+        let is_in_string = sql.matches('\'').count() % 2 == 1;
+        let label = marker::comment_label(comment).filter(|_| !sql.trim().is_empty() && !is_in_string)?;
+        Some((sql, label))
+    })
+}
+
+/// The header of a table that has a column for each session.
+struct Columns {
+    separator: Separator,
+    /// `None` for a column of times or remarks.
+    sessions: Vec<Option<String>>,
+}
+
+enum Separator {
+    Character(char),
+    /// The offsets, in characters, at which the columns start.
+    Spaces(Vec<usize>),
+}
+
+impl Separator {
+    fn cells(&self, row: &str) -> Vec<String> {
+        match self {
+            Separator::Character('\t') => row.split('\t').map(str::to_owned).collect(),
+            Separator::Character(bar) => {
+                let row = row.trim().replace("\\|", "\0");
+                let inside = row.strip_prefix(*bar).unwrap_or(&row);
+                inside.split(*bar).map(|cell| cell.replace('\0', "|")).collect()
+            }
+            // A run of words belongs to the column whose heading starts nearest to it.
+            Separator::Spaces(starts) => {
+                let mut cells = vec![String::new(); starts.len()];
+                for (offset, words) in runs(row) {
+                    let nearest = (0..starts.len()).min_by_key(|column| starts[*column].abs_diff(offset)).unwrap_or(0);
+                    cells[nearest] += &format!("{words} ");
+                }
+                cells
+            }
+        }
+    }
+}
+
+/// The parts of a line that two or more spaces separate, each with its offset.
+fn runs(row: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut offset = 0;
+    row.split("  ").filter_map(move |part| {
+        let start = offset;
+        offset += part.chars().count() + 2;
+        (!part.trim().is_empty()).then_some((start, part.trim()))
+    })
+}
+
+impl Columns {
+    fn of(header: &str) -> Option<Columns> {
+        let bar = ['|', '│', '\t'].into_iter().find(|bar| header.trim().contains(*bar));
+        let separator = bar
+            .map_or_else(|| Separator::Spaces(runs(header).map(|(offset, _)| offset).collect()), Separator::Character);
+        let sessions = Vec::from_iter(separator.cells(header).iter().map(|cell| bare_label(cell)));
+        let is_comment = header.trim_start().starts_with("--");
+        (sessions.iter().flatten().count() > 1 && !is_comment).then_some(Columns { separator, sessions })
+    }
+
+    fn has(&self, row: &str) -> bool {
+        let is_other_section = matches!(marker::read(row), Ok(Some(_)));
+        match self.separator {
+            Separator::Character(bar @ ('|' | '│')) => row.contains(bar) || is_rule(row),
+            _ => !is_other_section,
+        }
+    }
+
+    fn lines(&self, header: &Line, rows: &[Line]) -> Result<Vec<Line>> {
+        let rows = Vec::from_iter(
+            rows.iter().filter(|row| !is_rule(&row.text)).map(|row| (row.number, self.separator.cells(&row.text))),
+        );
+        for (number, cells) in &rows {
+            let mut others =
+                cells.iter().enumerate().filter(|(column, _)| self.sessions.get(*column).is_none_or(Option::is_none));
+            if others.any(|(_, cell)| begins_any(cell.trim(), OPENERS) && cell.contains(';')) {
+                return Err(invalid(
+                    "This row has a statement outside the sessions' columns. Check its separators, and write `\\|` for a `|` in a cell.",
+                    "这一行有语句不在任何会话的列中。请检查分隔符；单元格中的 `|` 请写成 `\\|`。",
+                )
+                .at(*number));
+            }
+        }
+
+        let mut lines = Vec::new();
+        for (column, session) in self.sessions.iter().enumerate().filter(|(_, session)| session.is_some()) {
+            lines.push(Line { session: session.clone(), text: String::new(), number: header.number });
+            for (number, cells) in &rows {
+                let cell =
+                    cells.get(column).map_or("", String::as_str).replace("<br/>", "<br>").replace("<br />", "<br>");
+                lines.extend(cell.split("<br>").map(|part| Line {
+                    number: *number,
+                    text: sql_of(part),
+                    session: None,
+                }));
+            }
+        }
+        Ok(lines)
+    }
+}
+
+fn is_rule(row: &str) -> bool {
+    !row.trim().is_empty()
+        && row.chars().all(|letter| "-=+|: \t".contains(letter) || ('\u{2500}'..='\u{257F}').contains(&letter))
+}
+
+/// A cell without its markup, and without remarks such as "(blocks)".
+fn sql_of(cell: &str) -> String {
+    let cell = cell.trim().trim_matches('*');
+    let cell = cell.strip_prefix('`').and_then(|code| code.rsplit_once('`')).map_or(cell, |(code, _)| code);
+    let cell = cell[transcript::prompt(cell).map_or(0, |prompt| prompt.length)..].trim();
+    if let Some((_, sql)) = TRANSLATIONS.iter().find(|(words, _)| words.split('|').any(|word| word == cell)) {
+        return (*sql).to_owned();
+    }
+
+    let is_sql = |text: &str| {
+        let is_aside = text.starts_with(['(', '（'])
+            && !text.contains(|letter: char| letter.is_ascii_digit() || "',".contains(letter));
+        let has_clause = text.contains('=') || text.contains(';') || text.to_ascii_uppercase().contains(" FROM ");
+        !is_aside
+            && !transcript::is_message(text)
+            && !text.starts_with("ERROR")
+            && (has_clause || begins_any(text, SQL_WORDS))
+    };
+    match cell.rsplit_once([';', '；']).filter(|(sql, _)| sql.matches('\'').count() % 2 == 0) {
+        _ if !is_sql(cell) => String::new(),
+        Some((sql, remark)) if !begins_any(remark.trim(), OPENERS) => format!("{sql};"),
+        _ => cell.to_owned(),
+    }
+}

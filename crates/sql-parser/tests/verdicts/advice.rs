@@ -1,0 +1,90 @@
+//! The cause of a deadlock, and the changes that the search has confirmed.
+
+use crate::{TABLE, answered, example, file};
+use faultline_sql::answer::Finding;
+use faultline_sql::{EXAMPLES, NO_DEADLOCK, Verdict};
+
+const FAMILY: &str = "CREATE TABLE p (id INT PRIMARY KEY, v INT); INSERT INTO p VALUES (1, 0); \
+    CREATE TABLE c (id INT PRIMARY KEY, p_id INT, CONSTRAINT fk_p FOREIGN KEY (p_id) REFERENCES p (id));";
+
+fn deadlock(source: &str, query: &str) -> Finding {
+    answered(source, &format!("{query}&property={NO_DEADLOCK}")).unwrap().findings.remove(0)
+}
+
+fn two(setup: &str, first: &str, second: &str) -> String {
+    file(setup, &[&format!("BEGIN; {first}; COMMIT;"), &format!("BEGIN; {second}; COMMIT;")])
+}
+
+fn child_then_parent() -> String {
+    let session = |id| format!("INSERT INTO c VALUES ({id}, 1); SELECT * FROM p WHERE id = 1 FOR UPDATE");
+    two(FAMILY, &session(1), &session(2))
+}
+
+fn opposite_orders() -> String {
+    let update = |id| format!("UPDATE t SET v = 0 WHERE id = {id}");
+    two(TABLE, &[1, 2].map(update).join("; "), &[2, 1].map(update).join("; "))
+}
+
+#[test]
+fn the_cause_is_named() {
+    let twice = |sql: &str| two(TABLE, sql, sql);
+    let gap = twice("SELECT * FROM t WHERE id = 5 FOR UPDATE; INSERT INTO t VALUES (5, 0)");
+    let upgrade = twice("SELECT * FROM t WHERE id = 1 FOR SHARE; UPDATE t SET v = 0 WHERE id = 1");
+    let plain = twice("SELECT * FROM t WHERE id = 1; UPDATE t SET v = 0 WHERE id = 1");
+    let keys = two(TABLE, "INSERT INTO t VALUES (5, 0), (6, 0)", "INSERT INTO t VALUES (6, 0), (5, 0)");
+
+    for (source, query, cause) in [
+        (child_then_parent(), "engine=mysql", "the foreign key fk_p"),
+        (child_then_parent(), "engine=postgresql", "the foreign key fk_p"),
+        (opposite_orders(), "engine=mysql", "the lock order"),
+        (opposite_orders(), "engine=postgresql", "the lock order"),
+        (gap, "engine=mysql", "a gap lock"),
+        (upgrade, "engine=postgresql", "a lock upgrade"),
+        (plain, "engine=mysql&isolation=serializable", "the isolation level"),
+        (keys.clone(), "engine=mysql", "the duplicate-key check"),
+        (keys, "engine=postgresql", "a unique key"),
+    ] {
+        let finding = deadlock(&source, query);
+        let named = finding.cause.unwrap().en;
+        assert!(named.starts_with(&format!("The cause is {cause}")), "{query}: {named}\n{source}");
+        assert_eq!(finding.cycle.iter().map(|wait| wait.is_victim).filter(|it| *it).count(), 1);
+        assert!(finding.advice.last().unwrap().text.en.contains("must retry"));
+    }
+}
+
+#[test]
+fn following_the_advice_ends_the_deadlock() {
+    let mut followed = [0, 0];
+    let examples = EXAMPLES.iter().map(|it| example(it.id));
+    for source in examples.chain([child_then_parent(), opposite_orders()]) {
+        for engine in ["engine=mysql", "engine=postgresql"].into_iter().filter(|it| answered(&source, it).is_ok()) {
+            for advice in deadlock(&source, engine).advice {
+                if let Some(level) = &advice.isolation {
+                    assert_eq!(deadlock(&source, &format!("{engine}&isolation={level}")).verdict, Verdict::Verified);
+                    followed[0] += 1;
+                }
+                if !advice.sql.is_empty() {
+                    let locked = source.replace("BEGIN;", &format!("BEGIN; {}", advice.sql.join(" ")));
+                    assert_eq!(deadlock(&locked, engine).verdict, Verdict::Verified, "{locked}");
+                    followed[1] += 1;
+                }
+            }
+        }
+    }
+    assert!(followed.iter().all(|count| *count > 0), "{followed:?}");
+}
+
+#[test]
+fn a_level_that_also_deadlocks_is_not_offered() {
+    assert!(deadlock(&opposite_orders(), "engine=mysql").advice.iter().all(|advice| advice.isolation.is_none()));
+}
+
+#[test]
+fn a_text_that_suits_both_engines_is_checked_on_both() {
+    let gap = "SELECT * FROM t WHERE id = 5 FOR UPDATE; INSERT INTO t VALUES (5, 0)";
+    let other = |query| answered(&two(TABLE, gap, gap), query).unwrap().other_engine;
+    assert!(
+        other("").unwrap().en.contains("PostgreSQL differs at read committed. Can these transactions deadlock? No")
+    );
+    assert_eq!(other("engine=mysql"), None);
+}

@@ -1,0 +1,2 @@
+CREATE TABLE shelf (id INT PRIMARY KEY, books INT NOT NULL);
+CREATE TABLE book (id INT PRIMARY KEY, shelf_id INT NOT NULL, FOREIGN KEY (shelf_id) REFERENCES shelf (id));

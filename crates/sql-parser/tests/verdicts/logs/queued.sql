@@ -1,0 +1,1 @@
+CREATE TABLE task (id INT AUTO_INCREMENT PRIMARY KEY, owner INT, v INT, KEY idx_owner (owner));

@@ -1,0 +1,1 @@
+CREATE TABLE pref (name VARCHAR(40) PRIMARY KEY, v INT);

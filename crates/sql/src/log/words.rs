@@ -1,0 +1,134 @@
+//! A log's locks and waits in words.
+
+use super::{Log, Place, RecordLock, Request};
+use crate::answer::{Note, Span};
+use crate::explain::words::{abridged, verbatim};
+use faultline_database::Engine;
+use faultline_text::{Text, say};
+
+/// "an exclusive gap lock".
+fn kind(lock: &RecordLock) -> Text {
+    let mode = if lock.is_exclusive { Text::new("an exclusive", "排他") } else { Text::new("a shared", "共享") };
+    let is_at_end = !lock.records.is_empty() && lock.records.iter().all(|record| record.key.is_none());
+    match lock.span {
+        Span::InsertIntention => Text::new("an insert intention lock", "插入意向锁"),
+        Span::Record => say!("{mode} record lock", "{mode:#}记录锁"),
+        Span::NextKey if !is_at_end => say!("{mode} next-key lock", "{mode:#}临键锁"),
+        Span::Gap | Span::NextKey => say!("{mode} gap lock", "{mode:#}间隙锁"),
+    }
+}
+
+/// "the gap before (20, 2) in orders.idx_no".
+fn target(lock: &RecordLock) -> Text {
+    let index = verbatim(&format!("{}.{}", lock.table, lock.index));
+    let keys = Vec::from_iter(lock.records.iter().filter_map(|record| record.key.clone()));
+    let listed = abridged(&keys);
+    match (lock.span, keys.is_empty()) {
+        (_, true) if !lock.records.is_empty() => say!("the last gap of {index}", "{index:#}的最后一个间隙"),
+        (Span::Gap | Span::InsertIntention, true) => say!("a gap in {index}", "{index:#}的某个间隙"),
+        (Span::Gap | Span::InsertIntention, false) => {
+            say!("the gap before {listed} in {index}", "{index:#}中 {listed:#} 之前的间隙")
+        }
+        (_, true) => say!("a record in {index}", "{index:#}的某条记录"),
+        (_, false) => say!("record {listed} in {index}", "{index:#}的记录 {listed:#}"),
+    }
+}
+
+pub(super) fn held(locks: &[RecordLock]) -> Option<Text> {
+    let granted = Vec::from_iter(locks.iter().filter(|lock| !lock.is_waiting));
+    let list = Text::list(granted.iter().map(|lock| {
+        let [kind, target] = [kind(lock), target(lock)];
+        say!("{kind} on {target}", "{target:#}上的{kind:#}")
+    }));
+    (!granted.is_empty()).then(|| say!("holds {list}", "持有{list:#}"))
+}
+
+pub(super) fn wait(log: &Log, waiter: usize) -> Text {
+    let other = verbatim(&log.blocker(waiter).name);
+    let request = match &log.parties[waiter].request {
+        Request::Record(request) => request,
+        Request::Row(None) => {
+            return say!("waits for a row that {other} has locked or written", "等待{other:#}已锁定或写入的某一行");
+        }
+        Request::Row(Some(Place { relation, is_index: true, .. })) => {
+            return say!(
+                "waits for {other}'s uncommitted write of the same key in {relation}",
+                "等待{other:#}对 {relation} 中同一个键尚未提交的写入"
+            );
+        }
+        Request::Row(Some(Place { relation, tuple, .. })) => {
+            return say!(
+                "waits for the row of {relation} at ctid {tuple}, which {other} has locked",
+                "等待 {relation} 中 ctid 为 {tuple} 的行，它已被{other:#}锁定"
+            );
+        }
+        Request::Advisory(key) => {
+            return say!("waits for {other}'s advisory lock {key}", "等待{other:#}持有的咨询锁 {key}");
+        }
+        Request::Other(lock) => return say!("waits for {lock}, which {other} blocks", "等待 {lock}，被{other:#}阻塞"),
+    };
+
+    let [wanted, target] = [kind(request), target(request)];
+    let wants = match request.span {
+        Span::InsertIntention => say!("waits to insert into {target}", "等待向{target:#}插入"),
+        _ => say!("waits for {wanted} on {target}", "等待{target:#}上的{wanted:#}"),
+    };
+    match log.obstacle(waiter).map(|lock| (kind(lock), lock.is_waiting)) {
+        Some((held, false)) => say!("{wants}, where {other} holds {held}", "{wants:#}，{other:#}在此持有{held:#}"),
+        Some((held, true)) => {
+            say!("{wants}, behind {other}'s request for {held}", "{wants:#}，排在{other:#}的{held:#}请求之后")
+        }
+        None => say!("{wants}; the log omits {other}'s lock there", "{wants:#}；日志没有给出{other:#}在此处的锁"),
+    }
+}
+
+/// What the log cannot show.
+pub(super) fn limits(log: &Log) -> Text {
+    let mut all = vec![Text::new(
+        "The log shows only the statement that each transaction was running, not the earlier ones that may have taken its locks, nor its isolation level.",
+        "日志只记录每个事务正在执行的语句，不包含此前可能加锁的语句，也不包含隔离级别。",
+    )];
+    if log.parties.iter().any(|party| party.statement.is_none()) {
+        all.push(match log.engine {
+            Engine::InnoDb => Text::new("A statement is missing from this log.", "这份日志缺少语句。"),
+            Engine::Postgres => Text::new(
+                "The statements are in the server's log, not in the client's error.",
+                "语句记录在服务器日志中，客户端收到的错误里没有。",
+            ),
+        });
+    }
+    if log.engine == Engine::Postgres {
+        all.push(Text::new(
+            "PostgreSQL names only the row that the victim waits for.",
+            "PostgreSQL 只给出被回滚的事务等待的那一行。",
+        ));
+    }
+    if log.is_abridged {
+        all.push(Text::new(
+            "MySQL 5.7 omits the first transaction's locks, and any third transaction in the cycle.",
+            "MySQL 5.7 不记录第一个事务持有的锁，也不记录环中的第三个事务。",
+        ));
+    }
+    if log.victim.is_none() {
+        all.push(Text::new(
+            "This log does not say which transaction was rolled back.",
+            "这份日志没有说明哪个事务被回滚。",
+        ));
+    }
+    all.into_iter().reduce(|earlier, next| say!("{earlier} {next}", "{earlier:#}{next:#}")).unwrap_or(Text::NONE)
+}
+
+pub(super) fn notes(log: &Log) -> Vec<Note> {
+    let count = log.count;
+    let several = (count > 1).then(|| {
+        say!(
+            "The text has {count} deadlocks. This is the last that is whole.",
+            "文本中有 {count} 次死锁，这里显示最后一次完整的记录。"
+        )
+    });
+    let keys = (log.engine == Engine::InnoDb).then_some(Text::new(
+        "The log has keys as bytes. Without a schema, their types are inferred. A key in a secondary index ends with the primary key.",
+        "日志中的键是原始字节；没有表结构时，类型是推断出来的。二级索引的键以主键结尾。",
+    ));
+    several.into_iter().chain(keys).map(|text| Note::new(None, text)).collect()
+}

@@ -1,0 +1,142 @@
+//! Partial-order reduction: the commands that commute with everything that the other sessions can do.
+//!
+//! A session whose next step belongs to one takes it at once, and no other order is tried. That keeps every deadlock and
+//! every final state, which are all that the properties depend on.
+
+use crate::run::Design;
+use crate::workload::Command;
+use faultline_database::{Action, Engine, Footprint, Isolation, Statement};
+use std::ops::Range;
+
+/// For each session and command, whether it is independent.
+pub(crate) struct Independence(Vec<Vec<bool>>);
+
+/// One session's commands, with their footprints.
+struct Analysis<'a> {
+    design: &'a Design<'a>,
+    session: usize,
+    commands: &'a [Command],
+    footprints: &'a [Footprint],
+    /// Of all other sessions.
+    others: Footprint,
+    levels: &'a [Isolation],
+}
+
+impl Independence {
+    /// Only the commands that touch no data, such as `BEGIN`.
+    pub fn trivial(design: &Design) -> Independence {
+        Independence(
+            design.sessions.iter().map(|it| it.commands.iter().map(Command::is_independent).collect()).collect(),
+        )
+    }
+
+    pub fn of(design: &Design) -> Independence {
+        // After a rollback to a savepoint, InnoDB's undone inserts leave gap locks, and a session may skip commands.
+        if design.sessions.len() == 1 || design.commands().any(|it| matches!(it.statement, Statement::Restore(_))) {
+            return Independence::trivial(design);
+        }
+
+        let levels =
+            Vec::from_iter(design.commands().filter_map(Command::chosen_level).chain([design.schema().isolation]));
+        let statements = Vec::from_iter(design.commands().map(|command| &command.statement));
+        let all = Footprint::of_all(&design.database, &statements, levels.contains(&Isolation::Serializable));
+
+        let mut start = 0;
+        let mut sessions = Vec::new();
+        for (session, own) in design.sessions.iter().enumerate() {
+            let range = start..start + own.commands.len();
+            let mut others = Footprint::default();
+            all[..range.start].iter().chain(&all[range.end..]).for_each(|footprint| others.add(footprint));
+
+            start = range.end;
+            let analysis =
+                Analysis { design, session, commands: &own.commands, footprints: &all[range], others, levels: &levels };
+            sessions.push(analysis.independent());
+        }
+        Independence(sessions)
+    }
+
+    pub fn has(&self, session: usize, command: usize) -> bool {
+        self.0[session].get(command) == Some(&true)
+    }
+}
+
+impl Analysis<'_> {
+    fn independent(&self) -> Vec<bool> {
+        let is_advisory = |command: &Command| matches!(command.statement, Statement::Advisory(_));
+        let has_advisory = self.commands.iter().any(is_advisory);
+        // A broken connection releases an advisory lock, so it matters between which two statements it breaks.
+        if has_advisory && self.design.faults > 0 {
+            return self.commands.iter().map(Command::is_independent).collect();
+        }
+
+        let is_postgres = self.design.schema().engine == Engine::Postgres;
+        let is_disjoint = Vec::from_iter((0..self.commands.len()).map(|position| self.is_disjoint(position)));
+        let is_independent = |(position, command): (usize, &Command)| {
+            let is_alone = !has_advisory && self.transaction(position).all(|other| is_disjoint[other]);
+            match command.statement {
+                _ if command.is_independent() => true,
+                // Another transaction's commit can doom this one at any of its statements.
+                _ if is_postgres && self.levels.contains(&Isolation::Serializable) => is_alone,
+                Statement::Commit | Statement::Rollback => is_alone,
+                Statement::Query(_) | Statement::Compound(_) => {
+                    is_disjoint[position] && !(is_postgres && self.reorders_heap(position))
+                }
+                _ => false,
+            }
+        };
+        self.commands.iter().enumerate().map(is_independent).collect()
+    }
+
+    /// The positions of the commands in the same transaction.
+    fn transaction(&self, position: usize) -> Range<usize> {
+        let is_last = |position: &usize| !self.design.is_in_transaction(self.session, *position);
+        let start = (0..position).rfind(is_last).map_or(0, |last| last + 1);
+        start..(position..self.commands.len()).find(is_last).map_or(self.commands.len(), |last| last + 1)
+    }
+
+    fn is_disjoint(&self, position: usize) -> bool {
+        let footprint = &self.footprints[position];
+        let transaction = self.transaction(position);
+        let is_innodb = self.design.schema().engine == Engine::InnoDb;
+        let earlier = &self.footprints[..transaction.start];
+        if footprint.conflicts_with(&self.others)
+            || (is_innodb && earlier.iter().any(|it| footprint.meets_removals(it)))
+        {
+            return false;
+        }
+
+        // A snapshot decides what the later reads see, and holds off InnoDB's purge.
+        let surely_has_snapshot = (transaction.start..position).any(|it| {
+            self.uses_snapshot(it)
+                && self.footprints[it].has_scans()
+                && matches!(self.commands[it].statement, Statement::Query(_))
+        });
+        let keeps_snapshot =
+            self.levels.iter().any(|level| *level >= Isolation::RepeatableRead) && transaction.len() > 1;
+        if !self.uses_snapshot(position) || surely_has_snapshot || !keeps_snapshot {
+            return true;
+        }
+        let mut later = (position..transaction.end).filter(|it| self.uses_snapshot(*it));
+        !(is_innodb && self.design.has_server_choices())
+            && !later.any(|it| self.footprints[it].conflicts_with(&self.others))
+    }
+
+    fn uses_snapshot(&self, position: usize) -> bool {
+        let statement = &self.commands[position].statement;
+        match (self.design.schema().engine, statement) {
+            (_, Statement::Begin(begin)) => begin.takes_snapshot,
+            (Engine::InnoDb, _) => statement.queries().iter().any(|query| query.action == Action::Select(None)),
+            (Engine::Postgres, _) => !statement.queries().is_empty(),
+        }
+    }
+
+    /// A write moves its row to the end of the heap. A later scan of it and of another session's row can tell which came first.
+    fn reorders_heap(&self, position: usize) -> bool {
+        let is_contested = |scan: &&Footprint| scan.has_several_rows() && scan.conflicts_with(&self.others);
+        self.footprints[position + 1..]
+            .iter()
+            .filter(is_contested)
+            .any(|scan| scan.conflicts_with(&self.footprints[position]))
+    }
+}
