@@ -68,7 +68,7 @@ impl Printing<'_> {
         if brief.next == Some(NextStep::SearchLonger) {
             writeln!(out, "To search longer, add {}", self.longer)?;
         }
-        if !self.is_verbose {
+        if !self.is_verbose && !brief.omitted.is_empty() {
             writeln!(out, "Add --verbose for {}.", Text::list(brief.omitted.clone()))?;
         }
         Ok(())

@@ -98,7 +98,7 @@ fn Actions(props: &ActionsProps) -> Html {
     };
     html! {
         <div class="sql-actions">
-            { toggle(Panel::Replay, &REPLAY) }
+            if !props.script.is_empty() { { toggle(Panel::Replay, &REPLAY) } }
             <button class="button" {onclick}>{ app.text(&COPY_IMAGE) }</button>
             { toggle(Panel::Share, &words::SHARE) }
             if let Some(src) = (*refused).clone() { <img class="to-save" {src} alt={props.question.clone()} /> }

@@ -1,13 +1,14 @@
 //! The answer's panel: its sentence and verdicts, or why there are none.
 
 use super::workspace::{Message, Shown, View};
-use super::{actions, assumptions, run};
+use super::{actions, assumptions, cause, run};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline::picture::sql::{Headline, engine_name};
+use faultline::say;
 use faultline::scenario::front::MANUAL_FOLDER;
 use faultline::state::verdict::PropertyStatus;
-use faultline::text::{Language, Text};
+use faultline::text::{Language, Text, grouped};
 use faultline_sql::answer::Finding;
 use faultline_sql::{Error, Isolation, NO_DEADLOCK, SERIALIZABLE, Verdict, level_title, levels};
 use yew::prelude::*;
@@ -23,10 +24,9 @@ pub(super) fn answer(view: &View) -> Html {
             aria-label={view.say("Answer", "结论")} aria-busy={is_running.to_string()}>
             <div class="sql-status" role="status">
                 if is_running {
-                    { pending(view.say("Checking every interleaving…", "正在检查所有交错顺序…"), view.say("Stop", "停止"),
-                        view.scope.callback(|_| Message::Stop)) }
+                    { pending(checking(view), view.say("Stop", "停止"), view.scope.callback(|_| Message::Stop)) }
                 } else if is_stale {
-                    { pending(view.say("This version has not been checked.", "当前内容尚未检查。"), view.say("Check now", "立即检查"),
+                    { pending(view.say("This version has not been checked.", "当前内容尚未检查。").into(), view.say("Check now", "立即检查"),
                         view.scope.callback(|_| Message::Check)) }
                 } else if let Some(shown) = &shown {
                     { sentence(view, shown) }
@@ -38,7 +38,8 @@ pub(super) fn answer(view: &View) -> Html {
             if let Some(shown) = &shown {
                 // During a check, the control that has started it keeps the focus.
                 <div class="sql-result" inert={is_stale && !is_running}>
-                    { verdicts(view, shown) }
+                    if !shown.answer.is_only_logged() { { verdicts(view, shown) } }
+                    { cause::cause(view, shown) }
                     { run::steps(view, shown) }
                     { run::locks(view, shown) }
                     { actions::actions(view, shown) }
@@ -49,12 +50,26 @@ pub(super) fn answer(view: &View) -> Html {
     }
 }
 
-fn pending(sentence: String, action: String, onclick: Callback<MouseEvent>) -> Html {
+/// The count changes several times a second, which a screen reader must not read out.
+fn checking(view: &View) -> Html {
+    let states = view.workspace.checker.states();
+    let number = grouped(states);
+    html! {
+        <span>
+            { view.say("Checking every interleaving…", "正在检查所有交错顺序…") }
+            if states > 0 {
+                <span id="sql-progress" class="muted" aria-hidden="true">{ view.app.text(&say!(" {number} states", " {number} 个状态")) }</span>
+            }
+        </span>
+    }
+}
+
+fn pending(sentence: Html, action: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <p class="sql-pending">{ sentence }<button class="button" {onclick}>{ action }</button></p> }
 }
 
 /// What is between backticks is code. An odd one, which may be from the user's text, leaves the message as it is.
-fn with_code(text: &str) -> Html {
+pub(super) fn with_code(text: &str) -> Html {
     if !text.matches('`').count().is_multiple_of(2) {
         return text.into();
     }

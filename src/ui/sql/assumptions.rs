@@ -26,15 +26,19 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
                     { view.say("Check all interleavings and properties", "检查所有交错顺序和性质") }
                 </button>
             }
-            <details>
-                <summary>{ view.app.text(&say!("Details: {details}", "详情：{}", details.zh)) }</summary>
+            if answer.is_only_logged() {
                 { for answer.notes.iter().map(note) }
-                <ul class="sql-plans">{ for answer.plans.iter().map(|it| plan(view, it, &link.source)) }</ul>
-                <label class="program-switch">
-                    <input type="checkbox" checked={view.workspace.document.link.options.faults > 0} onchange={toggle_faults} />
-                    { view.say("A connection may break", "连接可能中断") }
-                </label>
-            </details>
+            } else {
+                <details>
+                    <summary>{ view.app.text(&say!("Details: {details}", "详情：{}", details.zh)) }</summary>
+                    { for answer.notes.iter().map(note) }
+                    <ul class="sql-plans">{ for answer.plans.iter().map(|it| plan(view, it, &link.source)) }</ul>
+                    <label class="program-switch">
+                        <input type="checkbox" checked={view.workspace.document.link.options.faults > 0} onchange={toggle_faults} />
+                        { view.say("A connection may break", "连接可能中断") }
+                    </label>
+                </details>
+            }
             { run::tables(view, shown) }
             if is_embedded {
                 <details>

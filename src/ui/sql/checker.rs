@@ -3,6 +3,7 @@
 use crate::ui::worker::Worker;
 use faultline::text::Text;
 use faultline::worker::message::{Request, SQL_PREFIX};
+use faultline_sql::answer::Update;
 use faultline_sql::{Answer, Error, Link};
 use js_sys::Uint8Array;
 use yew::Callback;
@@ -17,23 +18,30 @@ pub type Outcome = Result<Answer, Vec<Error>>;
 pub struct Checker {
     worker: Option<Worker>,
     is_running: bool,
-    /// Receives the worker's response, or `None` if it has failed, and passes it to [`Checker::finish`].
+    /// What the running check has searched so far.
+    states: u64,
+    /// Receives the worker's response, or `None` if it has failed, and passes it to [`Checker::receive`].
     on_response: Callback<Option<Uint8Array>>,
 }
 
 impl Checker {
     pub fn new(on_response: Callback<Option<Uint8Array>>) -> Checker {
-        Checker { worker: None, is_running: false, on_response }
+        Checker { worker: None, is_running: false, states: 0, on_response }
     }
 
     pub fn is_running(&self) -> bool {
         self.is_running
     }
 
+    pub fn states(&self) -> u64 {
+        self.states
+    }
+
     /// Supersedes the running check.
     pub fn start(&mut self, link: &Link) {
         self.stop();
         self.is_running = true;
+        self.states = 0;
         if self.worker.is_none() {
             let respond = self.on_response.clone();
             let fail = self.on_response.clone();
@@ -56,12 +64,21 @@ impl Checker {
         }
     }
 
-    pub fn finish(&mut self, response: Option<Uint8Array>) -> Outcome {
-        let Some(outcome) = response.and_then(|bytes| postcard::from_bytes(&bytes.to_vec()).ok()) else {
-            self.stop();
-            return Err(vec![Error::new(FAILED)]);
-        };
-        self.is_running = false;
-        outcome
+    /// The outcome, once the check has finished.
+    pub fn receive(&mut self, response: Option<Uint8Array>) -> Option<Outcome> {
+        match response.and_then(|bytes| postcard::from_bytes(&bytes.to_vec()).ok()) {
+            Some(Update::Searched { states }) => {
+                self.states = states;
+                None
+            }
+            Some(Update::Finished(outcome)) => {
+                self.is_running = false;
+                Some(*outcome)
+            }
+            None => {
+                self.stop();
+                Some(Err(vec![Error::new(FAILED)]))
+            }
+        }
     }
 }

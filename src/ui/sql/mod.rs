@@ -5,10 +5,11 @@
 mod actions;
 mod answer;
 mod assumptions;
+mod cause;
 mod checker;
 mod document;
-mod locks;
 mod pane;
+mod picture;
 mod run;
 mod select;
 mod workspace;

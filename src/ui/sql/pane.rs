@@ -17,8 +17,8 @@ const UNSAVED: Text = Text::new(
     "浏览器无法保存草稿。请另存为文件，以免丢失。",
 );
 const FORMAT: Text = Text::new(
-    "“-- session NAME” starts a session; your tables and rows come first. Nothing leaves your browser.",
-    "先粘贴建表语句和数据，每个会话以“-- session 名称”开头。检查全在浏览器里完成，不会上传。",
+    "Paste a deadlock log, or your tables and rows with each session after “-- session NAME”. Nothing leaves your browser.",
+    "粘贴死锁日志，或者建表语句、数据和各个会话（以“-- session 名称”开头）。内容不会上传。",
 );
 
 pub(super) fn documents(view: &View) -> Html {

@@ -1,6 +1,6 @@
 //! A run: the sessions side by side, and the locks after the selected step.
 
-use super::locks::LockPicture;
+use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
 use faultline::picture::sql::{main_steps, outcome};
 use faultline::say;
@@ -42,7 +42,9 @@ pub(super) fn steps(view: &View, shown: &Shown) -> Html {
     };
     html! {
         <div class="sql-steps" data-sessions={sessions.len().to_string()}>
-            if shown.finding.counterexample.is_none() && sessions.len() > 1 {
+            if shown.answer.is_only_logged() {
+                <p class="muted">{ view.say("The last statement of each transaction:", "各事务的最后一条语句：") }</p>
+            } else if shown.finding.counterexample.is_none() && sessions.len() > 1 {
                 <p class="muted">{ view.say("One of the interleavings:", "其中一种交错顺序：") }</p>
             }
             <div class="sql-sessions" aria-hidden="true">{ for sessions.iter().map(|name| html! { <b>{ name.as_str() }</b> }) }</div>
@@ -56,7 +58,12 @@ pub(super) fn locks(view: &View, shown: &Shown) -> Html {
     let Some(step) = shown.step() else { return Html::default() };
     let number = listed(view, shown).iter().take_while(|position| **position <= shown.selected).count();
     let has_locks = step.indexes.iter().any(|index| !index.locks.is_empty());
+    if shown.answer.is_only_logged() && !has_locks {
+        return Html::default();
+    }
+
     let title = view.app.text(&match has_locks {
+        _ if shown.answer.is_only_logged() => Text::new("Locks in the log", "日志中的锁"),
         true => say!("Locks at step {number}", "第 {number} 步的锁"),
         false => say!("No row locks at step {number}", "第 {number} 步没有行锁"),
     });
@@ -75,7 +82,8 @@ pub(super) fn locks(view: &View, shown: &Shown) -> Html {
                 }
             </header>
             if has_locks {
-                <LockPicture step={step.clone()} sessions={shown.answer.sessions.clone()} language={view.app.language()} {title} />
+                <Picture subject={Subject::Locks { step: step.clone().into(), sessions: shown.answer.sessions.clone() }}
+                    language={view.app.language()} {title} />
             }
         </div>
     }
@@ -117,10 +125,12 @@ pub(super) fn tables(view: &View, shown: &Shown) -> Html {
                     { table(&title, &columns.map(|(english, chinese)| view.say(english, chinese)), &locks) }
                 </details>
             }
-            <details>
-                <summary>{ view.say("Committed rows at the end", "最终已提交的数据") }</summary>
-                { for shown.run.tables.iter().map(rows) }
-            </details>
+            if !shown.run.tables.is_empty() {
+                <details>
+                    <summary>{ view.say("Committed rows at the end", "最终已提交的数据") }</summary>
+                    { for shown.run.tables.iter().map(rows) }
+                </details>
+            }
         </>
     }
 }

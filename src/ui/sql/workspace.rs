@@ -27,6 +27,8 @@ const STACKED: &str = "(max-width: 999px)";
 
 pub enum Message {
     Typed(String),
+    /// Adds to the end of the text, and checks it.
+    Append(String),
     /// An example's ID, or a draft's creation time.
     Choose(String),
     SetOptions(Options),
@@ -189,6 +191,12 @@ impl Component for Workspace {
                 self.property = None;
                 self.write_address(app);
             }
+            Message::Append(text) => {
+                self.document.edit(format!("{}\n{text}", self.document.link.source.trim_end()));
+                self.checker.start(&self.document.link);
+                self.write_address(app);
+                editor::focus();
+            }
             Message::Choose(choice) => {
                 let example = Example::named(&choice).map(|example| Document::new(example.link(app.language())));
                 let draft = || choice.parse().ok().and_then(Draft::read).map(Document::of_draft);
@@ -213,8 +221,10 @@ impl Component for Workspace {
             }
             Message::Stop => self.checker.stop(),
             Message::Responded(response) => {
-                self.checked = Some((self.document.link.clone(), Shared::new(self.checker.finish(response))));
-                self.step = None;
+                if let Some(outcome) = self.checker.receive(response) {
+                    self.checked = Some((self.document.link.clone(), Shared::new(outcome)));
+                    self.step = None;
+                }
             }
             Message::ShowProperty(property) => {
                 self.property = Some(property);

@@ -115,8 +115,7 @@ impl Design {
 
     pub fn answer(&self, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Failure> {
         let source = &self.link.source;
-        faultline_sql_parser::parse(source, options.engine)
-            .and_then(|workload| faultline_sql::check(&workload, options, budget, watch).map_err(|error| vec![error]))
+        faultline_sql_parser::answer(source, options, budget, watch)
             .map_err(|errors| self.origin.located(source, errors))
     }
 
@@ -139,7 +138,7 @@ impl Design {
     pub fn link_of(&self, answer: &Answer, run: &Run, properties: &[&str]) -> String {
         let mut design = self.clone().with_properties(properties);
         design.link.options.engine = Some(answer.engine);
-        design.link.options.order = Some(run.order.clone());
+        design.link.options.order = Some(run.order.clone()).filter(|_| answer.reproduction.is_none());
         design.to_string()
     }
 }

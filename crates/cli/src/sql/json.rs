@@ -9,7 +9,7 @@ use faultline_check::PropertyKind;
 use faultline_check::search::End;
 use faultline_export::json::text;
 use faultline_search::verdicts::Row;
-use faultline_sql::answer::{Finding, Level, Lock, Plan, Run, Status, Step};
+use faultline_sql::answer::{Advice, Finding, Level, Lock, Plan, Reproduction, Run, Status, Step, Wait};
 use faultline_sql::{Answer, Verdict, engine_word, level_word};
 use serde_json::{Value, json};
 
@@ -66,7 +66,7 @@ pub(super) fn checked(searched: &Searched, limit: End) -> Value {
 
     let object = json!({
         "protocol": "sql",
-        "partial_order": false,
+        "partial_order": true,
         "symmetry": false,
         "faults": { "disconnect": design.link.options.faults },
         "end": end.word(),
@@ -89,10 +89,15 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
     verdicts::add_to_json(verdicts, &mut object);
 
     let level = |level: &Level| (level_word(level.isolation), verdict(level.verdict).word());
+    let wait = |it: &Wait| json!({ "waiter": it.waiter.en, "waits": text(&it.text), "victim": it.is_victim });
+    let advice = |it: &Advice| json!({ "text": text(&it.text), "isolation": it.isolation, "sql": it.sql });
     for (index, finding) in answer.findings.iter().enumerate() {
         let row = &mut object["verdicts"][index];
         row["other_levels"] = finding.other_levels.iter().map(level).collect();
         row["needs_race"] = finding.counterexample.as_ref().map(|run| run.needs_race).into();
+        row["cause"] = finding.cause.as_ref().map(text).into();
+        row["cycle"] = finding.cycle.iter().map(wait).collect();
+        row["advice"] = finding.advice.iter().map(advice).collect();
     }
 
     let plan = |plan: &Plan| json!({ "line": design.origin.line(plan.line), "index": plan.index, "alternatives": plan.alternatives });
@@ -100,7 +105,13 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
     object["isolation"] = level_word(answer.isolation).into();
     object["plans"] = answer.plans.iter().map(plan).collect();
     object["events"] = events(design, answer).collect();
+    object["other_engine"] = answer.other_engine.as_ref().map(text).into();
+    object["log"] = answer.reproduction.as_ref().map(reproduction).into();
     object
+}
+
+fn reproduction(Reproduction { is_reproduced, text: sentence, draft }: &Reproduction) -> Value {
+    json!({ "reproduced": is_reproduced, "sentence": text(sentence), "draft": draft.as_ref().map(|it| &it.en) })
 }
 
 /// JSON Lines: the steps of a run, its verdicts and a summary.

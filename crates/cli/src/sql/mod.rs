@@ -2,6 +2,7 @@
 
 mod design;
 mod json;
+mod progress;
 mod search;
 mod sweep;
 mod text;
@@ -15,10 +16,11 @@ use crate::verdicts::Printing;
 use crate::{FINE, Failure, search_exit_code};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
-use faultline_check::search::{End, Progress};
+use faultline_check::search::End;
 use faultline_export::Form;
 use faultline_sql::answer::Run;
 use faultline_sql::{Answer, Budget, Link, Verdict};
+use faultline_text::Language;
 use std::io::Write;
 use web_time::Instant;
 
@@ -61,7 +63,7 @@ fn refuse_options(names: &[&str], arguments: &ArgMatches) -> Result<(), Failure>
 pub(super) fn explore(options: &Options, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
     refuse_options(&["faults", "at-most", "from", "by"], arguments)?;
     let design = open(arguments)?.with_properties(&options.properties);
-    let searched = Searched::of(&design, budget(options.steps), &mut |_| None)?;
+    let searched = progress::shown(|watch| Searched::of(&design, budget(options.steps), watch))?;
 
     if options.json {
         writeln!(out, "{}", searched.to_json())?;
@@ -83,20 +85,23 @@ pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
     let bounds = Bounds::read(arguments);
     let states_default = u64::from(Budget::COMMAND_LINE.states) * BUDGET_FACTOR;
     let states = arguments.number("states").unwrap_or(states_default);
-    let memory_max = arguments.number("memory-mb").map_or(MEMORY_BYTES_DEFAULT, |_| bounds.options.memory_bytes_max);
+    let mut budget = one_level(Some(states));
+    budget.memory_bytes =
+        arguments.number("memory-mb").map_or(MEMORY_BYTES_DEFAULT, |_| bounds.options.memory_bytes_max);
 
     let start = Instant::now();
-    let mut limit = None;
-    let mut watch = |progress: Progress| {
-        let memory = (progress.memory_bytes > memory_max).then_some(End::Memory);
-        let time = (start.elapsed() >= bounds.time_max).then_some(End::Time);
-        limit = limit.or(memory).or(time);
-        limit
+    let is_late = || start.elapsed() >= bounds.time_max;
+    let searched = progress::shown(|show| {
+        Searched::of(&design, budget, &mut |progress| show(progress).or(is_late().then_some(End::Time)))
+    })?;
+    let limit = match searched.answer.is_out_of_memory {
+        true => End::Memory,
+        false if is_late() => End::Time,
+        false => End::States,
     };
-    let searched = Searched::of(&design, one_level(Some(states)), &mut watch)?;
 
     if bounds.json {
-        writeln!(out, "{}", json::checked(&searched, limit.unwrap_or(End::States)))?;
+        writeln!(out, "{}", json::checked(&searched, limit))?;
     } else {
         writeln!(out, "{}", searched.title())?;
         text::write_search(&searched, Printing { is_verbose: arguments.get_flag("verbose"), longer: LONGER }, out)?;
@@ -145,7 +150,7 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32,
     let file = match *arguments.value::<Format>("as") {
         Format::Text(Form::Picture) => figure()?.into_bytes(),
         Format::Png => export::png(&figure()?, language, &link)?,
-        Format::Text(Form::Sql) => shown_run(&answer()?).script.in_language(language).into(),
+        Format::Text(Form::Sql) => script(&answer()?, language)?.into(),
         Format::Text(Form::Json) => {
             let run = design.clone().with_option("order", &shown_run(&answer()?).order.to_string())?;
             json::run_lines(&run, &run.replay()?).into_bytes()
@@ -154,4 +159,11 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32,
     };
     out.write_all(&file)?;
     Ok(FINE)
+}
+
+fn script(answer: &Answer, language: Language) -> Result<&str, Failure> {
+    match &answer.reproduction {
+        Some(it) if !it.is_reproduced => Err(Failure::Input(format!("there is no script to replay. {}", it.text))),
+        _ => Ok(shown_run(answer).script.in_language(language)),
+    }
 }

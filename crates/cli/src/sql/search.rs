@@ -71,12 +71,10 @@ impl Searched {
         let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
 
         let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
-        brief.scope = answer
-            .other_findings()
-            .filter(|_| self.verdicts.left_out.is_empty())
-            .into_iter()
-            .chain([answer.scope.clone()])
-            .collect();
+        brief.scope.extend(answer.reproduction.as_ref().map(|it| it.text.clone()));
+        brief.scope.extend(answer.other_findings().filter(|_| self.verdicts.left_out.is_empty()));
+        brief.scope.extend(answer.other_engine.clone());
+        brief.scope.push(answer.scope.clone());
         brief.scope.extend(self.verdicts.left_out_sentences().take(1));
         brief.next = (!self.verdicts.is_complete()).then_some(NextStep::SearchLonger);
         brief.omitted = answer.details();

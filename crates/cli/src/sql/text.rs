@@ -6,9 +6,10 @@ use super::shown_run;
 use crate::table::write_table;
 use crate::verdicts::Printing;
 use crate::{Failure, verdicts};
+use faultline_picture::sql::engine_name;
 use faultline_search::Verdicts;
 use faultline_sql::answer::{Finding, Level, Lock, Plan, Record, Run, Status, Step};
-use faultline_sql::{Answer, Engine, Verdict, level_title, level_word};
+use faultline_sql::{Answer, Verdict, level_title, level_word};
 use faultline_text::{Text, counted, say};
 use std::fmt::Alignment;
 use std::io::{self, Write};
@@ -19,14 +20,15 @@ const WIDTH: usize = 92;
 /// With many sessions, their statements overlap like stairs instead of getting narrower than this.
 const STATEMENT_WIDTH_MIN: usize = 40;
 
-/// "MySQL, repeatable read".
+/// "MySQL 8.4, repeatable read".
 pub(super) fn title(design: &Design, answer: &Answer) -> String {
-    let engine = match answer.engine {
-        Engine::InnoDb => "MySQL",
-        Engine::Postgres => "PostgreSQL",
-    };
-    let detected = if design.link.options.engine.is_none() { " (assumed; set engine= to choose)" } else { "" };
-    format!("{engine}{detected}, {}", level_title(answer.isolation).en.to_lowercase())
+    if answer.is_only_logged() {
+        return format!("A deadlock log of {}", answer.engine.name());
+    }
+
+    let is_assumed = design.link.options.engine.is_none() && answer.reproduction.is_none();
+    let assumed = if is_assumed { " (assumed; set engine= to choose)" } else { "" };
+    format!("{}{assumed}, {}", engine_name(answer.engine), level_title(answer.isolation).en.to_lowercase())
 }
 
 /// A step in one sentence.
@@ -73,7 +75,11 @@ pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dy
             faultline_sql::NO_DEADLOCK => write_indexes(design, answer, run, text)?,
             _ => write_tables(run, text)?,
         }
+        write_cause(finding, text)?;
         writeln!(text, "\n    {}\n    {}", found.why, found.link)?;
+    }
+    if let Some(draft) = answer.reproduction.as_ref().and_then(|it| it.draft.as_ref()) {
+        write!(text, "\nTo edit the sessions, append this to the file:\n{draft}")?;
     }
     if answer.lock_summary.is_some() && !verdicts.has_violation() {
         writeln!(text)?;
@@ -107,7 +113,10 @@ pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write
     }
 
     write_scope(design, answer, &search::verdicts(design, answer), text)?;
-    writeln!(text, "This run is order={}. `faultline explore` searches every interleaving.", run.order)?;
+    match &answer.reproduction {
+        Some(reproduction) => writeln!(text, "{}", reproduction.text)?,
+        None => writeln!(text, "This run is order={}. `faultline explore` searches every interleaving.", run.order)?,
+    }
     write_printable(text, out)
 }
 
@@ -141,6 +150,21 @@ fn write_sessions<'a>(
         for line in statement.lines().chain(outcome.lines()) {
             writeln!(out, "{:>8} {margin}| {line}", number.take().unwrap_or_default())?;
         }
+    }
+    Ok(())
+}
+
+fn write_cause(finding: &Finding, out: &mut dyn Write) -> io::Result<()> {
+    if finding.cycle.is_empty() {
+        return Ok(());
+    }
+
+    writeln!(out, "\n    The cycle:")?;
+    finding.cycle.iter().try_for_each(|wait| writeln!(out, "      {}", wait.sentence()))?;
+    finding.cause.iter().try_for_each(|cause| writeln!(out, "    {cause}"))?;
+    for advice in &finding.advice {
+        writeln!(out, "    {}", advice.text)?;
+        advice.sql.iter().try_for_each(|sql| writeln!(out, "      {sql}"))?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! A finding as a standalone SVG file.
 
-use super::{Headline, engine_name, locks, main_steps, outcome};
+use super::{Headline, cycle, engine_name, locks, main_steps, outcome};
 use crate::flow::Area;
 use crate::svg::{ColourScheme, Document, Style, moved, rect, words};
 use crate::text_metrics::{BOLD, wrapped};
@@ -15,7 +15,7 @@ const PADDING: f64 = 8.0;
 const NUMBER_WIDTH: f64 = 30.0;
 const CODE: Style = Style { class: "small", size: 13.0 };
 
-/// The sentence, the sessions side by side and the locks at the key step. `address` is the link to embed.
+/// The sentence, any cycle, the sessions side by side and the locks at the key step. `address` is the link to embed.
 pub fn figure(answer: &Answer, finding: &Finding, language: Language, scheme: ColourScheme, address: &str) -> String {
     let run = answer.run(finding);
     let room = WIDTH_MIN.max(answer.sessions.len() as f64 * SESSION_WIDTH_MIN);
@@ -25,6 +25,7 @@ pub fn figure(answer: &Answer, finding: &Finding, language: Language, scheme: Co
 
     let mut sheet = Sheet { elements: String::new(), width: room.max(locks.width), y: 0.0, answer, language };
     sheet.headline(&headline, finding.has_warning);
+    sheet.cause(finding);
     sheet.session_names();
     for (position, number) in main_steps(run).into_iter().zip(1..) {
         sheet.step(&run.steps[position], number);
@@ -54,7 +55,10 @@ impl Sheet<'_> {
     fn headline(&mut self, headline: &Headline, has_warning: bool) {
         let question = headline.question.in_language(self.language);
         let level = level_title(self.answer.isolation);
-        let setting = [question, engine_name(self.answer.engine), level.in_language(self.language)].join(" · ");
+        let setting = match self.answer.is_only_logged() {
+            true => [question, self.answer.engine.name()].join(" · "),
+            false => [question, engine_name(self.answer.engine), level.in_language(self.language)].join(" · "),
+        };
         let class = match headline.verdict {
             Some(Verdict::Violated) => "caption wrong",
             Some(_) if has_warning => "caption waiting",
@@ -66,6 +70,21 @@ impl Sheet<'_> {
         let sentence = headline.sentence.in_language(self.language);
         let sentence = self.paragraph(Style { class, size: 16.0 * BOLD }, sentence, 0.0, self.width);
         self.elements.extend([setting, sentence]);
+    }
+
+    fn cause(&mut self, finding: &Finding) {
+        if finding.cycle.is_empty() {
+            return;
+        }
+
+        let drawing = cycle(&finding.cycle, self.language, self.width);
+        self.elements += &moved(&drawing.elements, 0.0, self.y + PADDING);
+        self.y += drawing.height + 2.0 * PADDING;
+
+        for text in finding.cause.iter().chain(self.answer.reproduction.as_ref().map(|it| &it.text)) {
+            let lines = self.paragraph(Style::KEY, text.in_language(self.language), 0.0, self.width);
+            self.elements += &lines;
+        }
     }
 
     fn session_names(&mut self) {

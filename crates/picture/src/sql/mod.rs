@@ -1,9 +1,11 @@
 //! The answer to a SQL file: its sessions side by side, and the locks on each index.
 
 mod columns;
+mod cycle;
 mod figure;
 mod locks;
 
+pub use cycle::cycle;
 pub use figure::figure;
 pub use locks::{Drawing, locks};
 

@@ -1,23 +1,28 @@
-//! The picture of the locks, laid out for the width that it has.
+//! A picture of locks or of a cycle, laid out for the width that it has.
 
 use crate::ui::resize::ResizeListener;
 use faultline::picture::path::written;
-use faultline::picture::sql::locks;
+use faultline::picture::sql::{cycle, locks};
 use faultline::text::Language;
-use faultline_sql::answer::Step;
+use faultline_sql::answer::{Step, Wait};
 use web_sys::Element;
 use yew::prelude::*;
 
+#[derive(Clone, PartialEq)]
+pub enum Subject {
+    Locks { step: Box<Step>, sessions: Vec<String> },
+    Cycle(Vec<Wait>),
+}
+
 #[derive(PartialEq, Properties)]
-pub struct LockPictureProps {
-    pub step: Step,
-    pub sessions: Vec<String>,
+pub struct PictureProps {
+    pub subject: Subject,
     pub language: Language,
     pub title: String,
 }
 
 #[component]
-pub fn LockPicture(LockPictureProps { step, sessions, language, title }: &LockPictureProps) -> Html {
+pub fn Picture(PictureProps { subject, language, title }: &PictureProps) -> Html {
     let node = use_node_ref();
     let room = use_state_eq(|| 0);
     use_effect_with(node.clone(), {
@@ -32,7 +37,11 @@ pub fn LockPicture(LockPictureProps { step, sessions, language, title }: &LockPi
     });
 
     // The measured width may have been rounded up.
-    let drawing = locks(step, sessions, *language, f64::from(*room - 1));
+    let room = f64::from(*room - 1);
+    let drawing = match subject {
+        Subject::Locks { step, sessions } => locks(step, sessions, *language, room),
+        Subject::Cycle(waits) => cycle(waits, *language, room),
+    };
     let [width, height] = [drawing.width, drawing.height].map(written);
     // The drawing has escaped its text.
     let svg = format!("<svg class=\"paper\" width=\"{width}\" height=\"{height}\">{}</svg>", drawing.elements);

@@ -1,0 +1,56 @@
+//! Why it deadlocks and what to try, and what the model makes of a log.
+
+use super::picture::{Picture, Subject};
+use super::workspace::{Message, Shown, View};
+use faultline_sql::Isolation;
+use faultline_sql::answer::{Advice, Reproduction, Wait};
+use yew::prelude::*;
+
+pub(super) fn cause(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
+    let has_advice = !finding.advice.is_empty();
+    if finding.cycle.is_empty() && !has_advice && answer.other_engine.is_none() {
+        return Html::default();
+    }
+
+    let sentence = |wait: &Wait| view.app.text(&wait.sentence());
+    let title = Vec::from_iter(finding.cycle.iter().map(sentence)).join(" ");
+    html! {
+        <div class="sql-cause">
+            if !finding.cycle.is_empty() {
+                <Picture subject={Subject::Cycle(finding.cycle.clone())} language={view.app.language()} {title} />
+            }
+            if let Some(cause) = &finding.cause { <p id="sql-cause">{ view.app.text(cause) }</p> }
+            if let Some(it) = &answer.reproduction { { reproduction(view, it) } }
+            if has_advice { <ul id="sql-advice">{ for finding.advice.iter().map(|it| advice(view, it)) }</ul> }
+            if let Some(other) = &answer.other_engine { <p id="sql-other-engine" class="muted">{ view.app.text(other) }</p> }
+        </div>
+    }
+}
+
+fn reproduction(view: &View, reproduction: &Reproduction) -> Html {
+    let draft = reproduction.draft.as_ref().filter(|_| !view.app.state.frame.embedded).map(|it| view.app.text(it));
+    html! {
+        <p id="sql-reproduction" class={(!reproduction.is_reproduced).then_some("is-undecided")}>
+            { super::answer::with_code(&view.app.text(&reproduction.text)) }
+            if let Some(draft) = draft {
+                <button class="button" onclick={view.scope.callback(move |_| Message::Append(draft.clone()))}>
+                    { view.say("Edit the drafted sessions", "编辑起草的会话") }
+                </button>
+            }
+        </p>
+    }
+}
+
+fn advice(view: &View, advice: &Advice) -> Html {
+    html! {
+        <li>
+            { view.app.text(&advice.text) }
+            if let Some(level) = advice.isolation.as_deref().and_then(Isolation::named) {
+                <button class="quiet" onclick={view.change(move |options, _| options.isolation = Some(level))}>
+                    { view.say("Try it", "试一试") }
+                </button>
+            }
+            if !advice.sql.is_empty() { <pre tabindex="0"><code>{ advice.sql.join("\n") }</code></pre> }
+        </li>
+    }
+}
