@@ -2,6 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { open } from "./lib/browser.mjs";
 import { address, follow } from "./lib/laboratory.mjs";
@@ -102,6 +103,58 @@ test("the engine of a file or of pasted SQL is detected, unless the user has cho
     await paste(page, updates([1, 2, 3]));
     await page.locator("#check-sql").click();
     assert.equal(await engine(), "postgresql");
+  }));
+
+/** @param {string} name */
+const recorded = (name) => readFile(new URL(`../../crates/sql-parser/tests/verdicts/logs/${name}`, import.meta.url), "utf8");
+
+test("a log shows its cycle, and with its schema becomes sessions to edit", () =>
+  visit("1/sql", async (page) => {
+    const log = await recorded("mysql-8.4-lock-order.log");
+    const check = async (/** @type {string} */ source) => {
+      await paste(page, source);
+      await page.locator("#check-sql").click();
+      return answer(page);
+    };
+    const reproduction = () => answer(page).then(() => page.locator("#sql-reproduction").innerText());
+
+    await answer(page);
+    assert.match(await check(log.slice(0, 900)), /cut off/);
+    assert.equal(await text(page), log.slice(0, 900));
+
+    assert.match(await check(log), /^Yes: in this log/);
+    assert.match(await reproduction(), /^Not reproduced: there is no schema/);
+    assert.match(await page.locator(".sql-cause [role=img]").getAttribute("aria-label") ?? "", /T1 waits .* account\.PRIMARY.*rolled back/);
+    assert.doesNotMatch(await page.locator("#sql-answer").innerText(), /verified/i);
+    assert.deepEqual((await axe(page).analyze()).violations, []);
+
+    await check(log + (await recorded("lock-order.sql")));
+    assert.match(await reproduction(), /^Reproduced: .* stand-in/);
+    await press(page, "Edit the drafted sessions");
+    await page.locator("#sql-reproduction", { hasText: "your sessions" }).waitFor();
+    assert.match(await text(page), /LATEST DETECTED DEADLOCK[^]*-- session T1[^]*-- stand-in/);
+    assert.match(await page.locator("#sql-advice").innerText(), /SELECT 1 FROM account WHERE id = 1 FOR UPDATE/);
+  }));
+
+test("a deadlock names its cause, and the level that it offers has none", () =>
+  visit("1/sql?example=gap-lock", async (page) => {
+    await answer(page);
+    assert.match(await page.locator("#sql-cause").innerText(), /gap lock/);
+    await press(page, "Try it");
+    assert.match(await answer(page), /^No/);
+    assert.equal(await page.getByLabel("Isolation level").inputValue(), "read-committed");
+  }));
+
+test("a long check shows its progress, and can be stopped", () =>
+  visit("1/sql", async (page) => {
+    const session = `BEGIN;\n${"UPDATE t SET v = v + 1;\n".repeat(20)}COMMIT;`;
+    const sessions = [1, 2, 3, 4, 5, 6].map((name) => `-- session ${name}\n${session}`);
+    await answer(page);
+    await paste(page, ["CREATE TABLE t (id INT PRIMARY KEY, v INT);", "INSERT INTO t VALUES (1, 0), (2, 0), (3, 0);", ...sessions].join("\n"));
+    await page.locator("#check-sql").click();
+    await page.locator("#sql-progress", { hasText: /\d states/ }).waitFor();
+    await press(page, "Stop");
+    await page.getByText("This version has not been checked.").waitFor();
   }));
 
 test("a single session shows its locks, for the index that the user chooses", () =>

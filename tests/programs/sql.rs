@@ -214,3 +214,28 @@ fn ordinary_sql_in_a_folder_is_no_design() {
     assert_eq!(code, FINE, "{output}");
     assert!(output.ends_with("1 design: 1 without a violation. Not checked: 3 ordinary SQL files.\n"), "{output}");
 }
+
+#[test]
+fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
+    let folder = Folder::new("sql-logs");
+    let log = include_str!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-gap.log");
+    let schema = include_str!("../../crates/sql-parser/tests/verdicts/logs/gap.sql");
+
+    for (name, text, is_reproduced) in
+        [("status.log", log.to_owned(), false), ("both.sql", [schema, log].concat(), true)]
+    {
+        let file = folder.write(name, text.as_bytes());
+        let (code, output) = cli(&["explore", &file]);
+        assert!(code == UNEXPECTED && !output.to_lowercase().contains("verified"), "{output}");
+        assert_eq!(output.contains("-- stand-in"), is_reproduced);
+
+        let [object] = &objects(&["explore", &file])[..] else { panic!("one object") };
+        assert_eq!(object["log"]["reproduced"], is_reproduced);
+        assert_eq!(object["verdicts"][0]["cycle"][1]["victim"], true);
+
+        let link = cli(&["link", &file]).1;
+        assert_eq!(cli(&["run", link.trim()]).0, UNEXPECTED);
+        assert!(cli(&["export", link.trim(), "--as", "svg"]).1.contains("T2 is rolled back"));
+        assert_eq!(cli(&["export", &file, "--as", "sql"]).0, if is_reproduced { FINE } else { BAD_INPUT });
+    }
+}

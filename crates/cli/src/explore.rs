@@ -92,7 +92,7 @@ pub(super) fn command() -> Command {
                  Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
                  For SQL, it searches every interleaving of the sessions at each of the engine's isolation levels; the chosen level\n\
                  gives the exit code. `--steps` limits the states of each search (by default {}), and `order=` is ignored.\n\
-                 docs/guide/sql.md describes the file and its options.\n\n\
+                 It also reads a server's deadlock report, in a .sql or .log file. docs/guide/sql.md describes the file and its options.\n\n\
                  In a Markdown file, it searches each fenced block marked `python faultline` or `sql faultline`. One that is also marked\n\
                  `fails` must have a violation. With several designs, `--json` prints one line for each. docs/guide/ci.md has the details.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\

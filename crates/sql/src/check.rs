@@ -41,7 +41,8 @@ fn answer(
         None => Results::of_search(design, properties, budget, watch)?,
     };
     let mut answer = explain::answer(design, properties, &results, options.order.as_ref())?;
-    if !budget.other_levels || (design.logged.is_some() && answer.verdict() != Verdict::Violated) {
+    let is_unreproduced = design.logged.is_some() && answer.verdict() != Verdict::Violated;
+    if !budget.other_levels || results.is_out_of_memory || is_unreproduced {
         return Ok(answer);
     }
 
@@ -58,7 +59,7 @@ fn answer(
     }
 
     if let ([Property::NoDeadlock, ..], [Conclusion::Violated(schedule), ..]) = (properties, &results.conclusions[..]) {
-        let order = advice::lock_order(design, &Trace::of(design, schedule)?, budget, watch);
+        let order = advice::lock_order(design, &Trace::shown(design, schedule)?, budget, watch);
         let level = advice::other_level(answer.isolation, &answer.findings, &failing);
         answer.findings[0].advice.splice(..0, order.into_iter().chain(level));
     }

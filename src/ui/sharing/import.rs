@@ -3,7 +3,7 @@
 
 use super::exporter::{Reply, submit};
 use crate::ui::context::Dispatcher;
-use crate::ui::environment::window;
+use crate::ui::environment::{self, window};
 use crate::ui::{history, playground, sql};
 use faultline::export::wire::{Work, looked_at};
 use faultline::state::Action;
@@ -54,10 +54,13 @@ pub fn install(dispatcher: &Dispatcher) {
 
 /// Opens the run embedded in a file, or shows the error.
 fn open(dispatcher: &Dispatcher, file: File) {
-    if file.name().to_ascii_lowercase().ends_with(".py") {
+    let name = file.name().to_ascii_lowercase();
+    if name.ends_with(".py") {
         return playground::file::open(dispatcher, file);
     }
-    if file.name().to_ascii_lowercase().ends_with(".sql") {
+    // Elsewhere, such a file may be a history.
+    let is_log = name.ends_with(".log") || name.ends_with(".txt");
+    if name.ends_with(".sql") || (is_log && environment::element(sql::PAGE_ID).is_some()) {
         return sql::open_file(dispatcher, file);
     }
     let dispatcher = dispatcher.clone();

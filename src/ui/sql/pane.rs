@@ -92,7 +92,8 @@ fn settings(view: &View) -> Html {
     let engine = options.engine.or(answer.map(|answer| answer.engine));
     let offered = levels(engine.unwrap_or(Engine::InnoDb));
     // PostgreSQL runs read uncommitted as read committed.
-    let level = answer.map(|answer| answer.isolation).or(options.isolation).map(|level| level.max(offered[0]));
+    let checked = answer.filter(|answer| !answer.is_only_logged()).map(|answer| answer.isolation);
+    let level = checked.or(options.isolation).map(|level| level.max(offered[0]));
 
     let set_engine = view.change(|options, word: String| {
         options.engine = Engine::named(&word);

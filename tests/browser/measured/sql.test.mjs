@@ -1,8 +1,12 @@
-// How long the SQL page takes to verify two sessions of five statements at all of an engine's levels. The target is 2 s.
-// The time is printed, not asserted.
+// How long it takes to verify SQL at all of an engine's levels: two sessions of five statements in the page, and three of
+// eight on the command line. The times are printed, not asserted.
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { faultline } from "../lib/command.mjs";
 import { visiting } from "../lib/search.mjs";
 import { answer, levels, paste, updates } from "../lib/sql.mjs";
 
@@ -45,3 +49,29 @@ for (const [engine, count] of Object.entries({ mysql: 4, postgresql: 3 })) {
       }));
   }
 }
+
+/**
+ * Eight statements, of which one updates the row that all sessions share.
+ * @param {number} id
+ */
+const mostlyIndependent = (id) => `-- session S${id}
+BEGIN;
+SELECT * FROM t WHERE id = ${70 + id};
+${[5, 7, 9, 11, 13].map((k) => `UPDATE t SET v = v + 1 WHERE k = ${k + 12 * id};`).join("\n")}
+UPDATE t SET v = v + 1 WHERE id = 100;
+INSERT INTO t VALUES (${5000 + id}, ${900 + id}, 0);
+COMMIT;`;
+
+test("three sessions of eight statements on 120 rows", async (context) => {
+  const rows = Array.from({ length: 120 }, (_, id) => `(${id}, ${id >> 1}, 0)`);
+  const setup = `CREATE TABLE t (id INT PRIMARY KEY, k INT, v INT, KEY k (k));\nINSERT INTO t VALUES ${rows.join(", ")};`;
+  const folder = await mkdtemp(join(tmpdir(), "faultline-"));
+  context.after(() => rm(folder, { recursive: true }));
+  const file = join(folder, "three-by-eight.sql");
+  await writeFile(file, [setup, ...[0, 1, 2].map(mostlyIndependent)].join("\n"));
+
+  const { code, output } = await faultline("explore", file, "--json", "--require-proof");
+  const { seconds, peak_memory_bytes: bytes, states } = JSON.parse(output);
+  context.diagnostic(`${seconds.toFixed(2)} s, ${Math.round(bytes / 1e6)} MB, ${states} states`);
+  assert.equal(code, 0);
+});

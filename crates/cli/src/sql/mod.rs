@@ -35,9 +35,10 @@ pub(super) fn is_file(path: &str) -> bool {
     path.to_ascii_lowercase().ends_with(".sql")
 }
 
-/// Whether an argument is `file.sql`, `file.sql?query` or a SQL link.
+/// Whether an argument is a SQL link, or a SQL file or a deadlock log with any `?query`.
 pub(super) fn is_named(argument: &str) -> bool {
-    Link::query(argument).is_some() || argument.split('?').next().is_some_and(is_file)
+    let file = argument.split('?').next().unwrap_or_default().to_ascii_lowercase();
+    Link::query(argument).is_some() || is_file(&file) || file.ends_with(".log")
 }
 
 fn open(arguments: &ArgMatches) -> Result<Design, Failure> {

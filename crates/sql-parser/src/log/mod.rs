@@ -27,7 +27,15 @@ pub(crate) struct Found {
 
 /// `None` if the text has no log, or only PostgreSQL's error among the output of its sessions.
 pub(crate) fn find(source: &str) -> Result<Option<Found>> {
-    let all = lines(source);
+    let mut all = lines(source);
+    let has_services = all.iter().any(|line| {
+        let rest = without_service(&line.text);
+        rest.len() < line.text.len() && (innodb::is_evidence(rest) || postgres::is_evidence(rest))
+    });
+    for line in all.iter_mut().filter(|_| has_services) {
+        line.text = without_service(&line.text).to_owned();
+    }
+
     let is_innodb = all.iter().any(|line| innodb::is_evidence(&line.text));
     let is_evidence = if is_innodb { innodb::is_evidence } else { postgres::is_evidence };
     let Some(first) = all.iter().position(|line| is_evidence(&line.text)) else { return Ok(None) };
@@ -75,6 +83,14 @@ pub(crate) fn has_timestamp(line: &str) -> bool {
     let shape =
         line.trim_start_matches('[').bytes().take(10).map(|byte| if byte.is_ascii_digit() { b'0' } else { byte });
     matches!(&Vec::from_iter(shape)[..], b"0000-00-00" | b"0000/00/00")
+}
+
+/// Docker Compose starts each line with `db-1  | `.
+fn without_service(line: &str) -> &str {
+    let is_service = |name: &str| name.ends_with(' ') && name.split_whitespace().count() == 1;
+    line.split_once('|')
+        .filter(|(name, _)| is_service(name))
+        .map_or(line, |(_, rest)| rest.strip_prefix(' ').unwrap_or(rest))
 }
 
 /// A batch client or a JSON log prints a whole report on one line.

@@ -30,13 +30,15 @@ fn waits(line: &str) -> impl Iterator<Item = (&str, &str, &str)> {
 pub(super) fn read(lines: &[Line]) -> Result<Log> {
     let is_start = |at: &usize| lines[*at].text.contains("deadlock detected");
     let mut starts = Vec::from_iter((0..lines.len()).filter(is_start));
-    if starts.is_empty() {
-        starts.push(0);
+    let count = starts.len().max(1);
+    // A driver may print the detail before the message.
+    if starts.first() != Some(&0) {
+        starts.insert(0, 0);
     }
 
     let ends = starts.iter().skip(1).copied().chain([lines.len()]);
     let reports = Vec::from_iter(starts.iter().zip(ends).map(|(start, end)| &lines[*start..end]));
-    let logs = Vec::from_iter(reports.iter().rev().map(|report| log(report, reports.len())));
+    let logs = Vec::from_iter(reports.iter().rev().map(|report| log(report, count)));
     // An application's log repeats the error without its details.
     logs.iter().find(|log| log.is_ok()).unwrap_or(&logs[0]).clone()
 }

@@ -9,7 +9,7 @@ use faultline_database::{
 };
 use faultline_sql::Error;
 use faultline_sql::answer::Note;
-use faultline_text::Text;
+use faultline_text::{Text, say};
 
 use super::column::{ColumnDraft, Origin};
 use super::constraint::{Constraint, Foreign, Key, Rule, Strength};
@@ -52,7 +52,7 @@ impl Draft {
         }
         keys.sort_by_key(|(_, constraint, _)| constraint.line);
         for (table, constraint, key) in keys {
-            catalog.add_foreign_key(table, constraint, key).map_err(|error| error.at(constraint.line))?;
+            catalog.add_foreign_key(table, constraint, key, notes).map_err(|error| error.at(constraint.line))?;
         }
 
         notes.append(&mut self.notes);
@@ -283,17 +283,33 @@ impl Catalog {
         Ok(columns)
     }
 
-    fn add_foreign_key(&mut self, table: usize, constraint: &Constraint, key: &Foreign) -> Result<()> {
+    fn add_foreign_key(
+        &mut self,
+        table: usize,
+        constraint: &Constraint,
+        key: &Foreign,
+        notes: &mut Vec<Note>,
+    ) -> Result<()> {
         if key.is_deferred && self.schema.engine == Engine::InnoDb {
             return Err(foreign(Engine::InnoDb, "INITIALLY DEFERRED", "FOREIGN KEY (…) REFERENCES …"));
         }
 
         let child = Reference { table, columns: self.key_columns(table, &key.columns)? };
-        // People often paste a table without the tables that it refers to.
+        let known = Vec::from_iter(self.schema.tables.iter().map(|table| &*table.name));
         let parent = match self.table(&key.parent) {
             Ok(parent) => parent,
-            Err(error) => {
+            Err(error) if key.parent.nearest(&known).is_some() => {
                 self.omit(table, &key.columns, Role::Constraint, error);
+                return Ok(());
+            }
+            // People often paste a table without its parents. No session can then lock a parent row exclusively.
+            Err(_) => {
+                let name = &key.parent.text;
+                let text = say!(
+                    "There is no table {name} here, so this foreign key is left out, as if every parent row existed.",
+                    "这里没有表 {name}，因此忽略这个外键，相当于父行总是存在。"
+                );
+                notes.push(Note::new(Some(constraint.line), text));
                 return Ok(());
             }
         };

@@ -2,6 +2,8 @@
 //!
 //! A file with `-- session` is left as it is, because a label in it only describes a statement.
 
+use faultline_text::HAN;
+
 use super::marker::{self, Marker, bare_label};
 use super::{Line, begins_any, transcript};
 use crate::refusal::{At, Result, invalid};
@@ -18,6 +20,13 @@ const TRANSLATIONS: [(&str, &str); 3] = [
     ("回滚|回滚事务|事务回滚", "ROLLBACK;"),
 ];
 
+const ASSUMED_BEGIN: &str = "BEGIN; -- assumed";
+
+/// Whether a text has a table without any `BEGIN`, each of whose columns is taken as a transaction.
+pub(crate) fn assumes_transactions(lines: Vec<Line>) -> bool {
+    arranged(lines).is_ok_and(|lines| lines.iter().any(|line| line.session.is_some() && line.text == ASSUMED_BEGIN))
+}
+
 /// Whether a text names sessions in any way.
 pub(crate) fn has_labels(lines: &[Line]) -> bool {
     arranged(lines.to_vec()).map_or(true, |lines| lines.iter().any(is_labelled))
@@ -33,6 +42,15 @@ pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
         return Ok(lines);
     }
 
+    let says_begin = |line: &Line| {
+        let text = line.text.to_ascii_uppercase();
+        ["BEGIN", "START TRANSACTION", "AUTOCOMMIT"]
+            .into_iter()
+            .chain(TRANSLATIONS[0].0.split('|'))
+            .any(|it| text.contains(it))
+    };
+    let start = if lines.iter().any(says_begin) { "" } else { ASSUMED_BEGIN };
+
     let mut arranged = Vec::new();
     let mut rest = &lines[..];
     while let Some((line, later)) = rest.split_first() {
@@ -40,7 +58,7 @@ pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
         match Columns::of(&line.text) {
             Some(columns) => {
                 let (rows, later) = rest.split_at(rest.iter().take_while(|row| columns.has(&row.text)).count());
-                arranged.extend(columns.lines(line, rows)?);
+                arranged.extend(columns.lines(line, start, rows)?);
                 rest = later;
             }
             None => arranged.push(with_leading_label(line)),
@@ -177,7 +195,8 @@ impl Columns {
         }
     }
 
-    fn lines(&self, header: &Line, rows: &[Line]) -> Result<Vec<Line>> {
+    /// Each session begins with `start`.
+    fn lines(&self, header: &Line, start: &str, rows: &[Line]) -> Result<Vec<Line>> {
         let rows = Vec::from_iter(
             rows.iter().filter(|row| !is_rule(&row.text)).map(|row| (row.number, self.separator.cells(&row.text))),
         );
@@ -195,7 +214,7 @@ impl Columns {
 
         let mut lines = Vec::new();
         for (column, session) in self.sessions.iter().enumerate().filter(|(_, session)| session.is_some()) {
-            lines.push(Line { session: session.clone(), text: String::new(), number: header.number });
+            lines.push(Line { session: session.clone(), text: start.to_owned(), number: header.number });
             for (number, cells) in &rows {
                 let cell =
                     cells.get(column).map_or("", String::as_str).replace("<br/>", "<br>").replace("<br />", "<br>");
@@ -229,6 +248,7 @@ fn sql_of(cell: &str) -> String {
             && !text.contains(|letter: char| letter.is_ascii_digit() || "',".contains(letter));
         let has_clause = text.contains('=') || text.contains(';') || text.to_ascii_uppercase().contains(" FROM ");
         !is_aside
+            && !text.starts_with(|letter: char| HAN.contains(&letter))
             && !transcript::is_message(text)
             && !text.starts_with("ERROR")
             && (has_clause || begins_any(text, SQL_WORDS))

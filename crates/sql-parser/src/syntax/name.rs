@@ -42,13 +42,18 @@ impl Name {
     pub fn unknown(&self, noun: Noun, known: &[&str]) -> Error {
         let noun = noun.text();
         let name = excerpt(&self.text);
-        let distance = |other: &&&str| strsim::osa_distance(&name.to_lowercase(), &other.to_lowercase());
-        let advice = match known.iter().min_by_key(distance).filter(|other| distance(other) <= name.chars().count() / 3)
-        {
+        let advice = match self.nearest(known) {
             Some(nearest) => say!("Did you mean `{nearest}`?", "是不是想写 `{nearest}`？"),
             None => Text::new("Check the spelling, or define it first.", "请检查拼写，或先定义它。"),
         };
         say!("There is no {noun} `{name}` here. {advice}", "这里没有名为 `{name}` 的{noun:#}。{advice:#}").at(self.line)
+    }
+
+    /// The name that this one may be a misspelling of.
+    pub fn nearest<'k>(&self, known: &[&'k str]) -> Option<&'k str> {
+        let name = excerpt(&self.text).to_lowercase();
+        let distance = |other: &&str| strsim::osa_distance(&name, &other.to_lowercase());
+        known.iter().copied().min_by_key(distance).filter(|other| distance(other) <= name.chars().count() / 3)
     }
 
     pub fn repeated(&self) -> Error {

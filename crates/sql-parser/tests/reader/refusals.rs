@@ -126,7 +126,6 @@ fn a_part_of_a_table_is_refused_only_where_it_matters() {
         a INT UNIQUE DEFERRABLE | INSERT INTO t (id) VALUES (2) => DEFERRABLE
         a INT, UNIQUE NULLS NOT DISTINCT (a) | UPDATE t SET a = NULL WHERE id = 1 => NULLS NOT DISTINCT
         a JSON, CHECK (a > '1') | INSERT INTO t (id) VALUES (2) => not indexed, compared
-        a INT, FOREIGN KEY (a) REFERENCES p (id) | UPDATE t SET a = 1 WHERE id = 1 => no table `p`
         a MADE_UP | SELECT * FROM t WHERE a = 1 => type is unknown";
     for (case, words) in cases(table) {
         let (columns, sql) = case.split_once(" | ").unwrap();

@@ -150,3 +150,17 @@ fn postgres_leaves_out_search_indexes_with_a_note() {
         assert!(error(POSTGRES, &unique).message.en.contains("B-tree"));
     }
 }
+
+#[test]
+fn a_missing_parent_table_is_left_out_unless_its_name_may_be_misspelt() {
+    let file = |parent| {
+        format!(
+            "CREATE TABLE buyer (id INT PRIMARY KEY);\nCREATE TABLE sale (b INT, FOREIGN KEY (b) REFERENCES {parent} (id));\n\
+             -- session A\nINSERT INTO sale VALUES (1)"
+        )
+    };
+    for engine in [MYSQL, POSTGRES] {
+        assert!(read(engine, &file("shop")).notes.iter().any(|note| note.text.en.contains("no table shop")));
+        assert!(error(engine, &file("buyers")).message.en.contains("Did you mean `buyer`"));
+    }
+}

@@ -32,6 +32,17 @@ fn a_table_has_a_column_for_each_session() {
 }
 
 #[test]
+fn a_column_is_a_transaction_if_the_table_has_no_begin() {
+    let table = "| T1 | T2 |\n| {1}; | {2}; |\n| 对 id = 1 加锁 | |\n| {2}; | {1}; |";
+    assert_deadlocks(table);
+    assert!(answered(&text(table), "").unwrap().scope.en.contains("each column is taken as one transaction"));
+
+    let answer = answered(&text(&table.replace("| {1}; | {2}; |", "| BEGIN; {1}; | {2}; |")), "").unwrap();
+    assert_eq!(answer.findings[0].verdict, Verdict::Verified);
+    assert!(!answer.scope.en.contains("each column"));
+}
+
+#[test]
 fn a_label_stands_before_or_after_a_statement() {
     for sessions in [
         "Session 1:\nBEGIN;\n{1};\n\nSession 2:\nBEGIN;\n{2};\n\nSession 1:\n{2};\n\nSession 2:\n{1};",

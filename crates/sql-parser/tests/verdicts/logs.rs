@@ -123,8 +123,11 @@ fn a_log_reads_the_same_however_it_was_saved() {
     for file in files(".log") {
         let log = read(&file);
         let expected = cycle(&answered(&log, "").unwrap());
-        let indented = log.lines().map(|line| format!("    {line}\n")).collect();
-        for saved in [log.replace('\n', "\r\n"), format!("\u{feff}{log}"), format!("```\n{log}```\n"), indented] {
+        let [indented, composed] =
+            ["    ", "db-1  | "].map(|prefix| log.lines().map(|line| format!("{prefix}{line}\n")).collect());
+        for saved in
+            [log.replace('\n', "\r\n"), format!("\u{feff}{log}"), format!("```\n{log}```\n"), indented, composed]
+        {
             assert_eq!(cycle(&answered(&saved, "").unwrap()), expected, "{file}");
         }
     }

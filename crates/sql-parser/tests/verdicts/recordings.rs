@@ -1,7 +1,7 @@
 //! The model against the schedules in `tests/vectors/sql/`, which were recorded on real servers.
 
 #[path = "../../../../tests/support/recording.rs"]
-pub mod recording;
+mod recording;
 
 use faultline_database::{Datum, Engine};
 use faultline_sql::answer::Lock;
@@ -31,18 +31,7 @@ fn statements(recording: &Recording, session: char) -> impl Iterator<Item = &Str
     recording.steps.iter().filter(move |step| step.session == session).map(|step| &step.sql)
 }
 
-/// The random schedules, or those of the file that the environment names.
-pub fn all_random() -> Vec<Recording> {
-    let files = ["mysql-random", "postgresql-random", "mysql-joins", "postgresql-joins"];
-    let stored = files.map(|name| format!("{FOLDER}/{name}.txt")).to_vec();
-    let paths = env::var("FAULTLINE_SQL_RECORDINGS").map_or(stored, |path| vec![path]);
-
-    let mut all = Vec::from_iter(paths.iter().flat_map(|it| Recording::parse_all(&fs::read_to_string(it).unwrap())));
-    all.dedup_by_key(|recording| recording.heading());
-    all
-}
-
-pub fn source(recording: &Recording) -> String {
+fn source(recording: &Recording) -> String {
     let line = |sql| format!("{sql};\n");
     let mut source: String = recording.setup.iter().map(line).collect();
     for session in recording.sessions() {

@@ -28,7 +28,7 @@ pub(super) fn of(
     let mut cycle = None;
     let sentence = match conclusion {
         Conclusion::Violated(schedule) => {
-            let trace = Trace::of(design, schedule)?;
+            let trace = Trace::shown(design, schedule)?;
             cycle = Cycle::of(design, &trace).filter(|_| matches!(property, Property::NoDeadlock));
             let sentence = violated(design, property, &trace, counterexample.insert(run(design, &trace)))?;
             let sentence = sentence.or_else(|| Some(cycle.as_ref()?.sentence(design, &trace)));

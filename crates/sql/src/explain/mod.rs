@@ -16,7 +16,7 @@ pub(crate) mod words;
 
 pub(crate) use locks::Locks;
 
-use crate::answer::{Answer, Run, Status, Step, TableRows};
+use crate::answer::{Answer, Note, Run, Status, Step, TableRows};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -32,7 +32,7 @@ pub(crate) fn answer(
     given: Option<&Schedule>,
 ) -> Result<Answer, Error> {
     let schedule = given.or(results.examples.iter().flatten().next()).cloned().unwrap_or_default();
-    let trace = Trace::of(design, &schedule)?;
+    let trace = Trace::shown(design, &schedule)?;
     let example = run(design, &trace);
 
     let alone: Vec<Trace> =
@@ -43,6 +43,15 @@ pub(crate) fn answer(
         .zip(&results.conclusions)
         .map(|(property, conclusion)| finding::of(design, *property, conclusion, results, &caveats));
 
+    let mut notes = assumptions::notes(design, &alone, &caveats);
+    if alone.iter().chain([&trace]).any(|trace| trace.is_cut) {
+        let text = Text::new(
+            "The runs are too large to keep, so only their start is shown and examined for notes. The verdicts are not affected.",
+            "执行过程太大，无法完整保留，因此只显示开头部分，提示也只针对这一部分。结论不受影响。",
+        );
+        notes.push(Note::new(None, text));
+    }
+
     Ok(Answer {
         engine: design.schema().engine,
         isolation: design.schema().isolation,
@@ -51,7 +60,7 @@ pub(crate) fn answer(
         lock_summary: (design.sessions.len() == 1).then(|| lock_summary(&example.steps)),
         example,
         plans: assumptions::plans(design, &alone),
-        notes: assumptions::notes(design, &alone, &caveats),
+        notes,
         scope: assumptions::scope(design, results),
         states: results.states,
         transitions: results.transitions,
@@ -80,7 +89,7 @@ fn run(design: &Design, trace: &Trace) -> Run {
         key_step: deadlock.or(first(Status::Failed)).or(first(Status::Waiting)).or(last_locking).unwrap_or(0),
         steps,
         needs_race: trace.needs_race(),
-        tables: design.schema().tables.iter().enumerate().map(table).collect(),
+        tables: design.schema().tables.iter().enumerate().filter(|_| !trace.is_cut).map(table).collect(),
         script: script::of(design, trace),
     }
 }

@@ -111,7 +111,8 @@ impl Log {
         let indexes = self.indexes();
         let cycle = self.cycle();
         let step = |(session, party): (usize, &Party)| {
-            let wait = &cycle[session];
+            let blocker = verbatim(&self.blocker(session).name);
+            let wait = Wait { text: say!("waits for {blocker}", "等待{blocker:#}"), ..cycle[session].clone() };
             let sql = party.statement.as_ref().map(|(_, sql)| Vec::from_iter(sql.split_whitespace()).join(" "));
             Step {
                 session,

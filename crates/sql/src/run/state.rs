@@ -202,6 +202,11 @@ impl State {
         out.bytes
     }
 
+    /// An estimate from a state's encoding.
+    pub fn bytes_in_memory(encoding: &[u8]) -> usize {
+        encoding.len() * 8
+    }
+
     fn proceed(&mut self, design: &Design, session: usize, effects: &mut Effects) {
         if self.is_running(session) {
             return self.database.advance(connection(session), effects);

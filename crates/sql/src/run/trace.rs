@@ -6,28 +6,51 @@ use crate::schedule::{Move, Schedule};
 use faultline_database::Event;
 use faultline_text::say;
 
+/// The most memory for the states of a run that is only shown, and for those of all sessions' runs alone.
+const SHOWN_BYTES_MAX: usize = 100_000_000;
+
 pub(crate) struct Trace {
     pub schedule: Schedule,
     /// For each move, the state before it and what it did.
     pub frames: Vec<(State, Transition)>,
     pub last: State,
+    /// Whether it stops before the end, to save memory.
+    pub is_cut: bool,
 }
 
 impl Trace {
     /// Follows a schedule, and then finishes the sessions one after another.
     pub fn of(design: &Design, schedule: &Schedule) -> Result<Trace, Error> {
-        let mut given = schedule.0.iter().copied();
-        Trace::choosing(design, &mut |state| given.next().or_else(|| state.default_move()))
+        Trace::following(design, &schedule.0, &State::default_move, usize::MAX)
     }
 
-    /// Runs only one session.
+    /// The same, except that a very large run may be cut after the schedule.
+    pub fn shown(design: &Design, schedule: &Schedule) -> Result<Trace, Error> {
+        Trace::following(design, &schedule.0, &State::default_move, SHOWN_BYTES_MAX)
+    }
+
+    /// Runs only one session. It may be cut too.
     pub fn alone(design: &Design, session: usize) -> Result<Trace, Error> {
-        Trace::choosing(design, &mut |state| Some(Move::Statement(session)).filter(|it| state.allows(design, *it)))
+        let next = |state: &State| Some(Move::Statement(session)).filter(|it| state.allows(design, *it));
+        Trace::following(design, &[], &next, SHOWN_BYTES_MAX / design.sessions.len())
     }
 
-    fn choosing(design: &Design, choose: &mut dyn FnMut(&State) -> Option<Move>) -> Result<Trace, Error> {
-        let mut trace = Trace { schedule: Schedule::default(), frames: Vec::new(), last: State::new(design) };
-        while let Some(next) = choose(&trace.last) {
+    fn following(
+        design: &Design,
+        given: &[Move],
+        choose: &dyn Fn(&State) -> Option<Move>,
+        bytes_max: usize,
+    ) -> Result<Trace, Error> {
+        let mut trace =
+            Trace { schedule: Schedule::default(), frames: Vec::new(), last: State::new(design), is_cut: false };
+        let mut bytes = 0;
+        while let Some(next) = given.get(trace.frames.len()).copied().or_else(|| choose(&trace.last)) {
+            if trace.frames.len() >= given.len() {
+                bytes += State::bytes_in_memory(&trace.last.encoding(false));
+                if bytes > bytes_max {
+                    return Ok(Trace { is_cut: true, ..trace });
+                }
+            }
             if !trace.last.allows(design, next) {
                 let number = trace.frames.len() + 1;
                 return Err(Error::new(say!(

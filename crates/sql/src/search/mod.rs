@@ -138,7 +138,9 @@ impl Results {
                 break;
             }
             if is_cut_off {
-                results.sample(design, properties, stage, states_max)?;
+                // States that fill the memory are slow too.
+                let reached = if results.is_out_of_memory { results.states as u32 } else { states_max };
+                results.sample(design, properties, stage, reached.min(states_max), watch)?;
             }
         }
         Ok(results)
@@ -219,17 +221,27 @@ impl Results {
         Ok(end)
     }
 
-    fn sample(&mut self, design: &Design, properties: &[Property], stage: Stage, states_max: u32) -> Result<(), Error> {
+    fn sample(
+        &mut self,
+        design: &Design,
+        properties: &[Property],
+        stage: Stage,
+        states_max: u32,
+        watch: &mut Watch,
+    ) -> Result<(), Error> {
         let moves = stage.moves(design);
         let mut states = 0;
         for seed in 0..states_max / STATES_PER_SAMPLE {
-            if states >= states_max as usize || self.open(design, properties, stage).is_empty() {
+            if self.is_stopped || states >= states_max as usize || self.open(design, properties, stage).is_empty() {
                 break;
             }
 
             let sample = Sample::new(design, &moves, seed.into())?;
             states += sample.schedule.0.len();
             self.check_sample(design, properties, &sample)?;
+
+            let Results { states: distinct, transitions: generated, depth, .. } = *self;
+            self.is_stopped = watch(Progress { distinct, generated, depth, frontier: 0, memory_bytes: 0 }).is_some();
         }
         Ok(())
     }

@@ -10,9 +10,6 @@ use faultline_check::property::PropertyKind;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI64, AtomicU32, Ordering::Relaxed};
 
-/// An estimate of a state's size in memory.
-const BYTES_PER_ENCODED_BYTE: usize = 8;
-
 /// The checker's properties are `properties`, followed by the absence of each of [`Incident::INSTRUCTIVE`].
 pub(super) struct Sessions<'a> {
     design: &'a Design<'a>,
@@ -81,7 +78,7 @@ impl<'a> Sessions<'a> {
         // A state that is also reachable without a deadlock must not hide one.
         let encoding = state.encoding(with_results);
         let fingerprint = hash(&encoding) ^ u64::from(incident == Some(Incident::Deadlock));
-        let bytes = encoding.len() * BYTES_PER_ENCODED_BYTE;
+        let bytes = State::bytes_in_memory(&encoding);
         self.bytes_left.fetch_sub(bytes as i64, Relaxed);
         Node { state, reached_by, incident, fingerprint, bytes }
     }
