@@ -3,8 +3,8 @@
 use faultline_database::Expression::{self, Call, Constant};
 use faultline_database::{Arithmetic, Datum, Engine, Function, Operator};
 use sqlparser::ast::{
-    Array, ArrayElemTypeDef, BinaryOperator, CaseWhen, CastKind, DataType, DateTimeField, Expr, InTarget, SetExpr,
-    UnaryOperator, Value,
+    Array, ArrayElemTypeDef, BinaryOperator, CaseWhen, CastKind, DataType, DateTimeField, Expr, Function as Invocation,
+    FunctionArguments, InTarget, SetExpr, UnaryOperator, Value,
 };
 
 use super::Resolver;
@@ -233,6 +233,11 @@ impl Resolver<'_> {
         match array {
             Expr::Nested(inner) => self.any(value, inner),
             Expr::Subquery(query) => self.in_subquery(value, query),
+            Expr::Function(Invocation { name, args: FunctionArguments::Subquery(query), .. })
+                if name.to_string().eq_ignore_ascii_case("array") =>
+            {
+                self.in_subquery(value, query)
+            }
             Expr::Array(Array { elem, named: true }) => self.membership(value, elem),
             Expr::Cast {
                 kind: CastKind::Cast | CastKind::DoubleColon,

@@ -154,6 +154,7 @@ impl Resolver<'_> {
             ("unix_timestamp", []) => Ok(Constant(Datum::Int(self.place.unix_time()))),
             ("unix_timestamp", [time]) => self.epoch(time),
             ("from_unixtime" | "to_timestamp", [seconds]) => self.after_epoch(seconds),
+            ("date_trunc", [unit, time]) => self.truncated(unit, time).ok_or_else(|| call.unknown()),
             ("timezone", [zone, time]) => self.in_zone(time, zone),
             _ if is_random_uuid(tree) && self.engine == Engine::Postgres => self.random_uuid(),
             ("unix_timestamp", _) => Err(call.unknown()),

@@ -155,6 +155,9 @@ impl Resolver<'_> {
         // In MySQL, a cast to CHAR has no length.
         let is_unbounded = matches!(declared, DataType::Char(None)) && self.engine == Engine::InnoDb;
         let (kind, class) = self.catalog.types.resolve(if is_unbounded { &DataType::Text } else { declared })?;
+        if matches!((declared, &value), (DataType::JSON | DataType::JSONB, Constant(_))) {
+            return Ok(value);
+        }
         if matches!(class, Class::Opaque | Class::Serial | Class::Bytes) {
             return Err(Unsupported::Expression.into());
         }

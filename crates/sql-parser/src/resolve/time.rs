@@ -52,6 +52,17 @@ impl Resolver<'_> {
         Some(time.and_then(shift).ok_or(Unsupported::Interval.into()))
     }
 
+    pub(super) fn truncated(&mut self, unit: &Expr, time: &Expr) -> Option<Expression> {
+        const EARLIEST: &str = "0000-01-01 00:00:00";
+        const LENGTHS: [(&str, usize); 6] =
+            [("year", 4), ("month", 7), ("day", 10), ("hour", 13), ("minute", 16), ("second", 19)];
+
+        let (_, length) =
+            LENGTHS.into_iter().find(|(name, _)| string(unit).is_some_and(|it| it.eq_ignore_ascii_case(name)))?;
+        let text = format!("{}{}", self.folded_time(time)?.to_string().get(..length)?, &EARLIEST[length..]);
+        TIMESTAMP.stored(self.engine, self.engine.text(&text)).ok().map(Constant)
+    }
+
     fn instant(&mut self, tree: &Expr) -> Result<Datum> {
         Ok(self.folded_time(tree).ok_or(Unsupported::Expression)?)
     }

@@ -210,3 +210,14 @@ fn an_upsert_can_select_without_a_table() {
     let sql = "INSERT INTO t (id) SELECT 1 ON DUPLICATE KEY UPDATE n = 0; SELECT n FROM t WHERE id = 1";
     assert_eq!(result(MYSQL, &format!("{START}{sql}")), "0");
 }
+
+#[test]
+fn common_expressions_of_postgresql_have_their_values() {
+    for (sql, expected) in [
+        ("SELECT id FROM t WHERE id = ANY (ARRAY(SELECT id FROM t ORDER BY id DESC LIMIT 1 FOR UPDATE))", "3"),
+        ("SELECT date_trunc('day', now() - interval '1 month') = '2029-12-01 00:00:00'", "TRUE"),
+        ("SELECT '{}'::jsonb IS NULL", "FALSE"),
+    ] {
+        assert_eq!(result(POSTGRES, &format!("{START}{sql}")).to_uppercase(), expected);
+    }
+}
