@@ -104,7 +104,7 @@ pub(super) fn key_length(lock: &RecordLock, record: &LoggedRecord) -> usize {
     system.map_or(lengths.len(), |position| position + 1)
 }
 
-fn name(lock: &mut RecordLock, literal: &dyn Fn(usize, Option<&[u8]>) -> Option<String>) {
+fn name(lock: &mut RecordLock, literal: impl Fn(usize, Option<&[u8]>) -> Option<String>) {
     let lengths = Vec::from_iter(lock.records.iter().map(|record| key_length(lock, record)));
     for (record, length) in lock.records.iter_mut().zip(lengths) {
         let fields = record.fields[..length].iter().map(Option::as_deref).enumerate();
@@ -121,7 +121,7 @@ fn name(lock: &mut RecordLock, literal: &dyn Fn(usize, Option<&[u8]>) -> Option<
 /// Gives each record its key. One whose fields the log has left out is dropped.
 pub(super) fn name_records(lock: &mut RecordLock) {
     lock.records.retain(|record| !record.fields.is_empty());
-    name(lock, &|_, _| None);
+    name(lock, |_, _| None);
 }
 
 /// Gives the records their keys again, with the types of a schema.
@@ -131,7 +131,7 @@ pub(super) fn retype(log: &mut Log, schema: &Schema) {
         for lock in party.holds.iter_mut().chain(request) {
             let Some((table, index)) = super::rows::place(schema, lock) else { continue };
             let table = &schema.tables[table];
-            name(lock, &|position, field| {
+            name(lock, |position, field| {
                 let kind = &table.definition(table.entry_columns(index).nth(position)?)?.kind;
                 value(field, kind).filter(|_| field != Some(b"supremum")).map(|value| value.literal())
             });

@@ -118,8 +118,8 @@ impl Analysis<'_> {
             return true;
         }
         let mut later = (position..transaction.end).filter(|it| self.uses_snapshot(*it));
-        !(is_innodb && self.design.has_server_choices())
-            && !later.any(|it| self.footprints[it].conflicts_with(&self.others))
+        let may_purge = is_innodb && self.design.has_server_choices();
+        !may_purge && !later.any(|it| self.footprints[it].conflicts_with(&self.others))
     }
 
     fn uses_snapshot(&self, position: usize) -> bool {
