@@ -16,6 +16,8 @@ use web_sys::{Element, MouseEvent, Node, SvgElement};
 use yew::prelude::*;
 
 const SVG: &str = "http://www.w3.org/2000/svg";
+/// Laying out text is the largest part of a frame. If more cards change at once during play, they take turns.
+const CARDS_PER_FRAME: usize = 4;
 
 #[derive(Default)]
 pub(super) struct Canvas {
@@ -28,6 +30,9 @@ pub(super) struct Canvas {
     /// The last frame, and the element of each of its sprites.
     sprites: Vec<Sprite>,
     elements: Vec<SvgElement>,
+    /// Whether the next frame is the first of its shot, and whether the last one left cards to later frames.
+    is_new_shot: bool,
+    is_behind: bool,
 }
 
 /// A stage and a shot, with what they were made for.
@@ -81,6 +86,7 @@ impl Canvas {
         });
         if staged.shot.as_ref().is_none_or(|(scene, _)| *scene != player.scene) {
             staged.shot = Some((player.scene.clone(), staged.stage.shot(&player.run, &player.scene, moment)));
+            self.is_new_shot = true;
         }
 
         staged.run = player.run.clone();
@@ -88,14 +94,20 @@ impl Canvas {
         self.is_editable = is_editable(app);
     }
 
-    pub fn draw(&mut self, now_micros: f64) {
+    pub fn draw(&mut self, now_micros: f64, is_playing: bool) {
         let (Some(Staged { shot: Some((_, shot)), run, .. }), Some(layer)) = (&self.staged, self.layer.get()) else {
             return;
         };
+        let mut frame = shot.frame(now_micros);
+        let is_new_shot = std::mem::take(&mut self.is_new_shot);
+        // On a slow device every frame has a new shot, and its cards must not wait forever.
+        let may_postpone = is_playing && !(is_new_shot && self.is_behind);
+        self.is_behind = may_postpone && postpone_cards(&mut frame, &self.sprites, is_new_shot);
+
         let mut old: Vec<_> = self.sprites.drain(..).zip(self.elements.drain(..)).rev().collect();
 
         // From front to back, so that a new element can be inserted before its successor.
-        for sprite in shot.frame(now_micros).into_iter().rev() {
+        for sprite in frame.into_iter().rev() {
             let known = old.iter().rposition(|(known, _)| known.key == sprite.key).map(|index| old.remove(index));
             let (before, element) = known.unzip();
             let Some(element) = element.or_else(|| self.create(&layer, &sprite, run)) else { continue };
@@ -190,6 +202,26 @@ fn is_same_system(one: &Run, other: &Run) -> bool {
     identity(one) == identity(other) && one.scenario.values == other.scenario.values
 }
 
+/// Keeps some changed cards as they are drawn, and returns whether it has. A frame that has computed a shot rewrites none.
+fn postpone_cards(frame: &mut [Sprite], drawn: &[Sprite], is_new_shot: bool) -> bool {
+    let cards = frame.iter_mut().filter(|sprite| matches!(sprite.key, Key::Node(_)));
+    let changed: Vec<_> = cards
+        .filter_map(|card| {
+            let before =
+                drawn.iter().find(|it| it.key == card.key && it.bounds == card.bounds && it.svg != card.svg)?;
+            Some((card, before))
+        })
+        .collect();
+    if changed.len() <= CARDS_PER_FRAME {
+        return false;
+    }
+
+    for (card, before) in changed.into_iter().skip(if is_new_shot { 0 } else { CARDS_PER_FRAME }) {
+        card.svg = before.svg.clone();
+    }
+    true
+}
+
 fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
     match before {
         Some(before) if before.svg == sprite.svg => {}
@@ -209,7 +241,7 @@ fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
     }
 }
 
-/// Replaces only the children that differ, because laying out text is the largest part of a frame. `None` if any are nested.
+/// Replaces only the children that differ. `None` if any are nested.
 fn patch(group: &Element, before: &str, after: &str) -> Option<()> {
     let [before, after] = [children(before), children(after)];
     let is_flat = |all: &[&str]| {

@@ -239,7 +239,7 @@ impl Live {
     /// Draws the current frame, and requests the next while the clock runs.
     fn draw(&mut self, context: &Context<Live>) {
         let app = &context.props().app;
-        self.canvas.draw(self.playback.drawn_micros(app.state.still));
+        self.canvas.draw(self.playback.drawn_micros(app.state.still), self.is_running(app));
         self.transport.draw(app, &self.playback);
 
         if !self.is_running(app) {
