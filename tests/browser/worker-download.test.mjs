@@ -16,8 +16,8 @@ const BROTLI_KB_MAX = 760;
 const PROGRAM_KB_MAX = 845;
 /** The playground's first example needs PostgreSQL's engine. */
 const DATABASE_KB_MAX = 955;
-/** SQL needs its parser and an engine. */
-const SQL_KB_MAX = 1340;
+/** SQL needs its parser, the readers of logs and an engine. */
+const SQL_KB_MAX = 1480;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
