@@ -19,11 +19,11 @@ use super::presenting::Presenting;
 use super::sharing::{Sharing, import};
 use super::sql::SqlPage;
 use super::{chunks, environment, history, shop};
-use faultline::scenario::front::CHECK_SQL;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::SearchPhase;
-use faultline::state::shared::Shared;
-use faultline::state::{Action, Browser, Route, State, address, words};
+use faultline_index::front::CHECK_SQL;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::inquiry::SearchPhase;
+use faultline_state::shared::Shared;
+use faultline_state::{Action, Browser, Route, State, address, words};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use std::cell::{Cell, RefCell};
@@ -157,7 +157,7 @@ fn title(state: &State) -> String {
     let question = match &state.place {
         Route::Scenario => state.bench.title(),
         Route::Comparison(comparison) => comparison.0.question.clone(),
-        Route::Shop(_) => faultline::shop::QUESTION,
+        Route::Shop(_) => faultline_shop::QUESTION,
         Route::History(_) if state.place.sql_query().is_some() => CHECK_SQL,
         Route::History(_) => history::QUESTION,
         Route::Front | Route::Trouble { .. } => return name,

@@ -4,10 +4,10 @@
 
 use super::playhead::Playhead;
 use super::views::{Breakpoint, ViewContext};
-use faultline::scenario::run::Scene;
-use faultline::state::shared::Shared;
-use faultline::state::{Action, State};
-use faultline::text::{Language, Text};
+use faultline_scenario::run::Scene;
+use faultline_state::shared::Shared;
+use faultline_state::{Action, State};
+use faultline_text::{Language, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -4,7 +4,7 @@
 use super::context::AppContext;
 use super::scheduler::{self, Cost, Priority, Slot};
 use super::views::{Location, View, ViewContext};
-use faultline::scenario::run::Scene;
+use faultline_scenario::run::Scene;
 use yew::prelude::*;
 
 /// A render function with its input.

@@ -1,6 +1,6 @@
 //! Draft input for text fields. Invalid text stays as typed, with its error message.
 
-use faultline::text::Text;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The field being edited, its text and its validation error.

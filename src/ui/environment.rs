@@ -3,9 +3,9 @@
 //! Storage may be blocked, and is never used in an iframe.
 
 use super::views::Breakpoint;
-use faultline::scenario::link::Diagram;
-use faultline::state::Theme;
-use faultline::text::Language;
+use faultline_scenario::link::Diagram;
+use faultline_state::Theme;
+use faultline_text::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HashChangeEvent, HtmlElement, Performance, Storage, Url, Window};
 

@@ -1,6 +1,6 @@
 //! Icons: 1.5 px strokes on a 16 px grid, in the colour and size of the text.
 
-use faultline::state::verdict::PropertyStatus;
+use faultline_state::verdict::PropertyStatus;
 use yew::prelude::*;
 
 pub use faultline_header::icon::{CODE, SEARCH, THEME};

@@ -1,7 +1,7 @@
 //! The user interface: pages, the player, views and fault injection. It depends on what a protocol *has* (a ledger, a
 //! queue), never on a specific protocol.
 //!
-//! All mutable state is in [`faultline::state`]. Views render a [`views::ViewContext`] and dispatch actions. Nothing
+//! All mutable state is in [`faultline_state`]. Views render a [`views::ViewContext`] and dispatch actions. Nothing
 //! re-renders per frame: the [`playhead`] moves, and its subscribers update the DOM directly.
 
 pub mod app;

@@ -1,7 +1,7 @@
 //! The playhead: the playback position on the folded axis. It moves every frame, so it is kept outside the reducer, and
 //! subscribers update their elements directly.
 
-use faultline::sim::trace::EventIndex;
+use faultline_sim::trace::EventIndex;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 

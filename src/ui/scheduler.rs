@@ -5,9 +5,9 @@
 //! wasted.
 
 use super::environment::now_ms;
-use faultline::sorted::SortedMap;
-pub use faultline::state::frames::{Cost, Priority, WAIT_MS_MAX};
-use faultline::state::frames::{Frame, Waiting};
+use faultline_sim::sorted::SortedMap;
+pub use faultline_state::frames::{Cost, Priority, WAIT_MS_MAX};
+use faultline_state::frames::{Frame, Waiting};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen_futures::spawn_local;

@@ -1,7 +1,7 @@
 //! A connection to one instance of the worker.
 
 use super::{chunks, environment};
-use faultline::worker::message::{Request, Response};
+use faultline_worker::message::{Request, Response};
 use js_sys::{Array, Reflect, Uint8Array};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,10 +1,10 @@
 //! The searches and task checks of chapters.
 
 use crate::{Job, port};
-use faultline::chapters::live;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::worker::message::Response;
+use faultline_chapters::live;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_worker::message::Response;
 
 pub fn job(request: String) -> Job {
     Box::new(move |_| {

@@ -1,7 +1,7 @@
 //! The course's grader, links and puzzles.
 
 use crate::{Job, port};
-use faultline::worker::message::Response;
+use faultline_worker::message::Response;
 use faultline_course::live;
 
 pub fn job(request: String) -> Job {

@@ -1,5 +1,5 @@
 //! The web worker: long runs, searches, exports and the history checker. It is optimised for speed and loaded on first use.
-//! [`faultline::worker::message`] describes its messages.
+//! [`faultline_worker::message`] describes its messages.
 //!
 //! The entry points of the modules in `xtask/wasm/worker-modules.txt` are never inlined: that would move their code into the
 //! main module.
@@ -14,7 +14,7 @@ mod simulation;
 mod sql;
 
 use export::Exporter;
-use faultline::worker::message::{Request, Response, SQL_PREFIX};
+use faultline_worker::message::{Request, Response, SQL_PREFIX};
 use js_sys::{Array, Uint8Array};
 use simulation::Simulator;
 use std::cell::RefCell;

@@ -1,18 +1,18 @@
 //! Model checking of reference models, programs and protocols, for benchmarks.
 
 use crate::{Job, port};
-use faultline::check::model::Model;
-use faultline::check::search::{Options, Search};
-use faultline::check::state_space::TimerRule;
-use faultline::models::ReferenceModel;
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::program::Specification;
-use faultline::search::model_check::{Bounds, CheckRequest};
-use faultline::worker::message::Response;
+use faultline_check::model::Model;
+use faultline_check::search::{Options, Search};
+use faultline_check::state_space::TimerRule;
+use faultline_models::ReferenceModel;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::program::Specification;
+use faultline_search::model_check::{Bounds, CheckRequest};
+use faultline_worker::message::Response;
 
-/// See [`Request::Model`](faultline::worker::message::Request::Model).
+/// See [`Request::Model`](faultline_worker::message::Request::Model).
 pub fn job(text: String) -> Job {
     Box::new(move |_| port::post(&Response::Model, check(&text).unwrap_or_default().as_bytes()))
 }

@@ -1,6 +1,6 @@
 //! The worker's browser APIs: its port to the page, and its clock.
 
-use faultline::worker::message::Response;
+use faultline_worker::message::Response;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::JsCast;
 use web_sys::DedicatedWorkerGlobalScope;

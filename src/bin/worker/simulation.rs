@@ -2,14 +2,14 @@
 
 use crate::SLICE_MILLIS;
 use crate::port::{self, now_millis};
-use faultline::protocols::CATALOGUE;
-use faultline::scenario::catalogue::Catalogue;
-use faultline::scenario::link::Link;
-use faultline::scenario::replay::Replay;
-use faultline::scenario::run::Run;
-use faultline::scenario::wire::WireRun;
-use faultline::worker::message::{Order, Report, Response};
-use faultline::worker::work::Work;
+use faultline_catalogue::CATALOGUE;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::link::Link;
+use faultline_scenario::replay::Replay;
+use faultline_scenario::run::Run;
+use faultline_scenario::wire::WireRun;
+use faultline_worker::message::{Order, Report, Response};
+use faultline_worker::work::Work;
 
 const STEPS_PER_CLOCK_CHECK: u32 = 500;
 /// The interval between progress reports, in wall-clock milliseconds.

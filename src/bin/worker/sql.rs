@@ -1,7 +1,7 @@
 //! Checks of SQL files.
 
 use crate::{Job, port};
-use faultline::worker::message::Response;
+use faultline_worker::message::Response;
 use faultline_sql::answer::Update;
 use faultline_sql::{Answer, Budget, Error, Options, Progress};
 use js_sys::Date;

@@ -1,10 +1,10 @@
 //! A comparison's charts: one row per strategy and condition, on a shared scale.
 
 use super::{Row, TrialResults, figure};
-use faultline::protocols::comparison::Column;
-use faultline::search::comparison_table::{Figure, figure as figure_of};
-use faultline::search::seed_sweep::{Quantiles, Spread, SweepResults, Tally};
-use faultline::text::Text;
+use faultline_protocol::comparison::Column;
+use faultline_search::comparison_table::{Figure, figure as figure_of};
+use faultline_search::seed_sweep::{Quantiles, Spread, SweepResults, Tally};
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// One chart per column that has non-zero data.

@@ -3,11 +3,11 @@
 use super::Row;
 use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
-use faultline::protocols::comparison::Column;
-use faultline::say;
-use faultline::search::comparison_table::{Figure, failed, figure, link};
-use faultline::search::seed_sweep::{Spread, SweepResults, Tally};
-use faultline::text::Text;
+use faultline_protocol::comparison::Column;
+use faultline_text::say;
+use faultline_search::comparison_table::{Figure, failed, figure, link};
+use faultline_search::seed_sweep::{Spread, SweepResults, Tally};
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// A column's heading, once one of its values is known.

@@ -2,12 +2,12 @@
 
 use crate::ui::context::AppContext;
 use crate::ui::jobs::runner::{JobEvent, JobRunner};
-use faultline::protocols::comparison::{Comparison, Situation};
-use faultline::scenario::work::{Task, TaskResult};
-use faultline::search::searched_table::{Cell, cells, request};
-use faultline::state::ComparisonHandle;
-use faultline::state::address::CATALOGUE;
-use faultline::text::Text;
+use faultline_protocol::comparison::{Comparison, Situation};
+use faultline_worker::work::{Task, TaskResult};
+use faultline_search::searched_table::{Cell, cells, request};
+use faultline_state::ComparisonHandle;
+use faultline_state::address::CATALOGUE;
+use faultline_text::Text;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! A trial's table, with one row per strategy and condition.
 
 use super::{Row, TrialResults, figure, timeline};
-use faultline::protocols::comparison::Column;
-use faultline::text::Text;
+use faultline_protocol::comparison::Column;
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub fn table(results: TrialResults) -> Html {

@@ -2,11 +2,11 @@
 
 use super::Row;
 use crate::ui::context::AppContext;
-use faultline::search::comparison_table::link;
-use faultline::sim::show::{Service, TimedRequest, Timeline};
-use faultline::sim::time::Instant;
-use faultline::sim::trace::NodeId;
-use faultline::text::Text;
+use faultline_search::comparison_table::link;
+use faultline_sim::show::{Service, TimedRequest, Timeline};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::NodeId;
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub const LEGEND: Text = Text::new(

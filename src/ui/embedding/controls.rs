@@ -4,7 +4,7 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use crate::ui::page::scenario::sections::content;
-use faultline::state::{Action, address, words};
+use faultline_state::{Action, address, words};
 use yew::prelude::*;
 
 /// Restores the author's run after the reader has edited it.

@@ -4,11 +4,11 @@ use crate::ui::environment::{self, window};
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::sql;
 use crate::ui::views::Breakpoint;
-use faultline::picture::Orientation;
-use faultline::picture::flow::Layout;
-use faultline::picture::steps::stage;
-use faultline::scenario::link::Diagram;
-use faultline::state::State;
+use faultline_picture::Orientation;
+use faultline_picture::flow::Layout;
+use faultline_picture::steps::stage;
+use faultline_scenario::link::Diagram;
+use faultline_state::State;
 
 /// An open section gets two parts of the height, and the stage three (static/run.css).
 const WITH_SECTION: f64 = 5.0 / 3.0;

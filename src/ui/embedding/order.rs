@@ -1,11 +1,11 @@
 //! The parser for commands from the host page. Any site can embed the app, so malformed messages are ignored and all
 //! sizes are bounded.
 
-use faultline::scenario::link::{BYTES_MAX, Range};
-use faultline::sim::time::Instant;
-use faultline::sim::trace::EventIndex;
-use faultline::state::Theme;
-use faultline::state::embedding::Order;
+use faultline_scenario::link::{BYTES_MAX, Range};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::EventIndex;
+use faultline_state::Theme;
+use faultline_state::embedding::Order;
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 

@@ -1,8 +1,8 @@
 //! The poster: the run's resting frame without controls, which an embed shows until the reader plays it.
 
 use crate::ui::context::Dispatcher;
-use faultline::sim::trace::EventIndex;
-use faultline::state::Action;
+use faultline_sim::trace::EventIndex;
+use faultline_state::Action;
 use std::cell::Cell;
 
 #[derive(Default)]

@@ -2,8 +2,8 @@
 
 use super::full_page_link;
 use crate::ui::context::AppProps;
-use faultline::state::Action;
-use faultline::text::Text;
+use faultline_state::Action;
+use faultline_text::Text;
 use yew::prelude::*;
 
 #[component]

@@ -2,7 +2,7 @@
 
 use crate::ui::environment;
 use crate::ui::playhead::Playhead;
-use faultline::state::PlayerState;
+use faultline_state::PlayerState;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -2,16 +2,16 @@
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::draft::{Draft, DraftHandle, field, time};
-use faultline::protocols::Clocks;
-use faultline::scenario::Scenario;
-use faultline::scenario::assumed::{Assumed, CLOCKS, FAULTS_MAX, in_force};
-use faultline::scenario::words::Words;
-use faultline::sim::time::Span;
-use faultline::sim::trace::NodeId;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::design::own_run;
-use faultline::state::{Action, Change, words};
-use faultline::text::Text;
+use faultline_protocol::Clocks;
+use faultline_scenario::Scenario;
+use faultline_scenario::assumed::{Assumed, CLOCKS, FAULTS_MAX, in_force};
+use faultline_scenario::words::Words;
+use faultline_sim::time::Span;
+use faultline_sim::trace::NodeId;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::design::own_run;
+use faultline_state::{Action, Change, words};
+use faultline_text::Text;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
     let excluded = protocol.assumptions(values, topology).excluded.into_iter();
     let excluded = excluded.map(|key| (key, words.custom_fault(key, &[]), !now.excluded.contains(&key)));
     let counts = |assumed: fn(u8) -> Assumed, chosen: u8| {
-        let number = |count: u8| faultline::protocols::card::literal(count);
+        let number = |count: u8| faultline_protocol::card::literal(count);
         (0..=FAULTS_MAX).map(|count| (number(count), assumed(count), count == chosen)).collect()
     };
     let clocks = CLOCKS.map(|(_, clocks)| (clocks_name(clocks), Assumed::Clocks(clocks), clocks == now.clocks));

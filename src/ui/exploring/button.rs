@@ -1,9 +1,9 @@
 //! Buttons that start a search.
 
 use crate::ui::context::AppContext;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::SubmittedTask;
-use faultline::state::{Action, PlayerState};
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::inquiry::SubmittedTask;
+use faultline_state::{Action, PlayerState};
 use yew::prelude::*;
 
 /// A click handler that starts a task about the run on the screen.

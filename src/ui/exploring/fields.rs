@@ -2,17 +2,17 @@
 
 use super::form::{FormHandle, FormState, Mode};
 use crate::ui::context::AppContext;
-use faultline::check::PropertyKind;
-use faultline::check::state_space::TimerRule;
-use faultline::protocols::Protocol;
-use faultline::say;
-use faultline::scenario::words::instant;
-use faultline::search::fault_injection::{FAULTS_IN_ALL_MAX, kinds_of};
-use faultline::search::load_test::{LoadTest, REQUESTS_MAX};
-use faultline::search::model_check::Bounds;
-use faultline::sim::fault_kind::FaultKind;
-use faultline::text::Text;
-use faultline::text::grouped;
+use faultline_check::PropertyKind;
+use faultline_check::state_space::TimerRule;
+use faultline_protocol::Protocol;
+use faultline_text::say;
+use faultline_scenario::words::instant;
+use faultline_search::fault_injection::{FAULTS_IN_ALL_MAX, kinds_of};
+use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
+use faultline_search::model_check::Bounds;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_text::Text;
+use faultline_text::grouped;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

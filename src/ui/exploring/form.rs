@@ -3,20 +3,20 @@
 use super::fields;
 use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
-use faultline::check::state_space::TimerRule;
-use faultline::scenario::Scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::work::Task;
-use faultline::search::fault_injection::{BY_ORDER, SearchRequest};
-use faultline::search::load_test::{LoadTest, REQUESTS_MAX};
-use faultline::search::model_check;
-use faultline::sim::fault_kind::FaultKind;
-use faultline::state::address::CATALOGUE;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::design::own_run;
-use faultline::state::exploring::inquiry::SubmittedTask;
-use faultline::state::{Action, PlayerState};
-use faultline::text::Text;
+use faultline_check::state_space::TimerRule;
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_worker::work::Task;
+use faultline_search::fault_injection::{BY_ORDER, SearchRequest};
+use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
+use faultline_search::model_check;
+use faultline_sim::fault_kind::FaultKind;
+use faultline_state::address::CATALOGUE;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::design::own_run;
+use faultline_state::exploring::inquiry::SubmittedTask;
+use faultline_state::{Action, PlayerState};
+use faultline_text::Text;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,13 +3,13 @@
 use crate::ui::context::AppContext;
 use crate::ui::player::scrubber;
 use crate::ui::views::charts::{TimeAxis, drawn, evenly, figure, format_value, percent, table};
-use faultline::check::chart::{Chart, Figure};
-use faultline::scenario::words::span;
-use faultline::search::load_test::LoadReport;
-use faultline::sim::time::{Instant, Span};
-use faultline::state::exploring::inquiry::Inquiry;
-use faultline::text::Text;
-use faultline::text::grouped;
+use faultline_check::chart::{Chart, Figure};
+use faultline_scenario::words::span;
+use faultline_search::load_test::LoadReport;
+use faultline_sim::time::{Instant, Span};
+use faultline_state::exploring::inquiry::Inquiry;
+use faultline_text::Text;
+use faultline_text::grouped;
 use yew::prelude::*;
 
 pub fn load(app: &AppContext, inquiry: &Inquiry, report: &LoadReport) -> Html {

@@ -1,15 +1,15 @@
 //! The parameter sweep ("With our timeouts?"): its grid, and the form that changes its axes.
 
 use crate::ui::context::AppContext;
-use faultline::scenario::Scenario;
-use faultline::scenario::work::Task;
-use faultline::search::share::Share;
-use faultline::search::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
-use faultline::state::address::CATALOGUE;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{Inquiry, SubmittedTask};
-use faultline::state::{Action, PlayerState};
-use faultline::text::Text;
+use faultline_scenario::Scenario;
+use faultline_worker::work::Task;
+use faultline_search::share::Share;
+use faultline_search::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
+use faultline_state::address::CATALOGUE;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::inquiry::{Inquiry, SubmittedTask};
+use faultline_state::{Action, PlayerState};
+use faultline_text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -2,16 +2,16 @@
 
 use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
-use faultline::say;
-use faultline::scenario::Scenario;
-use faultline::scenario::window::long_enough;
-use faultline::search::seed_sweep::{Bar, Quantiles, Spread, SweepResults, Tally};
-use faultline::state::Action;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::Inquiry;
-use faultline::state::exploring::saved_run::Opening;
-use faultline::text::Text;
-use faultline::text::{counted, grouped};
+use faultline_text::say;
+use faultline_scenario::Scenario;
+use faultline_scenario::window::long_enough;
+use faultline_search::seed_sweep::{Bar, Quantiles, Spread, SweepResults, Tally};
+use faultline_state::Action;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::inquiry::Inquiry;
+use faultline_state::exploring::saved_run::Opening;
+use faultline_text::Text;
+use faultline_text::{counted, grouped};
 use yew::prelude::*;
 
 /// Properties, then histograms of the measures, then the same data as a table.

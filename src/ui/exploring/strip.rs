@@ -4,15 +4,15 @@
 
 use super::form::asked;
 use crate::ui::context::AppContext;
-use faultline::say;
-use faultline::scenario::words::instant;
-use faultline::scenario::work::{Task, TaskResult};
-use faultline::search::fault_injection::{IN_ALL_DEFAULT, Reached};
-use faultline::sim::time::Instant;
-use faultline::state::exploring::command::Command;
-use faultline::state::exploring::inquiry::{SearchPhase, SubmittedTask};
-use faultline::state::{Action, PlayerState};
-use faultline::text::Text;
+use faultline_text::say;
+use faultline_scenario::words::instant;
+use faultline_worker::work::{Task, TaskResult};
+use faultline_search::fault_injection::{IN_ALL_DEFAULT, Reached};
+use faultline_sim::time::Instant;
+use faultline_state::exploring::command::Command;
+use faultline_state::exploring::inquiry::{SearchPhase, SubmittedTask};
+use faultline_state::{Action, PlayerState};
+use faultline_text::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use super::result::counterexample_link;
 use crate::ui::context::AppContext;
-use faultline::say;
-use faultline::search::verdicts::{BEYOND, Beyond, Row};
-use faultline::search::{Verdict, Verdicts};
-use faultline::state::verdict::fails;
-use faultline::text::Text;
+use faultline_text::say;
+use faultline_search::verdicts::{BEYOND, Beyond, Row};
+use faultline_search::{Verdict, Verdicts};
+use faultline_state::verdict::fails;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The ID of the property whose violation is in the picture.

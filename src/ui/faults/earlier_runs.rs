@@ -4,11 +4,11 @@ use super::targets::FLOW_ID;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::page::thumbnail::thumbnail;
-use faultline::picture::thumbnail::Thumbnail;
-use faultline::scenario::run::Run;
-use faultline::scenario::words::Words;
-use faultline::state::shared::Shared;
-use faultline::state::{Action, words};
+use faultline_picture::thumbnail::Thumbnail;
+use faultline_scenario::run::Run;
+use faultline_scenario::words::Words;
+use faultline_state::shared::Shared;
+use faultline_state::{Action, words};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,13 +3,13 @@
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::draft::{Draft, DraftHandle, field, time};
-use faultline::scenario::notation::{FAULTS, Notation};
-use faultline::scenario::words::Words;
-use faultline::sim::fault::Fault;
-use faultline::sim::trace::FaultIndex;
-use faultline::state::exploring::saved_run::is_new;
-use faultline::state::{Action, Change, words};
-use faultline::text::Text;
+use faultline_scenario::notation::{FAULTS, Notation};
+use faultline_scenario::words::Words;
+use faultline_sim::fault::Fault;
+use faultline_sim::trace::FaultIndex;
+use faultline_state::exploring::saved_run::is_new;
+use faultline_state::{Action, Change, words};
+use faultline_text::Text;
 use yew::prelude::*;
 
 #[component]

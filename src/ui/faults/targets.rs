@@ -1,9 +1,9 @@
 //! The screen position of the keyboard selection.
 
 use crate::ui::environment;
-use faultline::state::breaking::targets;
-use faultline::state::selection::Anchor;
-use faultline::state::{PlayerState, Pointing};
+use faultline_state::breaking::targets;
+use faultline_state::selection::Anchor;
+use faultline_state::{PlayerState, Pointing};
 use web_sys::Element;
 
 /// The ID of the selection's outline, which anchors the popover.

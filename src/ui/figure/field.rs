@@ -1,8 +1,8 @@
 //! A text field whose text becomes an edit while the user types.
 
-use faultline::protocols::card::literal;
-use faultline::scenario::figure_edits::encoding::cleaned;
-use faultline::text::Text;
+use faultline_protocol::card::literal;
+use faultline_scenario::figure_edits::encoding::cleaned;
+use faultline_text::Text;
 use gloo::timers::callback::Timeout;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

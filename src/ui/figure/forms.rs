@@ -2,12 +2,12 @@
 
 use super::Editing;
 use super::field::Field;
-use faultline::protocols::annotation::{Annotation, Name};
-use faultline::say;
-use faultline::scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
-use faultline::scenario::figure_edits::{BESIDE, Change};
-use faultline::scenario::outline::{Handle, Row, RowKind, Sheet};
-use faultline::text::Text;
+use faultline_protocol::annotation::{Annotation, Name};
+use faultline_text::say;
+use faultline_scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
+use faultline_scenario::figure_edits::{BESIDE, Change};
+use faultline_scenario::outline::{Handle, Row, RowKind, Sheet};
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub(super) const FIRST_FIELD_ID: &str = "figure-text";

@@ -3,12 +3,12 @@
 use super::{Editing, forms};
 use crate::ui::environment;
 use crate::ui::views::steps::{svg, use_size};
-use faultline::picture::steps::{Steps, Strip};
-use faultline::protocols::annotation::Name;
-use faultline::say;
-use faultline::scenario::outline::{Draft, Row, RowKind};
-use faultline::state::shared::Shared;
-use faultline::text::Text;
+use faultline_picture::steps::{Steps, Strip};
+use faultline_protocol::annotation::Name;
+use faultline_text::say;
+use faultline_scenario::outline::{Draft, Row, RowKind};
+use faultline_state::shared::Shared;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// Any wider, and the labels would be far apart.

@@ -5,12 +5,12 @@ use crate::ui::environment;
 use crate::ui::sharing::clipboard::copy;
 use crate::ui::sharing::export::{RENDER_FAILED, save};
 use crate::ui::sharing::raster;
-use faultline::export::history::Opened;
-use faultline::picture::history::{Picture, write};
-use faultline::picture::svg::ColourScheme;
-use faultline::state::Action;
-use faultline::state::address::HISTORY;
-use faultline::text::Text;
+use faultline_export::history::Opened;
+use faultline_picture::history::{Picture, write};
+use faultline_picture::svg::ColourScheme;
+use faultline_state::Action;
+use faultline_state::address::HISTORY;
+use faultline_text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

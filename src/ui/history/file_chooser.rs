@@ -1,8 +1,8 @@
 //! The file chooser for histories. `sharing/import.rs` handles drops anywhere on the page.
 
 use crate::ui::history;
-use faultline::scenario::front::CHOOSE_FILE;
-use faultline::text::Language;
+use faultline_index::front::CHOOSE_FILE;
+use faultline_text::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use super::check::open_text;
 use crate::ui::context::AppContext;
 use crate::ui::environment::window;
 use crate::ui::history::file_chooser::file_chooser;
-use faultline::text::Text;
+use faultline_text::Text;
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement, HtmlTextAreaElement};

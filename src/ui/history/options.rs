@@ -2,11 +2,11 @@
 
 use super::check::{Check, CheckStatus};
 use crate::ui::context::AppContext;
-use faultline::export::history::Opened;
-use faultline::history::{Nil, Reading, Specification, quoted, value};
-use faultline::say;
-use faultline::state::Action;
-use faultline::text::Text;
+use faultline_export::history::Opened;
+use faultline_history::{Nil, Reading, Specification, quoted, value};
+use faultline_text::say;
+use faultline_state::Action;
+use faultline_text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

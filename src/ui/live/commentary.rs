@@ -2,11 +2,11 @@
 
 use super::{Message, Mode, Parts, is_editable};
 use crate::ui::icon::glyph;
-use faultline::scenario::live::{Caption, Status};
-use faultline::scenario::words::instant;
-use faultline::state::Action;
-use faultline::state::live::{Command, words};
-use faultline::state::verdict::PropertyStatus;
+use faultline_scenario::live::{Caption, Status};
+use faultline_scenario::words::instant;
+use faultline_state::Action;
+use faultline_state::live::{Command, words};
+use faultline_state::verdict::PropertyStatus;
 use yew::prelude::*;
 
 pub(super) fn status(parts: &Parts) -> Html {

@@ -1,8 +1,8 @@
 //! A sandbox's tries: a button for each, and the instruction at which the current one has paused.
 
 use super::{Message, Parts};
-use faultline::scenario::live::Stop;
-use faultline::state::live::words;
+use faultline_scenario::live::Stop;
+use faultline_state::live::words;
 use yew::prelude::*;
 
 pub(super) fn view(parts: &Parts) -> Html {

@@ -3,11 +3,11 @@
 
 use super::{Message, Mode, Parts};
 use crate::ui::context::AppContext;
-use faultline::protocols::subjects::subject_of;
-use faultline::scenario::live::{Choice, Input, Tool};
-use faultline::state::address;
-use faultline::state::live::words;
-use faultline::text::Text;
+use faultline_index::subjects::subject_of;
+use faultline_scenario::live::{Choice, Input, Tool};
+use faultline_state::address;
+use faultline_state::live::words;
+use faultline_text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -6,12 +6,12 @@ use crate::ui::embedding::full_page_link;
 use crate::ui::icon::{self, icon};
 use crate::ui::player::picture_switch::picture_switch;
 use crate::ui::player::speed::speeds;
-use faultline::picture::path::written;
-use faultline::scenario::words::instant;
-use faultline::state::live::words::{FAST_FORWARD, START_OVER};
-use faultline::state::live::{Command, Playback};
-use faultline::state::{Action, words};
-use faultline::text::Text;
+use faultline_picture::path::written;
+use faultline_scenario::words::instant;
+use faultline_state::live::words::{FAST_FORWARD, START_OVER};
+use faultline_state::live::{Command, Playback};
+use faultline_state::{Action, words};
+use faultline_text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::state::{Action, Route, Theme, address, words};
-use faultline::text::Language;
+use faultline_state::{Action, Route, Theme, address, words};
+use faultline_text::Language;
 use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
 use yew::prelude::*;
 

@@ -9,9 +9,9 @@ use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
 use crate::ui::live::Live;
-use faultline::say;
-use faultline::scenario::front as texts;
-use faultline::text::{Language, Text};
+use faultline_text::say;
+use faultline_index::front as texts;
+use faultline_text::{Language, Text};
 use faultline_header::{Entry, TOOLS};
 use yew::prelude::*;
 

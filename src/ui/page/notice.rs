@@ -1,8 +1,8 @@
 //! The polite ARIA live region, and the toast that confirms an edit.
 
 use crate::ui::context::AppContext;
-use faultline::state::Route;
-use faultline::text::Text;
+use faultline_state::Route;
+use faultline_text::Text;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

@@ -4,11 +4,11 @@ use super::catalogue::subject_scenarios::SubjectScenarios;
 use super::contents::ContentsProps;
 use super::visited::{CHAPTER, Visited};
 use crate::ui::environment;
-use faultline::protocols::subjects::{SUBJECTS, Subject, numbered};
-use faultline::scenario::front::{SANDBOX, runs_of, sandbox_of, topic_count};
-use faultline::state::address;
-use faultline::state::{Action, Unfolded, words};
-use faultline::text::{Language, Text};
+use faultline_index::subjects::{SUBJECTS, Subject, numbered};
+use faultline_index::front::{SANDBOX, runs_of, sandbox_of, topic_count};
+use faultline_state::address;
+use faultline_state::{Action, Unfolded, words};
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 fn family_id(index: usize) -> String {

@@ -1,7 +1,7 @@
 //! The thumbnail of a run, 144 × 32 pixels.
 
-use faultline::picture::path::written;
-use faultline::picture::thumbnail::{HEIGHT_PX, Thumbnail, WIDTH_PX};
+use faultline_picture::path::written;
+use faultline_picture::thumbnail::{HEIGHT_PX, Thumbnail, WIDTH_PX};
 use yew::prelude::*;
 
 /// Decorative: the text next to it describes the run.

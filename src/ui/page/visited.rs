@@ -1,8 +1,8 @@
 //! The pages visited in this browser, kept in local storage so that the user can resume reading.
 
 use crate::ui::environment;
-use faultline::protocols::subjects::{SHOP, Subject, numbered, subject_of};
-use faultline::state::{Route, State};
+use faultline_index::subjects::{SHOP, Subject, numbered, subject_of};
+use faultline_state::{Route, State};
 
 /// The storage key. The value is a space-separated list of link paths without their version, most recent last. Chapters
 /// add `learn/<id>` when opened and `read/<id>` when finished (`static/chapter/memory.js`).

@@ -1,13 +1,13 @@
 //! The caption: the narration at the playhead, in a box of fixed height to avoid layout shifts.
 
 use crate::ui::context::{AppContext, AppProps};
-use faultline::picture::text_metrics::is_long;
-use faultline::scenario::link::Diagram;
-use faultline::scenario::run::Run;
-use faultline::scenario::words::instant;
-use faultline::sim::trace::EventIndex;
-use faultline::state::words;
-use faultline::text::Text;
+use faultline_picture::text_metrics::is_long;
+use faultline_scenario::link::Diagram;
+use faultline_scenario::run::Run;
+use faultline_scenario::words::instant;
+use faultline_sim::trace::EventIndex;
+use faultline_state::words;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The time and the narration. An untimed run has no times to show.

@@ -4,8 +4,8 @@ use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::faults::targets;
 use crate::ui::presenting::present;
 use crate::ui::views::steps::point_at_playhead;
-use faultline::scenario::link::Diagram;
-use faultline::state::{Action, Move};
+use faultline_scenario::link::Diagram;
+use faultline_state::{Action, Move};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,11 +3,11 @@
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline::picture::panel::Topic;
-use faultline::scenario::link::Diagram;
-use faultline::state::Action;
-use faultline::state::live::words::LIVE;
-use faultline::text::Text;
+use faultline_picture::panel::Topic;
+use faultline_scenario::link::Diagram;
+use faultline_state::Action;
+use faultline_state::live::words::LIVE;
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub fn picture_switch(app: &AppContext) -> Html {

@@ -1,7 +1,7 @@
 //! The choice of the playback speed.
 
 use crate::ui::context::AppContext;
-use faultline::state::{Action, Speed, words};
+use faultline_state::{Action, Speed, words};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -2,12 +2,12 @@
 
 use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
-use faultline::check::Verdict;
-use faultline::say;
-use faultline::scenario::link::Diagram;
-use faultline::scenario::outline::Row;
-use faultline::sim::trace::EventIndex;
-use faultline::state::Action;
+use faultline_check::Verdict;
+use faultline_text::say;
+use faultline_scenario::link::Diagram;
+use faultline_scenario::outline::Row;
+use faultline_sim::trace::EventIndex;
+use faultline_state::Action;
 use yew::prelude::*;
 
 /// With more key steps than this, only the scrubber marks them.

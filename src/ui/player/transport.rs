@@ -9,13 +9,13 @@ use crate::ui::embedding;
 use crate::ui::exploring::strip::strip;
 use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
-use faultline::picture::axis::Scale;
-use faultline::say;
-use faultline::scenario::link::Diagram;
-use faultline::scenario::words::instant;
-use faultline::state::player::PlaybackState;
-use faultline::state::{Action, Move, words};
-use faultline::text::Text;
+use faultline_picture::axis::Scale;
+use faultline_text::say;
+use faultline_scenario::link::Diagram;
+use faultline_scenario::words::instant;
+use faultline_state::player::PlaybackState;
+use faultline_state::{Action, Move, words};
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// An icon button whose name is also its tooltip.

@@ -1,10 +1,10 @@
 //! The user's drafts in local storage, each under its own key, so that writing one cannot lose another.
 
 use crate::ui::environment;
-use faultline::scenario::Scenario;
-use faultline::scenario::link::Link;
-use faultline::scenario::program::{CODE, PATH};
-use faultline::state::address::{CATALOGUE, SQL};
+use faultline_scenario::Scenario;
+use faultline_scenario::link::Link;
+use faultline_scenario::program::{CODE, PATH};
+use faultline_state::address::{CATALOGUE, SQL};
 use js_sys::Date;
 use std::cmp::Reverse;
 

@@ -4,7 +4,7 @@ use super::editor;
 use super::workspace::{Message, Workspace};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use faultline::text::Text;
+use faultline_text::Text;
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -14,9 +14,9 @@ use super::context::{AppContext, AppProps};
 use super::page::scenario::{embed, screen};
 use super::style_sheet::style_sheet;
 use crate::ui::environment;
-use faultline::scenario::program::{EXAMPLES, Example, TEMPLATE};
-use faultline::state::program::text_of;
-use faultline::text::{Language, Text};
+use faultline_scenario::program::{EXAMPLES, Example, TEMPLATE};
+use faultline_state::program::text_of;
+use faultline_text::{Language, Text};
 use workspace::Workspace;
 use yew::prelude::*;
 

@@ -5,12 +5,12 @@ use super::workspace::{Message, Workspace};
 use super::{FOREIGN, PROGRAM, file, help};
 use crate::ui::context::AppContext;
 use crate::ui::page::scenario::screen;
-use faultline::protocols::{Parameter, ParameterKind, Value};
-use faultline::say;
-use faultline::scenario::program::{EXAMPLES, Example, TEMPLATE};
-use faultline::state::program::{error_line, error_marks, latest_line, marks, warning_marks};
-use faultline::state::{Action, Change, words};
-use faultline::text::Text;
+use faultline_protocol::{Parameter, ParameterKind, Value};
+use faultline_text::say;
+use faultline_scenario::program::{EXAMPLES, Example, TEMPLATE};
+use faultline_state::program::{error_line, error_marks, latest_line, marks, warning_marks};
+use faultline_state::{Action, Change, words};
+use faultline_text::Text;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -158,7 +158,7 @@ pub fn checkbox(app: &AppContext, key: &'static str) -> Html {
 fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
     let error = workspace.errors.first();
     let more = workspace.errors.len().saturating_sub(1);
-    let lines = Text::list(workspace.warnings.iter().map(|warning| faultline::protocols::card::literal(warning.line)));
+    let lines = Text::list(workspace.warnings.iter().map(|warning| faultline_protocol::card::literal(warning.line)));
     let source = app.state.bench.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
     html! {
         <div class="program-status" role="status">

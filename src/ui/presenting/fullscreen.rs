@@ -1,7 +1,7 @@
 //! The Fullscreen API, which some phones lack, and the scroll position and focus to restore afterwards.
 
 use crate::ui::environment::{self, window};
-use faultline::state::presenting::Before;
+use faultline_state::presenting::Before;
 use gloo::timers::callback::Timeout;
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,7 +2,7 @@
 
 use super::export::{RENDER_FAILED, blob, save};
 use crate::ui::environment::{matches, window};
-use faultline::text::Text;
+use faultline_text::Text;
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::RefCell;
 use std::rc::Rc;

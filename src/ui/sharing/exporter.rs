@@ -1,9 +1,9 @@
 //! Exports and history checks, one at a time, in a worker of their own so that they do not wait for a search.
 
 use crate::ui::worker::Worker;
-use faultline::export::wire::{ExportStatus, Order, Report, Work};
-use faultline::text::Text;
-use faultline::worker::message::{Request, Response};
+use faultline_export::wire::{ExportStatus, Order, Report, Work};
+use faultline_text::Text;
+use faultline_worker::message::{Request, Response};
 use js_sys::{Function, Promise, Uint8Array};
 use std::cell::RefCell;
 use std::rc::Rc;

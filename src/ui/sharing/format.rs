@@ -2,7 +2,7 @@
 
 use crate::ui::environment;
 use crate::ui::views::Breakpoint;
-use faultline::text::Text;
+use faultline_text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {

@@ -7,8 +7,8 @@ use super::job::{ExportJob, use_export};
 use super::settings::Settings;
 use super::{COPIED, Copied, SettingsHandle, clipboard, copy_handler, copy_status, options, preview};
 use crate::ui::context::AppContext;
-use faultline::state::shared::Shared;
-use faultline::text::Text;
+use faultline_state::shared::Shared;
+use faultline_text::Text;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq)]

@@ -3,7 +3,7 @@
 use super::export::{ExportStatus, run_export};
 use super::settings::ExportRequest;
 use super::{RequestOrError, exporter};
-use faultline::text::{Language, Text};
+use faultline_text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;

@@ -3,9 +3,9 @@
 use super::SettingsHandle;
 use super::settings::{HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings};
 use crate::ui::context::AppContext;
-use faultline::scenario::link::Theme;
-use faultline::state::Section;
-use faultline::text::{Language, Text};
+use faultline_scenario::link::Theme;
+use faultline_state::Section;
+use faultline_text::{Language, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

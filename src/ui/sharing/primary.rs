@@ -7,7 +7,7 @@ use super::settings::ExportRequest;
 use super::{COPY_ID, NOT_COPIED, snippet, web_share};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use faultline::text::Text;
+use faultline_text::Text;
 use yew::prelude::*;
 
 const COPY_LINK: Text = Text::new("Copy link", "复制链接");

@@ -2,7 +2,7 @@
 
 use super::export::{PNG_SCALE, object_url};
 use super::exporter::{Reply, submit};
-use faultline::export::wire::Work;
+use faultline_export::wire::Work;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;

@@ -2,10 +2,10 @@
 
 use super::settings::ExportRequest;
 use crate::ui::environment;
-use faultline::scenario::figure_edits::text;
-use faultline::scenario::link::{Link, Theme};
-use faultline::state::State;
-use faultline::text::Language;
+use faultline_scenario::figure_edits::text;
+use faultline_scenario::link::{Link, Theme};
+use faultline_state::State;
+use faultline_text::Language;
 use std::fmt::Write;
 
 /// A linked image of the run.
@@ -47,7 +47,7 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     }
     if let Some(range) = request.link.play {
         let instant =
-            |instant: Option<_>| instant.map_or_else(String::new, |at: faultline::sim::time::Instant| at.to_string());
+            |instant: Option<_>| instant.map_or_else(String::new, |at: faultline_sim::time::Instant| at.to_string());
         attribute("play", &format!("{}-{}", instant(range.from), instant(range.to)));
     }
     let flags = [

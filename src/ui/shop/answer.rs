@@ -5,9 +5,9 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::page::catalogue::scenario_list::ScenarioThumbnail;
 use crate::ui::sharing::clipboard::copy;
-use faultline::shop::{Design, Load, Technique};
-use faultline::state::{address, words};
-use faultline::text::Text;
+use faultline_shop::{Design, Load, Technique};
+use faultline_state::{address, words};
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The standard answer to the question, which names every technique.

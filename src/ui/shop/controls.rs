@@ -1,9 +1,9 @@
 //! The controls: the load, the techniques, and the remedy for a bottleneck that needs more hardware.
 
 use super::Shop;
-use faultline::shop::{Findings, Load, Technique};
-use faultline::text::Text;
-use faultline::text::grouped;
+use faultline_shop::{Findings, Load, Technique};
+use faultline_text::Text;
+use faultline_text::grouped;
 use yew::prelude::*;
 
 /// The current load in a field, and presets. The filled preset is the current load; an arrow suggests the next.

@@ -1,9 +1,9 @@
 //! The table of tiers: machine counts, offered and admitted load, capacity and utilisation.
 
 use super::{Shop, fields};
-use faultline::say;
-use faultline::shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
-use faultline::text::grouped;
+use faultline_text::say;
+use faultline_shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
+use faultline_text::grouped;
 use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {

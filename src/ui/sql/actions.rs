@@ -6,11 +6,11 @@ use crate::ui::environment;
 use crate::ui::sharing::clipboard::{self, COPIED, COPY_IMAGE, ImageCopy};
 use crate::ui::sharing::export::save;
 use crate::ui::sharing::{raster, snippet};
-use faultline::export::carrier::data_url;
-use faultline::picture::sql::{Headline, figure};
-use faultline::picture::svg::ColourScheme;
-use faultline::state::{Action, words};
-use faultline::text::{Language, Text};
+use faultline_export::carrier::data_url;
+use faultline_picture::sql::{Headline, figure};
+use faultline_picture::svg::ColourScheme;
+use faultline_state::{Action, words};
+use faultline_text::{Language, Text};
 use faultline_sql::Link;
 use yew::prelude::*;
 

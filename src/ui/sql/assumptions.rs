@@ -3,8 +3,8 @@
 use super::run;
 use super::select::{Select, option};
 use super::workspace::{Shown, View};
-use faultline::say;
-use faultline::text::Text;
+use faultline_text::say;
+use faultline_text::Text;
 use faultline_sql::answer::{Note, Plan};
 use yew::prelude::*;
 
@@ -61,7 +61,7 @@ fn plan(view: &View, plan: &Plan, source: &str) -> Html {
     choices.sort_unstable();
 
     let title = |name: &str| match name {
-        faultline_sql::TABLE_SCAN => view.app.text(&faultline::text::Text::new("full table scan", "全表扫描")),
+        faultline_sql::TABLE_SCAN => view.app.text(&faultline_text::Text::new("full table scan", "全表扫描")),
         _ => name.to_owned(),
     };
     let label = view.app.text(&say!("Index for line {line}", "第 {line} 行使用的索引"));

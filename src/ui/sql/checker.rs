@@ -1,8 +1,8 @@
 //! Checks in a worker of their own. A check cannot be interrupted, so stopping it terminates the worker.
 
 use crate::ui::worker::Worker;
-use faultline::text::Text;
-use faultline::worker::message::{Request, SQL_PREFIX};
+use faultline_text::Text;
+use faultline_worker::message::{Request, SQL_PREFIX};
 use faultline_sql::answer::Update;
 use faultline_sql::{Answer, Error, Link};
 use js_sys::Uint8Array;

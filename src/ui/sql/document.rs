@@ -1,9 +1,9 @@
 //! The text in the editor, with its options and its draft.
 
 use crate::ui::playground::drafts::{self, Draft};
-use faultline::scenario::link::without_additions;
-use faultline::state::address::{CATALOGUE, SQL};
-use faultline::text::Language;
+use faultline_scenario::link::without_additions;
+use faultline_state::address::{CATALOGUE, SQL};
+use faultline_text::Language;
 use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
 
 pub struct Document {

@@ -1,9 +1,9 @@
 //! A picture of locks or of a cycle, laid out for the width that it has.
 
 use crate::ui::resize::ResizeListener;
-use faultline::picture::path::written;
-use faultline::picture::sql::{cycle, locks};
-use faultline::text::Language;
+use faultline_picture::path::written;
+use faultline_picture::sql::{cycle, locks};
+use faultline_text::Language;
 use faultline_sql::answer::{Step, Wait};
 use web_sys::Element;
 use yew::prelude::*;

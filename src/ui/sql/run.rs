@@ -2,9 +2,9 @@
 
 use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
-use faultline::picture::sql::{main_steps, outcome};
-use faultline::say;
-use faultline::text::Text;
+use faultline_picture::sql::{main_steps, outcome};
+use faultline_text::say;
+use faultline_text::Text;
 use faultline_sql::answer::{Lock, Status, TableRows};
 use yew::prelude::*;
 

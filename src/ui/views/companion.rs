@@ -3,12 +3,12 @@
 use super::{Breakpoint, Location, View, ViewContext, charts, history};
 use crate::ui::context::AppProps;
 use crate::ui::deferred::{Content, Deferred};
-use faultline::picture::panel::Kind;
-use faultline::protocols::ShownBy;
-use faultline::scenario::figures::LOAD_EVENTS_MIN;
-use faultline::scenario::link::Diagram;
-use faultline::scenario::run::Run;
-use faultline::text::Text;
+use faultline_picture::panel::Kind;
+use faultline_protocol::ShownBy;
+use faultline_scenario::figures::LOAD_EVENTS_MIN;
+use faultline_scenario::link::Diagram;
+use faultline_scenario::run::Run;
+use faultline_text::Text;
 use yew::prelude::*;
 
 static HISTORY: View =

@@ -18,7 +18,7 @@ mod window;
 use super::ViewContext;
 use crate::ui::resize::ResizeListener;
 use crate::ui::scheduler;
-use faultline::picture::flow::hit::{REACH_PX, REACH_TOUCH_PX};
+use faultline_picture::flow::hit::{REACH_PX, REACH_TOUCH_PX};
 use gloo::events::{EventListener, EventListenerOptions};
 use pointer::{Pointer, PointerSample};
 use renderer::Renderer;

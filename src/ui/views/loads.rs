@@ -1,8 +1,8 @@
 //! The load on each node: total, in-flight and queued requests, with a bar that is hatched for queued ones.
 
 use super::{ViewContext, has_panel};
-use faultline::sim::show::{Load, Loads, Panel};
-use faultline::text::Text;
+use faultline_sim::show::{Load, Loads, Panel};
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The maximum number of requests drawn as blocks.

@@ -5,11 +5,11 @@ use super::marks::{marked, rem, use_space};
 use super::{ViewContext, has_panel};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
-use faultline::picture::log::{Picture, Room, Shown, describe};
-use faultline::picture::path::written;
-use faultline::scenario::run::{Run, Scene};
-use faultline::sim::show::{Logs, Panel};
-use faultline::state::shared::Shared;
+use faultline_picture::log::{Picture, Room, Shown, describe};
+use faultline_picture::path::written;
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::{Logs, Panel};
+use faultline_state::shared::Shared;
 use yew::prelude::*;
 
 pub fn needed(ctx: &ViewContext) -> bool {

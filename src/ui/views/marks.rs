@@ -2,8 +2,8 @@
 
 use crate::ui::environment;
 use crate::ui::resize::ResizeListener;
-use faultline::picture::marks::{Group, Mark};
-use faultline::picture::path::written;
+use faultline_picture::marks::{Group, Mark};
+use faultline_picture::path::written;
 use web_sys::Element;
 use yew::prelude::*;
 

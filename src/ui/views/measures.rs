@@ -1,9 +1,9 @@
 //! The table of measures for one or more runs.
 
-pub use faultline::state::figures::{amount, value};
+pub use faultline_state::figures::{amount, value};
 
-use faultline::check::{Extent, Measure};
-use faultline::text::{Language, Text};
+use faultline_check::{Extent, Measure};
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 /// One column per run.

@@ -18,15 +18,15 @@ pub mod verdicts;
 use super::context::Dispatcher;
 use super::playhead::Playhead;
 use details::{events, ledger, modelled, parameters, side_by_side};
-use faultline::picture::axis::Axis;
-use faultline::scenario::run::{Run, Scene};
-use faultline::sim::show::Panel;
-use faultline::sim::time::Instant;
-use faultline::sim::trace::{EventIndex, NodeId};
-use faultline::state::Section;
-use faultline::state::selection::Selection;
-use faultline::state::shared::Shared;
-use faultline::text::{Language, Text};
+use faultline_picture::axis::Axis;
+use faultline_scenario::run::{Run, Scene};
+use faultline_sim::show::Panel;
+use faultline_sim::time::Instant;
+use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_state::Section;
+use faultline_state::selection::Selection;
+use faultline_state::shared::Shared;
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 /// The responsive layout class of the window.

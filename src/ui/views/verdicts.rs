@@ -3,14 +3,14 @@
 use super::ViewContext;
 use crate::ui::environment;
 use crate::ui::icon::glyph;
-use faultline::check::PropertyKind;
-use faultline::scenario::run::{PropertyVerdict, Run};
-use faultline::sim::trace::EventIndex;
-use faultline::state::headline::{Headline, Line, further_failures};
-use faultline::state::selection::Selection;
-use faultline::state::verdict::{self, PropertyStatus};
-use faultline::state::{Action, Section, words};
-use faultline::text::{Language, Text};
+use faultline_check::PropertyKind;
+use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_sim::trace::EventIndex;
+use faultline_state::headline::{Headline, Line, further_failures};
+use faultline_state::selection::Selection;
+use faultline_state::verdict::{self, PropertyStatus};
+use faultline_state::{Action, Section, words};
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 /// One verdict of the whole run. A click goes to the event that decides it; a violation is dashed until the playhead is there.

@@ -2,7 +2,7 @@
 
 use crate::ui::environment;
 use crate::ui::worker::Worker;
-use faultline::worker::message::{Order, Report, Request, Response};
+use faultline_worker::message::{Order, Report, Request, Response};
 use std::rc::Rc;
 
 /// More workers would cost memory and save little time.

@@ -4,12 +4,12 @@ use super::scenario_list::{protocol_button_id, scenario_count};
 use crate::ui::environment;
 use crate::ui::page::contents::ContentsProps;
 use crate::ui::page::visited::Visited;
-use faultline::protocols::COMPARISONS;
-use faultline::protocols::subjects::{SHOP, numbered};
-use faultline::say;
-use faultline::state::address::{self, CATALOGUE};
-use faultline::state::{Action, Unfolded};
-use faultline::text::Text;
+use faultline_catalogue::COMPARISONS;
+use faultline_index::subjects::{SHOP, numbered};
+use faultline_text::say;
+use faultline_state::address::{self, CATALOGUE};
+use faultline_state::{Action, Unfolded};
+use faultline_text::Text;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 mod shortcuts;
 
 use crate::ui::context::AppContext;
-use faultline::state::{Action, words};
+use faultline_state::{Action, words};
 use shortcuts::Shortcuts;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;

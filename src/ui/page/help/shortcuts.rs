@@ -2,8 +2,8 @@
 
 use crate::ui::context::AppProps;
 use crate::ui::environment;
-use faultline::state::words;
-use faultline::text::Text;
+use faultline_state::words;
+use faultline_text::Text;
 use yew::prelude::*;
 
 const KEYS: [(&[&str], Text); 14] = [

@@ -9,8 +9,8 @@ use crate::ui::faults::next_event::list;
 use crate::ui::icon::{self, icon};
 use crate::ui::player::transport::pace;
 use crate::ui::views::details::legend::Legend;
-use faultline::state::{Action, Section, words};
-use faultline::text::Text;
+use faultline_state::{Action, Section, words};
+use faultline_text::Text;
 use yew::prelude::*;
 
 const DRAWER_ID: &str = "drawer";

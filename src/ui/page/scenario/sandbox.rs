@@ -6,8 +6,8 @@ use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::page::subjects::chapter;
 use crate::ui::player::picture_switch::picture_switch;
-use faultline::protocols::subjects::subject_of;
-use faultline::state::words;
+use faultline_index::subjects::subject_of;
+use faultline_state::words;
 use yew::prelude::*;
 
 pub(super) fn screen(app: &AppContext) -> Html {

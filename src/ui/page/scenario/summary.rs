@@ -2,17 +2,17 @@
 //! simulated duration.
 
 use crate::ui::context::AppContext;
-use faultline::check::Verdict;
-use faultline::say;
-use faultline::scenario::run::Run;
-use faultline::scenario::untriggered::{untriggered, warning};
-use faultline::scenario::window::{comes_round, told};
-use faultline::scenario::words::instant;
-use faultline::state::figures::answering;
-use faultline::state::partial_run::is_begun;
-use faultline::state::shared::Shared;
-use faultline::state::words;
-use faultline::text::{Language, Text};
+use faultline_check::Verdict;
+use faultline_text::say;
+use faultline_scenario::run::Run;
+use faultline_scenario::untriggered::{untriggered, warning};
+use faultline_scenario::window::{comes_round, told};
+use faultline_scenario::words::instant;
+use faultline_state::figures::answering;
+use faultline_state::partial_run::is_begun;
+use faultline_state::shared::Shared;
+use faultline_state::words;
+use faultline_text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

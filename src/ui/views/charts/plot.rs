@@ -2,14 +2,14 @@
 
 use super::ticks::Tick;
 use crate::ui::views::measures::amount;
-use faultline::check::Unit;
-use faultline::check::chart::{Chart, Series, Shape};
-use faultline::picture::chart::{DASHES, Frame, WIDTH, rows};
-use faultline::picture::panel::ring::colour;
-use faultline::scenario::words::instant;
-use faultline::sim::time::Instant;
-use faultline::text::grouped;
-use faultline::text::{Language, Text};
+use faultline_check::Unit;
+use faultline_check::chart::{Chart, Series, Shape};
+use faultline_picture::chart::{DASHES, Frame, WIDTH, rows};
+use faultline_picture::panel::ring::colour;
+use faultline_scenario::words::instant;
+use faultline_sim::time::Instant;
+use faultline_text::grouped;
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 /// The height of a chart whose series share one plot.

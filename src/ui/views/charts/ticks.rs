@@ -1,9 +1,9 @@
 //! The ticks of a chart's time axis.
 
 use super::plot::percent;
-use faultline::picture::axis::Axis;
-use faultline::scenario::words::span;
-use faultline::sim::time::{Instant, Span};
+use faultline_picture::axis::Axis;
+use faultline_scenario::words::span;
+use faultline_sim::time::{Instant, Span};
 use yew::prelude::*;
 
 /// The maximum number of ticks, including the start and the end.

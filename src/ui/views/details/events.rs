@@ -2,16 +2,16 @@
 
 use crate::ui::sharing::clipboard;
 use crate::ui::views::{ViewContext, ViewProps};
-use faultline::picture::path::written;
-use faultline::picture::table::{Cause, Causes, Filter, Sort, Table, number};
-use faultline::say;
-use faultline::scenario::run::Run;
-use faultline::scenario::words::exactly;
-use faultline::sim::trace::{EventIndex, NodeId, StepKind};
-use faultline::state::Action;
-use faultline::state::selection::Selection;
-use faultline::state::shared::Shared;
-use faultline::text::{Language, Text};
+use faultline_picture::path::written;
+use faultline_picture::table::{Cause, Causes, Filter, Sort, Table, number};
+use faultline_text::say;
+use faultline_scenario::run::Run;
+use faultline_scenario::words::exactly;
+use faultline_sim::trace::{EventIndex, NodeId, StepKind};
+use faultline_state::Action;
+use faultline_state::selection::Selection;
+use faultline_state::shared::Shared;
+use faultline_text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};

@@ -1,9 +1,9 @@
 //! The legend: the picture's marks, drawn with the picture's own classes, and the messages of this run.
 
 use crate::ui::context::AppProps;
-use faultline::scenario::link::Diagram;
-use faultline::sorted::SortedSet;
-use faultline::text::Text;
+use faultline_scenario::link::Diagram;
+use faultline_sim::sorted::SortedSet;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// The classes and the outline of a path in a 44 × 18 sample.

@@ -2,7 +2,7 @@
 
 use super::sources;
 use crate::ui::views::ViewContext;
-use faultline::text::Text;
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub fn modelled(ctx: ViewContext) -> Html {

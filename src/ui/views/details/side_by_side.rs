@@ -3,15 +3,16 @@
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::views::{ViewContext, ViewProps, measures};
-use faultline::protocols::{CATALOGUE, Protocol};
-use faultline::say;
-use faultline::scenario::run::Run;
-use faultline::scenario::side_by_side::{LeftBehind, are_comparable, carry, told_apart};
-use faultline::scenario::window::{longer, outlook};
-use faultline::scenario::words::{Words, span};
-use faultline::state::shared::Shared;
-use faultline::state::{Action, Change, words};
-use faultline::text::Text;
+use faultline_catalogue::CATALOGUE;
+use faultline_protocol::Protocol;
+use faultline_text::say;
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::{LeftBehind, are_comparable, carry, told_apart};
+use faultline_scenario::window::{longer, outlook};
+use faultline_scenario::words::{Words, span};
+use faultline_state::shared::Shared;
+use faultline_state::{Action, Change, words};
+use faultline_text::Text;
 use yew::prelude::*;
 
 #[component]

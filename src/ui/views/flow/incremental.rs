@@ -7,10 +7,10 @@ use super::skeleton::Skeleton;
 use super::tiles::{TileSet, set};
 use super::window::{Window, enter, missing, mount, undrawn};
 use crate::ui::scheduler::{Cost, Priority};
-use faultline::picture::flow::camera::{LABEL_AHEAD_PX, tile_start};
-use faultline::picture::flow::flow_layout::LEAD_PX;
-use faultline::picture::flow::recap::Recap;
-use faultline::sim::trace::EventIndex;
+use faultline_picture::flow::camera::{LABEL_AHEAD_PX, tile_start};
+use faultline_picture::flow::flow_layout::LEAD_PX;
+use faultline_picture::flow::recap::Recap;
+use faultline_sim::trace::EventIndex;
 use web_sys::Element;
 
 /// How far the canvas may scroll before the labels at its edges are updated, in pixels. Labels lag by a frame or two,

@@ -3,9 +3,9 @@
 use super::layout::Layout;
 use super::renderer::Renderer;
 use super::tiles::set;
-use faultline::picture::flow::Orientation;
-use faultline::picture::flow::lanes::{Area, Point};
-use faultline::state::selection::{Anchor, Sweep};
+use faultline_picture::flow::Orientation;
+use faultline_picture::flow::lanes::{Area, Point};
+use faultline_state::selection::{Anchor, Sweep};
 
 impl Renderer {
     pub fn zoom(&mut self, by: f64) {

@@ -2,12 +2,12 @@
 //! them at every event would cost more than the rest of a frame.
 
 use super::tiles::{group, place};
-use faultline::picture::flow::labels::{Label, Page};
-use faultline::picture::flow::ruler::Tick;
-use faultline::picture::flow::{Area, FlowLayout, Geometry};
-use faultline::picture::svg;
-use faultline::sim::trace::EventIndex;
-use faultline::sorted::{SortedMap, map_of};
+use faultline_picture::flow::labels::{Label, Page};
+use faultline_picture::flow::ruler::Tick;
+use faultline_picture::flow::{Area, FlowLayout, Geometry};
+use faultline_picture::svg;
+use faultline_sim::trace::EventIndex;
+use faultline_sim::sorted::{SortedMap, map_of};
 use web_sys::Element;
 
 /// The maximum number of labels mounted in one step.

@@ -2,17 +2,17 @@
 
 use super::super::ViewContext;
 use crate::ui::views::Breakpoint;
-use faultline::picture::axis::Axis;
-use faultline::picture::flow::camera::tile_start;
-use faultline::picture::flow::labels::Page;
-use faultline::picture::flow::place::Placing;
-use faultline::picture::flow::ruler::Tick;
-use faultline::picture::flow::{self, Flow, FlowLayout, Orientation};
-use faultline::picture::panel::{Drawing, Painter};
-use faultline::picture::svg;
-use faultline::scenario::run::Run;
-use faultline::sorted::SortedMap;
-use faultline::state::shared::Shared;
+use faultline_picture::axis::Axis;
+use faultline_picture::flow::camera::tile_start;
+use faultline_picture::flow::labels::Page;
+use faultline_picture::flow::place::Placing;
+use faultline_picture::flow::ruler::Tick;
+use faultline_picture::flow::{self, Flow, FlowLayout, Orientation};
+use faultline_picture::panel::{Drawing, Painter};
+use faultline_picture::svg;
+use faultline_scenario::run::Run;
+use faultline_sim::sorted::SortedMap;
+use faultline_state::shared::Shared;
 
 /// Another run, drawn faintly behind the current one.
 struct Ghost {

@@ -1,8 +1,8 @@
 //! Outlines of the selection and of a drag in progress.
 
-use faultline::picture::flow::{Area, FlowLayout, Target};
-use faultline::picture::path::Path;
-use faultline::state::selection::{Selection, Sweep};
+use faultline_picture::flow::{Area, FlowLayout, Target};
+use faultline_picture::path::Path;
+use faultline_state::selection::{Selection, Sweep};
 
 pub fn selected(flow: &FlowLayout, selection: &Selection) -> Option<String> {
     match selection {

@@ -2,12 +2,12 @@
 
 use super::super::ViewContext;
 use super::renderer::Renderer;
-use faultline::picture::flow::hit::{Here, REACH_PX};
-use faultline::picture::flow::{Area, FlowLayout, Point, Target as Marked};
-use faultline::sim::time::Instant;
-use faultline::sim::trace::NodeId;
-use faultline::state::selection::{Selection, Sweep, Target};
-use faultline::state::{Action, Pointing, sentence};
+use faultline_picture::flow::hit::{Here, REACH_PX};
+use faultline_picture::flow::{Area, FlowLayout, Point, Target as Marked};
+use faultline_sim::time::Instant;
+use faultline_sim::trace::NodeId;
+use faultline_state::selection::{Selection, Sweep, Target};
+use faultline_state::{Action, Pointing, sentence};
 
 /// A pointer event, in viewport pixels.
 #[derive(Clone, Copy, Debug)]
@@ -126,7 +126,7 @@ impl Pointer {
             renderer.sweep(None);
             return ctx
                 .dispatcher
-                .emit(Action::Swept(sweep, faultline::state::selection::Anchor { left, top, width, height }));
+                .emit(Action::Swept(sweep, faultline_state::selection::Anchor { left, top, width, height }));
         }
         if press.dragged {
             return;

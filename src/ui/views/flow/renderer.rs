@@ -12,11 +12,11 @@ use crate::ui::environment::{self, now_ms};
 use crate::ui::faults::next_event::numbers;
 use crate::ui::faults::targets::SELECTED_ID;
 use crate::ui::scheduler::{self, Slot, WAIT_MS_MAX};
-use faultline::picture::flow::camera::{NIB_PX, tile_start};
-use faultline::picture::flow::{FlowLayout, Orientation, cards, ruler};
-use faultline::picture::path::written;
-use faultline::sim::trace::EventIndex;
-use faultline::state::selection::{Selection, Sweep};
+use faultline_picture::flow::camera::{NIB_PX, tile_start};
+use faultline_picture::flow::{FlowLayout, Orientation, cards, ruler};
+use faultline_picture::path::written;
+use faultline_sim::trace::EventIndex;
+use faultline_state::selection::{Selection, Sweep};
 use web_sys::Element;
 
 /// The offsets updated every frame, in canvas pixels.
@@ -255,7 +255,7 @@ impl Renderer {
         let mut playhead = ruler::playhead(&layout.picture.geometry, ctx.scene.at);
         // During playback, heartbeats would flicker.
         if let Some(message) = flow.folded_at(ctx.scene.event).filter(|_| !ctx.playing) {
-            playhead += &faultline::picture::flow::unfolded::draw(&flow, message);
+            playhead += &faultline_picture::flow::unfolded::draw(&flow, message);
         }
         skeleton.playhead.set_inner_html(&playhead);
         let cards = cards::draw(&flow, layout.picture.cards, &ctx.scene);

@@ -4,9 +4,9 @@ use super::super::ViewContext;
 use super::labels::LabelPages;
 use super::layout::Layout;
 use super::tiles::{TileSet, set};
-use faultline::picture::flow::{Layers, Orientation};
-use faultline::picture::path::written;
-use faultline::text::{Language, Text};
+use faultline_picture::flow::{Layers, Orientation};
+use faultline_picture::path::written;
+use faultline_text::{Language, Text};
 use web_sys::Element;
 
 /// The elements that the renderer updates.

@@ -1,13 +1,13 @@
 //! The tiles on one side of the playhead: the past in colour, or the future in grey.
 
 use crate::ui::environment::now_ms;
-use faultline::picture::flow::camera::{TILE_PX, tile_start};
-use faultline::picture::flow::draw::Drawn;
-use faultline::picture::flow::flow_layout::LEAD_PX;
-use faultline::picture::flow::{FlowLayout, Geometry, Orientation};
-use faultline::picture::path::written;
-use faultline::picture::svg;
-use faultline::sorted::SortedMap;
+use faultline_picture::flow::camera::{TILE_PX, tile_start};
+use faultline_picture::flow::draw::Drawn;
+use faultline_picture::flow::flow_layout::LEAD_PX;
+use faultline_picture::flow::{FlowLayout, Geometry, Orientation};
+use faultline_picture::path::written;
+use faultline_picture::svg;
+use faultline_sim::sorted::SortedMap;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

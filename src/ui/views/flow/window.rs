@@ -1,8 +1,8 @@
 //! The window of tiles needed on each side of the playhead.
 
 use super::tiles::TileSet;
-use faultline::picture::flow::FlowLayout;
-use faultline::picture::flow::camera::{Camera, tile_at};
+use faultline_picture::flow::FlowLayout;
+use faultline_picture::flow::camera::{Camera, tile_at};
 
 /// The origin is moved when the viewport is this many tiles away from it, to preserve floating-point precision.
 const ORIGIN_TILES_MAX: i64 = 40;

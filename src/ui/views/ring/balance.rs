@@ -4,12 +4,12 @@
 use super::super::ViewContext;
 use super::{Algorithms, with};
 use crate::ui::scheduler::{self, Cost, Priority};
-use faultline::protocols::placement::{Evenness, Keys, Placement, Points};
-use faultline::protocols::{Value, Values};
-use faultline::say;
-use faultline::sim::show::HashRing;
-use faultline::state::{Action, Change};
-use faultline::text::Text;
+use faultline_protocol::placement::{Evenness, Keys, Placement, Points};
+use faultline_protocol::{Value, Values};
+use faultline_text::say;
+use faultline_sim::show::HashRing;
+use faultline_state::{Action, Change};
+use faultline_text::Text;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! A lookup table such as Maglev's: its entries in order, each with its owner. Reassigned entries are outlined.
 
 use super::super::ViewContext;
-use faultline::picture::panel::ring::colour;
-use faultline::protocols::placement::Lookup;
-use faultline::say;
+use faultline_picture::panel::ring::colour;
+use faultline_protocol::placement::Lookup;
+use faultline_text::say;
 use yew::prelude::*;
 
 const DRAWN_MAX: usize = 160;

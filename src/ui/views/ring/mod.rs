@@ -12,16 +12,16 @@ mod walk;
 use super::{ViewContext, has_panel};
 use algorithms::AlgorithmComparison;
 use balance::Balance;
-use faultline::picture::flow::Area;
-use faultline::picture::panel::ring::{Circle, Placed};
-use faultline::protocols::placement::{Hashing, Keys, Placement, Points};
-use faultline::protocols::{Value, Values};
-use faultline::scenario::replay::Replay;
-use faultline::scenario::run::Run;
-use faultline::sim::show::{HashRing, Panel};
-use faultline::sim::trace::EventIndex;
-use faultline::state::{Action, Change};
-use faultline::text::Text;
+use faultline_picture::flow::Area;
+use faultline_picture::panel::ring::{Circle, Placed};
+use faultline_protocol::placement::{Hashing, Keys, Placement, Points};
+use faultline_protocol::{Value, Values};
+use faultline_scenario::replay::Replay;
+use faultline_scenario::run::Run;
+use faultline_sim::show::{HashRing, Panel};
+use faultline_sim::trace::EventIndex;
+use faultline_state::{Action, Change};
+use faultline_text::Text;
 use owners::Owners;
 use std::rc::Rc;
 use walk::Walk;
@@ -208,7 +208,7 @@ fn Circular(CircularProps { ctx, ring, names, keys, placement }: &CircularProps)
     let drawn = use_node_ref();
     let along = use_memo(keys.clone(), |keys| {
         let mut along: Vec<u32> = (0..keys.positions.len() as u32).collect();
-        faultline::sorted::sort_by_key(&mut along, |key| keys.positions[*key as usize]);
+        faultline_sim::sorted::sort_by_key(&mut along, |key| keys.positions[*key as usize]);
         along
     });
     let side = if ctx.breakpoint.is_phone() { 288.0 } else { 352.0 };

@@ -1,12 +1,12 @@
 //! A key's lookup: the clockwise walk from its hash to its owner's virtual node, skipping full nodes. It is also drawn
 //! unrolled, because among a thousand virtual nodes it is shorter than a pixel on the ring.
 
-use faultline::picture::panel::ring::colour;
-use faultline::protocols::placement::{Arc, Placement};
-use faultline::say;
-use faultline::sim::show::HashRing;
-use faultline::sim::topology::Topology;
-use faultline::text::Text;
+use faultline_picture::panel::ring::colour;
+use faultline_protocol::placement::{Arc, Placement};
+use faultline_text::say;
+use faultline_sim::show::HashRing;
+use faultline_sim::topology::Topology;
+use faultline_text::Text;
 use yew::prelude::*;
 
 pub struct Walk<'a> {

@@ -4,11 +4,11 @@ use super::rows::spoken;
 use super::scrolling::{EarlierSteps, scroll_to_playhead};
 use super::{CURRENT_ID, svg, use_size};
 use crate::ui::context::{AppContext, AppProps};
-use faultline::picture::steps::pair::{Band, Contents, PairPicture};
-use faultline::scenario::outline::{Pair, Row};
-use faultline::sim::trace::EventIndex;
-use faultline::state::Action;
-use faultline::text::Text;
+use faultline_picture::steps::pair::{Band, Contents, PairPicture};
+use faultline_scenario::outline::{Pair, Row};
+use faultline_sim::trace::EventIndex;
+use faultline_state::Action;
+use faultline_text::Text;
 use yew::prelude::*;
 
 /// A band as elements, which compare by identity when the playhead moves.

@@ -4,12 +4,12 @@ use super::{CURRENT_ID, on_fold};
 use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::environment;
 use crate::ui::faults::targets::anchor_of;
-use faultline::say;
-use faultline::scenario::outline::{Ending, Row, RowKind};
-use faultline::scenario::words::instant;
-use faultline::state::selection::Anchor;
-use faultline::state::{Action, PlayerState, Pointing};
-use faultline::text::{Text, counted, grouped};
+use faultline_text::say;
+use faultline_scenario::outline::{Ending, Row, RowKind};
+use faultline_scenario::words::instant;
+use faultline_state::selection::Anchor;
+use faultline_state::{Action, PlayerState, Pointing};
+use faultline_text::{Text, counted, grouped};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::CURRENT_ID;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
-use faultline::picture::steps::stage::SCROLL_MARGIN_PX;
-use faultline::say;
-use faultline::text::{Language, counted};
+use faultline_picture::steps::stage::SCROLL_MARGIN_PX;
+use faultline_text::say;
+use faultline_text::{Language, counted};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -2,8 +2,8 @@
 
 use super::{svg, use_size};
 use crate::ui::context::{AppContext, AppProps};
-use faultline::picture::panel::{Painter, Subject};
-use faultline::state::shared::Shared;
+use faultline_picture::panel::{Painter, Subject};
+use faultline_state::shared::Shared;
 use std::cell::RefCell;
 use yew::prelude::*;
 
