@@ -1,5 +1,5 @@
-//! Every name that was released under `faultline::` at commit 61191f03, including hidden and deprecated ones, taken from
-//! rustdoc's JSON output. `main.rs` defines the notation.
+//! Every name that was released under `faultline::` by commits 61191f03 and e06c9b60, including hidden and deprecated
+//! ones, taken from rustdoc's JSON output. `main.rs` defines the notation.
 //!
 //! **Entries are never removed or changed.** If one fails to compile, restore the name, with a re-export if it has moved.
 //! A release adds its new names.
@@ -1483,6 +1483,195 @@ paths! {
     worker::message: { Order, Report, Request, Response }
     worker::message::Request: { Chapter, Course, Export, Model, Simulation }
     worker::message::Response: { Chapter, Export, Model, Ready, Simulation }
+}
+
+// The paths that were added up to commit e06c9b60.
+paths! {
+    check::Judgement: { Broken, Met, Pending, Unchanged }
+    check::expectation::Expected: { Holds, NotSeen, NotYet, Violated }
+    check::jepsen::Nil: { Nothing, Unknown }
+    check::jepsen::Specification: { Counter, KeyValue, Mutex, Queue, Register, Set, Versioned }
+    derived::Outcome: { Abort, Commit }
+    derived::Tone: { Decision, Reply, Request }
+    export::carrier: { data_url, read_any }
+    picture: { live, sql, steps }
+    picture::live: { Key, Shot, Sprite, Stage, figure, target_at }
+    picture::live::Key: { Arcs, Item, Link, Message, Node, Routes, Subject, TimeLeft, Walls }
+    picture::live::figure: { Animation, Cell, FRAME_MS, Figure, Placement, Sheet }
+    picture::panel: { Subject, Topic }
+    picture::panel::Topic: { Charts, Lists, Logs, Nodes, Panel }
+    picture::sql: { Drawing, Headline, cycle, engine_name, figure, locks, main_steps, outcome }
+    picture::steps: { Steps, Strip, figure, pair, stage }
+    picture::steps::figure: { EDITED, Figure }
+    picture::steps::pair: { Band, Contents, PairPicture }
+    picture::steps::pair::Contents: { Heading, Rows, Subjects }
+    picture::steps::stage: { SCROLL_MARGIN_PX, Stage, height, opening, pair_height, preview, suited_to }
+    protocols: { annotation, sandbox }
+    protocols::annotation: { Annotation, AnnotationTable, Extra, Figure, Name, Names, Show }
+    protocols::annotation::Annotation: { Apart, Caption, Charts, Columns, Culprit, Detail, Digest, Fold, HideTags, Idle,
+        Keep, Label, Note, Omit, Reason, Rename, Results, RowDigest, Show, SubjectAt, Title, Without }
+    protocols::annotation::Extra: { Notes, Tags, Times }
+    protocols::annotation::Show: { Both, Steps, Subject }
+    protocols::components: { numbering }
+    protocols::components::balancing::Aim: { BoundedLoad, EqualCycles, KeysStay, LeastBusy, LeastBusyByWeight,
+        WeightedCycles }
+    protocols::components::consensus::client: { REQUEST }
+    protocols::components::consensus::client::Answer: { Elsewhere, Value }
+    protocols::components::load: { level }
+    protocols::components::numbering: { Numbering }
+    protocols::components::store::Answer: { Committed, Found, Missing, RolledBack, Rows }
+    protocols::locks::components::zookeeper::Answer: { Children, Created, Data, Done, Stat }
+    protocols::locks::components::zookeeper::ensemble::Place: { Following, Leading, Looking }
+    protocols::locks::components::zookeeper::message::Between: { Accepted, Commit, Follow, Forward, Heartbeat, Loaded,
+        NewEpoch, NewLeader, Open, Promised, Propose, Revalidate, Touched, UpToDate, Valid, Vote }
+    protocols::locks::components::zookeeper::tree::Touch: { Created, Deleted, Set }
+    protocols::prelude: { Annotation, AnnotationTable, Sandbox, Show, _, contents }
+    protocols::prelude::ArrowLabel: { Routine, WithSubject, WithValue, Word }
+    protocols::prelude::ConditionKind: { BelievesToHold, Holds, InDoubt, Leads, WaitsForLock }
+    protocols::prelude::Distribution: { Exponential, Fixed, LogNormal, Pareto, Uniform }
+    protocols::prelude::EntryState: { Conflicting, Decided, InMemory, OnDisk }
+    protocols::prelude::Explained: { InOrder, Not, Undecided }
+    protocols::prelude::Figure: { Bucket, Queue, States, Window }
+    protocols::prelude::GrantState: { Down, Free, To }
+    protocols::prelude::LockMark: { Exclusive, ExclusiveAndWantsToInsert, Shared, SharedAndWantsToInsert,
+        WantsExclusive, WantsShared, WantsToInsert }
+    protocols::prelude::LockState: { Free, Held, Unknown }
+    protocols::prelude::Mood: { Busy, Decided, Holding, Idle, Waiting }
+    protocols::prelude::Panel: { Contents, History, Ledger, Loads, Logs, Mailboxes, Program, Queue, Ring, Shards, Stale,
+        Tables, Views }
+    protocols::prelude::Place: { Asks, Down, Follows, Leads, Learns, Left }
+    protocols::prelude::Position: { Decider, Initiator, Service, Store }
+    protocols::prelude::QuorumOn: { Entry, Epoch }
+    protocols::prelude::RowState: { Copied, Deleted, Moved, Stale, Stays, WillMove }
+    protocols::prelude::Service: { Failed, Lost, Served }
+    protocols::prelude::Standing: { Current, Overtaken, Stale }
+    protocols::prelude::StepKind: { Cancel, Deliver, Disconnected, Durable, Fire, Fsync, Heal, Lose, Send, Set, Start,
+        Strike, Write }
+    protocols::prelude::WaitsOn: { Nothing, Poll, Reply, Subscription, Watch }
+    protocols::prelude::contents | sim::show::contents: { Form, Item, Mark, Section }
+    protocols::prelude::contents::Form: { Bar, Fields, Queue, Record, Table }
+    protocols::prelude::contents::Mark: { Finished, Pending, Plain, Succeeded, Value, Wrong }
+    protocols::sandbox: { Command, Control, Deed, ID_SUFFIX, Sandbox, Step, Try, Wait }
+    protocols::sandbox::Command: { Crash, Do, Pause }
+    protocols::sandbox::Control: { Button, Menu, NamedSetting, Setting }
+    protocols::sandbox::Deed: { Continue, Crash, Delay, Do, Drop, Heal, Partition, Pause, Restart }
+    protocols::sandbox::Wait: { For, Message }
+    protocols::scaling::resharding::store::Manner: { IfAbsentOrNewer, IfPresent, Overwrite }
+    protocols::scaling::service_chain::message::Answer: { BreakerOpen, Error, Late, Overloaded, Reply }
+    protocols::sessions::web_session::server::Part: { Backup, Primary }
+    protocols::sessions::web_session::settings::Keeping: { Above, AllToAll, Backup, Container, Memory, Token }
+    protocols::systems::aws_2025: { ANNOTATIONS }
+    protocols::systems::circuit_breaker: { ANNOTATIONS }
+    protocols::systems::cloudflare_2017: { ANNOTATIONS }
+    protocols::systems::cloudflare_2020: { ANNOTATIONS }
+    protocols::systems::database_gap_locks: { ANNOTATIONS }
+    protocols::systems::database_isolation: { ANNOTATIONS }
+    protocols::systems::database_locks: { ANNOTATIONS }
+    protocols::systems::database_unpaid_orders: { ANNOTATIONS }
+    protocols::systems::github_2018: { ANNOTATIONS }
+    protocols::systems::gitlab_2017: { ANNOTATIONS }
+    protocols::systems::kafka_consumer: { ANNOTATIONS }
+    protocols::systems::kafka_replication: { ANNOTATIONS }
+    protocols::systems::openai_2023: { ANNOTATIONS }
+    protocols::systems::rate_limiter: { ANNOTATIONS }
+    protocols::systems::redis_sentinel: { ANNOTATIONS }
+    protocols::systems::seata_at: { ANNOTATIONS }
+    protocols::systems::service_registry: { ANNOTATIONS }
+    protocols::systems::slack_2022: { ANNOTATIONS }
+    protocols::systems::twilio_2013: { ANNOTATIONS }
+    protocols::systems::zab: { ANNOTATIONS }
+    protocols::transactions::components::atomic_commitment::parameters: { STOCK }
+    protocols::transactions::components::messaging::parameters: { STOCK }
+    protocols::transactions::saga::log::Course: { Back, Forward, Over }
+    scenario: { edits, figure_edits, figures, live, outline }
+    scenario::assumptions: { free_actions, ordered_connections, stated_for_any_faults }
+    scenario::beat::BeatKind: { Decision, Fault, Verdict, WaitBegins, WaitEnds }
+    scenario::comparison_table::Figure: { Cost, Failed, Guarantees }
+    scenario::default_search::OutageKind: { Any, Delay, Partition, Pause }
+    scenario::default_search::PropertyResult: { AlreadyViolated, NoViolationFound, Stopped, Undecided, Violated,
+        ViolatedIfPermanent }
+    scenario::default_search::Status: { Complete, Found, Incomplete, Searching }
+    scenario::edits: { Edit, carried_faults }
+    scenario::exchanges: { walks }
+    scenario::fault_search::Aim: { Each, First }
+    scenario::fault_search::Reached: { Breaks, NotJudged, NotYet, Stands }
+    scenario::fault_search::SearchStatus: { Covered, Found, OutOfMemory, OutOfRuns, Searching }
+    scenario::figure_edits: { BESIDE, Change, changed, describe, encoding, text }
+    scenario::figure_edits::Change: { Set, Unset }
+    scenario::figure_edits::encoding: { BYTES_MAX, EDITS_MAX, NODE_NAME_MAX, TEXT_MAX, check, cleaned, decode, encode }
+    scenario::figure_edits::text: { RUN, block, write }
+    scenario::figures: { LOAD_EVENTS_MIN, amount, answering, named, value }
+    scenario::front: { CHECK_SQL, INVITED_SANDBOX, PARTS, Part, SANDBOX, SQL_INVITATION, TOOLS, sandbox_of, stop_count }
+    scenario::link: { Diagram, FIGURE_EDITS, LESSON, REVEAL }
+    scenario::link::Diagram: { Live, Pair, Steps, Subject, Timeline }
+    scenario::live: { Applied, Caption, Choice, Controls, Countdown, Flight, Guide, Input, Moment, Observer, Pace,
+        Status, Stop, Tool, horizon, last_fault, sample, violations }
+    scenario::live::Input: { Heal, Inject, Resume, Set }
+    scenario::live::Status: { AtLimit, Healthy, Stuck, Violated }
+    scenario::live::Tool: { Button, Menu, Select, Slider }
+    scenario::live::horizon: { EVENTS_MAX, is_exhausted, is_near, run_beyond }
+    scenario::lookup: { Question }
+    scenario::order_search: { in_order, run }
+    scenario::order_search::Judged: { Holds, NotJudged, NotSeen, Seen, Violated }
+    scenario::outline: { Annotations, Arrow, Column, Draft, Effect, Ending, Fold, Handle, Leg, Lifeline, Line, Outline,
+        Pair, Reason, Row, RowKind, Sheet, Side, Unapplied, titled }
+    scenario::outline::Ending: { Holds, Measured, Reached, Unmet, Violated }
+    scenario::outline::Leg: { Arrival, Departure, Duplicate, Whole }
+    scenario::outline::Reason: { Changed, Missing, NoRow, Protected, Unpaired }
+    scenario::outline::RowKind: { Fault, Fold, Local, Messages, Verdict }
+    scenario::program: { PREEMPT, code_of, link_of_source }
+    scenario::shop::Data: { All, Goods, Orders }
+    scenario::shop::Kind: { Order, OwnOrders, Page, Search }
+    scenario::shop::Load: { Sale, Steady }
+    scenario::shop::Part: { Cache, Copies, Database, Index, Queue, Servers }
+    scenario::shop::Request: { LatePurchase, Order, OwnOrders, PopularPage, Purchase, RarePage, Search }
+    scenario::shop::Saturation: { Headroom, Near, Overloaded, Saturated }
+    scenario::shop::Technique: { Balancer, Cache, Copies, Index, Queue, Shard, Split }
+    scenario::shop::Wait: { Answered, GaveUp }
+    scenario::side_by_side: { named_run }
+    scenario::sweep::Dimension: { Outage, Parameter }
+    scenario::sweep::Outcome: { Complete, Incomplete, Pending, Refused, Untriggered, Verified, Violated }
+    scenario::transcript: { write_ending }
+    scenario::window: { for_search }
+    scenario::words: { finest_time }
+    scenario::work::Answer: { Checked, Explored, LoadTested, Mutated, Reached, Sampled, Searched, Studied, Swept, Table
+        }
+    search: { Beyond, Counterexample, Row, brief, searchable }
+    search::brief: { Brief, NextStep }
+    search::brief::NextStep: { Change, SearchLonger }
+    search::markdown: { step_list }
+    search::model_check: { in_order, run }
+    search::random_walk: { walks }
+    sim: { rules }
+    sim::cuts: { ALL_SHAPES_NODES_MAX, all_shapes }
+    sim::partitions: { ALL_SHAPES_NODES_MAX, all_shapes }
+    sim::rules: { Cut, Delivery, Route, Transit, begin_fsync, crash, is_reset_delivered }
+    sim::rules::Delivery: { Arrives, Held, Lost }
+    sim::rules::Route: { Connection, Datagram }
+    sim::show: { contents }
+    sim::show::Panel: { Contents, Stale }
+    sim::sorted | sorted: { GrowingMap }
+    state: { figure, live }
+    state::Action: { Live, OpenFold, Picture }
+    state::Change: { Figure }
+    state::Place: { Comparison, Front, History, Scenario, Shop, Trouble }
+    state::address: { FRONT_SANDBOX, SQL }
+    state::bench::Popover: { Swept, Verbs }
+    state::choosing::Command: { Choose, Close, Open, TakeBack }
+    state::exploring::fixes: { FixStatus }
+    state::exploring::fixes::FixStatus: { Checking, NotChecked, Partial, Survives }
+    state::exploring::inquiry: { for_worker }
+    state::exploring::inquiry::Course: { Answered, Lost, Stopped, UnderWay }
+    state::figure: { changing, fails, pairing }
+    state::figures: { LOAD_EVENTS_MIN, named }
+    state::live: { Command, Playback, Toolbar, words }
+    state::live::Command: { Explain, Input, Reach, Resume, StartOver, StartTry }
+    state::live::words: { CANCEL, EXPLAIN, FAST_FORWARD, FREE_PLAY, LIVE, ON_CONNECTION, OPEN_SANDBOX, OPERATIONS,
+        PARTITION, PICK_SIDE, PICTURE, PLAYING, RECENT_EVENTS, RESTART, SPLIT, START_OVER, START_TRY, TAP_HINT,
+        TOO_LATE, TRIES, next_try }
+    state::program: { edited }
+    state::words: { EDIT_FIGURE, SETTINGS_USED, SIMULATED_TIME, SOURCE }
+    worker::message: { SQL_PREFIX }
 }
 
 members! {

@@ -7,7 +7,7 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::run::Run;
 use faultline::text::Language;
-use faultline_scenario::figure_edits::text;
+use faultline_figure::edits::text;
 use std::fs;
 
 const RUN: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";

@@ -5,15 +5,16 @@ use crate::options::Parsed;
 use crate::{Failure, input};
 use clap::ArgMatches;
 use faultline_content::document::{Document, Error, Node};
+use faultline_figure::draft::Draft;
+use faultline_figure::edits::text::RUN;
+use faultline_figure::edits::{Change, changed};
+use faultline_figure::named_run;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::figure_edits::encoding::{self, cleaned};
-use faultline_scenario::figure_edits::text::RUN;
-use faultline_scenario::figure_edits::{Change, changed};
 use faultline_scenario::link::{Diagram, Link};
-use faultline_scenario::outline::{Draft, Reason, Unapplied};
+use faultline_scenario::outline::{Reason, Unapplied};
 use faultline_scenario::run::Run;
-use faultline_scenario::side_by_side::named_run;
 use faultline_text::Text;
 
 /// Begins a line of edits in a program, to which it is a comment.

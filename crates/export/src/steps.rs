@@ -1,12 +1,12 @@
 //! The run's steps, its subject or its pair as a figure, with its question and its answer, or else what was changed.
 
 use super::Export;
+use faultline_figure::named_run;
 use faultline_picture::steps::figure::Figure;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::edits::Edit;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::side_by_side::named_run;
 
 /// The width of a blog's column of text, and of a phone.
 pub(super) const WIDTH_PX: f64 = 680.0;

@@ -89,9 +89,12 @@ pub enum Extra {
     Tags,
     /// The notes that the user has not written.
     Notes,
+    /// The band at the first difference of a pair.
+    Band,
 }
 
 impl Extra {
+    /// Those that every figure has.
     pub const ALL: [Extra; 3] = [Extra::Times, Extra::Tags, Extra::Notes];
 
     /// Its name in links and files.
@@ -100,11 +103,12 @@ impl Extra {
             Extra::Times => "times",
             Extra::Tags => "tags",
             Extra::Notes => "notes",
+            Extra::Band => "band",
         }
     }
 
     pub fn of(word: &str) -> Option<Extra> {
-        Extra::ALL.into_iter().find(|extra| extra.word() == word)
+        Extra::ALL.into_iter().chain([Extra::Band]).find(|extra| extra.word() == word)
     }
 }
 

@@ -98,7 +98,7 @@ impl Catalogue {
 }
 
 /// A protocol's scenarios. All but the first are loaded lazily.
-pub(super) fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
+pub fn scenarios_of(protocol: &'static dyn Protocol) -> impl Iterator<Item = Listed> {
     let others = iter::once_with(|| protocol.entries()).flat_map(|entries| entries.iter().skip(1));
     iter::once_with(|| protocol.first_entry()).flatten().chain(others).map(move |entry| Listed { protocol, entry })
 }

@@ -30,7 +30,6 @@ pub mod settings;
 pub mod side_by_side;
 pub mod sql;
 pub mod story;
-pub mod talk;
 pub mod transcript;
 pub mod untriggered;
 mod variants;

@@ -5,7 +5,6 @@
 //! same time. A message fault carries over only if the other protocol has a message of that kind. All other faults are
 //! reported as omitted.
 
-use super::link::{Diagram, Link};
 use super::program::NO_ERRORS;
 use super::run::Run;
 use super::window::long_enough;
@@ -22,12 +21,6 @@ use faultline_sim::topology::{Position, Topology};
 use faultline_sim::trace::{EventIndex, FaultIndex, NodeId, StepIndex, StepKind};
 use faultline_text::say;
 use faultline_text::{Language, Text};
-
-/// The run that a link names for its pair, if it shows one. Without it, a pair has the [counterpart](Run::counterpart).
-pub fn named_run(link: &Link, run: &Run) -> Option<Run> {
-    let carried = || link.compare.first().map(|protocol| carry(run, *protocol).scenario);
-    (link.diagram() == Some(Diagram::Pair)).then(|| link.beside.clone().or_else(carried))?.map(Run::of)
-}
 
 /// A scenario translated to another protocol, with what could not be translated.
 #[derive(Clone)]

@@ -6,7 +6,8 @@ use crate::edit::edit;
 use crate::exploring::saved_run;
 use crate::shared::Shared;
 use crate::{Action, PlayerState, State, partial_run, words};
-use faultline_scenario::figure_edits::{self, Change, encoding};
+use faultline_figure::edits::{Change, changed};
+use faultline_scenario::figure_edits::encoding;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::RowKind;
 use faultline_scenario::run::Run;
@@ -15,7 +16,7 @@ use std::sync::Arc;
 
 /// The action that makes these changes. The error says which limit they exceed.
 pub fn changing(run: &Run, changes: &[Change]) -> Result<Action, Text> {
-    let encoded = encoding::encode(&figure_edits::changed(run.figure_edits(), changes))?;
+    let encoded = encoding::encode(&changed(run.figure_edits(), changes))?;
     Ok(Action::Change(crate::Change::Figure(encoded)))
 }
 

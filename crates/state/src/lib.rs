@@ -39,12 +39,12 @@ pub use crate::deprecated::player::*;
 pub use crate::deprecated::root::*;
 
 use exploring::inquiry::Inquiry;
+use faultline_figure::talk::Talk;
 use faultline_protocol::ScenarioSpec;
 use faultline_protocol::comparison::Comparison;
 use faultline_scenario::link::{Diagram, Picture};
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
-use faultline_scenario::talk::Talk;
 use faultline_shop::Design;
 use faultline_text::{Language, Text};
 use faultline_worker::work::Task;

@@ -1,9 +1,9 @@
 //! Presentation mode: one sentence per key press, on the app's own run and state.
 
 use super::{State, address};
+use faultline_figure::talk::Talk;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
-use faultline_scenario::talk::Talk;
 use faultline_sim::trace::EventIndex;
 use std::rc::Rc;
 

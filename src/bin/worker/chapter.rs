@@ -1,8 +1,8 @@
 //! The searches and task checks of chapters.
 
 use crate::{Job, port};
-use faultline_chapters::live;
 use faultline_catalogue::CATALOGUE;
+use faultline_chapters::live;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_worker::message::Response;
 

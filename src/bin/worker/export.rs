@@ -3,18 +3,18 @@
 
 use crate::port::{self, now_millis};
 use crate::{Job, SLICE_MILLIS};
+use faultline_catalogue::CATALOGUE;
 use faultline_export::animated_gif::{GifEncoder, GifLayout};
 use faultline_export::carrier;
 use faultline_export::history::{self, Source};
 use faultline_export::wire::{ExportStatus, Order, Report, Work};
 use faultline_export::{Export, Form};
 use faultline_history::Reading;
-use faultline_catalogue::CATALOGUE;
-use faultline_text::say;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;
 use faultline_text::Text;
+use faultline_text::say;
 use faultline_worker::message::Response;
 use js_sys::Uint8Array;
 

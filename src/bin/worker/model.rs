@@ -1,11 +1,11 @@
 //! Model checking of reference models, programs and protocols, for benchmarks.
 
 use crate::{Job, port};
+use faultline_catalogue::CATALOGUE;
 use faultline_check::model::Model;
 use faultline_check::search::{Options, Search};
 use faultline_check::state_space::TimerRule;
 use faultline_models::ReferenceModel;
-use faultline_catalogue::CATALOGUE;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::Specification;

@@ -1,9 +1,9 @@
 //! Checks of SQL files.
 
 use crate::{Job, port};
-use faultline_worker::message::Response;
 use faultline_sql::answer::Update;
 use faultline_sql::{Answer, Budget, Error, Options, Progress};
+use faultline_worker::message::Response;
 use js_sys::Date;
 
 const PROGRESS_PERIOD_MS: f64 = 250.0;

@@ -4,10 +4,10 @@ use super::Row;
 use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
 use faultline_protocol::comparison::Column;
-use faultline_text::say;
 use faultline_search::comparison_table::{Figure, failed, figure, link};
 use faultline_search::seed_sweep::{Spread, SweepResults, Tally};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// A column's heading, once one of its values is known.

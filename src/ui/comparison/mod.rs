@@ -12,13 +12,13 @@ use super::environment;
 use super::jobs::runner::{JobEvent, JobRunner};
 use super::sharing::snippet;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Trial};
-use faultline_text::say;
-use faultline_worker::work::{Task, TaskResult};
 use faultline_search::comparison_table::{self, ComparisonTable};
 use faultline_search::seed_sweep::SweepResults;
 use faultline_state::{ComparisonHandle, address};
 use faultline_text::grouped;
+use faultline_text::say;
 use faultline_text::{Language, Text};
+use faultline_worker::work::{Task, TaskResult};
 use std::rc::Rc;
 use yew::prelude::*;
 

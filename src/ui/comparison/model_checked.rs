@@ -3,11 +3,11 @@
 use crate::ui::context::AppContext;
 use crate::ui::jobs::runner::{JobEvent, JobRunner};
 use faultline_protocol::comparison::{Comparison, Situation};
-use faultline_worker::work::{Task, TaskResult};
 use faultline_search::searched_table::{Cell, cells, request};
 use faultline_state::ComparisonHandle;
 use faultline_state::address::CATALOGUE;
 use faultline_text::Text;
+use faultline_worker::work::{Task, TaskResult};
 use std::rc::Rc;
 use yew::prelude::*;
 

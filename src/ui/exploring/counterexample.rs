@@ -5,13 +5,13 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::saved_run::differences;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub const CAUSE_ID: &str = "found-run";

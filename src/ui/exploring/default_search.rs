@@ -6,13 +6,13 @@ use super::verdicts::{self, sign};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
-use faultline_worker::work::TaskResult;
 use faultline_search::default_search::Report;
 use faultline_search::{Verdict, Verdicts};
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::{Inquiry, SearchPhase, Trigger};
 use faultline_state::{Action, words};
 use faultline_text::Text;
+use faultline_worker::work::TaskResult;
 use std::borrow::Cow;
 use yew::prelude::*;
 

@@ -5,7 +5,6 @@ use crate::ui::context::AppContext;
 use faultline_check::PropertyKind;
 use faultline_check::state_space::TimerRule;
 use faultline_protocol::Protocol;
-use faultline_text::say;
 use faultline_scenario::words::instant;
 use faultline_search::fault_injection::{FAULTS_IN_ALL_MAX, kinds_of};
 use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
@@ -13,6 +12,7 @@ use faultline_search::model_check::Bounds;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::Text;
 use faultline_text::grouped;
+use faultline_text::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

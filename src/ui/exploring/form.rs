@@ -6,7 +6,6 @@ use crate::ui::context::{AppContext, AppProps};
 use faultline_check::state_space::TimerRule;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_worker::work::Task;
 use faultline_search::fault_injection::{BY_ORDER, SearchRequest};
 use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
 use faultline_search::model_check;
@@ -17,6 +16,7 @@ use faultline_state::exploring::design::own_run;
 use faultline_state::exploring::inquiry::SubmittedTask;
 use faultline_state::{Action, PlayerState};
 use faultline_text::Text;
+use faultline_worker::work::Task;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

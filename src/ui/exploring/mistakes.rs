@@ -4,14 +4,14 @@ use super::result::answer;
 use crate::ui::context::AppContext;
 use faultline_protocol::Parameter;
 use faultline_protocol::parameter::Choice;
-use faultline_text::say;
-use faultline_worker::work::Task;
 use faultline_search::fault_injection::SearchRequest;
 use faultline_state::Action;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::SubmittedTask;
 use faultline_text::Text;
+use faultline_text::say;
+use faultline_worker::work::Task;
 use yew::prelude::*;
 
 /// Empty if the protocol has no mistakes.

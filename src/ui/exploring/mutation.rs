@@ -3,10 +3,10 @@
 use super::button::start_search;
 use super::verdicts;
 use crate::ui::context::AppContext;
-use faultline_worker::work::Task;
 use faultline_search::default_search::Request;
 use faultline_search::mutation::{Report, Safeguard};
 use faultline_state::exploring::inquiry::{Inquiry, SubmittedTask};
+use faultline_worker::work::Task;
 use yew::prelude::*;
 
 /// Only a user's program has one.

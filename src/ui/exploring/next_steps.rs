@@ -8,7 +8,6 @@ use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::sharing::clipboard;
 use faultline_index::limits::limits_of;
-use faultline_text::say;
 use faultline_scenario::link::Link;
 use faultline_search::fault_injection::Counterexample;
 use faultline_search::markdown::Review;
@@ -19,6 +18,7 @@ use faultline_state::exploring::fixes::{Fix, FixStatus};
 use faultline_state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
 use faultline_state::variation::heading;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub fn next_steps(app: &AppContext, inquiry: &Inquiry) -> Html {

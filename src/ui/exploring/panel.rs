@@ -7,13 +7,13 @@ use super::result::answer;
 use super::{mutation, parameter_sweep};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
-use faultline_text::say;
 use faultline_scenario::words::instant;
-use faultline_worker::work::Task;
 use faultline_state::Action;
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::{SubmittedTask, in_progress};
 use faultline_text::Text;
+use faultline_text::say;
+use faultline_worker::work::Task;
 use yew::prelude::*;
 
 const PANEL_ID: &str = "explore";

@@ -2,7 +2,6 @@
 
 use crate::ui::context::AppContext;
 use faultline_scenario::Scenario;
-use faultline_worker::work::Task;
 use faultline_search::share::Share;
 use faultline_search::sweep::{Axis, Cell, Dimension, Grid, Outcome, Request, Sweep, default_values};
 use faultline_state::address::CATALOGUE;
@@ -10,6 +9,7 @@ use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::{Inquiry, SubmittedTask};
 use faultline_state::{Action, PlayerState};
 use faultline_text::Text;
+use faultline_worker::work::Task;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

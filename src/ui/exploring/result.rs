@@ -8,9 +8,7 @@ use super::seed_sweep::results;
 use super::verdicts;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
-use faultline_text::say;
 use faultline_scenario::words::instant;
-use faultline_worker::work::{Task, TaskResult};
 use faultline_search::default_search::Coverage;
 use faultline_search::fault_injection::{Counterexample, in_words};
 use faultline_search::seed_sweep::advice;
@@ -20,6 +18,8 @@ use faultline_state::exploring::design::own_run;
 use faultline_state::exploring::inquiry::{Inquiry, SearchPhase, SubmittedTask};
 use faultline_text::Text;
 use faultline_text::grouped;
+use faultline_text::say;
+use faultline_worker::work::{Task, TaskResult};
 use yew::prelude::*;
 
 pub fn answer(app: &AppContext, inquiry: &Inquiry) -> Html {

@@ -11,7 +11,6 @@ use crate::ui::environment;
 use crate::ui::page::scenario::SECTION_ID;
 use faultline_index::limits::limits_of;
 use faultline_protocol::{Parameter, ParameterKind};
-use faultline_text::say;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::settings::non_default;
@@ -23,6 +22,7 @@ use faultline_search::verdicts::ASSUMPTIONS;
 use faultline_state::exploring::inquiry::{Inquiry, SearchPhase};
 use faultline_state::{Action, Section, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// The form keeps its place while a search runs, so that editing it does not move it or take its focus.

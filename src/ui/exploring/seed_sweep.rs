@@ -2,7 +2,6 @@
 
 use crate::ui::context::AppContext;
 use crate::ui::views::measures::amount;
-use faultline_text::say;
 use faultline_scenario::Scenario;
 use faultline_scenario::window::long_enough;
 use faultline_search::seed_sweep::{Bar, Quantiles, Spread, SweepResults, Tally};
@@ -11,6 +10,7 @@ use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::Inquiry;
 use faultline_state::exploring::saved_run::Opening;
 use faultline_text::Text;
+use faultline_text::say;
 use faultline_text::{counted, grouped};
 use yew::prelude::*;
 

@@ -4,15 +4,15 @@
 
 use super::form::asked;
 use crate::ui::context::AppContext;
-use faultline_text::say;
 use faultline_scenario::words::instant;
-use faultline_worker::work::{Task, TaskResult};
 use faultline_search::fault_injection::{IN_ALL_DEFAULT, Reached};
 use faultline_sim::time::Instant;
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::{SearchPhase, SubmittedTask};
 use faultline_state::{Action, PlayerState};
 use faultline_text::Text;
+use faultline_text::say;
+use faultline_worker::work::{Task, TaskResult};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

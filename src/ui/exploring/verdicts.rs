@@ -2,11 +2,11 @@
 
 use super::result::counterexample_link;
 use crate::ui::context::AppContext;
-use faultline_text::say;
 use faultline_search::verdicts::{BEYOND, Beyond, Row};
 use faultline_search::{Verdict, Verdicts};
 use faultline_state::verdict::fails;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// The ID of the property whose violation is in the picture.

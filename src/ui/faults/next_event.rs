@@ -7,7 +7,6 @@ use crate::ui::icon::glyph;
 use crate::ui::scheduler::{self, Cost, Priority};
 use faultline_picture::flow::FlowLayout;
 use faultline_picture::flow::pending::pending;
-use faultline_text::say;
 use faultline_scenario::next::{End, Endings, Group, Next, PossibleEvent};
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
@@ -17,6 +16,7 @@ use faultline_state::Action;
 use faultline_state::scheduling::{Command, trail};
 use faultline_state::verdict::at_end;
 use faultline_text::Text;
+use faultline_text::say;
 use std::rc::Rc;
 use yew::prelude::*;
 

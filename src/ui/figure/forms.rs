@@ -2,12 +2,14 @@
 
 use super::Editing;
 use super::field::Field;
+use faultline_figure::edits::Change;
 use faultline_protocol::annotation::{Annotation, Name};
-use faultline_text::say;
+use faultline_scenario::figure_edits::BESIDE;
 use faultline_scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
-use faultline_scenario::figure_edits::{BESIDE, Change};
-use faultline_scenario::outline::{Handle, Row, RowKind, Sheet};
+use faultline_scenario::outline::sheet::{Handle, Sheet};
+use faultline_scenario::outline::{Row, RowKind};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub(super) const FIRST_FIELD_ID: &str = "figure-text";

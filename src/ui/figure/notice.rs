@@ -1,11 +1,12 @@
 //! Tells the reader that a figure's wording is its author's, offers the unedited figure, and lists what does not apply.
 
 use crate::ui::context::{AppContext, AppProps};
+use faultline_figure::draft::Draft;
 use faultline_picture::steps::figure::EDITED;
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::{Draft, Unapplied};
+use faultline_scenario::outline::Unapplied;
 use faultline_state::{Action, Change};
+use faultline_text::say;
 use faultline_text::{Text, counted};
 use yew::prelude::*;
 

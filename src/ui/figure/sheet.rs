@@ -3,12 +3,13 @@
 use super::{Editing, forms};
 use crate::ui::environment;
 use crate::ui::views::steps::{svg, use_size};
+use faultline_figure::draft::Draft;
 use faultline_picture::steps::{Steps, Strip};
 use faultline_protocol::annotation::Name;
-use faultline_text::say;
-use faultline_scenario::outline::{Draft, Row, RowKind};
+use faultline_scenario::outline::{Row, RowKind};
 use faultline_state::shared::Shared;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// Any wider, and the labels would be far apart.

@@ -4,9 +4,9 @@ use super::check::{Check, CheckStatus};
 use crate::ui::context::AppContext;
 use faultline_export::history::Opened;
 use faultline_history::{Nil, Reading, Specification, quoted, value};
-use faultline_text::say;
 use faultline_state::Action;
 use faultline_text::Text;
+use faultline_text::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

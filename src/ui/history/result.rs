@@ -7,11 +7,11 @@ use crate::ui::views::history::{drawing, use_focus};
 use crate::ui::views::marks::use_space;
 use faultline_export::history::{Key, Opened};
 use faultline_picture::history::{OVERVIEW_HEIGHT, Window, overview, overview_faults};
-use faultline_text::say;
 use faultline_sim::show::Explained;
 use faultline_state::shared::Shared;
 use faultline_state::verdict::PropertyStatus;
 use faultline_text::Text;
+use faultline_text::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

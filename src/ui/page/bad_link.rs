@@ -3,10 +3,10 @@
 
 use crate::ui::context::AppProps;
 use crate::ui::environment;
-use faultline_text::say;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::{Action, Route, words};
 use faultline_text::Text;
+use faultline_text::say;
 use std::ops::Range;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;

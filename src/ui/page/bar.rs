@@ -3,9 +3,9 @@
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
+use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
 use faultline_state::{Action, Route, Theme, address, words};
 use faultline_text::Language;
-use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
 use yew::prelude::*;
 
 pub fn bar(app: &AppContext) -> Html {

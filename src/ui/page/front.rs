@@ -9,10 +9,10 @@ use crate::ui::context::AppContext;
 use crate::ui::deferred::{Content, Deferred};
 use crate::ui::environment;
 use crate::ui::live::Live;
-use faultline_text::say;
-use faultline_index::front as texts;
-use faultline_text::{Language, Text};
 use faultline_header::{Entry, TOOLS};
+use faultline_index::front as texts;
+use faultline_text::say;
+use faultline_text::{Language, Text};
 use yew::prelude::*;
 
 /// The front page. It lists scenarios once all chunks have loaded.

@@ -3,11 +3,11 @@
 use crate::ui::context::AppContext;
 use crate::ui::icon::{self, icon};
 use faultline_check::Verdict;
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::Row;
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// With more key steps than this, only the scrubber marks them.

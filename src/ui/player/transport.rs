@@ -10,12 +10,12 @@ use crate::ui::exploring::strip::strip;
 use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
 use faultline_picture::axis::Scale;
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::words::instant;
 use faultline_state::player::PlaybackState;
 use faultline_state::{Action, Move, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// An icon button whose name is also its tooltip.

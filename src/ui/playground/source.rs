@@ -7,13 +7,13 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::style_sheet::style_sheet;
 use faultline_protocol::Incident;
-use faultline_text::say;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::copy;
 use faultline_state::program::{marks, text_of};
 use faultline_state::words;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub const SOURCE_ID: &str = "source";

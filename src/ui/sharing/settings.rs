@@ -5,12 +5,12 @@ use crate::ui::draft::time;
 use crate::ui::embedding::height;
 use crate::ui::environment;
 use faultline_picture::steps::stage::suited_to;
-use faultline_text::say;
 use faultline_scenario::link::{self, Diagram, Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
 use faultline_state::player::PlaybackState;
 use faultline_state::{Frame, Section, State, Theme, address};
+use faultline_text::say;
 use faultline_text::{Language, Text};
 
 /// The limits of an embed's height.

@@ -2,7 +2,7 @@
 
 use super::settings::ExportRequest;
 use crate::ui::environment;
-use faultline_scenario::figure_edits::text;
+use faultline_figure::edits::text;
 use faultline_scenario::link::{Link, Theme};
 use faultline_state::State;
 use faultline_text::Language;

@@ -5,7 +5,7 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use crate::ui::presenting::present;
-use faultline_scenario::talk::{SCENES_MAX, Scene, Talk};
+use faultline_figure::talk::{SCENES_MAX, Scene, Talk};
 use faultline_state::presenting::Command;
 use faultline_state::{Action, address, words};
 use faultline_text::Text;

@@ -3,12 +3,12 @@
 use super::Shop;
 use crate::ui::context::AppContext;
 use crate::ui::draft::{self, Draft};
-use faultline_text::say;
 use faultline_shop::{Assumptions, Design, EXPLANATION, FIELDS, Field};
 use faultline_state::Action;
 use faultline_state::shared::Shared;
 use faultline_text::Text;
 use faultline_text::grouped;
+use faultline_text::say;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

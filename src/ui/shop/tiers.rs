@@ -1,9 +1,9 @@
 //! The table of tiers: machine counts, offered and admitted load, capacity and utilisation.
 
 use super::{Shop, fields};
-use faultline_text::say;
 use faultline_shop::{Findings, LOAD_LEGEND, Layout, Load, Saturation, TierKind};
 use faultline_text::grouped;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub fn table(shop: Shop) -> Html {

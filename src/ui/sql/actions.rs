@@ -9,9 +9,9 @@ use crate::ui::sharing::{raster, snippet};
 use faultline_export::carrier::data_url;
 use faultline_picture::sql::{Headline, figure};
 use faultline_picture::svg::ColourScheme;
+use faultline_sql::Link;
 use faultline_state::{Action, words};
 use faultline_text::{Language, Text};
-use faultline_sql::Link;
 use yew::prelude::*;
 
 const FRAME_HEIGHT_PX: u32 = 760;

@@ -4,13 +4,13 @@ use super::workspace::{Message, Shown, View};
 use super::{actions, assumptions, cause, run};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
-use faultline_picture::sql::{Headline, engine_name};
-use faultline_text::say;
 use faultline_index::front::MANUAL_FOLDER;
-use faultline_state::verdict::PropertyStatus;
-use faultline_text::{Language, Text, grouped};
+use faultline_picture::sql::{Headline, engine_name};
 use faultline_sql::answer::Finding;
 use faultline_sql::{Error, Isolation, NO_DEADLOCK, SERIALIZABLE, Verdict, level_title, levels};
+use faultline_state::verdict::PropertyStatus;
+use faultline_text::say;
+use faultline_text::{Language, Text, grouped};
 use yew::prelude::*;
 
 pub(super) const ID: &str = "sql-answer";

@@ -3,9 +3,9 @@
 use super::run;
 use super::select::{Select, option};
 use super::workspace::{Shown, View};
-use faultline_text::say;
-use faultline_text::Text;
 use faultline_sql::answer::{Note, Plan};
+use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {

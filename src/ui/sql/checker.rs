@@ -1,10 +1,10 @@
 //! Checks in a worker of their own. A check cannot be interrupted, so stopping it terminates the worker.
 
 use crate::ui::worker::Worker;
-use faultline_text::Text;
-use faultline_worker::message::{Request, SQL_PREFIX};
 use faultline_sql::answer::Update;
 use faultline_sql::{Answer, Error, Link};
+use faultline_text::Text;
+use faultline_worker::message::{Request, SQL_PREFIX};
 use js_sys::Uint8Array;
 use yew::Callback;
 

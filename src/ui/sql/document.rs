@@ -2,9 +2,9 @@
 
 use crate::ui::playground::drafts::{self, Draft};
 use faultline_scenario::link::without_additions;
+use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
 use faultline_state::address::{CATALOGUE, SQL};
 use faultline_text::Language;
-use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
 
 pub struct Document {
     pub link: Link,

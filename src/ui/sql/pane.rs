@@ -6,9 +6,9 @@ use crate::ui::playground::drafts::{self, Draft};
 use crate::ui::playground::editor::{EDITOR_ID, TEXT_ID};
 use crate::ui::sharing::export::save;
 use faultline_picture::sql::engine_name;
-use faultline_text::Text;
 use faultline_sql::answer::Status;
 use faultline_sql::{EXAMPLES, Engine, Isolation, engine_word, level_title, level_word, levels};
+use faultline_text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

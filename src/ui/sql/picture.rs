@@ -3,8 +3,8 @@
 use crate::ui::resize::ResizeListener;
 use faultline_picture::path::written;
 use faultline_picture::sql::{cycle, locks};
-use faultline_text::Language;
 use faultline_sql::answer::{Step, Wait};
+use faultline_text::Language;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,9 +3,9 @@
 use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
 use faultline_picture::sql::{main_steps, outcome};
-use faultline_text::say;
-use faultline_text::Text;
 use faultline_sql::answer::{Lock, Status, TableRows};
+use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 const RACE: Text = Text::new(

@@ -1,10 +1,10 @@
 //! Message queues: each queue's node, and the status of its messages.
 
 use super::{ViewContext, has_panel};
-use faultline_text::say;
 use faultline_sim::payload::Outcome;
 use faultline_sim::show::{Mailbox, Mailboxes, Panel, QueuedMessage, StatusKind};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// Longer queues show only their newest messages and count the rest.

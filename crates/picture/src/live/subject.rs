@@ -31,7 +31,7 @@ impl Subject {
                 (Ring::of(run, scene, whole).map_or(Subject::None, |it| Subject::Ring(Box::new(it))), whole)
             }
             Some(kind) => {
-                let strip = SCALE * kind.strip_px((width / SCALE, height));
+                let strip = SCALE * crate::panel::strip_px(kind, (width / SCALE, height));
                 let field = Area { height: height - strip, ..whole };
                 (Subject::Strip(kind, Area { y: field.height, height: strip, ..whole }), field)
             }

@@ -11,16 +11,15 @@ mod sum;
 mod tables;
 mod views;
 
+pub use faultline_figure::subject::Kind;
 pub use painter::{Drawing, Painter};
 pub use subject::{Subject, Topic};
 
 use crate::flow::lanes::LANE_GAP_PX_MIN;
 use crate::flow::ruler::RULER_RIGHT_PX;
 use crate::flow::{Area, Orientation, Point};
-use faultline_protocol::ShownBy;
+use faultline_figure::subject::is_optional;
 use faultline_scenario::run::Run;
-use faultline_sim::show::{ConditionKind, LockState, Panel};
-use faultline_sim::trace::StretchKind;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Size {
@@ -28,27 +27,6 @@ pub(crate) enum Size {
     Compact,
     /// It is alone, or beside the steps.
     Large,
-}
-
-/// What a run's panel shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// A lock whose service keeps its waiters in order.
-    Queue,
-    /// A lock whose waiters compete for it.
-    Lock,
-    Ring,
-    Shards {
-        count: usize,
-    },
-    Sum,
-    Views {
-        count: usize,
-    },
-    /// A database's indexes, with room for this many transactions.
-    Tables {
-        lanes: usize,
-    },
 }
 
 const VIEW_ROW_PX: f64 = 70.0;
@@ -60,58 +38,27 @@ fn views_per_row(width: f64) -> usize {
     if width < 720.0 { 2 } else { 4 }
 }
 
-impl Kind {
-    /// The panel of a run, if it has one.
-    pub fn of(run: &Run) -> Option<Kind> {
-        // By then every node has started, and the first holder of a lock has its place in the queue.
-        let started = (run.topology.nodes.len() as u32).min(run.len().checked_sub(1)?);
-        let first_hold = run.trace.stretches.iter().find(
-            |stretch| matches!(&stretch.what, StretchKind::Condition(lasting) if lasting.kind == ConditionKind::Holds),
-        );
-        run.scene(first_hold.map_or(started, |stretch| stretch.from)).panels.iter().find_map(|panel| match panel {
-            Panel::Queue(queue) => match &queue.lock {
-                LockState::Held(holder) if holder.entry.is_some() => Some(Kind::Queue),
-                _ => Some(Kind::Lock),
-            },
-            Panel::Ring(_) => Some(Kind::Ring),
-            Panel::Shards(shards) => Some(Kind::Shards { count: shards.shards.len() }),
-            Panel::Ledger(ledger) => ledger.sum.as_ref().map(|_| Kind::Sum),
-            Panel::Views(views) => Some(Kind::Views { count: views.len() }),
-            Panel::Tables(tables) => Some(Kind::Tables { lanes: usize::from(tables.clients).clamp(2, 4) }),
-            _ => None,
-        })
+/// The height of a panel as a strip across a picture of this size.
+pub(crate) fn strip_px(kind: Kind, (width, height): (f64, f64)) -> f64 {
+    match kind {
+        Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
+        Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
+        Kind::Shards { count } => shards::height(count, width),
+        Kind::Sum => sum::HEIGHT_PX,
+        Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,
+        Kind::Views { .. } => VIEW_ROW_PX,
+        Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
     }
+}
 
-    /// Whether it adds little to the cards, so that a small picture does without it.
-    fn is_optional(self, run: &Run) -> bool {
-        let scenario = &run.scenario;
-        let is_about_waiting =
-            scenario.about.as_ref().is_some_and(|about| scenario.protocol.shown_by(about.property) == ShownBy::Queue);
-        self == Kind::Sum || (self == Kind::Lock && !is_about_waiting)
-    }
-
-    /// Its height as a strip across a picture of this size.
-    pub(crate) fn strip_px(self, (width, height): (f64, f64)) -> f64 {
-        match self {
-            Kind::Queue | Kind::Lock => queue::HEIGHT_PX,
-            Kind::Ring => (0.39 * height).clamp(150.0, 220.0).floor(),
-            Kind::Shards { count } => shards::height(count, width),
-            Kind::Sum => sum::HEIGHT_PX,
-            Kind::Views { count } if count > views_per_row(width) && height >= 400.0 => 2.0 * VIEW_ROW_PX,
-            Kind::Views { .. } => VIEW_ROW_PX,
-            Kind::Tables { lanes } => TABLES_PX + lanes as f64 * LANE_PX,
-        }
-    }
-
-    fn key(self) -> &'static str {
-        match self {
-            Kind::Queue | Kind::Lock => "queue",
-            Kind::Ring => "ring",
-            Kind::Shards { .. } => "shards",
-            Kind::Sum => "sum",
-            Kind::Views { .. } => "views",
-            Kind::Tables { .. } => "tables",
-        }
+fn key(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Queue | Kind::Lock => "queue",
+        Kind::Ring => "ring",
+        Kind::Shards { .. } => "shards",
+        Kind::Sum => "sum",
+        Kind::Views { .. } => "views",
+        Kind::Tables { .. } => "tables",
     }
 }
 
@@ -134,9 +81,9 @@ impl Dock {
             let area = Area { x: 0.0, y: 0.0, width: side, height };
             return (side >= 200.0).then_some(Dock { kind, area, flow: Point { x: side, y: 0.0 } });
         }
-        let strip = kind.strip_px((width, height));
+        let strip = strip_px(kind, (width, height));
         let lanes = RULER_RIGHT_PX + run.topology.nodes.len() as f64 * LANE_GAP_PX_MIN + 4.0;
-        let least = match (is_down, kind.is_optional(run)) {
+        let least = match (is_down, is_optional(kind, run)) {
             (true, true) => 424.0,
             (true, false) => strip + 200.0,
             (false, true) => (strip + lanes).max(460.0),
@@ -161,6 +108,6 @@ impl Dock {
         };
         let mut text = String::new();
         crate::svg::path(&mut text, "hatch", border);
-        text + &format!("<g class=\"inset\" data-panel=\"{}\">{contents}</g>", self.kind.key())
+        text + &format!("<g class=\"inset\" data-panel=\"{}\">{contents}</g>", key(self.kind))
     }
 }

@@ -6,8 +6,9 @@ use super::stage::{subject_strip, suited_to};
 use super::strip::{Block, PADDING_PX, STRONG};
 use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
 use crate::panel::Subject;
+use faultline_figure::pair::{Pair, Side};
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::{Ending, Line, Pair, Row, RowKind, Side};
+use faultline_scenario::outline::{Ending, Line, Row, RowKind};
 use faultline_text::Language;
 
 /// The least width of a side, and of each of its columns.

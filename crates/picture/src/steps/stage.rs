@@ -1,17 +1,20 @@
-//! The steps and the subject on a page: which picture suits a run, and how the two share the width.
+//! The steps and the subject on a page: how the two share the width.
 
 use super::grid::GUTTER_PX;
 use super::pair::PairPicture;
 use super::{Steps, Strip, WIDTH_PX_MIN, moved};
 use crate::flow::Area;
-use crate::panel::{Subject, Topic};
+use crate::panel::Subject;
 use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
+use faultline_figure::pair::Pair;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::{Outline, Pair};
+use faultline_scenario::outline::Outline;
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Language;
+
+pub use faultline_figure::subject::suited_to;
 
 /// From this width on, the subject is beside the steps. Otherwise it is below them.
 const BESIDE_PX: f64 = 960.0;
@@ -24,11 +27,6 @@ const SUBJECT_PX: (f64, f64) = (400.0, 540.0);
 const EMBED_PX_MAX: f64 = 760.0;
 /// Below the row at the playhead, when that is scrolled into view.
 pub const SCROLL_MARGIN_PX: f64 = 8.0;
-
-/// The picture that answers a run's question best.
-pub fn suited_to(run: &Run) -> Diagram {
-    if Topic::of(run).stands_alone(run) { Diagram::Subject } else { Diagram::Steps }
-}
 
 #[non_exhaustive]
 pub struct Stage {

@@ -4,15 +4,13 @@
 //! [`encoding`], and a run that has some is a reworded copy of the [unedited](Run::unedited) one, from which everything
 //! is derived. `docs/reference/figures.md` is the reference.
 
-mod change;
+mod edit;
 pub mod encoding;
 mod renaming;
 #[cfg(test)]
 mod tests;
-pub mod text;
 
-pub(crate) use change::single;
-pub use change::{Change, changed, describe};
+pub use edit::{describe, single};
 pub(crate) use renaming::Renaming;
 
 use crate::run::{PropertyVerdict, Run, Scene};

@@ -75,15 +75,6 @@ fn a_link_keeps_its_edits_through_what_chat_apps_add() {
 }
 
 #[test]
-fn a_figure_has_one_edit_about_each_thing() {
-    let note = |text| Annotation::Note("row".into(), Text::same(text));
-    let digest = Annotation::RowDigest("row".into(), 1);
-    let figure = changed(None, &[Change::Set(note("a")), Change::Set(digest.clone()), Change::Set(note("b"))]);
-    assert_eq!(figure.annotations(), [digest, note("b")]);
-    assert_eq!(changed(Some(&figure), &[Change::Unset(note(""))]), Figure::default());
-}
-
-#[test]
 fn a_new_name_replaces_only_whole_names_and_only_once() {
     let mut topology = Run::of(Link::read("1/errand", CATALOGUE).unwrap().scenario).topology;
     let titles = [("API", "接口"), ("Client 1", "客户端 1"), ("Client 12", "客户端 12")];

@@ -8,7 +8,7 @@
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
-//! A user's [`program`] has further rules in each stage. A [`Pair`] puts two outlines into [`alignment`].
+//! A user's [`program`] has further rules in each stage. [`joint`] draws two runs with the same rows, in [`alignment`].
 //! A user's edits are a last layer, which [`editing`] applies.
 
 mod alignment;
@@ -17,7 +17,6 @@ mod arrangement;
 mod columns;
 mod culprit;
 mod differences;
-mod draft;
 mod editing;
 mod effects;
 mod exchanges;
@@ -25,28 +24,27 @@ mod faults;
 mod gaps;
 mod identity;
 mod inheritance;
+pub mod joint;
 mod labels;
 mod lifelines;
 mod names;
 mod notes;
 mod novelty;
 mod order;
-mod pair;
 mod playhead;
 mod program;
 mod relevance;
 mod restarts;
 mod rows;
 mod selection;
+pub mod sheet;
 mod verdict;
 mod weights;
 
 pub use alignment::Line;
 pub use annotations::Annotations;
-pub use draft::{Draft, Handle, Sheet};
 pub use editing::{Reason, Unapplied};
 pub use labels::titled;
-pub use pair::{Pair, Side};
 
 use crate::link::Diagram;
 use crate::run::Run;
@@ -151,7 +149,7 @@ pub struct Row {
     pub is_first_difference: bool,
     /// In a pair: whether the other run does the same.
     pub is_quiet: bool,
-    /// Whether the user has hidden it. Only a [`Draft`] has such rows.
+    /// Whether the user has hidden it. Only a [`sheet`] has such rows.
     pub is_hidden: bool,
     /// In an edited figure: whether it has a note or is a fold without the user's doing.
     has_own_text: bool,

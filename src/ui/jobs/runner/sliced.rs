@@ -2,8 +2,8 @@
 
 use super::{JobEvent, SLICE_MILLIS};
 use crate::ui::environment::now_ms;
-use faultline_worker::work::{Task, Work};
 use faultline_state::address::CATALOGUE;
+use faultline_worker::work::{Task, Work};
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -4,12 +4,12 @@
 use super::scenario_list::{entry, use_outcomes};
 use crate::ui::page::subjects::{beginning, chapter};
 use crate::ui::{environment, history, shop, sql};
-use faultline_text::say;
-use faultline_scenario::catalogue::Listed;
 use faultline_index::front::{INTERVIEW, INTERVIEW_FOLDER};
 use faultline_index::lookup::{Chapter, Coverage, Excerpt, Field, Hit, Indexer, Lookup, Question, Reason};
+use faultline_scenario::catalogue::Listed;
 use faultline_state::address::CATALOGUE;
 use faultline_state::words;
+use faultline_text::say;
 use faultline_text::{Language, Text};
 use gloo::timers::callback::Interval;
 use std::cell::RefCell;

@@ -6,10 +6,10 @@ use crate::ui::page::contents::ContentsProps;
 use crate::ui::page::visited::Visited;
 use faultline_catalogue::COMPARISONS;
 use faultline_index::subjects::{SHOP, numbered};
-use faultline_text::say;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::{Action, Unfolded};
 use faultline_text::Text;
+use faultline_text::say;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

@@ -9,7 +9,6 @@ use crate::ui::exploring::default_search::ShowResult;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::icon::{self, icon};
 use crate::ui::playground::source::SOURCE_ID;
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
@@ -17,6 +16,7 @@ use faultline_state::exploring::command::Command;
 use faultline_state::exploring::inquiry::SubmittedTask;
 use faultline_state::{Action, Change, Section, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// How many chips fit. The count of further faults takes the place of one, and Settings lists them all.

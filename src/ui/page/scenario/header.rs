@@ -9,7 +9,6 @@ use crate::ui::figure::notice::Notice;
 use crate::ui::page::subjects::chapter;
 use crate::ui::views::verdicts::headline;
 use faultline_index::subjects::subject_of;
-use faultline_text::say;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
 use faultline_scenario::settings::non_default;
@@ -20,6 +19,7 @@ use faultline_state::shared::Shared;
 use faultline_state::variation::{heading, variation};
 use faultline_state::{Action, PlayerState, partial_run, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改动前后");

@@ -10,9 +10,9 @@ use crate::ui::faults::list::FaultList;
 use crate::ui::icon::{self, icon};
 use crate::ui::views::verdicts::{VERDICT_LIST_ID, seek_callback, verdict_list};
 use crate::ui::views::{Location, VIEWS};
-use faultline_text::say;
 use faultline_state::{Action, Section, verdict, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// A collapsible group of sections.

@@ -3,7 +3,6 @@
 
 use crate::ui::context::AppContext;
 use faultline_check::Verdict;
-use faultline_text::say;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::{comes_round, told};
@@ -12,6 +11,7 @@ use faultline_state::figures::answering;
 use faultline_state::partial_run::is_begun;
 use faultline_state::shared::Shared;
 use faultline_state::words;
+use faultline_text::say;
 use faultline_text::{Language, Text};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;

@@ -3,11 +3,11 @@
 
 use crate::ui::deferred::{Content, Deferred, Fragment};
 use crate::ui::views::{ViewContext, has_panel};
-use faultline_text::say;
 use faultline_scenario::run::Scene;
 use faultline_sim::payload::Subject;
 use faultline_sim::show::{ConservedSum, Database, Journal, Ledger, Panel, Reserved, Row};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// Longer tables show only this many rows in use and count the rest, because every row is re-rendered at every step.

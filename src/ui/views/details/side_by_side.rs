@@ -5,7 +5,6 @@ use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::views::{ViewContext, ViewProps, measures};
 use faultline_catalogue::CATALOGUE;
 use faultline_protocol::Protocol;
-use faultline_text::say;
 use faultline_scenario::run::Run;
 use faultline_scenario::side_by_side::{LeftBehind, are_comparable, carry, told_apart};
 use faultline_scenario::window::{longer, outlook};
@@ -13,6 +12,7 @@ use faultline_scenario::words::{Words, span};
 use faultline_state::shared::Shared;
 use faultline_state::{Action, Change, words};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 #[component]

@@ -1,7 +1,7 @@
 //! Citations, with their references as links.
 
-use faultline_protocol::Protocol;
 use faultline_index::references::{Reference, spans};
+use faultline_protocol::Protocol;
 use yew::prelude::*;
 
 /// A citation with each reference linked.

@@ -6,8 +6,8 @@ use faultline_picture::flow::labels::{Label, Page};
 use faultline_picture::flow::ruler::Tick;
 use faultline_picture::flow::{Area, FlowLayout, Geometry};
 use faultline_picture::svg;
-use faultline_sim::trace::EventIndex;
 use faultline_sim::sorted::{SortedMap, map_of};
+use faultline_sim::trace::EventIndex;
 use web_sys::Element;
 
 /// The maximum number of labels mounted in one step.

@@ -4,12 +4,12 @@ use super::super::ViewContext;
 use super::Algorithms;
 use faultline_picture::panel::ring::colour;
 use faultline_protocol::placement::{Keys, Moved, Placement};
-use faultline_text::say;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Status;
 use faultline_sim::show::{HashRing, Owner};
 use faultline_state::{Action, Change};
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 /// The label of a node at its load bound.

@@ -3,10 +3,10 @@
 
 use faultline_picture::panel::ring::colour;
 use faultline_protocol::placement::{Arc, Placement};
-use faultline_text::say;
 use faultline_sim::show::HashRing;
 use faultline_sim::topology::Topology;
 use faultline_text::Text;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub struct Walk<'a> {

@@ -16,7 +16,6 @@ use faultline_scenario::words::instant;
 use faultline_sim::time::Instant;
 use faultline_text::{Text, say};
 
-const CHARTS_MAX: usize = 3;
 const MARGIN_PX: f64 = 12.0;
 /// The room for the value axis.
 const AXIS_PX: f64 = 58.0;
@@ -29,21 +28,6 @@ const TICK_GAP_PX: f64 = 64.0;
 /// Green comes last, because the third series is usually the failures.
 const COLOURS: [usize; 8] = [0, 4, 3, 1, 5, 6, 7, 2];
 const VALUE: Style = Style { class: "key tiny end", ..MUTED };
-
-/// The charts of the run's origin, or those that its scenario names, or else the first that show anything.
-pub(super) fn of(run: &Run) -> Vec<Chart> {
-    let all = run.charts();
-    let chosen: Option<Vec<Chart>> = match (run.origin(), &run.outline().annotations().charts) {
-        (Some(origin), _) => {
-            let same = |chart: &Chart| all.iter().find(|own| own.id == chart.id).cloned();
-            Some(of(origin).iter().filter_map(same).collect()).filter(|charts: &Vec<Chart>| !charts.is_empty())
-        }
-        (None, Some(named)) => Some(named.iter().filter_map(|position| all.get(*position)).cloned().collect()),
-        (None, None) => None,
-    };
-    chosen
-        .unwrap_or_else(|| all.into_iter().filter(|it| it.has_lines() && it.greatest() > 0).take(CHARTS_MAX).collect())
-}
 
 /// The ends of the axes.
 #[derive(Clone, Debug, PartialEq)]

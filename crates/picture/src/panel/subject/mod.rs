@@ -12,9 +12,9 @@ use super::{Drawing, Kind, LANE_PX, Painter, Size, TABLES_PX, VIEW_ROW_PX, queue
 use crate::contents;
 use crate::flow::Area;
 use charts::Axes;
-use faultline_check::chart::{Chart, Shape};
+use faultline_check::chart::Chart;
+use faultline_figure::subject;
 use faultline_protocol::annotation::Show;
-use faultline_scenario::figures::LOAD_EVENTS_MIN;
 use faultline_scenario::run::{Run, Scene};
 use faultline_sim::show::{ConditionKind, Panel};
 use faultline_sim::trace::{NodeId, StretchKind};
@@ -48,38 +48,16 @@ pub enum Topic {
 
 impl Topic {
     pub fn of(run: &Run) -> Topic {
-        let kind = Kind::of(run).filter(|kind| !kind.is_optional(run));
-        let has_charts = match run.origin() {
-            Some(origin) => Some(Topic::of(origin) == Topic::Charts && run.has_charts()),
-            None => run.outline().annotations().charts.as_ref().map(|charts| !charts.is_empty()),
-        };
-        if has_charts.unwrap_or_else(|| kind != Some(Kind::Ring) && is_about_load(run)) {
+        if subject::shows_charts(run) {
             return Topic::Charts;
         }
 
         let scene = run.scene(run.story().decisive);
-        match kind {
+        match Kind::of(run).filter(|kind| !subject::is_optional(*kind, run)) {
             Some(kind) => Topic::Panel(kind),
             None if logs::has_logs(&scene) => Topic::Logs,
             None if lists::of(&scene).is_some() && contents::sections(&scene).is_none() => Topic::Lists,
             None => Topic::Nodes,
-        }
-    }
-
-    /// Whether it answers the run's question better than its messages, which explain nothing about load or distribution.
-    pub(crate) fn stands_alone(self, run: &Run) -> bool {
-        if let Some(show) = run.outline().annotations().show {
-            return show == Show::Subject;
-        }
-        if let Some(origin) = run.origin() {
-            return Topic::of(origin).stands_alone(origin);
-        }
-
-        let is_about_placement = |panel: &Panel| matches!(panel, Panel::Shards(shards) if shards.tells_all);
-        match self {
-            Topic::Charts | Topic::Panel(Kind::Ring) => true,
-            Topic::Panel(Kind::Shards { .. }) => run.scene(run.story().decisive).panels.iter().any(is_about_placement),
-            _ => false,
         }
     }
 
@@ -115,7 +93,7 @@ impl Topic {
 
     fn key(self) -> &'static str {
         match self {
-            Topic::Panel(kind) => kind.key(),
+            Topic::Panel(kind) => super::key(kind),
             Topic::Charts => "charts",
             Topic::Logs => "logs",
             Topic::Lists => "lists",
@@ -168,7 +146,7 @@ impl Subject {
             Topic::Panel(Kind::Ring) | Topic::Charts | Topic::Nodes => SCALES.0,
             _ => ((width / PANEL_PX * 10.0).floor() / 10.0).clamp(SCALES.0, SCALES.1),
         };
-        let charts = if topic == Topic::Charts { charts::of(run) } else { Vec::new() };
+        let charts = if topic == Topic::Charts { subject::charts(run) } else { Vec::new() };
         let ring_form = (topic == Topic::Panel(Kind::Ring)).then(|| Form::of(run)).flatten();
         let ring_px = if ring_form == Some(Form::Circle) { RING_PX.1 } else { RING_PX.0 };
 
@@ -249,13 +227,6 @@ impl Subject {
 }
 
 /// Whether a run is long enough to have rates. If it corrupts data, the few messages that do so matter more.
-fn is_about_load(run: &Run) -> bool {
-    let corrupts = run.story().note.is_some()
-        && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));
-    let has_rates = || charts::of(run).iter().any(|chart| chart.shape == Shape::Slopes);
-    run.has_charts() && run.len() >= LOAD_EVENTS_MIN && !corrupts && has_rates()
-}
-
 /// Draws a panel that has a large form, and returns its height.
 fn large_panel(canvas: &mut Canvas, kind: Kind, width: f64, scene: &Scene) -> Option<f64> {
     scene.panels.iter().find_map(|panel| match (panel, kind) {

@@ -1,7 +1,9 @@
 //! What one action in the editor does to a figure. A figure has at most one edit about each thing.
 
+pub mod text;
+
 use faultline_protocol::annotation::{Annotation, Figure, Name};
-use faultline_text::{Text, say};
+use faultline_scenario::figure_edits::single;
 use std::mem::discriminant;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -32,15 +34,6 @@ pub fn changed(figure: Option<&Figure>, changes: &[Change]) -> Figure {
     edits.into_iter().collect()
 }
 
-/// One edit for each row of a list.
-pub(crate) fn single(edit: &Annotation) -> Vec<Annotation> {
-    match edit {
-        Annotation::Keep(rows) => rows.iter().map(|row| Annotation::Keep(vec![row.clone()].into())).collect(),
-        Annotation::Omit(rows) => rows.iter().map(|row| Annotation::Omit(vec![row.clone()].into())).collect(),
-        other => vec![other.clone()],
-    }
-}
-
 fn is_about_the_same(one: &Annotation, other: &Annotation) -> bool {
     use Annotation::{Fold, Keep, Label, Note, Omit, Rename, RowDigest, Without};
     match (one, other) {
@@ -54,22 +47,17 @@ fn is_about_the_same(one: &Annotation, other: &Annotation) -> bool {
     }
 }
 
-/// An edit in a few words, with its whole text, so that the user can write it elsewhere.
-pub fn describe(edit: &Annotation) -> Text {
-    match edit {
-        Annotation::Rename(node, name) => say!("The name “{name}” for `{node}`", "`{node}` 的名称“{}”", name.zh),
-        Annotation::Label(row, text) => say!("The label “{text}” on `{row}`", "`{row}` 的标签“{}”", text.zh),
-        Annotation::Note(row, text) => say!("The note “{text}” on `{row}`", "`{row}` 的注释“{}”", text.zh),
-        Annotation::Fold(row, text) => say!("The fold “{text}” above `{row}`", "`{row}` 上方的折叠行“{}”", text.zh),
-        Annotation::Culprit(row) => say!("The cause at `{row}`", "标在 `{row}` 的原因"),
-        Annotation::Keep(rows) => {
-            let rows = rows.join(", ");
-            say!("Showing `{rows}`", "显示 `{rows}`")
-        }
-        Annotation::Omit(rows) => {
-            let rows = rows.join(", ");
-            say!("Hiding `{rows}`", "隐藏 `{rows}`")
-        }
-        _ => Text::new("The order of the columns", "列的顺序"),
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use faultline_text::Text;
+
+    #[test]
+    fn a_figure_has_one_edit_about_each_thing() {
+        let note = |text| Annotation::Note("row".into(), Text::same(text));
+        let digest = Annotation::RowDigest("row".into(), 1);
+        let figure = changed(None, &[Change::Set(note("a")), Change::Set(digest.clone()), Change::Set(note("b"))]);
+        assert_eq!(figure.annotations(), [digest, note("b")]);
+        assert_eq!(changed(Some(&figure), &[Change::Unset(note(""))]), Figure::default());
     }
 }

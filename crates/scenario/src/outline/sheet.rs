@@ -1,8 +1,7 @@
-//! A figure as its editor needs it: with the hidden rows, and with the name by which an edit refers to each.
+//! A run's rows as the editor needs them: with the hidden rows, and with the name by which an edit refers to each.
 
 use super::editing::{self, Drawn, Layer, Reason, Unapplied};
 use super::order::Item;
-use super::pair::Pair;
 use super::{Leg, Outline, Row, RowKind, Source};
 use crate::figure_edits::{BESIDE, Renaming, single};
 use crate::run::Run;
@@ -11,13 +10,6 @@ use faultline_text::{Text, say};
 
 /// The most messages of one fold that are offered.
 const FOLDED_MAX: usize = 24;
-
-#[non_exhaustive]
-pub struct Draft {
-    /// One for each run, from left to right.
-    pub sheets: Vec<Sheet>,
-    pub unapplied: Vec<Unapplied>,
-}
 
 #[non_exhaustive]
 pub struct Sheet {
@@ -47,40 +39,30 @@ pub struct Handle {
     pub folded: Vec<(Name, Text)>,
 }
 
-impl Draft {
-    pub fn of(run: &Run, other: Option<&Run>) -> Draft {
-        let none = Figure::default();
-        let figure = run.figure_edits().unwrap_or(&none);
-        if run.is_empty() {
-            return Draft { sheets: Vec::new(), unapplied: Vec::new() };
-        }
-        if let Some(draft) = other.and_then(|other| Pair::draft(run, other, figure)) {
-            return draft;
-        }
+/// The sheet of a run that is shown alone, and the edits that do not apply to it.
+pub fn alone(run: &Run) -> (Sheet, Vec<Unapplied>) {
+    let none = Figure::default();
+    let figure = run.figure_edits().unwrap_or(&none);
+    let outline = run.unedited().outline();
+    let source = outline.source(run);
+    let drawn = Layer::own(source, figure).draw(source, &[]);
 
-        let outline = run.unedited().outline();
-        let source = outline.source(run);
-        let drawn = Layer::own(source, figure).draw(source, &[]);
-
-        let beside = figure.annotations().iter().flat_map(single).filter(|edit| editing::of_other_run(edit).is_some());
-        let beside = beside.filter(|edit| !matches!(edit, Annotation::RowDigest(..)));
-        let beside = beside.map(|edit| Unapplied { edit, reason: Reason::Unpaired });
-        let unapplied = drawn.unapplied.iter().cloned().chain(beside).collect();
-        Draft { sheets: vec![Sheet::of(source, drawn, figure, Text::NONE, false)], unapplied }
-    }
-
-    /// The same as those of [`Draft::of`], which is needed only if some edits are about the other run of a pair.
-    pub fn unapplied(run: &Run, other: Option<&Run>) -> Vec<Unapplied> {
-        let Some(figure) = run.figure_edits() else { return Vec::new() };
-        match figure.annotations().iter().flat_map(single).any(|edit| editing::of_other_run(&edit).is_some()) {
-            true => Draft::of(run, other).unapplied,
-            false => run.outline().unapplied.clone(),
+    let mut unapplied = drawn.unapplied.clone();
+    for edit in figure.annotations().iter().flat_map(single) {
+        if is_about_other_run(&edit) && !matches!(edit, Annotation::RowDigest(..)) {
+            unapplied.push(Unapplied { edit, reason: Reason::Unpaired });
         }
     }
+    (Sheet::of(source, drawn, figure, false), unapplied)
+}
+
+/// Whether an edit names a row of the other run of a pair.
+pub fn is_about_other_run(edit: &Annotation) -> bool {
+    editing::of_other_run(edit).is_some()
 }
 
 impl Sheet {
-    pub(super) fn of(source: Source, drawn: Drawn, figure: &Figure, title: Text, is_other: bool) -> Sheet {
+    pub(super) fn of(source: Source, drawn: Drawn, figure: &Figure, is_other: bool) -> Sheet {
         let Drawn { columns, rows, .. } = drawn;
         let renaming = Renaming::of(&source.run.topology, figure.annotations(), &|node| Some(source.name(node)));
         let renamed = |mut text: Text| {
@@ -121,7 +103,7 @@ impl Sheet {
 
         let node = |node: &_| (source.run.topology.name(*node).into(), renamed(source.name(*node)));
         let nodes = columns.iter().map(|column| column.nodes.iter().map(node).collect()).collect();
-        Sheet { title, nodes, handles, outline: Outline { columns, rows, ..Outline::default() } }
+        Sheet { title: Text::NONE, nodes, handles, outline: Outline { columns, rows, ..Outline::default() } }
     }
 }
 

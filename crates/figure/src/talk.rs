@@ -3,9 +3,11 @@
 //! In `1/talk?scene=2pc-coordinator-dies&scene=redis-lock;lease=60s;t=41s`, each scene is a nested link with `;` for
 //! `?` and `&`. An invalid scene keeps its position and shows its error.
 
-use super::catalogue::Catalogue;
-use super::link::{BYTES_MAX, Link, Theme, VERSION, without_additions};
-use super::parsing::{InputSlice, Read};
+use faultline_protocol::annotation::Annotation;
+use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::figure_edits::encoding::decode;
+use faultline_scenario::link::{BYTES_MAX, Diagram, Link, Theme, VERSION, without_additions};
+use faultline_scenario::parsing::{InputSlice, Read};
 use faultline_text::say;
 use faultline_text::{Language, Text};
 use std::fmt;
@@ -16,8 +18,11 @@ pub const NAME: &str = "talk";
 /// The maximum number of scenes in a talk.
 pub const SCENES_MAX: usize = 40;
 
-/// Replaces `?` and `&` in a scene. Only the value of `beside` contains it, and scenes omit that key.
+/// Replaces `?` and `&` in a scene.
 const SEPARATOR: char = ';';
+
+/// The other run of a pair is a nested link itself, so it comes last and takes the rest of the scene.
+const BESIDE: &str = ";beside=";
 
 /// A sequence of runs to present.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -42,13 +47,19 @@ impl Scene {
         let link = without_display_options(link.clone());
         let text = link.to_string();
         let nested = text.split_once('/').map_or(text.as_str(), |(_, nested)| nested);
-        Scene { text: nested.replace(['?', '&'], &SEPARATOR.to_string()), link: Ok(Box::new(link)) }
+
+        let mut parts: Vec<&str> = nested.split(['?', '&']).collect();
+        if let Some(position) = parts.iter().position(|part| part.starts_with(&BESIDE[1..])) {
+            parts[position..].rotate_left(1);
+        }
+        Scene { text: parts.join(&SEPARATOR.to_string()), link: Ok(Box::new(link)) }
     }
 
     fn read(text: &str, catalogue: Catalogue) -> Scene {
-        let (id, parts) = text.split_once(SEPARATOR).unwrap_or((text, ""));
-        let link = Link::read(&format!("{VERSION}/{id}?{}", parts.replace(SEPARATOR, "&")), catalogue);
-        match link {
+        let (own, beside) = text.split_at(text.find(BESIDE).unwrap_or(text.len()));
+        let (id, parts) = own.split_once(SEPARATOR).unwrap_or((own, ""));
+        let query = parts.replace(SEPARATOR, "&") + &beside.replacen(SEPARATOR, "&", 1);
+        match Link::read(&format!("{VERSION}/{id}?{}", query.trim_start_matches('&')), catalogue) {
             Ok(link) => Scene::of(&link),
             Err(bad) => {
                 let part = &bad.part;
@@ -59,11 +70,15 @@ impl Scene {
         }
     }
 
-    /// The scenario's question if it is an unmodified catalogue scenario, or else the protocol's name.
+    /// The user's title, the question of an unmodified catalogue scenario, or else the protocol's name. It takes no run.
     pub fn name(&self, catalogue: Catalogue) -> Text {
         match &self.link {
             Ok(link) => {
-                let spec = link.entry.filter(|_| link.is_as_written(catalogue));
+                if let Some(title) = edited_title(link) {
+                    return title;
+                }
+                let sandbox = link.scenario.sandbox().map(|sandbox| &sandbox.spec);
+                let spec = if link.is_as_written(catalogue) { link.entry } else { sandbox };
                 spec.map_or_else(|| link.scenario.protocol.name(), |spec| spec.question.clone())
             }
             Err(_) => {
@@ -74,16 +89,25 @@ impl Scene {
     }
 }
 
-fn without_display_options(link: Link) -> Link {
-    Link {
-        view: Vec::new(),
-        compare: Vec::new(),
-        beside: None,
-        language: None,
-        theme: None,
-        note: None,
-        ..link.unframed()
+fn edited_title(link: &Link) -> Option<Text> {
+    let figure = decode(link.scenario.values.figure_edits()?).ok()?;
+    for edit in figure.annotations().iter().rev() {
+        if let Annotation::Title(title) = edit {
+            return Some(title.clone());
+        }
     }
+    None
+}
+
+/// It keeps its picture, and the other run if that is a pair.
+fn without_display_options(mut link: Link) -> Link {
+    if link.diagram() == Some(Diagram::Pair) {
+        link.picture = Some(Diagram::Pair);
+    } else {
+        link.compare.clear();
+        link.beside = None;
+    }
+    Link { view: Vec::new(), language: None, theme: None, note: None, ..link.unframed() }
 }
 
 impl Talk {
@@ -177,9 +201,20 @@ mod tests {
 
     #[test]
     fn a_scene_omits_display_options() {
-        let link = Link::read("1/errand?beside=errand;workers=3&lang=en&embed=1&t=2ms", CATALOGUE).expect("a link");
+        let link = Link::read("1/errand?beside=errand;workers=3&picture=steps&lang=en&embed=1&t=2ms", CATALOGUE)
+            .expect("a link");
         let talk = Talk { scenes: vec![Scene::of(&link)], ..Talk::default() };
-        assert_eq!(talk.to_string(), "1/talk?scene=errand;t=2ms");
+        assert_eq!(talk.to_string(), "1/talk?scene=errand;t=2ms;picture=steps");
+    }
+
+    #[test]
+    fn a_scene_keeps_both_runs_of_a_pair() {
+        let link = Link::read("1/errand?seed=3&beside=errand;workers=3;seed=4&t=2ms", CATALOGUE).expect("a link");
+        let text = Talk { scenes: vec![Scene::of(&link)], ..Talk::default() }.to_string();
+        assert_eq!(text, "1/talk?scene=errand;seed=3;t=2ms;picture=pair;beside=errand;seed=4;workers=3");
+
+        let scene = read(&text).scenes.remove(0).link.expect("a run");
+        assert_eq!((&scene.scenario, &scene.beside), (&link.scenario, &link.beside));
     }
 
     #[test]

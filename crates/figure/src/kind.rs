@@ -1,0 +1,39 @@
+//! Which picture a link shows.
+
+use faultline_scenario::link::{Diagram, Link, REVEAL};
+use faultline_scenario::run::Run;
+
+/// What a link says about its picture.
+#[derive(Clone, Copy)]
+pub struct Wanted {
+    pub named: Option<Diagram>,
+    /// Whether its steps are revealed one by one, which needs rows.
+    pub reveals: bool,
+    /// Whether it is an embed or an export. One that names no picture is in published posts as a timeline.
+    pub is_published: bool,
+}
+
+impl Wanted {
+    pub fn of(link: &Link) -> Wanted {
+        let has_key = link.view.iter().any(|view| view == REVEAL);
+        let reveals = has_key && link.embed && !link.scenario.values.is_sandbox();
+        Wanted { named: link.diagram(), reveals, is_published: link.embed }
+    }
+
+    /// The last two are computed only if they matter, because each may take further runs.
+    pub fn picture(self, run: &Run, has_other: impl FnOnce() -> bool, usual: impl FnOnce() -> Diagram) -> Diagram {
+        if self.named == Some(Diagram::Pair) && has_other() {
+            return Diagram::Pair;
+        }
+        if self.reveals {
+            return Diagram::Steps;
+        }
+
+        match self.named {
+            Some(picture) if picture != Diagram::Pair => picture,
+            _ if run.scenario.values.is_sandbox() => Diagram::Live,
+            None if self.is_published => Diagram::Timeline,
+            _ => usual(),
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! Two runs as one figure: which is on the left, their titles, and their level rows.
+
+use crate::names;
+use faultline_protocol::annotation::{Annotation, Extra};
+use faultline_scenario::edits::Edit;
+use faultline_scenario::outline::joint::{Joint, JointRows};
+use faultline_scenario::outline::{Column, Line, Outline, Row};
+use faultline_scenario::run::{PropertyVerdict, Run};
+use faultline_text::Text;
+use std::ptr;
+use std::sync::Arc;
+
+#[non_exhaustive]
+pub struct Pair<'a> {
+    /// From left to right.
+    pub sides: [Side<'a>; 2],
+    /// The index of the side that is the link's own run, which the playhead follows.
+    pub own: usize,
+    /// Empty for runs of different protocols, which share no names.
+    pub lines: Vec<Line>,
+    /// The index of a line.
+    pub first_difference: Option<usize>,
+    /// Whether a band marks the first difference.
+    pub has_band: bool,
+    /// The user's edits, as in a link.
+    edits: Option<Arc<str>>,
+}
+
+#[non_exhaustive]
+pub struct Side<'a> {
+    pub run: &'a Run,
+    /// What only this run has: "Before: Lease = 30 s".
+    pub title: Text,
+    pub columns: Vec<Column>,
+    pub rows: Vec<Row>,
+}
+
+/// The places and the titles of two runs, before their rows are chosen.
+pub(crate) struct Arrangement<'a> {
+    own: usize,
+    pub titles: [Text; 2],
+    /// `None` for runs that share no names.
+    pub joint: Option<Joint<'a>>,
+}
+
+impl<'a> Arrangement<'a> {
+    /// The other run is on the left, unless it is of another protocol or shows how `run` could have passed.
+    pub fn of(run: &'a Run, other: &'a Run) -> Arrangement<'a> {
+        let other = other.unedited();
+        let is_related = run.scenario.shares_names_with(&other.scenario) && !run.is_empty() && !other.is_empty();
+        let is_origin = run.origin().is_some_and(|origin| ptr::eq(origin, other) || origin.scenario == other.scenario);
+        let is_remedy = !is_origin && fails(run) && !fails(other);
+        let own = usize::from(is_related && !is_remedy);
+
+        let renamed = names::lent_to(other, run);
+        let [before, after] = placed(own, run, renamed.as_ref().unwrap_or(other));
+        let titles = Edit::between(before, after).titles();
+        Arrangement { own, titles, joint: is_related.then(|| Joint::of(run, own, other, is_origin)) }
+    }
+}
+
+/// From left to right.
+fn placed<T>(own: usize, ours: T, theirs: T) -> [T; 2] {
+    if own == 0 { [ours, theirs] } else { [theirs, ours] }
+}
+
+fn fails(run: &Run) -> bool {
+    run.asked().is_some_and(PropertyVerdict::fails)
+}
+
+impl<'a> Pair<'a> {
+    /// `outline` is that of `run`, with any rows that a host page narrates.
+    pub fn of(run: &'a Run, outline: &Outline, other: &'a Run) -> Pair<'a> {
+        let Arrangement { own, titles, joint } = Arrangement::of(run, other);
+        let other = other.unedited();
+        let runs = placed(own, run.unedited(), other);
+
+        let ([left, right], lines, first_difference) = match joint.map(|joint| joint.rows(outline)) {
+            Some(JointRows { sides, lines, first_difference, .. }) => (sides, lines, first_difference),
+            None => (placed(own, unmarked(outline), unmarked(other.outline())), Vec::new(), None),
+        };
+        let [left_title, right_title] = titles;
+        let mut sides = [
+            Side { run: runs[0], title: left_title, columns: left.0, rows: left.1 },
+            Side { run: runs[1], title: right_title, columns: right.0, rows: right.1 },
+        ];
+
+        for line in lines.iter().filter(|line| line.is_equal) {
+            for (side, row) in sides.iter_mut().zip(line.rows) {
+                if let Some(row) = row {
+                    side.rows[row].is_quiet = true;
+                }
+            }
+        }
+
+        let without_band = Annotation::Without(Extra::Band);
+        let has_band = run.figure_edits().is_none_or(|figure| !figure.annotations().contains(&without_band));
+        Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.values.figure_edits().cloned() }
+    }
+
+    /// A side's run with the names that the user has given to its nodes. `None` if there are no edits.
+    pub fn renamed(&self, side: usize) -> Option<Run> {
+        if side != self.own && self.lines.is_empty() {
+            return None;
+        }
+        Some(self.sides[side].run.with_figure_edits(Some(self.edits.clone()?)))
+    }
+}
+
+/// A run's own first difference is from its origin, which is not the run beside it.
+fn unmarked(outline: &Outline) -> (Vec<Column>, Vec<Row>) {
+    let mut rows = outline.rows.clone();
+    for row in &mut rows {
+        row.is_first_difference = false;
+    }
+    (outline.columns.clone(), rows)
+}

@@ -1,0 +1,156 @@
+//! A link, resolved: everything about its figure that no outlet may decide for itself.
+
+use crate::draft::Draft;
+use crate::kind::Wanted;
+use crate::pair::Pair;
+use crate::subject::suited_to;
+use crate::{names, question};
+use faultline_protocol::ScenarioSpec;
+use faultline_scenario::edits::Edit;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::outline::Unapplied;
+use faultline_scenario::run::Run;
+use faultline_scenario::side_by_side::carry;
+use faultline_text::Text;
+
+/// What a link shows. It is immutable, and a pure function of the link.
+pub struct Resolved<'a> {
+    run: &'a Run,
+    entry: Option<&'static ScenarioSpec>,
+    picture: Diagram,
+    /// The second run that the link names.
+    named: Option<Named<'a>>,
+}
+
+enum Named<'a> {
+    Simulated(Box<Run>),
+    Given(&'a Run),
+}
+
+/// The run that a link names for its pair, if it shows one. Without it, a pair has the [counterpart](Run::counterpart).
+pub fn named_run(link: &Link, run: &Run) -> Option<Run> {
+    if link.diagram() != Some(Diagram::Pair) {
+        return None;
+    }
+    if let Some(beside) = &link.beside {
+        return Some(Run::of(beside.clone()));
+    }
+
+    // A sandbox's clicks mean nothing to another protocol.
+    let protocol = link.compare.first()?;
+    (!run.scenario.values.is_sandbox()).then(|| Run::of(carry(run, *protocol).scenario))
+}
+
+/// A sandbox has no workload of its own that another run could repeat.
+fn counterpart(run: &Run) -> Option<&Run> {
+    if run.scenario.values.is_sandbox() { None } else { run.counterpart() }
+}
+
+impl<'a> Resolved<'a> {
+    /// `run` is that of the link's scenario.
+    pub fn of(link: &Link, run: &'a Run) -> Resolved<'a> {
+        Resolved::wanting(Wanted::of(link), link, run)
+    }
+
+    /// The same for a file. See [`Wanted::is_published`].
+    pub fn exported(link: &Link, run: &'a Run) -> Resolved<'a> {
+        Resolved::wanting(Wanted { is_published: true, ..Wanted::of(link) }, link, run)
+    }
+
+    fn wanting(wanted: Wanted, link: &Link, run: &'a Run) -> Resolved<'a> {
+        let named = named_run(link, run).map(|named| Named::Simulated(Box::new(named)));
+        let picture = wanted.picture(run, || named.is_some() || counterpart(run).is_some(), || suited_to(run));
+        Resolved { run, entry: link.entry, picture, named }
+    }
+
+    /// For the page, which keeps the parts of a link apart and has simulated both runs. `picture` is from [`Wanted`].
+    pub fn of_parts(
+        run: &'a Run,
+        entry: Option<&'static ScenarioSpec>,
+        picture: Diagram,
+        named: Option<&'a Run>,
+    ) -> Resolved<'a> {
+        Resolved { run, entry, picture, named: named.filter(|_| picture == Diagram::Pair).map(Named::Given) }
+    }
+
+    /// The link's own run, with the user's edits.
+    pub fn run(&self) -> &'a Run {
+        self.run
+    }
+
+    pub fn picture(&self) -> Diagram {
+        self.picture
+    }
+
+    /// The run beside it. Only a pair has one.
+    pub fn other(&self) -> Option<&Run> {
+        match &self.named {
+            _ if self.picture != Diagram::Pair => None,
+            Some(Named::Simulated(run)) => Some(run),
+            Some(Named::Given(run)) => Some(run),
+            None => counterpart(self.run),
+        }
+    }
+
+    pub fn pair(&self) -> Option<Pair<'_>> {
+        Some(Pair::of(self.run, self.run.outline(), self.other()?))
+    }
+
+    /// The user's title, the question while it applies, or else the protocol's name.
+    pub fn title(&self) -> Text {
+        if let Some(title) = self.run.edited_title() {
+            return title.clone();
+        }
+        if let Some(sandbox) = self.run.scenario.sandbox() {
+            return sandbox.spec.question.clone();
+        }
+
+        match self.entry {
+            Some(spec) if question::is_extended(spec, self.run) || question::is_varied(spec, self.run) => {
+                spec.question.clone()
+            }
+            _ => self.run.scenario.protocol.name(),
+        }
+    }
+
+    /// The text under the title: the user's, the answer, or else what was changed. It may be empty.
+    pub fn caption(&self) -> Text {
+        if let Some(caption) = self.run.edited_caption() {
+            return caption.clone();
+        }
+        self.answer().cloned().or_else(|| self.change()).unwrap_or(Text::NONE)
+    }
+
+    /// The scenario's answer, which applies only to the run that it was written for.
+    pub fn answer(&self) -> Option<&'static Text> {
+        let spec = self.entry?;
+        // A sandbox has a hint in its place, and beside another run it would seem to be about both.
+        let is_alone = !self.run.scenario.values.is_sandbox() && self.picture != Diagram::Pair;
+        (is_alone && question::is_answered(spec, self.run)).then_some(&spec.answer)
+    }
+
+    /// What distinguishes the run from its origin, unless it is shown beside some other run.
+    pub fn change(&self) -> Option<Text> {
+        let origin = self.run.origin()?;
+        if self.other().is_some_and(|other| other.scenario != origin.scenario) {
+            return None;
+        }
+
+        let renamed = names::lent_to(origin, self.run);
+        Edit::between(renamed.as_ref().unwrap_or(origin), self.run).sentence()
+    }
+
+    /// Whether its wording is its author's, which every outlet must say.
+    pub fn is_edited(&self) -> bool {
+        self.run.figure_edits().is_some()
+    }
+
+    pub fn draft(&self) -> Draft {
+        Draft::of(self.run, self.other())
+    }
+
+    /// The user's edits that it does not show, or that may no longer be true.
+    pub fn unapplied(&self) -> Vec<Unapplied> {
+        Draft::unapplied(self.run, self.other())
+    }
+}
