@@ -1525,7 +1525,7 @@ paths! {
     protocols::locks::components::zookeeper::message::Between: { Accepted, Commit, Follow, Forward, Heartbeat, Loaded,
         NewEpoch, NewLeader, Open, Promised, Propose, Revalidate, Touched, UpToDate, Valid, Vote }
     protocols::locks::components::zookeeper::tree::Touch: { Created, Deleted, Set }
-    protocols::prelude: { Annotation, AnnotationTable, Sandbox, Show, _, contents }
+    protocols::prelude: { Annotation, AnnotationTable, Sandbox, Show, contents }
     protocols::prelude::ArrowLabel: { Routine, WithSubject, WithValue, Word }
     protocols::prelude::ConditionKind: { BelievesToHold, Holds, InDoubt, Leads, WaitsForLock }
     protocols::prelude::Distribution: { Exponential, Fixed, LogNormal, Pareto, Uniform }
