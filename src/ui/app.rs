@@ -2,9 +2,10 @@
 
 use super::chunks::{Loaded, use_chunks};
 use super::comparison::ComparisonPage;
-use super::context::{AppContext, Dispatcher, Store};
+use super::context::{AppContext, Dialog, Dispatcher, Store};
 use super::deferred::{Content, Deferred};
 use super::embedding;
+use super::figure::Editor;
 use super::jobs::use_jobs;
 use super::page::bad_link::BadLinkPage;
 use super::page::bar::bar;
@@ -59,7 +60,8 @@ pub fn App() -> Html {
     now.replace(state.clone());
     let breakpoint = use_state_eq(|| environment::breakpoint(state.frame.embedded));
     let playhead = use_memo((), |()| Playhead::default());
-    let dispatcher = Dispatcher::new(reducer.dispatcher(), now, (*playhead).clone());
+    let dialog = use_state_eq(|| Dialog::Share);
+    let dispatcher = Dispatcher::new(reducer.dispatcher(), now, (*playhead).clone(), dialog.setter());
 
     {
         let dispatcher = dispatcher.clone();
@@ -123,7 +125,7 @@ pub fn App() -> Html {
         Route::Trouble { .. } => html! { <BadLinkPage app={app.clone()} /> },
     };
     if state.stage.is_some() {
-        return html! { <Presenting {app} /> };
+        return html! { <><Presenting {app} />{ notice }</> };
     }
     html! {
         <div class={classes!("app", state.frame.embedded.then_some("embedded"))}>
@@ -131,7 +133,9 @@ pub fn App() -> Html {
             { page }
             { notice }
             { help }
-            if state.shares { <Sharing app={app.clone()} /> }
+            if state.shares {
+                if *dialog == Dialog::Share { <Sharing app={app.clone()} /> } else { <Editor app={app.clone()} /> }
+            }
         </div>
     }
 }

@@ -23,12 +23,20 @@ impl Reducible for Store {
     }
 }
 
+/// What is open while [`State::shares`] is set.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Dialog {
+    Share,
+    FigureEditor,
+}
+
 /// Dispatches actions. All dispatchers compare equal, so one never causes a re-render.
 #[derive(Clone)]
 pub struct Dispatcher {
     reducer: UseReducerDispatcher<Store>,
     now: Rc<RefCell<Shared<State>>>,
     playhead: Playhead,
+    dialog: UseStateSetter<Dialog>,
 }
 
 impl PartialEq for Dispatcher {
@@ -43,8 +51,18 @@ impl Dispatcher {
         reducer: UseReducerDispatcher<Store>,
         now: Rc<RefCell<Shared<State>>>,
         playhead: Playhead,
+        dialog: UseStateSetter<Dialog>,
     ) -> Dispatcher {
-        Dispatcher { reducer, now, playhead }
+        Dispatcher { reducer, now, playhead, dialog }
+    }
+
+    /// A click handler that opens a dialog.
+    pub fn opening(&self, dialog: Dialog) -> Callback<MouseEvent> {
+        let setter = self.dialog.clone();
+        self.on(move |_| {
+            setter.set(dialog);
+            Action::Share(true)
+        })
     }
 
     /// The current state, for callbacks that run after rendering.

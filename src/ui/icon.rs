@@ -16,6 +16,8 @@ pub const DOWN: &str = "M8 3v10M4 9l4 4 4-4";
 pub const CLOSE: &str = "M3.500 3.500l9 9M12.500 3.500l-9 9";
 pub const FULL_SCREEN: &str = "M2.500 6V2.500H6M10 2.500h3.500V6M13.500 10v3.500H10M6 13.500H2.500V10";
 
+pub const EDIT: &str = "M2.500 13.500l.700-3.200L11 2.500 13.500 5l-7.800 7.800zM9.500 4 12 6.500";
+
 pub const UNFOLD: &str = "M3 8h10M8 3v10";
 pub const FOLD: &str = "M3 8h10";
 pub const BACK: &str = "M11 3 5 8l6 5";

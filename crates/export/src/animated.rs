@@ -2,6 +2,7 @@
 //! key step to show its cards, panel and narration. With reduced motion or no animation support, it shows the last
 //! frame.
 
+use super::framed::Framed;
 use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::camera::NIB_PX;
@@ -34,7 +35,7 @@ pub(super) struct Timeline {
     pub duration_ms: f64,
 }
 
-pub(super) fn write(export: &Export) -> Result<String, Text> {
+pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let framing = Framing::for_export(export)?;
     let flow = framing.flow(export.run, export.language);
     let play = Timeline::of(export, &framing)?;
@@ -56,7 +57,7 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
         over += &format!("<g class=\"said {class}\" opacity=\"0\">{state}</g>");
     }
     let extras = Extras { style: play.style(lanes.width), over, beneath: (play.sentences(), play.sentence_px()) };
-    Ok(svg::write_in(&layout, &flow, &View { extras, ..view }))
+    Ok(svg::write_above(&layout, &flow, &View { extras, ..view }, &export.footer(layout.size().0)))
 }
 
 impl Timeline {

@@ -1,18 +1,21 @@
 //! GIF export, with the same timeline as the animated SVG. One sprite sheet is rendered, and every frame is composed
-//! from it. The sheet has the whole run above all its sentences and states, or else the sprites of Live.
+//! from it. The sheet has the timeline above all its sentences and states, the steps one by one, or the sprites of Live.
 
 mod live;
 
 use super::animated::{SENTENCE_PX, Timeline, write_sentence};
 use super::carrier::is_picture;
+use super::framed::{Framed, ImageFrame};
 use super::live::Live;
 use super::palette::{Colour, Palette};
 use super::picture::{Framing, with_panel};
 use super::{Export, too_long};
 use faultline_picture::flow::Area;
 use faultline_picture::flow::camera::NIB_PX;
+use faultline_picture::layout::Animation;
 use faultline_picture::live::figure::{FRAME_MS, Sheet};
 use faultline_picture::svg::{self, ColourScheme, Extras, TOKENS, View};
+use faultline_scenario::link::Diagram;
 use faultline_text::Text;
 use faultline_text::say;
 use gif::{AnyExtension, DisposalMethod, Encoder, Frame, Repeat};
@@ -38,6 +41,8 @@ pub struct GifLayout {
     sprite_sheet: String,
     width: u32,
     height: u32,
+    /// How many rows at the bottom of the sheet belong below every frame.
+    footer: usize,
     background: Colour,
     content: Content,
 }
@@ -45,6 +50,7 @@ pub struct GifLayout {
 enum Content {
     Timeline(TimelineFrames),
     Live(Sheet),
+    Steps(Box<Animation>),
 }
 
 struct TimelineFrames {
@@ -100,12 +106,40 @@ struct GifFrame {
 impl GifLayout {
     /// Fails if the range is too long for a GIF.
     pub fn of(export: &Export) -> Result<GifLayout, Text> {
-        let colour_scheme = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
-        let export = Export { inks: colour_scheme, ..export.clone() };
-        if export.is_live() { GifLayout::of_live(&export) } else { GifLayout::of_timeline(&export) }
+        GifLayout::framed(export, ImageFrame::default())
     }
 
-    fn of_live(export: &Export) -> Result<GifLayout, Text> {
+    /// The same at a width, or with its source.
+    pub fn framed(export: &Export, frame: ImageFrame) -> Result<GifLayout, Text> {
+        let colour_scheme = if export.inks == ColourScheme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
+        let export = Export { inks: colour_scheme, ..export.clone() };
+        let export = Framed::of(&export, frame);
+        match export.figure.picture() {
+            Diagram::Live => GifLayout::of_live(&export),
+            Diagram::Timeline => GifLayout::of_timeline(&export),
+            _ => GifLayout::of_steps(&export),
+        }
+    }
+
+    fn of_steps(export: &Framed) -> Result<GifLayout, Text> {
+        let animation = export.animation();
+        let (sprite_sheet, height) = animation.sprite_sheet(export.inks);
+        let width = animation.size().0;
+        if width as f64 * height as f64 > PIXELS_MAX || animation.size().1 > usize::from(u16::MAX) {
+            return Err(too_long("a GIF", " GIF ", PIXELS_MAX as usize, "pixels of sprites", "像素的图形"));
+        }
+
+        Ok(GifLayout {
+            sprite_sheet,
+            width: width as u32,
+            height: height as u32,
+            footer: 0,
+            background: colour("surface", export.inks),
+            content: Content::Steps(Box::new(animation)),
+        })
+    }
+
+    fn of_live(export: &Framed) -> Result<GifLayout, Text> {
         let mut sheet = Live::of(export).sheet()?;
         let (width, height) = sheet.size;
         if width as f64 * height as f64 > PIXELS_MAX {
@@ -116,12 +150,13 @@ impl GifLayout {
             sprite_sheet: std::mem::take(&mut sheet.svg),
             width: width as u32,
             height: height as u32,
+            footer: export.footer(sheet.frame_size.0 as f64).height as usize,
             background: colour("surface", export.inks),
             content: Content::Live(sheet),
         })
     }
 
-    fn of_timeline(export: &Export) -> Result<GifLayout, Text> {
+    fn of_timeline(export: &Framed) -> Result<GifLayout, Text> {
         let colour_scheme = export.inks;
         let framing = Framing::for_export(export)?;
         let sheet = framing.flow(export.run, export.language);
@@ -150,7 +185,8 @@ impl GifLayout {
             let to = pixel(area.x, title_px + area.y);
             states[index].push(Patch { from, to, size: pixel(area.width, area.height) });
         }
-        let height = title_px + flow_px + atlas.bottom;
+        let footer = export.footer(width);
+        let height = title_px + flow_px + atlas.bottom + footer.height;
         let gif_frames = frames(&timeline, layout.lanes().x, width);
         if width > WIDTH_PX_MAX || width * height > PIXELS_MAX || gif_frames.len() > FRAMES_MAX {
             return Err(too_long("a GIF", " GIF ", FRAMES_MAX, "frames", "帧"));
@@ -162,9 +198,10 @@ impl GifLayout {
         let beneath = (beneath + "</g>" + &atlas.svg, atlas.bottom);
         let view = View { extras: Extras { beneath, ..Extras::default() }, ..view };
         Ok(GifLayout {
-            sprite_sheet: svg::write_in(&layout, &sheet, &view),
+            sprite_sheet: svg::write_above(&layout, &sheet, &view, &footer),
             width: width as u32,
             height: height as u32,
+            footer: footer.height as usize,
             background: colour("surface", colour_scheme),
             content: Content::Timeline(TimelineFrames {
                 ruler: (title_px + layout.column().y) as usize,
@@ -187,14 +224,17 @@ impl GifLayout {
         match &self.content {
             Content::Timeline(timeline) => timeline.frames.len() as u32,
             Content::Live(sheet) => sheet.frames.len() as u32,
+            Content::Steps(animation) => animation.patches.len() as u32 + 1,
         }
     }
 
     fn frame_size(&self) -> (usize, usize) {
-        match &self.content {
+        let (width, height) = match &self.content {
             Content::Timeline(timeline) => (self.width as usize, timeline.lanes + timeline.sentence),
             Content::Live(sheet) => sheet.frame_size,
-        }
+            Content::Steps(animation) => animation.size(),
+        };
+        (width, height + self.footer)
     }
 
     /// When a frame begins. `None` after the last.
@@ -202,6 +242,8 @@ impl GifLayout {
         match &self.content {
             Content::Timeline(timeline) => timeline.frames.get(frame).map(|frame| frame.at_ms),
             Content::Live(sheet) => (frame < sheet.frames.len()).then_some(frame as f64 * FRAME_MS),
+            Content::Steps(_) if frame == 0 => Some(0.0),
+            Content::Steps(animation) => animation.patches.get(frame - 1).map(|patch| patch.at_ms),
         }
     }
 
@@ -214,11 +256,17 @@ impl GifLayout {
         let palette = match &self.content {
             Content::Timeline(timeline) => Palette::of(pixels, &[self.background, timeline.foreground]),
             Content::Live(_) => live::palette(pixels, self.background),
+            Content::Steps(_) => Palette::of(pixels, &[self.background]),
         };
         let picture = match &self.content {
-            Content::Timeline(_) => palette.indices(pixels),
+            Content::Timeline(_) | Content::Steps(_) => palette.indices(pixels),
             Content::Live(_) => pixels.to_vec(),
         };
+
+        let mut footer = Vec::new();
+        for row in pixels.chunks_exact(4 * width as usize).skip(height as usize - self.footer) {
+            footer.extend(palette.indices(&row[..4 * self.frame_size().0]));
+        }
 
         let size = self.frame_size();
         let begin = || {
@@ -230,7 +278,7 @@ impl GifLayout {
             Ok::<_, gif::EncodingError>(encoder)
         };
         let encoder = begin().map_err(|_| render_error())?;
-        Ok(GifEncoder { gif_layout: self, picture, palette, encoder, previous: Vec::new(), done: 0 })
+        Ok(GifEncoder { gif_layout: self, picture, footer, palette, encoder, previous: Vec::new(), done: 0 })
     }
 }
 
@@ -261,11 +309,26 @@ impl TimelineFrames {
     }
 }
 
+/// The first frame of a sheet, with so many of the patches below it.
+fn compose_steps(animation: &Animation, sheet: &[u8], patches: usize) -> Vec<u8> {
+    let (width, height) = animation.size();
+    let (first, mut rest) = sheet.split_at(width * height);
+    let mut current = first.to_vec();
+    for patch in &animation.patches[..patches] {
+        let (pixels, below) = rest.split_at(width * patch.height);
+        current[width * patch.top..][..pixels.len()].copy_from_slice(pixels);
+        rest = below;
+    }
+    current
+}
+
 /// An incremental GIF encoder.
 pub struct GifEncoder {
     gif_layout: GifLayout,
-    /// The sprite sheet: palette indices for the timeline, and RGBA for Live.
+    /// The sprite sheet: RGBA for Live, and otherwise palette indices.
     picture: Vec<u8>,
+    /// As palette indices.
+    footer: Vec<u8>,
     palette: Palette,
     encoder: Encoder<Vec<u8>>,
     /// The previous frame.
@@ -283,12 +346,14 @@ impl GifEncoder {
         let delay = (hundredths(until_ms) - hundredths(at_ms)) as u16;
 
         let width = layout.frame_size().0;
-        let current = match &layout.content {
+        let mut current = match &layout.content {
             Content::Timeline(timeline) => timeline.compose(&self.picture, width, timeline.frames[self.done]),
             Content::Live(sheet) => {
                 self.palette.indices(&live::compose(sheet, &self.picture, self.done, layout.background))
             }
+            Content::Steps(animation) => compose_steps(animation, &self.picture, self.done),
         };
+        current.extend(&self.footer);
         let mut frame = changed(&self.previous, &current, width);
         if let Content::Live(_) = layout.content {
             live::clear_unchanged(&mut frame, &self.previous, width);

@@ -1,10 +1,11 @@
 //! Link preview cards (Open Graph images): a scenario's question above its run.
 
+use faultline_figure::Resolved;
 use faultline_picture::steps::stage;
 use faultline_picture::svg::{self, TOKENS};
 use faultline_picture::text_metrics::wrapped;
 use faultline_scenario::catalogue::Listed;
-use faultline_scenario::link::Diagram;
+use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::run::Run;
 use faultline_text::Language;
 use std::fmt::Write;
@@ -33,7 +34,8 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     let wide = f64::from(WIDTH_PX);
     let high = f64::from(HEIGHT_PX);
     let room = wide - 2.0 * MARGIN_PX;
-    let question = localized(&listed.entry.question);
+    let figure = Resolved::of(&Link::of_scenario(listed), run);
+    let question = localized(&figure.title());
     let (letter, leading, lines) = QUESTIONS_PX
         .into_iter()
         .map(|(letter, leading)| (letter, leading, wrapped(&question, room / BOLD, letter)))
@@ -60,7 +62,7 @@ pub fn write(listed: Listed, run: &Run, language: Language) -> String {
     }
 
     // The steps scroll to their end, but a subject must fit.
-    let scale = match stage::suited_to(run) {
+    let scale = match figure.picture() {
         Diagram::Subject => STEPS_SCALE.min((high - top) / stage::height(run, Diagram::Subject, wide, language)),
         _ => STEPS_SCALE,
     };

@@ -7,6 +7,7 @@ pub mod card;
 pub mod carrier;
 mod deprecated;
 pub mod encoding;
+pub mod framed;
 pub mod history;
 pub mod json;
 mod live;
@@ -15,19 +16,18 @@ mod palette;
 mod picture;
 mod shiviz;
 mod sql;
-mod steps;
 mod table;
 #[cfg(test)]
 mod tests;
 pub mod wire;
 
 use faultline_picture::svg::ColourScheme;
-use faultline_scenario::link::{Diagram, Link, Range};
+use faultline_scenario::link::{Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::say;
 use faultline_text::{Language, Text};
-use live::Live;
+use framed::{Framed, ImageFrame};
 
 #[doc(hidden)]
 pub use crate::deprecated::root::*;
@@ -35,11 +35,11 @@ pub use crate::deprecated::root::*;
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// The message flow as a still picture.
+    /// The link's picture as a still SVG image.
     Picture,
-    /// The same for a phone, with time running down.
+    /// The same for a phone.
     Small,
-    /// The message flow as an animated SVG that plays once, without a script.
+    /// The same as an animated SVG, which needs no script.
     Animation,
     /// A Mermaid sequence diagram.
     Mermaid,
@@ -137,34 +137,7 @@ impl<'a> Export<'a> {
 
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.
     pub fn write(&self, form: Form) -> Result<String, Text> {
-        let has_steps = matches!(self.link.diagram(), Some(Diagram::Steps | Diagram::Subject | Diagram::Pair));
-        match form {
-            Form::Picture if self.is_live() => Ok(Live::of(self).still(steps::WIDTH_PX)),
-            Form::Small if self.is_live() => Ok(Live::of(self).still(steps::SMALL_PX)),
-            Form::Animation if self.is_live() => Live::of(self).animated(),
-            Form::Picture if has_steps => Ok(steps::figure(self, steps::WIDTH_PX)),
-            Form::Small if has_steps => Ok(steps::figure(self, steps::SMALL_PX)),
-            Form::Mermaid if has_steps || self.is_live() => Ok(mermaid::write_steps(self)),
-            Form::Picture => picture::write(self),
-            Form::Small => picture::write_small(self),
-            Form::Animation => animated::write(self),
-            Form::Mermaid => mermaid::write(self),
-            Form::ShiViz => Ok(shiviz::write(self)),
-            Form::Json => Ok(json::write(self)),
-            Form::Table => Ok(table::write(self)),
-            Form::Sql => sql::write(self),
-        }
-    }
-
-    fn is_live(&self) -> bool {
-        self.link.diagram().map_or(self.run.scenario.values.is_sandbox(), |picture| picture == Diagram::Live)
-    }
-
-    /// The user's title, the sandbox's, the scenario's question, or else the protocol's name.
-    fn title(&self) -> String {
-        let spec = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec).or(self.link.entry);
-        let title = spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| self.run.renamed(&spec.question));
-        self.run.edited_title().unwrap_or(&title).in_language(self.language).to_owned()
+        Framed::of(self, ImageFrame::default()).write(form)
     }
 }
 

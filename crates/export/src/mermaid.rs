@@ -1,10 +1,13 @@
 //! Mermaid sequence diagram export (<https://mermaid.js.org/syntax/sequenceDiagram.html>), of a run's steps or of all its
 //! events. Its arrows are horizontal, so an event's is placed where its message arrives and labelled with the time it was sent.
 
-use super::{Export, too_long};
+use super::framed::Framed;
+use super::too_long;
+use faultline_figure::pair::Pair;
 use faultline_picture::table::Table;
 use faultline_picture::text_metrics::wrapped;
-use faultline_scenario::outline::{Arrow, Leg, RowKind, titled};
+use faultline_scenario::outline::{Arrow, Column, Leg, Row, RowKind, titled};
+use faultline_scenario::run::Run;
 use faultline_scenario::words::exactly;
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::Tone;
@@ -20,7 +23,7 @@ const CHARACTERS_MAX: usize = 50_000;
 const PITCH_PX: f64 = 200.0;
 const LETTER_PX: f64 = 16.0;
 
-pub(super) fn write(export: &Export) -> Result<String, Text> {
+pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let diagram = Diagram { export, table: Table::with_ids(export.run, export.language) };
     let mut text = diagram.heading();
     for event in export.part.events() {
@@ -40,59 +43,115 @@ pub(super) fn write(export: &Export) -> Result<String, Text> {
     Ok(text)
 }
 
-/// The rows of the run's outline, with its columns as participants.
-pub(super) fn write_steps(export: &Export) -> String {
-    let outline = export.run.outline();
-    let words = |text: &Text| escaped(text.in_language(export.language));
-    let id = |column: &usize| id(export.run.topology.name(outline.columns[*column].nodes[0]));
-    // Without any columns, a note is over all.
-    let note = |text: &mut String, columns: &[usize], number: &str, note: &Text| {
-        let first = columns.first().copied().unwrap_or(0);
-        let last = columns.last().copied().unwrap_or(outline.columns.len() - 1);
-        put_note(
-            text,
-            [id(&first), id(&last)],
-            last - first,
-            &format!("{number}{}", note.in_language(export.language)),
-        );
-    };
-
+/// The rows of the figure, with its columns as participants.
+pub(super) fn write_steps(export: &Framed) -> String {
     let mut text = opening(export);
-    for (index, column) in outline.columns.iter().enumerate() {
-        put(&mut text, format_args!("participant {} as {}", id(&index), words(&column.name)));
+    if let Some(pair) = export.figure.pair() {
+        write_pair(&mut text, &pair, export.language);
+        return text;
     }
 
+    let outline = export.run.outline();
+    let steps = Steps::of(export.run, &outline.columns, "", export.language);
+    steps.declare(&mut text, &mut Vec::new());
     for row in outline.rows.iter().filter(|row| export.part.contains(row.event)) {
-        let number = row.number.map_or_else(String::new, |number| format!("{number}. "));
-        let label = words(&row.label);
-        match &row.kind {
-            RowKind::Messages(arrow) if row.itemised.is_empty() => {
-                write_arrow(&mut text, arrow, &(number + &label), &id)
-            }
-            RowKind::Messages(_) => {
-                for (index, (label, arrow)) in row.itemised.iter().enumerate() {
-                    let number = if index == 0 { &number } else { "" };
-                    write_arrow(&mut text, arrow, &format!("{number}{}", words(label)), &id);
-                }
-            }
-            RowKind::Fault(columns) | RowKind::Local(columns) => note(&mut text, columns, &number, &row.label),
-            RowKind::Verdict(_) => note(&mut text, &[], "", &row.sentence),
-            _ => note(&mut text, &[], "", &row.label),
-        }
-        for effect in &row.effects {
-            let label =
-                if effect.columns.len() > 1 { titled(&effect.names, &effect.label) } else { effect.label.clone() };
-            note(&mut text, &effect.columns, "", &label);
-        }
-        if let Some(words) = &row.note {
-            note(&mut text, &[], "", words);
-        }
+        steps.write(&mut text, row);
     }
     text
 }
 
+/// The common beginning once, and then each ending as an alternative.
+fn write_pair(text: &mut String, pair: &Pair, language: Language) {
+    // Runs of different protocols may use one ID for different nodes.
+    let suffixes = ["", if pair.lines.is_empty() { "_2" } else { "" }];
+    let sides = [0, 1].map(|side| Steps::of(pair.sides[side].run, &pair.sides[side].columns, suffixes[side], language));
+    let mut declared = Vec::new();
+    for steps in &sides {
+        steps.declare(text, &mut declared);
+    }
+
+    let common = &pair.lines[..pair.first_difference.unwrap_or(0)];
+    for row in common.iter().filter_map(|line| line.rows[pair.own]) {
+        sides[pair.own].write(text, &pair.sides[pair.own].rows[row]);
+    }
+
+    for (index, keyword) in ["alt", "else"].into_iter().enumerate() {
+        let side = &pair.sides[index];
+        put(text, format_args!("{keyword} {}", escaped(side.title.in_language(language))));
+        let written = common.iter().filter(|line| line.rows[index].is_some()).count();
+        for row in &side.rows[written..] {
+            sides[index].write(text, row);
+        }
+    }
+    put(text, format_args!("end"));
+}
+
+/// Writes the rows of one run.
+struct Steps<'a> {
+    columns: &'a [Column],
+    /// One for each column.
+    ids: Vec<String>,
+    language: Language,
+}
+
+impl<'a> Steps<'a> {
+    fn of(run: &Run, columns: &'a [Column], suffix: &str, language: Language) -> Steps<'a> {
+        let ids = columns.iter().map(|column| id(run.topology.name(column.nodes[0])) + suffix).collect();
+        Steps { columns, ids, language }
+    }
+
+    fn declare(&self, text: &mut String, declared: &mut Vec<String>) {
+        for (id, column) in self.ids.iter().zip(self.columns) {
+            if !declared.contains(id) {
+                put(text, format_args!("participant {id} as {}", self.words(&column.name)));
+                declared.push(id.clone());
+            }
+        }
+    }
+
+    fn write(&self, text: &mut String, row: &Row) {
+        let number = row.number.map_or_else(String::new, |number| format!("{number}. "));
+        match &row.kind {
+            RowKind::Messages(arrow) if row.itemised.is_empty() => {
+                write_arrow(text, arrow, &(number + &self.words(&row.label)), &self.ids)
+            }
+            RowKind::Messages(_) => {
+                for (index, (label, arrow)) in row.itemised.iter().enumerate() {
+                    let number = if index == 0 { &number } else { "" };
+                    write_arrow(text, arrow, &format!("{number}{}", self.words(label)), &self.ids);
+                }
+            }
+            RowKind::Fault(columns) | RowKind::Local(columns) => self.note(text, columns, &number, &row.label),
+            RowKind::Verdict(_) => self.note(text, &[], "", &row.sentence),
+            _ => self.note(text, &[], "", &row.label),
+        }
+
+        for effect in &row.effects {
+            let label =
+                if effect.columns.len() > 1 { titled(&effect.names, &effect.label) } else { effect.label.clone() };
+            self.note(text, &effect.columns, "", &label);
+        }
+        for note in row.note.iter().chain(&row.fix) {
+            self.note(text, &[], "", note);
+        }
+    }
+
+    /// Without any columns, a note is over all.
+    fn note(&self, text: &mut String, columns: &[usize], number: &str, note: &Text) {
+        let Some(rightmost) = self.ids.len().checked_sub(1) else { return };
+        let first = columns.first().copied().unwrap_or(0);
+        let last = columns.last().copied().unwrap_or(rightmost);
+        let words = format!("{number}{}", note.in_language(self.language));
+        put_note(text, [self.ids[first].clone(), self.ids[last].clone()], last - first, &words);
+    }
+
+    fn words(&self, text: &Text) -> String {
+        escaped(text.in_language(self.language))
+    }
+}
+
 /// Mermaid's arrows have two ends, so only the first has the label. Those that arrive come first.
-fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, id: &dyn Fn(&usize) -> String) {
+fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, ids: &[String]) {
     let reached = arrow.to.iter().filter(|to| !arrow.lost.contains(to));
     for to in reached.chain(&arrow.lost) {
         let line = match arrow.tone {
@@ -102,13 +161,13 @@ fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, id: &dyn Fn(&u
             _ => "->>",
         };
         for from in &arrow.from {
-            put(text, format_args!("{}{line}{}: {label}", id(from), id(to)));
+            put(text, format_args!("{}{line}{}: {label}", ids[*from], ids[*to]));
             label = "#8203;";
         }
     }
 }
 
-fn opening(export: &Export) -> String {
+fn opening(export: &Framed) -> String {
     let mut text = format!("%% {}\nsequenceDiagram\n", export.address);
     put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
     if export.run.edited_title().is_some() {
@@ -118,18 +177,19 @@ fn opening(export: &Export) -> String {
 }
 
 struct Diagram<'a> {
-    export: &'a Export<'a>,
+    export: &'a Framed<'a>,
     table: Table<'a>,
 }
 
 impl Diagram<'_> {
     fn heading(&self) -> String {
-        let Export { run, language, .. } = self.export;
+        let run = self.export.run;
+        let language = self.export.language;
         let mut text = opening(self.export);
         for (node, spec) in (0..).map(NodeId).zip(&run.topology.nodes) {
             let renamed = run.topology.renamed.iter().rfind(|(own, _)| *own == node);
-            let title = renamed
-                .map_or(without_gloss(spec.title.in_language(*language)), |(_, name)| name.in_language(*language));
+            let title =
+                renamed.map_or(without_gloss(spec.title.in_language(language)), |(_, name)| name.in_language(language));
             let id = id(spec.name);
             let name = spec.name;
             let named = if title == name { name.to_owned() } else { format!("{name}<br/>{}", escaped(title)) };

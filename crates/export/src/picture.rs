@@ -1,5 +1,6 @@
-//! Static SVG export. By default it shows the page's resting frame, which spans from the cause to the decisive event.
+//! The timeline as a still SVG image. By default it shows the page's resting frame, which spans from the cause to the decisive event.
 
+use super::framed::Framed;
 use super::{EventRange, Export, too_long};
 use faultline_picture::flow::flow_layout::LEAD_PX;
 use faultline_picture::flow::layout::resting_axis;
@@ -106,20 +107,16 @@ impl Framing {
     }
 }
 
-pub(super) fn write(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, Framing::for_export(export)?))
-}
-
-pub(super) fn write_small(export: &Export) -> Result<String, Text> {
-    Ok(drawn(export, Framing::of(export, Orientation::Down, SMALL_PX)?))
-}
-
-fn drawn(export: &Export, framing: Framing) -> String {
+/// In a small picture, time runs down.
+pub(super) fn write(export: &Framed, is_small: bool) -> Result<String, Text> {
+    let framing =
+        if is_small { Framing::of(export, Orientation::Down, SMALL_PX)? } else { Framing::for_export(export)? };
     let framing = if export.link.play.is_none() { framing.with_faults(export.run) } else { framing };
     let flow = framing.flow(export.run, export.language);
     let title = export.title();
     let view = framing.view(export.inks, &title, &export.address);
-    svg::write_in(&with_panel(&flow, &view), &flow, &view)
+    let layout = with_panel(&flow, &view);
+    Ok(svg::write_above(&layout, &flow, &view, &export.footer(layout.size().0)))
 }
 
 /// A view's layout, enlarged by the run's panel.

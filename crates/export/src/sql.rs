@@ -1,6 +1,6 @@
 //! SQL export: the schema, the rows and each connection's statements (`docs/reference/databases.md`). The first line is the run's link.
 
-use super::Export;
+use super::framed::Framed;
 use faultline_scenario::program::PREEMPT;
 use faultline_scenario::sql::scripts;
 use faultline_scenario::words::Words;
@@ -14,7 +14,7 @@ fn only_delays(fault: &Fault) -> bool {
         || matches!(fault, Fault::Intervention { key: PREEMPT, .. })
 }
 
-pub(super) fn write(export: &Export) -> Result<String, Text> {
+pub(super) fn write(export: &Framed) -> Result<String, Text> {
     let run = export.run;
     let scripts = scripts(export.run, export.part.last, export.language);
     if scripts.is_empty() {

@@ -1,5 +1,6 @@
 //! The worker's export requests and responses. Pixels and files travel as the message's attachment.
 
+use crate::framed::ImageFrame;
 use faultline_history::Reading;
 use faultline_scenario::link::BYTES_MAX;
 use faultline_text::Text;
@@ -48,6 +49,8 @@ pub enum Work {
     Stop,
     /// Like `Judge` for the attached file, with the user's meanings for its fields and words.
     JudgeMapped { reading: Option<Reading>, mapping: String },
+    /// Like `Write`, `Sheet` or `Film`, in this frame.
+    Framed { frame: ImageFrame, work: Box<Work> },
 }
 
 /// A response to an export request.

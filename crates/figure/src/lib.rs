@@ -10,7 +10,7 @@
 //! | [`question`] | whether a scenario's question still applies to a changed run |
 //! | [`pair`] | two runs as one figure |
 //! | [`edits`], [`draft`], [`review`] | a user's changes, what can be changed, and the sentences that a new name has left behind |
-//! | [`talk`] | several links as slides |
+//! | [`talk`], [`headline`] | several links as slides, and what is said about a row |
 //!
 //! The rows of one run are its [outline](faultline_scenario::outline), which `Run::outline` returns with the origin's
 //! figure and the user's edits merged in.
@@ -19,6 +19,7 @@ pub mod draft;
 pub mod edits;
 #[cfg(test)]
 mod fixture;
+pub mod headline;
 pub mod kind;
 mod names;
 pub mod pair;

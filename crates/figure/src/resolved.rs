@@ -129,6 +129,12 @@ impl<'a> Resolved<'a> {
         (is_alone && question::is_answered(spec, self.run)).then_some(&spec.answer)
     }
 
+    /// What to try in a sandbox: the user's caption, or else the sandbox's own hint.
+    pub fn hint(&self) -> Option<&'a Text> {
+        let sandbox = self.run.scenario.sandbox()?;
+        Some(self.run.edited_caption().unwrap_or(&sandbox.spec.answer))
+    }
+
     /// What distinguishes the run from its origin, unless it is shown beside some other run.
     pub fn change(&self) -> Option<Text> {
         let origin = self.run.origin()?;

@@ -29,16 +29,17 @@ impl OldName {
     }
 }
 
-/// Those that a reader of this language sees. `draft` is that of the figure.
-pub fn old_names(figure: &Resolved, draft: &Draft, language: Language) -> Vec<OldName> {
+/// Those that a reader of this language sees. `draft` is that of the figure, if it shows any rows.
+pub fn old_names(figure: &Resolved, draft: Option<&Draft>, language: Language) -> Vec<OldName> {
     let mut list = List { run: figure.run(), language, found: Vec::new() };
     if figure.run().topology.renamed.is_empty() {
         return list.found;
     }
 
     list.check(&figure.title(), |text| Some(Annotation::Title(text)));
-    if figure.picture() != Diagram::Timeline && figure.picture() != Diagram::Live {
-        list.check(&figure.caption(), |text| Some(Annotation::Caption(text)));
+    let caption = figure.hint().cloned().unwrap_or_else(|| figure.caption());
+    list.check(&caption, |text| Some(Annotation::Caption(text)));
+    if let Some(draft) = draft {
         for sheet in &draft.sheets {
             list.check_rows(sheet, figure.picture() != Diagram::Subject);
         }

@@ -43,6 +43,7 @@ pub fn shows_charts(run: &Run) -> bool {
     }
 }
 
+/// Whether a run is long enough to have rates. If it corrupts data, the few messages that do so matter more.
 fn is_about_load(run: &Run) -> bool {
     let corrupts = run.story().note.is_some()
         && run.asked().is_some_and(|asked| !run.scenario.protocol.service_properties().contains(&asked.property.id));

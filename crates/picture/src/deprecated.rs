@@ -173,3 +173,61 @@ pub mod root {
         pub use crate::text_metrics::*;
     }
 }
+
+pub mod steps {
+    pub mod figure {
+        use crate::layout::{Contents, Frame, Layout};
+        use crate::svg::ColourScheme;
+        use faultline_figure::pair::Pair;
+        use faultline_scenario::run::Run;
+        use faultline_sim::trace::EventIndex;
+        use faultline_text::Language;
+        use std::ops::RangeInclusive;
+
+        pub use crate::layout::EDITED;
+
+        /// A figure whose caller chooses what it shows. `Export` takes that from a link.
+        #[non_exhaustive]
+        pub struct Figure<'a> {
+            pub run: &'a Run,
+            pub other: Option<&'a Run>,
+            pub language: Language,
+            pub colour_scheme: ColourScheme,
+            pub width: f64,
+            pub has_steps: bool,
+            pub events: RangeInclusive<EventIndex>,
+            pub question: &'a str,
+            pub answer: &'a str,
+            pub address: &'a str,
+        }
+
+        impl<'a> Figure<'a> {
+            pub fn of(run: &'a Run, language: Language, width: f64) -> Figure<'a> {
+                Figure {
+                    run,
+                    other: None,
+                    language,
+                    colour_scheme: ColourScheme::Both,
+                    width,
+                    has_steps: true,
+                    events: 0..=EventIndex::MAX,
+                    question: "",
+                    answer: "",
+                    address: "",
+                }
+            }
+
+            pub fn write(&self) -> String {
+                let contents = Contents {
+                    run: self.run,
+                    pair: self.other.map(|other| Pair::of(self.run, self.run.outline(), other)),
+                    has_steps: self.has_steps,
+                    title: self.question.to_owned(),
+                    caption: self.answer.to_owned(),
+                };
+                let frame = Frame { events: self.events.clone(), ..Frame::image(self.width, self.language) };
+                Layout::with(&contents, &frame).write(self.colour_scheme, self.address)
+            }
+        }
+    }
+}

@@ -131,7 +131,9 @@ fn dark_rules(known: &BTreeMap<String, Declarations>) -> String {
         let colour_scheme: Vec<String> =
             colour_scheme.map(|(key, value)| format!("{key}:{}", colour(value, true))).collect();
         if !colour_scheme.is_empty() {
-            rules.push_str(&format!("{PICTURE}{}{{{}}}\n", element.replace(' ', "."), colour_scheme.join(";")));
+            // Plain text has no class, and a selector that ends in a full stop is invalid.
+            let selector = element.split_whitespace().collect::<Vec<_>>().join(".");
+            rules.push_str(&format!("{PICTURE}{selector}{{{}}}\n", colour_scheme.join(";")));
         }
     }
     format!("@media (prefers-color-scheme:dark){{\n{rules}}}\n")

@@ -12,6 +12,7 @@ pub mod flow;
 pub mod history;
 mod inline_style;
 pub mod interval;
+pub mod layout;
 pub mod live;
 pub mod log;
 #[doc(hidden)]
@@ -23,6 +24,7 @@ pub mod panel;
 pub mod path;
 pub mod repeat;
 pub mod shop;
+pub mod source;
 pub mod sql;
 pub mod steps;
 pub mod svg;

@@ -8,6 +8,7 @@ use super::flow::ruler::Tick;
 use super::flow::{Area, Geometry, Layout, Orientation, Target, cards, note};
 use super::inline_style::inline_styles;
 use super::path::{Path, written};
+use super::steps::Strip;
 use super::text_metrics::{self, BOLD};
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::EventIndex;
@@ -137,6 +138,11 @@ pub fn write(flow: &FlowLayout, view: &View) -> String {
 
 /// The same in the view's layout with a panel added.
 pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
+    write_above(layout, flow, view, &Strip::default())
+}
+
+/// The same above a footer.
+pub fn write_above(layout: &Layout, flow: &FlowLayout, view: &View, footer: &Strip) -> String {
     let last = flow.run.trace.event_at(flow.axis.instant(view.window.1));
     let mut layers = layout.still(flow, view.window.0, &flow.run.scene(view.at.unwrap_or(last)));
     if view.at.is_none() {
@@ -158,7 +164,7 @@ pub fn write_in(layout: &Layout, flow: &FlowLayout, view: &View) -> String {
     );
     let document =
         Document { size: (width, height), language: flow.language, title: view.title, address: view.address };
-    document.write(&text, view.inks, style)
+    document.write_above(&text, footer, view.inks, style)
 }
 
 /// What a standalone file says about itself.
@@ -170,6 +176,17 @@ pub(crate) struct Document<'a> {
 }
 
 impl Document<'_> {
+    /// The file, made taller by a footer that has its own background.
+    pub fn write_above(&self, elements: &str, footer: &Strip, colour_scheme: ColourScheme, style: &str) -> String {
+        if footer.svg.is_empty() {
+            return self.write(elements, colour_scheme, style);
+        }
+
+        let top = self.size.1.floor();
+        let taller = Document { size: (self.size.0, top + footer.height), ..*self };
+        taller.write(&(elements.to_owned() + &moved(&footer.svg, 0.0, top)), colour_scheme, style)
+    }
+
     /// The file with these elements, whose styles are inlined, and with this further CSS.
     pub fn write(&self, elements: &str, colour_scheme: ColourScheme, style: &str) -> String {
         let (language, font) = match self.language {

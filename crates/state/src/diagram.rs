@@ -3,6 +3,7 @@
 use crate::selection::Target;
 use crate::shared::Shared;
 use crate::{PlayerState, Route, Section, State};
+use faultline_figure::kind::Wanted;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::{Outline, Row, RowKind};
 use faultline_scenario::run::Run;
@@ -19,29 +20,23 @@ impl State {
         if self.place == Route::Front {
             return Diagram::Live;
         }
-        if self.stage.is_some() && player.run.figure_edits().is_some() {
-            return if self.chosen_diagram() == Diagram::Pair { Diagram::Pair } else { Diagram::Steps };
-        }
-        // These need the time axis, or the messages in flight.
-        if self.place != Route::Scenario || self.stage.is_some() || player.choosing.is_some() {
+        // The list of next events needs the messages in flight.
+        if self.place != Route::Scenario || player.choosing.is_some() {
             return Diagram::Timeline;
         }
         self.chosen_diagram()
     }
 
-    /// The picture that a link to this run names. An embed has the one that its author saw, and older ones name none.
+    /// The picture that a link to this run names.
     pub fn chosen_diagram(&self) -> Diagram {
         let player = &self.bench;
-        match self.picture {
-            _ if player.beside.as_ref().is_some_and(|saved| saved.is_compared) => Diagram::Pair,
-            Some(Diagram::Pair) if player.other_run().is_some() => Diagram::Pair,
-            _ if self.frame.reveals => Diagram::Steps,
-            Some(Diagram::Pair) => player.suited_picture,
-            Some(picture) => picture,
-            None if self.bench.is_sandbox() => Diagram::Live,
-            None if self.frame.embedded => Diagram::Timeline,
-            None => self.preferred_picture.unwrap_or(self.bench.suited_picture),
+        if player.beside.as_ref().is_some_and(|saved| saved.is_compared) {
+            return Diagram::Pair;
         }
+
+        let wanted = Wanted { named: self.picture, reveals: self.frame.reveals, is_published: self.frame.embedded };
+        let preferred = if self.picture.is_none() { self.preferred_picture } else { None };
+        wanted.picture(&player.run, || player.other_run().is_some(), || preferred.unwrap_or(player.suited_picture))
     }
 
     /// Whether the steps after the playhead are left out, because they would give the ending away.
@@ -97,7 +92,7 @@ impl State {
         Some(picture).filter(|picture| ![self.bench.suited_picture, Diagram::Subject].contains(picture))
     }
 
-    /// Presentations, comparisons and the list of next events replace Live for as long as they last.
+    /// Comparisons and the list of next events replace Live for as long as they last.
     pub(crate) fn follow_live(&mut self) {
         if (self.diagram() == Diagram::Live) != self.bench.is_live() {
             self.follow_picture();

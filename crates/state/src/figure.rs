@@ -118,11 +118,11 @@ mod tests {
     }
 
     #[test]
-    fn an_embed_that_reveals_opens_before_its_first_step() {
+    fn an_embed_that_reveals_opens_on_its_first_step() {
         for option in ["reveal=1", "view=reveal", "reveal=1&picture=timeline&t=1s"] {
             let state = page(&format!("1/2pc-coordinator-dies?embed=1&{option}"));
             assert!(state.hides_future() && !state.bench.playing && state.diagram() == Diagram::Steps, "{option}");
-            assert_eq!(state.bench.outline().reached(state.bench.cursor), 0, "{option}");
+            assert_eq!(state.bench.cursor, state.bench.outline().steps[0], "{option}");
             assert!(address::of(&state).contains("view=reveal"), "{option}");
         }
         assert!(!page("1/2pc-coordinator-dies?reveal=1").hides_future());

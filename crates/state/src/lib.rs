@@ -19,6 +19,7 @@ pub mod playhead;
 pub mod presenting;
 pub mod program;
 mod reduce;
+pub mod resolved;
 pub mod scheduling;
 pub mod selection;
 pub mod sentence;
@@ -105,7 +106,7 @@ pub struct Frame {
     pub repeats: bool,
     /// Shows only this picture.
     pub only: Option<Picture>,
-    /// Opens before the first step, and shows each only when the reader asks for it.
+    /// Opens on the first step, and shows each further one only when the reader asks for it.
     pub reveals: bool,
     /// See [`LESSON`](faultline_scenario::link::LESSON).
     pub is_lesson: bool,

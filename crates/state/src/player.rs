@@ -1,15 +1,14 @@
 //! The player state: the current run, the playhead and the open panels.
 
-use super::address::CATALOGUE;
 use super::exploring::saved_run::SavedRun;
 use super::history::History;
 use super::selection::{Anchor, Selection, Sweep};
 use super::shared::Shared;
-use super::{Pointing, ScenarioHandle, Section, partial_run};
+use super::{Pointing, ScenarioHandle, Section, partial_run, resolved};
+use faultline_figure::question;
 use faultline_picture::axis::{Axis, Scale};
 use faultline_picture::thumbnail::Thumbnail;
-use faultline_protocol::entry::Change as Suggested;
-use faultline_protocol::{Parameter, Protocol, Value};
+use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::{self, Diagram};
 use faultline_scenario::next::Before;
@@ -199,38 +198,13 @@ impl PlayerState {
 
     /// The catalogue scenario, if its question still applies: the only edits are added faults and suggested settings.
     pub fn asks(&self) -> Option<ScenarioHandle> {
-        let spec = self.entry.filter(|_| self.beside.is_none())?;
-        let now = &self.run.scenario;
-        let base = CATALOGUE.scenario_of(spec.0)?;
-        let suggests = |parameter: &Parameter, value: Value| {
-            let given = spec.0.parameters.iter().any(|(key, _)| *key == parameter.key);
-            let suggested = spec.0.suggestions.iter().any(|suggestion| match suggestion.change {
-                Suggested::Parameter(key, text) => key == parameter.key && parameter.parse(text) == Ok(value),
-                _ => false,
-            });
-            suggested && !given
-        };
-        let is_allowed = |parameter: &Parameter| {
-            let value = now.values.get(parameter.key);
-            value == base.values.get(parameter.key) || value.is_some_and(|value| suggests(parameter, value))
-        };
-        let fits = now.protocol.id() == base.protocol.id()
-            && now.seed == base.seed
-            && now.schedule.is_none()
-            && base.faults.iter().all(|fault| now.faults.contains(fault))
-            && now.protocol.parameters().iter().all(is_allowed);
-        fits.then_some(spec)
+        self.entry.filter(|spec| self.beside.is_none() && question::is_extended(spec.0, &self.run))
     }
 
     /// The user's title, the run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
-        if let Some(title) = self.run.edited_title() {
-            return title.clone();
-        }
-
-        let sandbox = self.run.scenario.sandbox().map(|sandbox| &sandbox.spec);
-        let spec = sandbox.or_else(|| self.asks().map(|spec| spec.0));
-        spec.map_or_else(|| self.run.scenario.protocol.name(), |spec| self.run.renamed(&spec.question))
+        // No picture has a title of its own.
+        resolved::with_picture(self, Diagram::Steps).title()
     }
 
     /// Moves the playhead and updates the scene.

@@ -1,9 +1,8 @@
-//! Presentation mode: one sentence per key press, on the app's own run and state.
+//! Presentation mode: one step per key press, on the app's own run and state.
 
 use super::{State, address};
 use faultline_figure::talk::Talk;
-use faultline_scenario::link::Link;
-use faultline_scenario::run::Run;
+use faultline_scenario::link::{Diagram, Link};
 use faultline_sim::trace::EventIndex;
 use std::rc::Rc;
 
@@ -49,20 +48,20 @@ pub struct Presented {
 pub fn next(state: &State, presented: &Presented) -> Option<EventIndex> {
     let player = &state.bench;
     // The first event is narrated after the question.
-    let opens = presented.asks && stops(&player.run).contains(&player.cursor);
-    let next = stops(&player.run).iter().copied().find(|stop| *stop > player.cursor);
+    let opens = presented.asks && stops(state).contains(&player.cursor);
+    let next = stops(state).iter().copied().find(|stop| *stop > player.cursor);
     let next = if opens { Some(player.cursor) } else { next };
     next.filter(|event| *event <= player.plays_to())
 }
 
 /// The event of the last sentence before `event`, if there is one.
-fn previous(run: &Run, from: EventIndex, event: EventIndex) -> Option<EventIndex> {
-    stops(run).iter().copied().rfind(|stop| *stop < event).filter(|stop| *stop >= from)
+fn previous(state: &State, from: EventIndex, event: EventIndex) -> Option<EventIndex> {
+    stops(state).iter().copied().rfind(|stop| *stop < event).filter(|stop| *stop >= from)
 }
 
-/// An edited figure is presented as its steps, and any other run on its timeline.
-fn stops(run: &Run) -> &[EventIndex] {
-    if run.figure_edits().is_some() { &run.outline().steps } else { &run.story().steps }
+/// Only the timeline is stepped through here. Live plays, and the steps of any other slide follow from its layout.
+fn stops(state: &State) -> &[EventIndex] {
+    if state.diagram() == Diagram::Timeline { &state.bench.run.story().steps } else { &[] }
 }
 
 /// Applies the command.
@@ -83,10 +82,10 @@ pub fn act(state: &mut State, command: &Command) {
 
 fn begin(state: &mut State, before: &Before) {
     let player = &mut state.bench;
-    let from = player.plays_from();
     let stood = player.cursor;
+    let from = if player.is_live() { stood } else { player.plays_from() };
     player.touch();
-    player.playing = false;
+    player.playing &= player.is_live();
     player.seek(from);
     state.stage = Some(Presented { scene: None, asks: true, from, stood, before: before.clone() });
 }
@@ -98,11 +97,10 @@ pub fn show(state: &mut State, scene: usize, before: &Before, at_end: bool) {
     if let Ok(link) = &shown.link {
         address::open_scene(state, Link::clone(link));
     }
-    let player = &mut state.bench;
-    let from = player.cursor;
-    let last = previous(&player.run, from, EventIndex::MAX).filter(|_| at_end && shown.link.is_ok());
+    let from = state.bench.cursor;
+    let last = if at_end && shown.link.is_ok() { previous(state, from, EventIndex::MAX) } else { None };
     if let Some(last) = last {
-        player.seek(last.min(player.plays_to()));
+        state.bench.seek(last.min(state.bench.plays_to()));
     }
     let stage = Presented { scene: Some(scene), asks: last.is_none(), from, stood: from, before: before.clone() };
     state.stage = Some(stage);
@@ -128,7 +126,7 @@ fn advance(state: &mut State, stage: Presented) {
 }
 
 fn back(state: &mut State, stage: Presented) {
-    let before = previous(&state.bench.run, stage.from, state.bench.cursor);
+    let before = previous(state, stage.from, state.bench.cursor);
     match (stage.asks, before) {
         (false, Some(event)) => state.bench.glide(event),
         (false, None) => {
@@ -145,7 +143,7 @@ fn back(state: &mut State, stage: Presented) {
 
 /// Ends the presentation, and restores the playhead if the run has not started.
 fn leave(state: &mut State, stage: &Presented) {
-    if stage.asks {
+    if stage.asks && state.bench.cursor == stage.from {
         state.bench.seek(stage.stood);
     }
     state.bench.glides = false;

@@ -6,6 +6,7 @@ use crate::{Job, SLICE_MILLIS};
 use faultline_catalogue::CATALOGUE;
 use faultline_export::animated_gif::{GifEncoder, GifLayout};
 use faultline_export::carrier;
+use faultline_export::framed::{Framed, ImageFrame};
 use faultline_export::history::{self, Source};
 use faultline_export::wire::{ExportStatus, Order, Report, Work};
 use faultline_export::{Export, Form};
@@ -20,8 +21,8 @@ use js_sys::Uint8Array;
 
 #[derive(Default)]
 pub struct Exporter {
-    /// The latest run, kept for an export in another format.
-    last_run: Option<Run>,
+    /// The latest link with its run, kept for an export in another format.
+    last_run: Option<(String, Run)>,
     /// The GIF being encoded, with its request number.
     cut: Option<(u32, GifEncoder)>,
 }
@@ -37,14 +38,18 @@ pub fn job(order: Order, attachment: Uint8Array) -> Job {
 impl Exporter {
     fn handle(&mut self, Order { number, work }: Order, attachment: &Uint8Array) {
         self.cut = None;
+        let (frame, work) = match work {
+            Work::Framed { frame, work } => (frame, *work),
+            work => (ImageFrame::default(), work),
+        };
         let output = match work {
-            Work::Write { link, form, address } => self.write(&link, &form, address).map(String::into_bytes),
-            Work::Sheet { link } => self.gif_layout(&link).map(|gif| gif.sprite_sheet().as_bytes().to_vec()),
+            Work::Write { link, form, address } => self.write(&link, &form, address, frame).map(String::into_bytes),
+            Work::Sheet { link } => self.gif_layout(&link, frame).map(|gif| gif.sprite_sheet().as_bytes().to_vec()),
             Work::Picture { width, height, address } => {
                 carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
             Work::Film { link, width, height, address, repeats } => {
-                let gif = self.gif_layout(&link);
+                let gif = self.gif_layout(&link, frame);
                 match gif.and_then(|gif| gif.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
                         self.cut = Some((number, cut));
@@ -66,7 +71,7 @@ impl Exporter {
             Work::JudgeMapped { reading, mapping } => {
                 check(number, Source::File(attachment.to_vec()), reading, &mapping)
             }
-            Work::Stop => return,
+            Work::Stop | Work::Framed { .. } => return,
         };
         match output {
             Ok(output) => report(number, ExportStatus::Made, &output),
@@ -74,23 +79,25 @@ impl Exporter {
         }
     }
 
-    /// Parses a link and simulates it, reusing the cached run if it matches.
-    fn run_of(&mut self, link: &str) -> Result<(Link, &Run), Text> {
-        let link = Link::read(link, Catalogue(CATALOGUE)).map_err(|bad| bad.sentence())?;
-        let run = self.last_run.take().filter(|run| run.scenario == link.scenario);
-        let run = run.unwrap_or_else(|| Run::of(link.scenario.clone()));
-        Ok((link, self.last_run.insert(run)))
+    /// `text` is a link, or a URL that ends in one. The run is reused only for the very same text: equal scenarios may
+    /// still differ in their edits or their headline property.
+    fn run_of(&mut self, text: &str) -> Result<(Link, &Run), Text> {
+        let link = Link::read(text, Catalogue(CATALOGUE)).map_err(|bad| bad.sentence())?;
+        let known = self.last_run.take().filter(|(last, _)| last == text);
+        let (_, run) = self.last_run.insert(known.unwrap_or_else(|| (text.to_owned(), Run::of(link.scenario.clone()))));
+        Ok((link, run))
     }
 
-    fn write(&mut self, link: &str, form: &str, address: String) -> Result<String, Text> {
+    fn write(&mut self, link: &str, form: &str, address: String, frame: ImageFrame) -> Result<String, Text> {
         let form = Form::of(form).ok_or_else(|| say!("Unsupported format", "不支持的导出格式"))?;
         let (link, run) = self.run_of(link)?;
-        Export { address, ..Export::of(run, &link)? }.write(form)
+        Framed::of(&Export { address, ..Export::of(run, &link)? }, frame).write(form)
     }
 
-    fn gif_layout(&mut self, link: &str) -> Result<GifLayout, Text> {
-        let (link, run) = self.run_of(link)?;
-        GifLayout::of(&Export::of(run, &link)?)
+    /// The footer shows `url`, which is the link with its site.
+    fn gif_layout(&mut self, url: &str, frame: ImageFrame) -> Result<GifLayout, Text> {
+        let (link, run) = self.run_of(url)?;
+        GifLayout::framed(&Export { address: url.to_owned(), ..Export::of(run, &link)? }, frame)
     }
 
     /// The next slice of an unfinished export.

@@ -18,6 +18,13 @@ const SCROLLBAR_PX: f64 = 12.0;
 /// Live fits itself to its room, so its embed has one height, whatever happens in it: in a blog's column, and on a phone.
 const LIVE_PX: (u32, u32) = (640, 700);
 
+/// An embed that reveals its steps fits a laptop's screen, so that its button and its latest step are in view together.
+const REVEALED_PX_MAX: u32 = 640;
+
+fn limited(state: &State, height: u32) -> u32 {
+    if state.frame.reveals { height.min(REVEALED_PX_MAX) } else { height }
+}
+
 fn of_picture(state: &State, orientation: Orientation, width: f64) -> f64 {
     match state.chosen_diagram() {
         Diagram::Timeline => Layout::height(&state.bench.run, orientation, width),
@@ -47,7 +54,7 @@ pub fn measured(state: &State) -> Option<u32> {
     let wanted = of_picture(state, orientation, f64::from(flow.client_width()) / scale) * scale;
     let missing = wanted - f64::from(flow.client_height());
     let share = if environment::element("section").is_some() { WITH_SECTION } else { 1.0 };
-    Some((window().inner_height().ok()?.as_f64()? + missing * share).ceil() as u32)
+    Some(limited(state, (window().inner_height().ok()?.as_f64()? + missing * share).ceil() as u32))
 }
 
 /// A height that suits both a blog's column and a phone, for an iframe, which cannot resize itself.
@@ -56,6 +63,7 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     const SCREENS: [(Orientation, f64, f64); 2] = [(Orientation::Right, 680.0, 56.0), (Orientation::Down, 380.0, 96.0)];
     const CONTROLS_PX: f64 = 108.0;
     const LISTING_PX: f64 = 34.0;
+    const NOTICE_PX: f64 = 28.0;
     if state.bench.is_sandbox() || state.chosen_diagram() == Diagram::Live {
         return LIVE_PX.1;
     }
@@ -64,5 +72,6 @@ pub fn estimated(state: &State, has_section: bool) -> u32 {
     let listing = if state.bench.run.scenario.own_source().is_some() { LISTING_PX } else { 0.0 };
     let heights = SCREENS
         .map(|(orientation, width, header)| header + (of_picture(state, orientation, width) + CONTROLS_PX) * share);
-    ((heights[0].max(heights[1]) + listing) as u32).next_multiple_of(20)
+    let notice = if state.bench.run.figure_edits().is_some() { NOTICE_PX } else { 0.0 };
+    limited(state, ((heights[0].max(heights[1]) + listing + notice) as u32).next_multiple_of(20))
 }

@@ -1,71 +1,81 @@
 //! A text field whose text becomes an edit while the user types.
 
+use super::editing::Editing;
+use faultline_figure::edits::Change;
 use faultline_protocol::card::literal;
 use faultline_scenario::figure_edits::encoding::cleaned;
 use faultline_text::Text;
-use gloo::timers::callback::Timeout;
+use gloo::events::EventListener;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// A pause in typing ends one edit, which is also one step of undo.
-const PAUSE_MS: u32 = 500;
-
 #[derive(PartialEq, Properties)]
-pub struct FieldProps {
+pub(super) struct FieldProps {
+    pub editing: Editing,
     pub id: AttrValue,
-    pub name: AttrValue,
-    pub value: AttrValue,
+    pub name: Text,
+    pub value: Text,
     /// In characters.
     pub most: usize,
-    pub on_text: Callback<Text>,
+    /// Gives the changes that put a text into the figure.
+    pub changes: Callback<Text, Vec<Change>>,
 }
 
 #[component]
-pub fn Field(FieldProps { id, name, value, most, on_text }: &FieldProps) -> Html {
-    // What the user has typed stays as it is, with any space at its end, until they leave the field.
-    let typed = use_state_eq(|| None::<String>);
-    let pending = use_mut_ref(|| None::<String>);
-    let timer = use_mut_ref(|| None::<Timeout>);
-
-    let latest = use_mut_ref(|| on_text.clone());
-    latest.replace(on_text.clone());
-    let commit = Callback::from({
-        let pending = pending.clone();
+pub(super) fn Field(FieldProps { editing, id, name, value, most, changes }: &FieldProps) -> Html {
+    let input = use_node_ref();
+    let accept = Callback::from({
+        let input = input.clone();
+        let editing = editing.clone();
+        let changes = changes.clone();
         move |()| {
-            let on_text = latest.borrow().clone();
-            pending.take().into_iter().for_each(|words| on_text.emit(literal(cleaned(&words))));
+            if let Some(input) = input.cast::<HtmlInputElement>() {
+                editing.typed(changes.emit(literal(cleaned(&input.value()))));
+            }
         }
     });
-    // Escape closes the dialog without a `change` event.
-    use_effect_with((), {
-        let commit = commit.clone();
-        move |()| move || commit.emit(())
+
+    // The field is written only while the user is not in it, so a space at its end and an input method's text stay.
+    let is_new = use_mut_ref(|| true);
+    use_effect({
+        let input = input.clone();
+        let editing = editing.clone();
+        let value = editing.app.text(value);
+        let accept = accept.clone();
+        move || {
+            let input = input.cast::<HtmlInputElement>();
+            if let Some(input) = &input
+                && (is_new.replace(false) || !(editing.is_typing() || input.matches(":focus") == Ok(true)))
+            {
+                input.set_value(&value);
+            }
+            let listener = input.map(|input| EventListener::new(&input, "compositionend", move |_| accept.emit(())));
+            move || drop(listener)
+        }
     });
 
+    // An input method's text is not the user's until they have chosen its characters.
     let oninput = {
-        let typed = typed.clone();
-        let commit = commit.clone();
-        move |event: InputEvent| {
-            let words = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
-            typed.set(words.clone());
-            pending.replace(words);
-
-            let commit = commit.clone();
-            timer.replace(Some(Timeout::new(PAUSE_MS, move || commit.emit(()))));
+        let editing = editing.clone();
+        move |event: InputEvent| if event.is_composing() { editing.wait(true) } else { accept.emit(()) }
+    };
+    let onkeydown = {
+        let editing = editing.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" && !event.is_composing() {
+                editing.commit();
+            }
         }
     };
-    let shown = typed.as_ref().map_or_else(|| value.clone(), |typed| typed.clone().into());
-    let onchange = commit.reform(|_: Event| ());
-    let onblur = move |_: FocusEvent| {
-        commit.emit(());
-        typed.set(None);
-    };
+    // A cleared field shows the original text again.
+    let update = use_force_update();
+    let onblur = move |_: FocusEvent| update.force_update();
 
     html! {
         <label class="figure-field">
-            <span>{ name }</span>
-            <input class="field" type="text" {id} value={shown} maxlength={most.to_string()} autocomplete="off" enterkeyhint="done"
-                {oninput} {onchange} {onblur} />
+            <span>{ editing.app.text(name) }</span>
+            <input ref={input} class="field" type="text" {id} maxlength={most.to_string()} autocomplete="off" enterkeyhint="done"
+                {oninput} {onkeydown} {onblur} />
         </label>
     }
 }

@@ -1,35 +1,92 @@
-//! The forms of a column and of a row, and the changes that their controls make.
+//! The forms of the title, of a column and of a row, and the changes that their controls make.
 
 use super::Editing;
+use super::canvas::Selected;
 use super::field::Field;
+use faultline_figure::Resolved;
+use faultline_figure::draft::Draft;
 use faultline_figure::edits::Change;
 use faultline_protocol::annotation::{Annotation, Name};
 use faultline_scenario::figure_edits::BESIDE;
 use faultline_scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
 use faultline_scenario::outline::sheet::{Handle, Sheet};
 use faultline_scenario::outline::{Row, RowKind};
-use faultline_text::Text;
-use faultline_text::say;
+use faultline_sim::trace::NodeId;
+use faultline_text::{Text, say};
 use yew::prelude::*;
 
+pub(super) const TITLE_ID: &str = "figure-title";
 pub(super) const FIRST_FIELD_ID: &str = "figure-text";
 const NOTE_ID: &str = "figure-note";
 
-pub(super) fn column(editing: &Editing, sheet: &Sheet, column: usize) -> Html {
-    let app = &editing.app;
+/// The title and the text under it. An empty title is the run's question again.
+pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> Html {
+    let on_title = |title: Text| vec![set_unless_empty(&title, Annotation::Title(title.clone()))];
+
+    // Removing the figure's own caption takes an edit.
+    let has_own = figure.answer().is_some() || figure.hint().is_some() || figure.run().origin().is_some();
+    let on_caption = move |caption: Text| {
+        let edit = Annotation::Caption(caption.clone());
+        vec![if has_own { Change::Set(edit) } else { set_unless_empty(&caption, edit) }]
+    };
+    html! {
+        <>
+            <Field editing={editing.clone()} id={TITLE_ID} name={Text::new("Title", "标题")} value={figure.title()} most={TEXT_MAX} changes={on_title} />
+            <Field editing={editing.clone()} id="figure-caption" name={Text::new("Text under the title", "标题下的说明")} value={caption.clone()}
+                most={TEXT_MAX} changes={on_caption} />
+        </>
+    }
+}
+
+/// The form of the selected name or row, unless an edit has removed it.
+pub(super) fn selected(editing: &Editing, draft: &Draft, selected: &Selected) -> Option<Html> {
+    let key = match selected {
+        Selected::Column(_, name) => format!("column {name}"),
+        Selected::Row(name) => format!("row {name}"),
+        Selected::Fold(name) => format!("fold {name}"),
+    };
+    let is_selected = |own: Option<Selected>| own.as_ref() == Some(selected);
+
+    for (index, sheet) in draft.sheets.iter().enumerate() {
+        let of_column = (0..sheet.nodes.len()).find(|it| is_selected(Selected::of_column(draft, index, *it)));
+        let of_row = (0..sheet.handles.len()).find(|it| is_selected(Selected::of_row(draft, index, *it)));
+        let form = match (of_column, of_row) {
+            (Some(position), _) => column(editing, sheet, position),
+            (_, Some(position)) => row(editing, sheet, position)?,
+            _ => continue,
+        };
+        return Some(html! { <div {key} class="figure-form">{ form }</div> });
+    }
+    None
+}
+
+fn name_field(editing: &Editing, id: String, label: Text, (node, name): &(Name, Text)) -> Html {
+    let renamed = node.clone();
+    let changes = move |name: Text| vec![set_unless_empty(&name, Annotation::Rename(renamed.clone(), name.clone()))];
+    html! { <Field key={&**node} editing={editing.clone()} {id} name={label} value={name.clone()} most={NODE_NAME_MAX} {changes} /> }
+}
+
+/// For a picture without columns to select: a field for each node, under its usual name.
+pub(super) fn names(editing: &Editing) -> Html {
+    let run = &editing.app.state.bench.run;
+    let mut fields = Vec::new();
+    for (node, spec) in (0..).map(NodeId).zip(&run.topology.nodes) {
+        let named = (Name::from(spec.name), run.topology.display_name(node));
+        let usual = run.unedited().topology.display_name(node);
+        fields.push(name_field(editing, format!("figure-node-{}", spec.name), usual, &named));
+    }
+    html! { <div class="figure-form figure-names">{ for fields }</div> }
+}
+
+fn column(editing: &Editing, sheet: &Sheet, column: usize) -> Html {
     let nodes = &sheet.nodes[column];
-    let field = |(index, (node, name)): (usize, &(Name, Text))| {
-        let id = if index == 0 { FIRST_FIELD_ID.to_owned() } else { format!("figure-node-{index}") };
+    let mut fields = Vec::new();
+    for (index, named @ (node, _)) in nodes.iter().enumerate() {
+        let id = if index == 0 { FIRST_FIELD_ID.to_owned() } else { format!("figure-node-{node}") };
         let label =
             if nodes.len() == 1 { Text::new("Name", "名称") } else { say!("Name of {node}", "{node} 的名称") };
-
-        let handler = editing.clone();
-        let renamed = node.clone();
-        let on_text = move |name: Text| {
-            handler.apply(&[set_unless_empty(&name, Annotation::Rename(renamed.clone(), name.clone()))])
-        };
-        html! { <Field key={&**node} {id} name={app.text(&label)} value={app.text(name)} most={NODE_NAME_MAX} {on_text} /> }
-    };
+        fields.push(name_field(editing, id, label, named));
+    }
 
     let moved = |class, label: Text, to: Option<usize>| {
         let mut order: Vec<_> = sheet.nodes.iter().collect();
@@ -38,13 +95,13 @@ pub(super) fn column(editing: &Editing, sheet: &Sheet, column: usize) -> Html {
         Some(editing.button(class, &label, vec![Change::Set(Annotation::Columns(order))]))
     };
     html! {
-        <div class="figure-form">
-            <>{ for nodes.iter().enumerate().map(field) }</>
+        <>
+            <>{ for fields }</>
             <p>
                 { moved("move-left", Text::new("Move left", "左移"), column.checked_sub(1)) }
                 { moved("move-right", Text::new("Move right", "右移"), Some(column + 1)) }
             </p>
-        </div>
+        </>
     }
 }
 
@@ -58,18 +115,16 @@ fn set_or_remove(text: &Text, edit: Annotation, handle: &Handle) -> Change {
     if handle.has_own_text { Change::Set(edit) } else { set_unless_empty(text, edit) }
 }
 
-pub(super) fn row(editing: &Editing, sheet: &Sheet, position: usize) -> Option<Html> {
+fn row(editing: &Editing, sheet: &Sheet, position: usize) -> Option<Html> {
     let row = &sheet.outline.rows[position];
     let handle = &sheet.handles[position];
     let name = handle.name.as_ref()?;
 
     let field = |id: &'static str, label: Text, value: &Text, changes: fn(Name, Text, &Handle) -> Vec<Change>| {
-        let captured = (editing.clone(), name.clone(), handle.clone());
-        let on_text = move |text: Text| {
-            let (editing, name, handle) = &captured;
-            editing.apply_to_steps(&changes(name.clone(), text, handle));
-        };
-        html! { <Field {id} name={editing.app.text(&label)} value={editing.app.text(value)} most={TEXT_MAX} {on_text} /> }
+        let name = name.clone();
+        let handle = handle.clone();
+        let changes = move |text: Text| changes(name.clone(), text, &handle);
+        html! { <Field editing={editing.clone()} {id} name={label} value={value.clone()} most={TEXT_MAX} {changes} /> }
     };
 
     let controls = if row.kind == RowKind::Fold {
@@ -77,12 +132,15 @@ pub(super) fn row(editing: &Editing, sheet: &Sheet, position: usize) -> Option<H
             vec![set_or_remove(&text, Annotation::Fold(name, text.clone()), handle)]
         };
         let edit = Annotation::Fold(name.clone(), Text::NONE);
-        let (label, change) =
-            if row.is_hidden { (SHOW, Change::Unset(edit)) } else { (HIDE, set_or_remove(&Text::NONE, edit, handle)) };
+        let (label, visibility) = if row.is_hidden {
+            (SHOW, showing(row, name))
+        } else {
+            (HIDE, vec![set_or_remove(&Text::NONE, edit, handle)])
+        };
         html! {
             <>
                 { field(FIRST_FIELD_ID, Text::new("Text of the fold", "折叠行的文字"), &row.label, changes) }
-                <p>{ editing.button("hide", &label, vec![change]) }</p>
+                <p>{ editing.button("hide", &label, visibility) }</p>
             </>
         }
     } else {
@@ -100,11 +158,11 @@ pub(super) fn row(editing: &Editing, sheet: &Sheet, position: usize) -> Option<H
             </>
         }
     };
-    Some(html! { <div class="figure-form">{ controls }{ folded(editing, handle) }</div> })
+    Some(html! { <>{ controls }{ folded(editing, handle) }</> })
 }
 
 const HIDE: Text = Text::new("Hide", "隐藏");
-const SHOW: Text = Text::new("Show", "显示");
+pub(super) const SHOW: Text = Text::new("Show", "显示");
 
 fn cause(editing: &Editing, row: &Row, name: &Name) -> Option<Html> {
     let edit = Annotation::Culprit(name.clone());
@@ -126,16 +184,28 @@ fn visibility(editing: &Editing, sheet: &Sheet, position: usize, name: &Name) ->
         return html! { <small class="muted">{ editing.app.text(&why) }</small> };
     }
 
-    let omit = |name: &str| Annotation::Omit(vec![name.to_owned().into()].into());
-    // The other run of a pair also hides what the own one does.
-    let shown = [name, name.strip_prefix(BESIDE).unwrap_or(name)].map(|name| Change::Unset(omit(name)));
-    let (label, changes) = if row.is_hidden { (SHOW, shown.to_vec()) } else { (HIDE, vec![Change::Set(omit(name))]) };
+    let (label, changes) =
+        if row.is_hidden { (SHOW, showing(row, name)) } else { (HIDE, vec![Change::Set(omit(name))]) };
     html! {
         <>
             { editing.button("hide", &label, changes) }
             if !row.is_hidden { { editing.button("fold", &Text::new("Fold", "折叠"), folding(editing, sheet, position, name)) } }
         </>
     }
+}
+
+fn omit(name: &str) -> Annotation {
+    Annotation::Omit(vec![name.to_owned().into()].into())
+}
+
+/// Brings a hidden row back. The other run of a pair also hides what the own one does.
+pub(super) fn showing(row: &Row, name: &str) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for name in [name, name.strip_prefix(BESIDE).unwrap_or(name)] {
+        let fold = Annotation::Fold(name.to_owned().into(), Text::NONE);
+        changes.push(Change::Unset(if row.kind == RowKind::Fold { fold } else { omit(name) }));
+    }
+    changes
 }
 
 /// Hides a row behind a fold. That is the user's fold above or below it, if there is one, so that several rows share it.

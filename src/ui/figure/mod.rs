@@ -1,236 +1,137 @@
-//! Edit figure: the editor in the share dialog, and the notice that the reader of an edited figure gets.
+//! Edit figure: the editor, and the notice that the reader of an edited figure gets.
 
+mod canvas;
+mod editing;
 mod field;
 mod forms;
+mod lists;
 pub mod notice;
-mod sheet;
+mod switches;
 
-use crate::ui::context::{AppContext, Dispatcher};
-use crate::ui::icon::{self, icon};
+use crate::ui::context::{AppContext, AppProps};
+use crate::ui::sharing::dialog::Modal;
+use crate::ui::sharing::options;
+use crate::ui::sharing::outputs::{is_touched, use_outputs};
+use crate::ui::sharing::settings::Settings;
 use crate::ui::style_sheet::style_sheet;
+use canvas::{Canvas, Selected};
+use editing::{Editing, use_editing};
+use faultline_export::EventRange;
+use faultline_export::framed::{ImageFrame, WIDTH_PX};
 use faultline_figure::draft::Draft;
-use faultline_figure::edits::Change;
-use faultline_protocol::annotation::{Annotation, Extra};
-use faultline_scenario::figure_edits::encoding::TEXT_MAX;
+use faultline_figure::review::{self, OldName};
+use faultline_picture::layout::{Frame, Layout};
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::{Reason, Unapplied};
-use faultline_state::shared::Shared;
-use faultline_state::variation::heading;
-use faultline_state::{self, Action, figure, words};
+use faultline_state::{resolved, words};
 use faultline_text::Text;
-use field::Field;
-use sheet::{Selected, SheetView};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const HINT: Text = Text::new(
-    "Select a name or a row to change it. The order, the faults and the verdict stay as they ran.",
-    "点选节点名称或某一行即可修改。顺序、故障和结论保持实际运行的样子。",
+    "This is the image as it is saved. Select a name or a row to change it.",
+    "这就是保存后的图片。点选节点名称或某一行即可修改。",
+);
+const NAMES_HINT: Text = Text::new(
+    "This picture shows your title and your names. To change rows and notes, switch to the steps.",
+    "这种视图会显示你填写的标题和节点名称。如需修改各行和注释，请切换到步骤视图。",
 );
 
-/// Makes changes to the figure, and shows the reason if they exceed a limit.
-#[derive(Clone, PartialEq)]
-struct Editing {
-    app: AppContext,
-    refusal: UseStateHandle<Option<Text>>,
+/// What the editor knows about the figure. Each edit computes it once.
+struct Drawn {
+    /// With its picture. The timeline and Live have none.
+    layout: Option<(Layout, Html)>,
+    /// The timeline and Live show no rows.
+    draft: Option<Draft>,
+    caption: Text,
+    old_names: Vec<OldName>,
 }
 
-impl Editing {
-    fn apply(&self, changes: &[Change]) {
-        let dispatcher = &self.app.dispatcher;
-        match figure::changing(&dispatcher.state().bench.run, changes) {
-            Ok(action) => {
-                self.refusal.set(None);
-                dispatcher.emit(action);
-            }
-            Err(why) => self.refusal.set(Some(why)),
+impl Drawn {
+    fn of(app: &AppContext, image: ImageFrame, address: &str) -> Drawn {
+        let figure = resolved::of(&app.state);
+        let has_layout = Layout::suits(figure.picture());
+        let draft = has_layout.then(|| figure.draft());
+
+        let mut frame = Frame::image(image.width_px.unwrap_or(WIDTH_PX).into(), app.language());
+        frame.source = image.source(address);
+        if let Some(range) = EventRange::of(figure.run(), app.state.bench.range) {
+            frame.events = range.events();
+        }
+        let layout = has_layout.then(|| Layout::of(&figure, &frame));
+
+        Drawn {
+            layout: layout.map(|layout| {
+                let picture = canvas::picture(&layout);
+                (layout, picture)
+            }),
+            caption: figure.hint().cloned().unwrap_or_else(|| figure.caption()),
+            old_names: review::old_names(&figure, draft.as_ref(), app.language()),
+            draft,
         }
     }
-
-    /// For changes that only the steps show.
-    fn apply_to_steps(&self, changes: &[Change]) {
-        self.apply(changes);
-        if !matches!(self.app.dispatcher.state().diagram(), Diagram::Steps | Diagram::Pair) {
-            self.app.dispatcher.emit(Action::Picture(Diagram::Steps));
-        }
-    }
-
-    fn button(&self, class: &'static str, label: &Text, changes: Vec<Change>) -> Html {
-        let editing = self.clone();
-        let onclick = move |_: MouseEvent| editing.apply_to_steps(&changes);
-        html! { <button type="button" class={classes!("button", class)} {onclick}>{ self.app.text(label) }</button> }
-    }
-
-    fn has(&self, edit: &Annotation) -> bool {
-        self.app.state.bench.run.figure_edits().is_some_and(|figure| figure.annotations().contains(edit))
-    }
-}
-
-#[derive(PartialEq, Properties)]
-pub struct EditorProps {
-    pub app: AppContext,
-    /// The controls that take the figure elsewhere.
-    pub children: Html,
 }
 
 #[component]
-pub fn Editor(EditorProps { app, children }: &EditorProps) -> Html {
+pub fn Editor(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
-    let editing = Editing { app: app.clone(), refusal: use_state_eq(|| None) };
+    let editing = use_editing(app);
     let selected = use_state_eq(|| None::<Selected>);
-
-    let is_pair = app.state.diagram() == Diagram::Pair;
-    let draft = use_memo((player.run.clone(), player.compared.clone(), is_pair), |_| {
-        Shared::new(Draft::of(&player.run, player.other_run().filter(|_| is_pair)))
+    let settings = use_state_eq(|| Settings { from_here: false, ..Settings::new(&app.state) });
+    let outputs = use_outputs(app, (*settings).clone(), {
+        let editing = editing.clone();
+        Callback::from(move |()| editing.committed())
     });
-    let sheet = |index: usize| {
-        html! { <SheetView key={index} editing={editing.clone()} draft={(*draft).clone()} {index} selected={selected.clone()} /> }
+
+    let request = outputs.request();
+    let address = request.as_ref().map(|request| request.address()).unwrap_or_default();
+    let picture = app.state.chosen_diagram();
+    let key = (player.run.clone(), player.compared.clone(), picture, settings.image, address, app.language());
+    let drawn = use_memo(key, |(.., image, address, _)| Drawn::of(app, *image, address));
+
+    let has_rows = matches!(picture, Diagram::Steps | Diagram::Pair);
+    let laid_out = drawn.layout.as_ref().zip(drawn.draft.as_ref());
+    let form = selected.as_ref().zip(drawn.draft.as_ref()).and_then(|(it, draft)| forms::selected(&editing, draft, it));
+    let on_press = Callback::from({
+        let editing = editing.clone();
+        move |is_down| editing.wait(is_down)
+    });
+    let deselect = {
+        let selected = selected.clone();
+        move |_: MouseEvent| selected.set(None)
     };
 
     html! {
-        <div class={classes!("figure-editor", is_pair.then_some("is-pair"))} onkeydown={on_key(&app.dispatcher)}>
-            { style_sheet("figure") }
-            <div class="figure-canvas">
-                <p class="small muted">{ app.text(&HINT) }</p>
-                { captions(&editing) }
-                <div class="figure-sheets">{ for (0..draft.sheets.len()).map(sheet) }</div>
+        <Modal app={app.clone()} title={words::EDIT_FIGURE} focus="close-sharing" {on_press}>
+            <div class="figure-editor" onkeydown={switches::on_key(&editing)}>
+                { style_sheet("figure") }
+                <div class="figure-canvas">
+                    <div class="options">{ options::image_frame(app, &settings, request.as_ref()) }</div>
+                    <p class="small muted">{ app.text(&if has_rows { HINT } else { NAMES_HINT }) }</p>
+                    if let Some(((layout, picture), draft)) = laid_out {
+                        { Canvas { editing: &editing, layout, draft, selected: &selected }.view(picture.clone()) }
+                    } else {
+                        { outputs.image() }
+                    }
+                </div>
+                <div class="figure-selection" hidden={form.is_none() || !has_rows}>
+                    { form }
+                    <button class="button figure-done" onclick={deselect}>{ app.text(&Text::new("Done", "完成")) }</button>
+                </div>
+                <div class="figure-panel">
+                    { forms::captions(&editing, &resolved::of(&app.state), &drawn.caption) }
+                    if !has_rows { { forms::names(&editing) } }
+                    { switches::history(&editing) }
+                    { switches::picture(&editing, drawn.layout.as_ref().is_some_and(|(layout, _)| layout.has_band)) }
+                    { switches::reveal(app, &settings) }
+                    <p class="warning" role="alert" hidden={editing.refusal.is_none()}>{ editing.refusal.as_ref().map(|why| app.text(why)) }</p>
+                    if let Some(draft) = &drawn.draft { { lists::unapplied(&editing, &draft.unapplied) } }
+                    { lists::old_names(&editing, &drawn.old_names) }
+                    if let Some(draft) = &drawn.draft { { lists::hidden(&editing, draft) } }
+                </div>
+                <div class="figure-outputs">
+                    { outputs.for_figure() }
+                    if is_touched() && laid_out.is_some() { { outputs.image() } }
+                </div>
             </div>
-            <div class="figure-panel">
-                <p class="warning" role="alert" hidden={editing.refusal.is_none()}>{ editing.refusal.as_ref().map(|why| app.text(why)) }</p>
-                { unapplied(&editing, &draft.unapplied) }
-                { history(app) }
-                { for Extra::ALL.map(|extra| switch(&editing, extra)) }
-                { pair_switch(app) }
-                { children.clone() }
-            </div>
-        </div>
+        </Modal>
     }
-}
-
-/// The title and the text under it. An empty title is the run's question again.
-fn captions(editing: &Editing) -> Html {
-    let app = &editing.app;
-    let run = &app.state.bench.run;
-    let on_title = editing.clone();
-    let on_title = move |title: Text| match title == Text::NONE {
-        true => on_title.apply(&[Change::Unset(Annotation::Title(title))]),
-        false => on_title.apply(&[Change::Set(Annotation::Title(title))]),
-    };
-
-    let answer = app.state.bench.written().map(|spec| run.renamed(&spec.0.answer));
-    let has_answer = answer.is_some();
-    let on_caption = editing.clone();
-    let on_caption = move |caption: Text| match caption == Text::NONE && !has_answer {
-        true => on_caption.apply(&[Change::Unset(Annotation::Caption(caption))]),
-        false => on_caption.apply(&[Change::Set(Annotation::Caption(caption))]),
-    };
-
-    let caption = run.edited_caption().or(answer.as_ref()).map(|caption| app.text(caption)).unwrap_or_default();
-    html! {
-        <>
-            <Field id="figure-title" name={app.text(&Text::new("Title", "标题"))} value={app.text(&heading(&app.state.bench).0)}
-                most={TEXT_MAX} on_text={on_title} />
-            <Field id="figure-caption" name={app.text(&Text::new("Text under the title", "标题下的说明"))} value={caption}
-                most={TEXT_MAX} on_text={on_caption} />
-        </>
-    }
-}
-
-fn switch(editing: &Editing, extra: Extra) -> Html {
-    let name = match extra {
-        Extra::Times => Text::new("Times", "时间"),
-        Extra::Tags => Text::new("State tags", "状态标签"),
-        _ => Text::new("Automatic notes", "自动生成的注释"),
-    };
-    let edit = Annotation::Without(extra);
-    let is_on = !editing.has(&edit);
-
-    let change = if is_on { Change::Set(edit) } else { Change::Unset(edit) };
-    let handler = editing.clone();
-    let onchange = move |_: Event| handler.apply_to_steps(std::slice::from_ref(&change));
-    html! {
-        <label class="check">
-            <input type="checkbox" id={format!("figure-{}", extra.word())} checked={is_on} {onchange} />
-            <span>{ editing.app.text(&name) }</span>
-        </label>
-    }
-}
-
-fn pair_switch(app: &AppContext) -> Option<Html> {
-    let player = &app.state.bench;
-    player.other_run().map(drop).or_else(|| figure::pairing(player).map(drop))?;
-
-    let name = match figure::fails(&player.run) {
-        true => Text::new("Beside a run that passes", "与不出错的运行并排"),
-        false => Text::new("Beside the run before the change", "与改动前的运行并排"),
-    };
-    let is_pair = app.state.diagram() == Diagram::Pair;
-    let dispatcher = app.dispatcher.clone();
-    let onchange = move |_: Event| {
-        let action =
-            if is_pair { Some(Action::Picture(Diagram::Steps)) } else { figure::pairing(&dispatcher.state().bench) };
-        action.into_iter().for_each(|action| dispatcher.emit(action));
-    };
-    Some(html! {
-        <label class="check"><input type="checkbox" id="figure-pair" checked={is_pair} {onchange} /><span>{ app.text(&name) }</span></label>
-    })
-}
-
-/// Whether the last edit was one of the figure. The editor undoes no change of the run.
-fn can_undo(player: &state::PlayerState) -> bool {
-    player.history.last().is_some_and(|past| past.scenario == player.run.scenario)
-}
-
-fn history(app: &AppContext) -> Html {
-    let player = &app.state.bench;
-    let button = |id: &'static str, name: Text, sign: Option<&'static str>, is_enabled: bool, action: Action| {
-        let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
-        html! { <button class="button" {id} disabled={!is_enabled} {onclick}>{ sign.map(icon) }{ app.text(&name) }</button> }
-    };
-    let has_edits = player.run.scenario.values.figure_edits().is_some();
-    html! {
-        <p class="figure-history">
-            { button("figure-undo", words::UNDO, Some(icon::UNDO), can_undo(player), Action::Undo) }
-            { button("figure-redo", words::REDO, Some(icon::REDO), player.history.next_redo().is_some(), Action::Redo) }
-            { button("figure-reset", Text::new("Reset", "全部还原"), None, has_edits, Action::Change(state::Change::Figure(None))) }
-        </p>
-    }
-}
-
-/// The usual keys for undo and redo. A text field has its own.
-fn on_key(dispatcher: &Dispatcher) -> Callback<KeyboardEvent> {
-    let dispatcher = dispatcher.clone();
-    Callback::from(move |event: KeyboardEvent| {
-        let is_typing = event.target_dyn_into::<HtmlInputElement>().is_some_and(|field| field.type_() == "text");
-        if is_typing || !(event.ctrl_key() || event.meta_key()) || !event.key().eq_ignore_ascii_case("z") {
-            return;
-        }
-
-        event.prevent_default();
-        if event.shift_key() {
-            dispatcher.emit(Action::Redo);
-        } else if can_undo(&dispatcher.state().bench) {
-            dispatcher.emit(Action::Undo);
-        }
-    })
-}
-
-fn unapplied(editing: &Editing, all: &[Unapplied]) -> Option<Html> {
-    let app = &editing.app;
-    let item = |unapplied: &Unapplied| {
-        let confirmation = match (&unapplied.edit, unapplied.reason) {
-            (Annotation::Note(row, _), Reason::Changed(digest)) => Some(Annotation::RowDigest(row.clone(), digest)),
-            _ => None,
-        };
-        html! {
-            <li>
-                <span>{ app.text(&unapplied.sentence()) }</span>
-                if let Some(digest) = confirmation { { editing.button("keep", &Text::new("Still true", "仍然成立"), vec![Change::Set(digest)]) } }
-                { editing.button("remove", &Text::new("Remove", "删除"), vec![Change::Unset(unapplied.edit.clone())]) }
-            </li>
-        }
-    };
-    (!all.is_empty()).then(|| html! {
-        <section class="figure-unapplied"><h3>{ app.text(&notice::to_review(all.len())) }</h3><ul>{ for all.iter().map(item) }</ul></section>
-    })
 }

@@ -1,11 +1,9 @@
 //! Tells the reader that a figure's wording is its author's, offers the unedited figure, and lists what does not apply.
 
 use crate::ui::context::{AppContext, AppProps};
-use faultline_figure::draft::Draft;
-use faultline_picture::steps::figure::EDITED;
-use faultline_scenario::link::Diagram;
+use faultline_picture::layout::EDITED;
 use faultline_scenario::outline::Unapplied;
-use faultline_state::{Action, Change};
+use faultline_state::{Action, Change, resolved};
 use faultline_text::say;
 use faultline_text::{Text, counted};
 use yew::prelude::*;
@@ -22,10 +20,9 @@ pub(super) fn to_review(count: usize) -> Text {
 pub fn Notice(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let run = &player.run;
-    let is_pair = app.state.diagram() == Diagram::Pair;
-    let all = use_memo((run.clone(), player.compared.clone(), is_pair), |_| {
-        Draft::unapplied(run, player.other_run().filter(|_| is_pair))
-    });
+    // The editor covers this notice, and must not wait for it after each edit.
+    let shown = (!app.state.shares).then(|| (run.clone(), player.compared.clone(), app.state.diagram()));
+    let all = use_memo(shown, |_| resolved::of(&app.state).unapplied());
     if let Some(error) = run.figure_error() {
         return html! { <p class="warning" id="figure-error" role="status">{ app.text(error) }</p> };
     }

@@ -1,6 +1,6 @@
-//! The top bar: logo, menu, search, language, theme and share. Static pages have the same from `faultline-header`.
+//! The top bar: logo, menu, search, language, theme, and the buttons that edit and share. Static pages have the same from `faultline-header`.
 
-use crate::ui::context::AppContext;
+use crate::ui::context::{AppContext, Dialog};
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
@@ -36,6 +36,7 @@ pub fn bar(app: &AppContext) -> Html {
                 { theme_button(app) }
                 <button class="quiet wide" aria-label={app.text(&words::HELP)} title={app.text(&words::HELP)}
                     onclick={help}>{ "?" }</button>
+                if state.place == Route::Scenario { { edit_figure(app) } }
                 if has_run { { share(app) } }
             </header>
         </>
@@ -115,8 +116,17 @@ fn theme_button(app: &AppContext) -> Html {
     }
 }
 
+fn edit_figure(app: &AppContext) -> Html {
+    let name = app.text(&words::EDIT_FIGURE);
+    html! {
+        <button class="quiet write" id="edit-figure" aria-haspopup="dialog" title={name.clone()} onclick={app.dispatcher.opening(Dialog::FigureEditor)}>
+            { icon(icon::EDIT) }<span>{ name }</span>
+        </button>
+    }
+}
+
 /// Opens the share dialog, which pauses playback.
 fn share(app: &AppContext) -> Html {
-    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Share(true));
+    let onclick = app.dispatcher.opening(Dialog::Share);
     html! { <button class="button" id="share" aria-haspopup="dialog" {onclick}>{ app.text(&words::SHARE) }</button> }
 }

@@ -101,11 +101,13 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
     }
     let link = request.drawn.to_string();
     let address = request.address();
+    let framed = |work| Work::Framed { frame: request.settings.image, work: Box::new(work) };
+    // A GIF's footer shows the URL from which the worker reads its link.
     let work = match format.worker_format() {
-        Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone() },
-        None => Work::Sheet { link: link.clone() },
+        Some(word) => Work::Write { link, form: word.to_owned(), address: address.clone() },
+        None => Work::Sheet { link: address.clone() },
     };
-    let written = match submit(work, None, on_progress.clone()).await? {
+    let written = match submit(framed(work), None, on_progress.clone()).await? {
         Reply::Made(written) => written,
         Reply::Refused(message) => return Some(ExportStatus::Refused(message)),
         Reply::Failed(message) => return Some(ExportStatus::Failed(message)),
@@ -120,7 +122,9 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         return Some(ExportStatus::Failed(RENDER_FAILED));
     };
     let work = match format {
-        Format::Gif => Work::Film { link, width, height, address, repeats: request.settings.repeats },
+        Format::Gif => {
+            framed(Work::Film { link: address.clone(), width, height, address, repeats: request.settings.repeats })
+        }
         _ => Work::Picture { width, height, address },
     };
     match submit(work, Some(&pixels), on_progress).await? {

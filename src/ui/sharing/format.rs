@@ -1,7 +1,5 @@
 //! The export formats, and their grouping in the share dialog.
 
-use crate::ui::environment;
-use crate::ui::views::Breakpoint;
 use faultline_text::Text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,8 +31,21 @@ pub struct FormatGroup {
     pub formats: &'static [Format],
 }
 
-/// The rows under "More formats".
+/// How many rows are in view. The rest are under "More formats".
+pub const GROUPS_SHOWN: usize = 4;
+
+/// The rows of the share dialog.
 pub static FORMAT_GROUPS: [FormatGroup; 10] = [
+    FormatGroup {
+        name: Text::new("Link", "链接"),
+        purpose: Text::new("with a time range, language or theme", "指定时间范围、语言或主题"),
+        formats: &[Format::Link],
+    },
+    FormatGroup {
+        name: Text::new("Image", "图片"),
+        purpose: Text::new("SVG or PNG", "SVG 或 PNG"),
+        formats: &[Format::Picture, Format::Png],
+    },
     FormatGroup {
         name: Text::new("Embed", "嵌入"),
         purpose: Text::new("interactive, for a blog post", "可嵌入博客文章，支持交互"),
@@ -49,11 +60,6 @@ pub static FORMAT_GROUPS: [FormatGroup; 10] = [
         name: Text::new("Animation", "动图"),
         purpose: Text::new("GIF or SVG, for chats and slides", "GIF 或 SVG，用于聊天和幻灯片"),
         formats: &[Format::Gif, Format::Animation],
-    },
-    FormatGroup {
-        name: Text::new("Image", "图片"),
-        purpose: Text::new("SVG or PNG", "SVG 或 PNG"),
-        formats: &[Format::Picture, Format::Png],
     },
     FormatGroup {
         name: Text::new("Diagram", "时序图"),
@@ -79,11 +85,6 @@ pub static FORMAT_GROUPS: [FormatGroup; 10] = [
         name: Text::new("Web page", "网页文件"),
         purpose: Text::new("a single file that works offline", "单个文件，可离线使用"),
         formats: &[Format::Page],
-    },
-    FormatGroup {
-        name: Text::new("Link", "链接"),
-        purpose: Text::new("with a time range, language or theme", "指定时间范围、语言或主题"),
-        formats: &[Format::Link],
     },
 ];
 
@@ -139,8 +140,8 @@ impl Format {
                 Text::new("For sites that allow iframes but not scripts.", "用于允许 iframe 但不允许脚本的网站。")
             }
             Format::Picture => Text::new(
-                "Self-contained; follows the reader’s light or dark theme.",
-                "独立的图片文件，自动跟随读者的浅色或深色主题。",
+                "Sharp at any size. For email, use PNG: Gmail does not show SVG.",
+                "任意缩放都清晰。发邮件请用 PNG：Gmail 不显示 SVG。",
             ),
             Format::Animation => Text::new(
                 "Plays once and needs no scripts. It stays static if the reader has reduced motion enabled.",
@@ -184,8 +185,6 @@ impl Format {
     pub fn worker_format(self) -> Option<&'static str> {
         Some(match self {
             Format::Frame | Format::Gif | Format::Page => return None,
-            // The link's image has the orientation of the picture on screen.
-            Format::Link if environment::breakpoint(false) == Breakpoint::Phone => "small-svg",
             Format::Link | Format::Markdown | Format::Embed | Format::Picture | Format::Png => "svg",
             Format::Animation => "animated-svg",
             Format::Mermaid => "mermaid",
@@ -216,6 +215,15 @@ impl Format {
     /// Whether its preview shows an image.
     pub fn has_image(self) -> bool {
         self.is_image() || matches!(self, Format::Link | Format::Markdown)
+    }
+
+    /// Whether it has an image, or comes with one.
+    pub fn draws(self) -> bool {
+        self.has_image() || self == Format::Embed
+    }
+
+    pub fn is_svg(self) -> bool {
+        matches!(self, Format::Picture | Format::Animation)
     }
 
     pub fn is_image(self) -> bool {

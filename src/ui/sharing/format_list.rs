@@ -9,6 +9,7 @@ use super::{COPIED, Copied, SettingsHandle, clipboard, copy_handler, copy_status
 use crate::ui::context::AppContext;
 use faultline_state::shared::Shared;
 use faultline_text::Text;
+use std::ops::Range;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -100,9 +101,13 @@ fn deliver(export: &Shared<Export>, open: impl Fn() + 'static, copied: Copied, s
 }
 
 impl FormatList {
-    pub fn draw(&self, app: &AppContext) -> Html {
+    /// The rows at these positions.
+    pub fn draw(&self, app: &AppContext, rows: Range<usize>) -> Html {
         let has_database = app.state.bench.run.scenario.protocol.source().is_some_and(|source| source.has_database());
-        let lines = FORMAT_GROUPS.iter().enumerate().filter(|(_, line)| has_database || line.formats != [Format::Sql]);
+        let lines = FORMAT_GROUPS
+            .iter()
+            .enumerate()
+            .filter(|(index, line)| rows.contains(index) && (has_database || line.formats != [Format::Sql]));
         html! { { for lines.map(|(index, line)| self.line(app, index, line)) } }
     }
 
@@ -158,7 +163,7 @@ impl FormatList {
                     </p>
                 }
                 <p class="small muted">{ app.text(&format.description()) }</p>
-                { options::options(app, &self.handle) }
+                { options::options(app, &self.handle, request.as_ref().ok()) }
                 { preview::preview(app, &request, self.job.last(), !self.job.is_idle()) }
                 { self.acts(app) }
             </div>

@@ -1,8 +1,10 @@
 //! The controls for a format's settings.
 
 use super::SettingsHandle;
-use super::settings::{HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings};
+use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, remember_image_frame};
 use crate::ui::context::AppContext;
+use faultline_export::framed::WIDTH_PX;
+use faultline_picture::source::qr_refusal;
 use faultline_scenario::link::Theme;
 use faultline_state::Section;
 use faultline_text::{Language, Text};
@@ -10,6 +12,17 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 pub const REVEAL: Text = Text::new("Reveal step by step", "逐步揭示");
+
+const WIDTHS: [(&str, Text); 8] = [
+    ("360", Text::same("360 px")),
+    ("390", Text::new("390 px, phone", "390 px，手机")),
+    ("520", Text::same("520 px")),
+    ("600", Text::same("600 px")),
+    ("680", Text::new("680 px, blog", "680 px，博客")),
+    ("800", Text::same("800 px")),
+    ("1040", Text::same("1040 px")),
+    ("1280", Text::new("1280 px, slide", "1280 px，幻灯片")),
+];
 
 /// A callback that updates the settings.
 pub fn choose<Event: 'static>(
@@ -20,12 +33,15 @@ pub fn choose<Event: 'static>(
     Callback::from(move |event| {
         let mut settings = (*handle).clone();
         change(&mut settings, event);
+        if settings.image != handle.image {
+            remember_image_frame(settings.image);
+        }
         handle.set(settings);
     })
 }
 
 /// The settings that apply to the selected format.
-pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
+pub fn options(app: &AppContext, handle: &SettingsHandle, request: Option<&ExportRequest>) -> Html {
     let has = |setting| handle.format.has(setting);
     let check = |id: &'static str, name: Text, on: bool, turn: fn(&mut Settings)| {
         let onchange = choose(handle, move |settings, _: Event| turn(settings));
@@ -41,6 +57,7 @@ pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
             }
             if has(Setting::Language) { { language(app, handle) } }
             if has(Setting::Theme) { { theme(app, handle) } }
+            if has(Setting::Frame) { { image_frame(app, handle, request) } }
             if has(Setting::View) { { view(app, handle) } }
             if has(Setting::Height) { { height(app, handle) } }
             if has(Setting::ReadOnly) {
@@ -56,6 +73,42 @@ pub fn options(app: &AppContext, handle: &SettingsHandle) -> Html {
                 { check("repeats", Text::new("Loop", "循环播放"), handle.repeats, |settings| settings.repeats ^= true) }
             }
         </div>
+    }
+}
+
+/// An image's width, its source line and its QR code.
+pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&ExportRequest>) -> Html {
+    let frame = handle.image;
+    let chosen = frame.width_px.unwrap_or(WIDTH_PX).to_string();
+    let width =
+        select(app, handle, ("export-width", Text::new("Width", "宽度")), &WIDTHS, &chosen, |settings, value| {
+            settings.image.width_px = value.parse().ok();
+        });
+
+    let refusal = request.and_then(|request| qr_refusal(&request.address()));
+    let on_source = choose(handle, |settings, _: Event| {
+        settings.image.has_source ^= true;
+        settings.image.has_qr_code = false;
+    });
+    let on_code = choose(handle, |settings, _: Event| {
+        settings.image.has_qr_code ^= true;
+        settings.image.has_source = true;
+    });
+    html! {
+        <>
+            { width }
+            <label>
+                <input type="checkbox" id="export-source" checked={frame.has_source} onchange={on_source} />
+                <span>{ app.text(&Text::new("Source line", "注明来源")) }</span>
+            </label>
+            <label>
+                <input type="checkbox" id="export-qr" checked={frame.has_qr_code} onchange={on_code} />
+                <span>{ app.text(&Text::new("QR code", "二维码")) }</span>
+            </label>
+            if let (Some(why), true) = (refusal, frame.has_qr_code) {
+                <p class="small warning" id="no-qr-code" role="status">{ app.text(&why) }</p>
+            }
+        </>
     }
 }
 
@@ -132,18 +185,22 @@ fn language(app: &AppContext, handle: &SettingsHandle) -> Html {
 }
 
 fn theme(app: &AppContext, handle: &SettingsHandle) -> Html {
-    let as_read = if handle.format.is_text() || handle.format.is_linked() {
-        Text::new("match the reader’s settings", "跟随读者设置")
-    } else {
-        Text::new("match this page", "与本页一致")
-    };
-    let options = [("", as_read), ("light", Text::new("light", "浅色")), ("dark", Text::new("dark", "深色"))];
+    let reader = Text::new("match the reader’s settings", "跟随读者设置");
+    let usual =
+        if handle.format.is_linked() { reader.clone() } else { Text::new("match this page", "与本页一致") };
+    let mut options = vec![("", usual), ("light", Text::new("light", "浅色")), ("dark", Text::new("dark", "深色"))];
+    if handle.format.is_svg() {
+        options.push(("reader", reader));
+    }
+
     let chosen = match handle.theme {
+        None if handle.follows_reader && handle.format.is_svg() => "reader",
         None => "",
         Some(Theme::Light) => "light",
         Some(Theme::Dark) => "dark",
     };
     select(app, handle, ("export-theme", Text::new("Theme", "主题")), &options, chosen, |settings, value| {
+        settings.follows_reader = value == "reader";
         settings.theme = match value {
             "light" => Some(Theme::Light),
             "dark" => Some(Theme::Dark),

@@ -4,7 +4,9 @@ use super::format::Format;
 use crate::ui::draft::time;
 use crate::ui::embedding::height;
 use crate::ui::environment;
-use faultline_picture::steps::stage::suited_to;
+use crate::ui::views::Breakpoint;
+use faultline_export::framed::{ImageFrame, SMALL_PX, WIDTH_PX};
+use faultline_figure::subject::suited_to;
 use faultline_scenario::link::{self, Diagram, Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
@@ -12,10 +14,30 @@ use faultline_state::player::PlaybackState;
 use faultline_state::{Frame, Section, State, Theme, address};
 use faultline_text::say;
 use faultline_text::{Language, Text};
+use std::cell::Cell;
 
 /// The limits of an embed's height.
 pub const HEIGHT_PX_MIN: u32 = 320;
 pub const HEIGHT_PX_MAX: u32 = 1_200;
+
+thread_local! {
+    /// The frame that the user chose last, in the editor or in the share dialog.
+    static CHOSEN_FRAME: Cell<Option<ImageFrame>> = const { Cell::new(None) };
+}
+
+/// By default, an image is as wide as the figure on this screen, and names its source.
+pub fn image_frame() -> ImageFrame {
+    CHOSEN_FRAME.get().unwrap_or_else(|| {
+        let mut frame = ImageFrame::default();
+        frame.width_px = Some(if environment::breakpoint(false) == Breakpoint::Phone { SMALL_PX } else { WIDTH_PX });
+        frame.has_source = true;
+        frame
+    })
+}
+
+pub fn remember_image_frame(frame: ImageFrame) {
+    CHOSEN_FRAME.set(Some(frame));
+}
 
 #[derive(Clone, PartialEq)]
 pub struct Settings {
@@ -28,7 +50,11 @@ pub struct Settings {
     pub from: String,
     pub to: String,
     pub language: Option<Language>,
+    /// Without one, a link follows its reader's theme, and an image has that of this page.
     pub theme: Option<link::Theme>,
+    /// An SVG image follows its reader's theme instead.
+    pub follows_reader: bool,
+    pub image: ImageFrame,
     pub read_only: bool,
     pub autoplay: bool,
     pub repeats: bool,
@@ -54,6 +80,8 @@ impl Settings {
             to: written(range.to),
             language: None,
             theme: None,
+            follows_reader: false,
+            image: image_frame(),
             read_only: false,
             autoplay: false,
             repeats: false,
@@ -104,13 +132,13 @@ impl Settings {
             link.view = self.view.iter().map(|section| section.key().to_owned()).collect();
             link.view.extend(reveals.then(|| link::REVEAL.to_owned()));
         }
-        // A file has one language and a bitmap one theme, which default to the page's.
+        // A file has one language and one theme, which default to the page's.
         let language = self.language.unwrap_or(state.language);
         let mut drawn = Link { language: Some(language), view: Vec::new(), ..link.clone() };
         if drawn.picture != Some(Diagram::Pair) {
             drawn = Link { compare: Vec::new(), beside: None, ..drawn };
         }
-        if matches!(self.format, Format::Link | Format::Png | Format::Gif) {
+        if self.format.draws() && !(self.follows_reader && self.format.is_svg()) {
             drawn.theme = Some(self.theme.unwrap_or_else(|| theme_on_screen(state.theme)));
         }
         if self.whole && range == Range::default() && self.format.has(Setting::WholeRun) {
@@ -153,6 +181,8 @@ pub enum Setting {
     Reveal,
     View,
     Height,
+    /// The width, the source line and the QR code.
+    Frame,
 }
 
 impl Format {
@@ -166,6 +196,7 @@ impl Format {
             Setting::Theme => self == Format::Link || self.is_interactive() || self.is_image(),
             Setting::ReadOnly | Setting::View | Setting::Height => self.is_embedded(),
             Setting::Reveal => matches!(self, Format::Embed | Format::Frame),
+            Setting::Frame => self.is_image(),
             Setting::Autoplay => self == Format::Embed,
             Setting::Repeats => matches!(self, Format::Embed | Format::Frame | Format::Gif),
         }
@@ -244,7 +275,7 @@ fn hosted_image(page: &str, link: &Link, run: &Run) -> Option<String> {
     Some(format!("{page}{name}"))
 }
 
-fn theme_on_screen(theme: Theme) -> link::Theme {
+pub fn theme_on_screen(theme: Theme) -> link::Theme {
     match theme {
         Theme::Light => link::Theme::Light,
         Theme::Dark => link::Theme::Dark,

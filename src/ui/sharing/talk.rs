@@ -1,5 +1,6 @@
 //! The talk editor: a sequence of runs that the user collects, reorders, presents or shares as one link.
 
+use super::outputs::length_warning;
 use super::{Copied, copy_handler, copy_status};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
@@ -83,6 +84,7 @@ pub fn use_talk(app: &AppContext) -> Html {
                     <button class="button" id="copy-talk" onclick={copy} disabled={has_none}>{ translate("Copy presentation link", "复制讲解链接") }</button>
                     <span class="muted small" role="status">{ copy_status(app, *copied) }</span>
                 </p>
+                { length_warning(app, &address) }
                 if *copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
                 <p class="muted small">
                     { translate("Navigate with a clicker, Space or ← →. Press B to blank the screen and Esc to exit.", "翻页笔、空格、← → 都能翻页。B 黑屏，Esc 退出。") }

@@ -5,10 +5,14 @@ use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::sharing::clipboard::{self, COPIED, COPY_IMAGE, ImageCopy};
 use crate::ui::sharing::export::save;
+use crate::ui::sharing::outputs::length_warning;
+use crate::ui::sharing::settings::{image_frame, remember_image_frame, theme_on_screen};
 use crate::ui::sharing::{raster, snippet};
 use faultline_export::carrier::data_url;
-use faultline_picture::sql::{Headline, figure};
+use faultline_picture::source::Source;
+use faultline_picture::sql::{Headline, figure_with_source};
 use faultline_picture::svg::ColourScheme;
+use faultline_scenario::link::Theme;
 use faultline_sql::Link;
 use faultline_state::{Action, words};
 use faultline_text::{Language, Text};
@@ -36,10 +40,14 @@ pub(super) fn actions(view: &View, shown: &Shown) -> Html {
     let outcome = shown.outcome.clone();
     let property = shown.finding.property.clone();
     let language = view.app.language();
+    let theme = view.app.state.theme;
     let draw = Callback::from(move |address: String| {
         let answer = Result::as_ref(&outcome).ok()?;
         let finding = answer.findings.iter().find(|finding| finding.property == property)?;
-        Some(figure(answer, finding, language, ColourScheme::Light, &address))
+        let scheme = if theme_on_screen(theme) == Theme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
+        // The link has all the SQL, so the footer names only the site.
+        let source = image_frame().has_source.then(|| Source::new(&environment::base_url(), false));
+        Some(figure_with_source(answer, finding, language, scheme, &address, source.as_ref()))
     });
     let question = view.app.text(&Headline::of(shown.answer, shown.finding).question);
     html! { <Actions app={view.app.clone()} {link} {question} script={view.app.text(&shown.run.script)} {draw} /> }
@@ -130,12 +138,23 @@ fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html 
             save(&svg.as_bytes().into(), "image/svg+xml", "sessions.svg");
         }
     };
+    let on_source = |_: Event| {
+        let mut frame = image_frame();
+        frame.has_source ^= true;
+        frame.has_qr_code = false;
+        remember_image_frame(frame);
+    };
     html! {
         <>
+            { length_warning(app, &address) }
             { copyable(app, Text::new("Link (it contains all your SQL)", "链接（包含全部 SQL）"), address) }
             { copyable(app, Text::new("Embed in a post", "嵌入文章"), element) }
             { copyable(app, Text::new("Embed without a script", "嵌入文章（无需脚本）"), frame) }
             <button class="button" {onclick}>{ app.text(&Text::new("Save as SVG", "保存为 SVG")) }</button>
+            <label class="sql-source">
+                <input type="checkbox" id="export-source" checked={image_frame().has_source} onchange={on_source} />
+                <span>{ app.text(&Text::new("Source line in images", "在图片中注明来源")) }</span>
+            </label>
         </>
     }
 }

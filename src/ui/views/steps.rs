@@ -2,8 +2,8 @@
 
 mod pair;
 mod rows;
-mod scrolling;
-mod subject;
+pub mod scrolling;
+pub mod subject;
 
 pub use pair::PairView;
 pub use rows::point_at_playhead;
@@ -31,7 +31,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The ID of the row at the playhead.
-const CURRENT_ID: &str = "current-step";
+pub const CURRENT_ID: &str = "current-step";
 /// Under a host's captions, a subject below the steps stays in view if it takes no more than this share of the height.
 const DOCKED_SHARE: f64 = 0.42;
 

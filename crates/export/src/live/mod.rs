@@ -3,8 +3,8 @@
 #[cfg(test)]
 mod tests;
 
-use super::steps::WIDTH_PX;
-use super::{Export, too_long};
+use super::framed::{Framed, WIDTH_PX};
+use super::too_long;
 use faultline_picture::live::figure::{Animation, FRAME_MS, Figure, Sheet};
 use faultline_scenario::live::{Pace, horizon, violations};
 use faultline_scenario::run::Run;
@@ -24,7 +24,7 @@ const MEGABYTES_MAX: usize = 2;
 
 /// Positions are those of its pace.
 pub(super) struct Live<'a> {
-    export: &'a Export<'a>,
+    export: &'a Framed<'a>,
     /// As on the page, a sandbox keeps running beyond its link's horizon.
     continued: Option<Run>,
     pace: Pace,
@@ -32,7 +32,7 @@ pub(super) struct Live<'a> {
 }
 
 impl<'a> Live<'a> {
-    pub fn of(export: &'a Export<'a>) -> Live<'a> {
+    pub fn of(export: &'a Framed<'a>) -> Live<'a> {
         let run = export.run;
         let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon;
         let latest = export.link.at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
@@ -51,7 +51,7 @@ impl<'a> Live<'a> {
         let still_ms = self.still_ms();
         let still_frame = positions_ms.partition_point(|it| *it < still_ms).min(positions_ms.len() - 1);
 
-        let svg = Animation::of(&self.figure(WIDTH_PX), &positions_ms).write(still_frame, HOLD_MS);
+        let svg = Animation::of(&self.figure(self.export.width(WIDTH_PX)), &positions_ms).write(still_frame, HOLD_MS);
         if svg.len() > MEGABYTES_MAX * 1_000_000 {
             return Err(too_long("an animation", "动画", MEGABYTES_MAX, "MB", "MB"));
         }
@@ -59,7 +59,7 @@ impl<'a> Live<'a> {
     }
 
     pub fn sheet(&self) -> Result<Sheet, Text> {
-        Ok(Animation::of(&self.figure(WIDTH_PX), &self.positions_ms()?).into_sheet())
+        Ok(Animation::of(&self.figure(self.export.width(WIDTH_PX)), &self.positions_ms()?).into_sheet())
     }
 
     fn run(&self) -> &Run {
@@ -71,6 +71,7 @@ impl<'a> Live<'a> {
         figure.colour_scheme = self.export.inks;
         figure.title = &self.title;
         figure.address = &self.export.address;
+        figure.footer = self.export.footer(width);
         figure
     }
 

@@ -2,6 +2,7 @@
 
 use super::{Headline, cycle, engine_name, locks, main_steps, outcome};
 use crate::flow::Area;
+use crate::source::{self, Source};
 use crate::svg::{ColourScheme, Document, Style, moved, rect, words};
 use crate::text_metrics::{BOLD, wrapped};
 use faultline_sql::answer::{Finding, Status, Step};
@@ -17,6 +18,18 @@ const CODE: Style = Style { class: "small", size: 13.0 };
 
 /// The sentence, any cycle, the sessions side by side and the locks at the key step. `address` is the link to embed.
 pub fn figure(answer: &Answer, finding: &Finding, language: Language, scheme: ColourScheme, address: &str) -> String {
+    figure_with_source(answer, finding, language, scheme, address, None)
+}
+
+/// The same above the line with its source.
+pub fn figure_with_source(
+    answer: &Answer,
+    finding: &Finding,
+    language: Language,
+    scheme: ColourScheme,
+    address: &str,
+    source: Option<&Source>,
+) -> String {
     let run = answer.run(finding);
     let room = WIDTH_MIN.max(answer.sessions.len() as f64 * SESSION_WIDTH_MIN);
     let locks = run.steps.get(run.key_step).map(|step| locks(step, &answer.sessions, language, room));
@@ -39,7 +52,8 @@ pub fn figure(answer: &Answer, finding: &Finding, language: Language, scheme: Co
     elements += &moved(&sheet.elements, MARGIN, MARGIN);
 
     let title = [headline.question.in_language(language), headline.sentence.in_language(language)].join(" ");
-    Document { size: (width, height), language, title: &title, address }.write(&elements, scheme, "")
+    let footer = source::footer(source, width, language);
+    Document { size: (width, height), language, title: &title, address }.write_above(&elements, &footer, scheme, "")
 }
 
 /// The figure so far, from the top down to `y`.

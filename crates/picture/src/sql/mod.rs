@@ -6,7 +6,7 @@ mod figure;
 mod locks;
 
 pub use cycle::cycle;
-pub use figure::figure;
+pub use figure::{figure, figure_with_source};
 pub use locks::{Drawing, locks};
 
 use faultline_sql::answer::{Finding, Run, Status, Step};

@@ -9,6 +9,7 @@ const NARROW_PX: f64 = 560.0;
 pub(super) const GUTTER_PX: f64 = 96.0;
 const GUTTER_NARROW_PX: f64 = 32.0;
 const MARGIN_PX: f64 = 6.0;
+const COLUMN_PX_MIN: f64 = 24.0;
 
 pub(super) struct Grid {
     /// The edges of the area for columns and labels.
@@ -32,8 +33,22 @@ impl Grid {
         let pitch = (right - left) / count;
         let mut grid = Grid { left, right, edges: vec![left], pitch, is_narrow, language };
 
-        let needs = header::least_widths(&grid, columns).filter(|needs| needs.iter().any(|need| *need > pitch));
-        let needs = needs.unwrap_or_else(|| vec![0.0; columns.len()]);
+        let mut needs = header::least_widths(&grid, columns);
+        if needs.iter().all(|need| *need <= pitch) {
+            needs.fill(0.0);
+        }
+
+        // Names that do not fit give way in proportion, but each column keeps room for its marks.
+        let needed = needs.iter().sum::<f64>();
+        if needed > grid.room() {
+            let least = COLUMN_PX_MIN.min(pitch);
+            let excess: f64 = needs.iter().map(|need| (need - least).max(0.0)).sum();
+            let share = (grid.room() - least * count) / excess;
+            for need in &mut needs {
+                *need = least + (*need - least).max(0.0) * share;
+            }
+        }
+
         let spare = (grid.room() - needs.iter().sum::<f64>()) / count;
         let mut edge = left;
         for need in needs {

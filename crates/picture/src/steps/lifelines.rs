@@ -69,6 +69,18 @@ pub(super) fn draw(text: &mut String, grid: &Grid, lifelines: &[Lifeline], fligh
     text.push_str(&bars);
 }
 
+/// The lifelines of columns with these edges, at which nothing has happened yet.
+pub(crate) fn idle(text: &mut String, edges: &[f64], height: f64) {
+    let mut lines = Path::default();
+    for column in edges.windows(2) {
+        let x = f64::midpoint(column[0], column[1]).floor() + 0.5;
+        lines.stroke((x, 0.0), (x, height));
+    }
+    if !lines.is_empty() {
+        svg::path(text, "stem", lines);
+    }
+}
+
 /// It begins and ends on its axis, so that those of consecutive rows join.
 fn zigzag(path: &mut Path, x: f64, top: f64, bottom: f64) {
     let periods = ((bottom - top) / (2.0 * ZIGZAG_PX)).round().max(1.0);

@@ -1,30 +1,32 @@
 //! Steps: a run's [outline](faultline_scenario::outline) as a numbered sequence diagram.
 //!
 //! Nodes are columns and time runs down. Each row is a strip of its own, in which labels, the arrow and the effects are
-//! stacked, so nothing can overlap and a long label wraps. The page lists the strips, and a [`figure`] stacks them.
+//! stacked, so nothing can overlap and a long label wraps. The page lists the strips, and a [layout](crate::layout) stacks them.
 
 mod arrow;
 mod difference;
-pub mod figure;
 mod grid;
 mod header;
-mod lifelines;
+pub(crate) mod lifelines;
 pub mod pair;
 mod row;
 pub mod stage;
-mod strip;
+pub(crate) mod strip;
 mod tags;
-mod verdict;
+pub(crate) mod verdict;
 
+#[doc(hidden)]
+pub use crate::deprecated::steps::figure;
 pub use strip::Strip;
 
 use crate::svg::moved;
-use faultline_scenario::outline::Outline;
+use faultline_scenario::outline::{Outline, Row};
+use faultline_scenario::words::instant;
 use faultline_text::Language;
 use grid::Grid;
 
 /// Any narrower picture has this width.
-const WIDTH_PX_MIN: f64 = 240.0;
+pub(crate) const WIDTH_PX_MIN: f64 = 240.0;
 
 /// The diagram at one width, in one language.
 #[non_exhaustive]
@@ -54,4 +56,13 @@ impl Steps {
     pub fn strips(&self) -> impl Iterator<Item = &Strip> {
         [&self.header].into_iter().chain(&self.rows)
     }
+}
+
+/// A row for a screen reader.
+pub fn spoken(row: &Row, language: Language) -> String {
+    let number = row.number.map(|number| format!("{number}."));
+    let time = row.at.map(|at| format!("({})", instant(at)));
+    let sentence = row.sentence.in_language(language).to_owned();
+    let note = row.note.as_ref().map(|note| format!("({})", note.in_language(language)));
+    [number, time, Some(sentence), note].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -2,11 +2,12 @@
 
 use super::grid::Grid;
 use super::row::{self, Drawn};
-use super::stage::{subject_strip, suited_to};
+use super::stage::subject_strip;
 use super::strip::{Block, PADDING_PX, STRONG};
 use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
 use crate::panel::Subject;
 use faultline_figure::pair::{Pair, Side};
+use faultline_figure::subject::suited_to;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::{Ending, Line, Row, RowKind};
 use faultline_text::Language;
@@ -26,6 +27,10 @@ pub struct PairPicture {
     pub width: f64,
     /// From top to bottom.
     pub bands: Vec<Band>,
+    /// For each side, the left edge of each column and the right edge of the last. Charts and rings have none.
+    pub(crate) edges: [Vec<f64>; 2],
+    /// The left edge and the width of each side.
+    pub(crate) extents: [(f64, f64); 2],
 }
 
 /// A strip across the whole picture.
@@ -55,16 +60,40 @@ impl PairPicture {
         let useful = (GUTTER_PX + columns * PITCH_PX_MAX).max(SIDE_PX_USUAL);
 
         let half = (width / 2.0).floor();
-        let is_beside = half >= SIDE_PX_MIN.max(GUTTER_PX + columns * PITCH_PX_MIN);
+        let names_fit = |side: &Side| header::fits(&Grid::of(&side.columns, half.min(useful), language), &side.columns);
+        let has_room = half >= SIDE_PX_MIN.max(GUTTER_PX + columns * PITCH_PX_MIN);
+        let is_beside = has_room && (has_subjects || pair.sides.iter().all(names_fit));
         let side_width = if is_beside { half } else { width }.min(useful);
         let painter = Painter { pair, side_width, is_beside, language };
-        let bands = if has_subjects { painter.subjects() } else { painter.steps() };
-        PairPicture { width: if is_beside { 2.0 * side_width } else { side_width }, bands }
+        let (bands, edges) = if has_subjects { (painter.subjects(), Default::default()) } else { painter.steps() };
+        let extents = [0, 1].map(|side| (painter.left(side), side_width));
+        PairPicture { width: if is_beside { 2.0 * side_width } else { side_width }, bands, edges, extents }
     }
 
     pub fn height(&self) -> f64 {
         self.bands.iter().map(|band| band.strip.height).sum()
     }
+}
+
+/// Each side's row in a band.
+pub fn rows_of<'a>(pair: &'a Pair, band: &Band) -> [Option<&'a Row>; 2] {
+    let Contents::Rows(rows) = band.contents else { return [None, None] };
+    [0, 1].map(|side| pair.sides[side].rows.get(rows[side]?))
+}
+
+/// A band for a screen reader. A row that both runs have is read once.
+pub fn spoken(pair: &Pair, band: &Band, language: Language) -> String {
+    let mut sentences = Vec::new();
+    for (index, (side, row)) in pair.sides.iter().zip(rows_of(pair, band)).enumerate() {
+        let title = side.title.in_language(language);
+        match (band.contents, row) {
+            (Contents::Heading(sides), _) if sides[index] => sentences.push(title.to_owned()),
+            (_, Some(row)) if row.is_quiet => return super::spoken(row, language),
+            (_, Some(row)) => sentences.push(format!("{title}: {}", super::spoken(row, language))),
+            _ => {}
+        }
+    }
+    sentences.join(" ")
 }
 
 struct Painter<'a> {
@@ -90,9 +119,14 @@ impl Column {
 }
 
 impl Painter<'_> {
-    fn steps(&self) -> Vec<Band> {
+    /// The line that lies on the band.
+    fn marked(&self) -> Option<usize> {
+        if self.pair.has_band { self.pair.first_difference } else { None }
+    }
+
+    fn steps(&self) -> (Vec<Band>, [Vec<f64>; 2]) {
         let pair = self.pair;
-        let first = pair.first_difference.map_or([None, None], |line| pair.lines[line].rows);
+        let first = self.marked().map_or([None, None], |line| pair.lines[line].rows);
         let columns = [0, 1].map(|index| {
             let side = &pair.sides[index];
             let grid = Grid::of(&side.columns, self.side_width, self.language);
@@ -101,11 +135,12 @@ impl Painter<'_> {
             Column { start: Drawn::start(side.columns.len()), header, rows, grid }
         });
 
-        match (self.is_beside, pair.lines.is_empty()) {
+        let bands = match (self.is_beside, pair.lines.is_empty()) {
             (true, false) => self.level(&columns),
             (true, true) => self.independent(&columns),
             (false, _) => self.stacked(&columns),
-        }
+        };
+        (bands, [0, 1].map(|side| columns[side].grid.edges.iter().map(|edge| edge + self.left(side)).collect()))
     }
 
     /// Equal rows are level.
@@ -114,7 +149,7 @@ impl Painter<'_> {
         let mut previous = [None, None];
         for (index, line) in self.pair.lines.iter().enumerate() {
             let mut strip = self.line(columns, line.rows, previous);
-            if self.pair.first_difference == Some(index) {
+            if self.marked() == Some(index) {
                 let above = self.line_of(difference::LABEL_PX, columns, [None, None], previous);
                 difference::mark(&mut strip, &above.svg, (0.0, 2.0 * self.side_width), self.language);
             }
@@ -161,7 +196,7 @@ impl Painter<'_> {
             let first = common.iter().filter(|line| line.rows[side].is_some()).count();
             for (row, drawn) in column.rows.iter().enumerate().skip(first) {
                 let mut strip = drawn.strip.clone();
-                if first_difference.is_some_and(|line| lines[line].rows[side] == Some(row)) {
+                if self.marked().is_some_and(|line| lines[line].rows[side] == Some(row)) {
                     let above = column.above(row.checked_sub(1)).continued(&column.grid, (0.0, difference::LABEL_PX));
                     difference::mark(&mut strip, &above, (0.0, self.side_width), self.language);
                 }

@@ -7,6 +7,7 @@ use crate::flow::Area;
 use crate::panel::Subject;
 use crate::path::written;
 use crate::svg::{self, ColourScheme, Document};
+use faultline_figure::Resolved;
 use faultline_figure::pair::Pair;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::Outline;
@@ -51,6 +52,14 @@ impl Stage {
     }
 }
 
+/// The subject of a single run's steps, if it is worth the room below them.
+pub fn subject_below(figure: &Resolved, width: f64) -> Option<Subject> {
+    if figure.picture() != Diagram::Steps {
+        return None;
+    }
+    Some(Subject::of(figure.run(), width)).filter(|subject| subject.topic.adds_to(figure.run()))
+}
+
 /// The height that an embed of this width needs for the steps, or for the subject alone.
 pub fn height(run: &Run, picture: Diagram, width: f64, language: Language) -> f64 {
     let event = run.outline().opening_event(run, picture);
@@ -72,7 +81,7 @@ pub fn pair_height(run: &Run, other: &Run, width: f64, language: Language) -> f6
 }
 
 /// The subject at one event, centred in this width.
-pub(super) fn subject_strip(
+pub(crate) fn subject_strip(
     subject: &Subject,
     (run, event): (&Run, EventIndex),
     width: f64,

@@ -13,7 +13,7 @@ pub(super) const SMALL_STRONG: Style = Style { class: "heading small middle", si
 
 /// It has room for Han characters, whose fonts are taller.
 pub(super) const LINE_PX: f64 = 19.0;
-const BASELINE_PX: f64 = 14.0;
+pub(super) const BASELINE_PX: f64 = 14.0;
 /// Above and below a row's contents.
 pub(super) const PADDING_PX: f64 = 5.0;
 /// At either side of the text in a box.
@@ -30,7 +30,7 @@ pub struct Strip {
 }
 
 /// Wrapped text.
-pub(super) struct Block {
+pub(crate) struct Block {
     lines: Vec<String>,
     style: Style<'static>,
     pub width: f64,
@@ -98,7 +98,7 @@ impl Block {
 }
 
 /// A word that is wider than a line, such as a program's identifier, is broken anywhere.
-fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
+pub(crate) fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
     let mut lines = Vec::new();
     for mut line in wrapped_by_phrase(text, room, style.size).into_iter().filter(|line| !line.is_empty()) {
         let overflow = |line: &str| {
@@ -118,14 +118,14 @@ fn lines(text: &str, style: Style, room: f64) -> Vec<String> {
 
 impl Strip {
     /// Adds another strip, with its top left corner at this point.
-    pub(super) fn add(&mut self, other: &Strip, (x, y): (f64, f64)) {
+    pub(crate) fn add(&mut self, other: &Strip, (x, y): (f64, f64)) {
         self.svg += &svg::moved(&other.svg, x, y);
         self.boxes.extend(other.boxes.iter().map(|area| Area { x: area.x + x, y: area.y + y, ..*area }));
         self.height = self.height.max(y + other.height);
     }
 
     /// Writes a block that is anchored at `x`, from `top` down. `tone` is the class of its colour.
-    pub(super) fn write(&mut self, block: &Block, tone: &str, x: f64, top: f64) {
+    pub(crate) fn write(&mut self, block: &Block, tone: &str, x: f64, top: f64) {
         let class = format!("{tone} {}", block.style.class);
         for (line, number) in block.lines.iter().zip(0u32..) {
             let y = top + f64::from(number) * LINE_PX;

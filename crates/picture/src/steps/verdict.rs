@@ -8,7 +8,7 @@ use faultline_scenario::outline::{Ending, Row};
 use faultline_text::Language;
 
 /// Draws it between two edges, and returns the height of its middle.
-pub(super) fn draw(
+pub(crate) fn draw(
     strip: &mut Strip,
     (left, right): (f64, f64),
     (row, ending): (&Row, Ending),

@@ -3,7 +3,7 @@
 use crate::interview::Alternatives;
 use faultline_chapters::live::Outcome;
 use faultline_chapters::{Chapter, asking};
-use faultline_picture::steps::stage::suited_to;
+use faultline_figure::subject::suited_to;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;

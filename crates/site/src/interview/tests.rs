@@ -3,8 +3,8 @@
 use super::*;
 use faultline_catalogue::CATALOGUE;
 use faultline_chapters::Step;
+use faultline_figure::subject::suited_to;
 use faultline_index::interview::Stop;
-use faultline_picture::steps::stage::suited_to;
 use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::outline::{Outline, RowKind};
 use faultline_scenario::run::Run;

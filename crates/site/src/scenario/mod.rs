@@ -12,7 +12,7 @@ use crate::failure::Failure;
 use crate::files::SCENARIOS;
 use crate::shell::Shell;
 use crate::svg;
-use faultline_picture::steps::stage::suited_to;
+use faultline_figure::subject::suited_to;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 use faultline_scenario::run::Run;

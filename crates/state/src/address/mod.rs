@@ -6,8 +6,8 @@ use super::exploring::design;
 use super::exploring::inquiry::{self, SubmittedTask};
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
+use faultline_figure::subject::suited_to;
 use faultline_figure::talk::Talk;
-use faultline_picture::steps::stage::suited_to;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::{self, Diagram, Link};
 use faultline_scenario::parsing::ParseError;
@@ -167,10 +167,18 @@ fn talk(next: &mut State, text: &str) {
     }
 }
 
-/// Opens a scene of a talk, paused at its start.
+/// Opens a scene of a talk, paused at its start unless it is Live.
 pub fn open_scene(state: &mut State, link: Link) {
     let at = link.at;
+    // A slide looks the same on every machine.
+    let preferred = state.preferred_picture.take();
     open(state, link);
+    state.picture = Some(state.chosen_diagram());
+    state.preferred_picture = preferred;
+    if state.bench.is_live() {
+        return;
+    }
+
     state.bench.playing = false;
     if at.is_none() {
         state.bench.seek(state.bench.plays_from());
@@ -327,7 +335,7 @@ fn open(state: &mut State, mut link: Link) {
     match link.at {
         _ if state.frame.reveals => {
             state.bench.touched = true;
-            state.bench.seek(0);
+            state.bench.seek(state.bench.outline().steps.first().copied().unwrap_or(0));
         }
         Some(at) => {
             let event = state.bench.run.trace.event_at(at);

@@ -40,9 +40,9 @@ pub fn header(app: &AppContext) -> Html {
                     { answer_box(app) }
                     { caveats(app) }
                 } else if let Some(spec) = player.written().filter(|_| is_subject_alone) {
-                    <p class="answer muted small">{ app.text(&player.run.renamed(&spec.0.answer)) }</p>
+                    <p class="answer muted small">{ app.text(&spec.0.answer) }</p>
                 }
-                { figure_notice(app) }
+                if !app.state.frame.embedded { { figure_notice(app) } }
             </div>
             // Live has the verdict at its playhead, and so have steps that are revealed.
             if !player.is_live() && !app.state.frame.reveals { { headline(&app.view_context()) } }
@@ -51,8 +51,8 @@ pub fn header(app: &AppContext) -> Html {
     }
 }
 
-/// The condition keeps the notice out of the initial load.
-pub(super) fn figure_notice(app: &AppContext) -> Html {
+/// An embed has it in its footer. The condition keeps it out of the initial load.
+pub fn figure_notice(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.values.figure_edits().is_some());
     html! { if has_edits { <Notice app={app.clone()} /> } }
@@ -63,10 +63,13 @@ pub(super) fn figure_notice(app: &AppContext) -> Html {
 fn Question(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let (title, changed) = &*use_memo((player.run.clone(), player.beside.clone()), |_| heading(player));
+    // As in an image, an author's caption takes its place in an embed.
+    let is_replaced = app.state.frame.embedded && player.run.edited_caption().is_some();
+    let is_shown = player.beside.is_none() && !app.state.frame.reveals && !is_replaced;
     html! {
         <>
             <h1 class="question">{ app.text(title) }</h1>
-            if let Some(changed) = changed.as_ref().filter(|_| player.beside.is_none() && !app.state.frame.reveals) {
+            if let (Some(changed), true) = (changed, is_shown) {
                 <p class="variation">{ app.text(changed) }</p>
             }
         </>
@@ -97,7 +100,7 @@ fn answer(app: &AppContext) -> Html {
     html! {
         <>
             if player.run.edited_caption().is_none() {
-                <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&player.run.renamed(&spec.0.answer)) }</p>
+                <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
             }
             { non_default(&player.run.scenario).map(|settings| folded(&words::SETTINGS_USED, &settings, app.language())) }
             { left_open(&player.run).map(|window| folded(&words::SIMULATED_TIME, &window, app.language())) }

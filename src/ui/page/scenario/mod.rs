@@ -32,6 +32,7 @@ use drawer::Drawer;
 use faultline_scenario::link::{Diagram, Picture};
 use faultline_state::words;
 use faultline_text::Text;
+pub use header::figure_notice;
 use header::header;
 use sections::sections;
 pub use suggestions::SECTION_ID;
@@ -103,6 +104,7 @@ pub fn embed(app: &AppContext) -> Html {
                 { stage(app) }
             }
             { embedding::section(app) }
+            if !app.state.frame.reveals { { figure_notice(app) } }
         </div>
     }
 }
@@ -115,7 +117,7 @@ fn stage(app: &AppContext) -> Html {
 
     // The scrubber's marks would give the ending away.
     if app.state.frame.reveals {
-        return html! { <div class="stage reveals">{ caption(app) }{ picture(app) }<Reveal app={app.clone()} /></div> };
+        return html! { <Reveal key={app.state.bench.run.digest.0} app={app.clone()} /> };
     }
 
     let is_embedded = app.state.frame.embedded;

@@ -7,7 +7,7 @@ use crate::ui::deferred::{Content, Deferred};
 use crate::ui::page::subjects::chapter;
 use crate::ui::player::picture_switch::picture_switch;
 use faultline_index::subjects::subject_of;
-use faultline_state::words;
+use faultline_state::{resolved, words};
 use yew::prelude::*;
 
 pub(super) fn screen(app: &AppContext) -> Html {
@@ -20,6 +20,7 @@ pub(super) fn screen(app: &AppContext) -> Html {
         <div class={classes!("screen", "sandbox", is_compact.then_some("compact"))}>
             <Deferred content={Content::Static(app.clone(), header)} />
             { stage(app) }
+            if app.state.frame.embedded { { figure_notice(app) } }
         </div>
     }
 }
@@ -29,7 +30,7 @@ fn header(app: &AppContext) -> Html {
     let Some(spec) = player.run.scenario.sandbox().map(|sandbox| &sandbox.spec) else { return Html::default() };
     let subject = subject_of(spec.id).filter(|_| !app.state.frame.embedded);
     let topic = subject.and_then(|(_, subject)| chapter(subject, app.language()));
-    let hint = player.run.edited_caption().cloned().unwrap_or_else(|| player.run.renamed(&spec.answer));
+    let hint = resolved::of(&app.state).hint().map(|hint| app.text(hint));
     // On a small screen, the tries take the hint's place.
     let is_optional = player.is_live() && !app.state.tries().is_empty() && player.run.edited_caption().is_none();
 
@@ -38,10 +39,10 @@ fn header(app: &AppContext) -> Html {
             <h1 class="question">{ app.text(&player.title()) }</h1>
             { picture_switch(app) }
             <p>
-                if !app.state.frame.read_only { <span class={is_optional.then_some("optional")}>{ app.text(&hint) }{ " " }</span> }
+                if !app.state.frame.read_only { <span class={is_optional.then_some("optional")}>{ hint }{ " " }</span> }
                 if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
             </p>
-            { figure_notice(app) }
+            if !app.state.frame.embedded { { figure_notice(app) } }
             if let Some(warning) = &player.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
         </div>
     }

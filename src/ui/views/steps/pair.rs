@@ -1,12 +1,10 @@
 //! The pair: the run beside another, with their first difference marked.
 
-use super::rows::spoken;
 use super::scrolling::{EarlierSteps, scroll_to_playhead};
 use super::{CURRENT_ID, svg, use_size};
 use crate::ui::context::{AppContext, AppProps};
 use faultline_figure::pair::Pair;
-use faultline_picture::steps::pair::{Band, Contents, PairPicture};
-use faultline_scenario::outline::Row;
+use faultline_picture::steps::pair::{Band, Contents, PairPicture, rows_of, spoken};
 use faultline_sim::trace::EventIndex;
 use faultline_state::Action;
 use faultline_text::Text;
@@ -97,7 +95,7 @@ fn draw(app: &AppContext, width: i32) -> Option<Drawn> {
         let rows = rows_of(&pair, band);
         Line {
             picture: picture(band),
-            spoken: spoken_band(app, &pair, band),
+            spoken: spoken(&pair, band, app.language()),
             event: rows[pair.own].map(|row| row.event),
             is_step: rows.iter().flatten().any(|row| row.number.is_some()),
             is_heading: matches!(band.contents, Contents::Heading(_)),
@@ -107,20 +105,4 @@ fn draw(app: &AppContext, width: i32) -> Option<Drawn> {
         header: is_level.then(|| (picture(&bands[0]), bands[0].strip.height)),
         lines: bands[usize::from(is_level)..].iter().map(line).collect(),
     })
-}
-
-fn rows_of<'a>(pair: &'a Pair, band: &Band) -> [Option<&'a Row>; 2] {
-    let Contents::Rows(rows) = band.contents else { return [None, None] };
-    [0, 1].map(|side| pair.sides[side].rows.get(rows[side]?))
-}
-
-/// A row that both runs have is read once.
-fn spoken_band(app: &AppContext, pair: &Pair, band: &Band) -> String {
-    let title = |side: usize| app.text(&pair.sides[side].title);
-    let sentences: Vec<String> = match (band.contents, rows_of(pair, band)) {
-        (Contents::Heading(sides), _) => (0..2).filter(|side| sides[*side]).map(title).collect(),
-        (_, [Some(row), _] | [_, Some(row)]) if row.is_quiet => vec![spoken(app, row)],
-        (_, rows) => (0..2).filter_map(|side| Some(format!("{}: {}", title(side), spoken(app, rows[side]?)))).collect(),
-    };
-    sentences.join(" ")
 }

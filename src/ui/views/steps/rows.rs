@@ -4,8 +4,8 @@ use super::{CURRENT_ID, on_fold};
 use crate::ui::context::{AppContext, Dispatcher};
 use crate::ui::environment;
 use crate::ui::faults::targets::anchor_of;
+use faultline_picture::steps::spoken;
 use faultline_scenario::outline::{Ending, Row, RowKind};
-use faultline_scenario::words::instant;
 use faultline_state::selection::Anchor;
 use faultline_state::{Action, PlayerState, Pointing};
 use faultline_text::say;
@@ -32,7 +32,7 @@ pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
         html! {
             <li {class} {id} aria-current={(Some(index) == current).then_some("step")} onclick={on_click(&app.dispatcher, index)}>
                 { picture.clone() }
-                <span class="unseen">{ spoken(app, row) }</span>
+                <span class="unseen">{ spoken(row, app.language()) }</span>
                 { fold_button(app, row) }
             </li>
         }
@@ -49,13 +49,6 @@ pub(super) fn list(app: &AppContext, pictures: &[Html]) -> Html {
 fn current_row(player: &PlayerState) -> Option<usize> {
     let outline = player.outline();
     outline.rows[..outline.reached(player.cursor)].iter().rposition(|row| row.number.is_some())
-}
-
-pub(super) fn spoken(app: &AppContext, row: &Row) -> String {
-    let number = row.number.map(|number| format!("{number}."));
-    let time = row.at.map(|at| format!("({})", instant(at)));
-    let note = row.note.as_ref().map(|note| format!("({})", app.text(note)));
-    [number, time, Some(app.text(&row.sentence)), note].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 fn fold_button(app: &AppContext, row: &Row) -> Option<Html> {

@@ -15,7 +15,7 @@ use yew::prelude::*;
 const BLANK_PX: i32 = 6;
 
 /// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.
-pub(super) fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
+pub fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
     let Some((container, header_px)) = container.cast::<Element>().zip(header_px) else { return };
     let Some(row) = environment::element(CURRENT_ID).and_then(|row| row.dyn_into::<HtmlElement>().ok()) else {
         return container.set_scroll_top(0);
@@ -28,14 +28,14 @@ pub(super) fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct EarlierStepsProps {
+pub struct EarlierStepsProps {
     pub container: NodeRef,
     pub language: Language,
 }
 
 /// A button that scrolls back to the first step. It belongs in the list's header.
 #[component]
-pub(super) fn EarlierSteps(EarlierStepsProps { container, language }: &EarlierStepsProps) -> Html {
+pub fn EarlierSteps(EarlierStepsProps { container, language }: &EarlierStepsProps) -> Html {
     let count = use_state_eq(|| 0);
     use_effect_with(container.clone(), {
         let count = count.clone();

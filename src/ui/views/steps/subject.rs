@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct SubjectProps {
+pub struct SubjectProps {
     pub app: AppContext,
     pub subject: Shared<Subject>,
     /// The height to fit into, if it is limited.
@@ -19,7 +19,7 @@ pub(super) struct SubjectProps {
 }
 
 #[component]
-pub(super) fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectProps) -> Html {
+pub fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectProps) -> Html {
     let player = &app.state.bench;
     let fitted = use_memo((subject.clone(), *room), |(subject, room)| {
         Shared::new(Subject::clone(subject).within(room.map_or(f64::INFINITY, f64::from)))

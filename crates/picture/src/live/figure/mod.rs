@@ -11,6 +11,7 @@ pub use sheet::{Cell, Sheet};
 
 use super::Stage;
 use crate::flow::Area;
+use crate::steps::Strip;
 use crate::svg::{self, ColourScheme, Document};
 use faultline_scenario::live::{Observer, Pace};
 use faultline_scenario::run::Run;
@@ -32,12 +33,23 @@ pub struct Figure<'a> {
     pub title: &'a str,
     /// The run's link, which the file carries.
     pub address: &'a str,
+    /// Below everything else.
+    pub footer: Strip,
 }
 
 impl<'a> Figure<'a> {
     /// For both themes, without a title.
     pub fn of(run: &'a Run, pace: &'a Pace, language: Language, width: f64) -> Figure<'a> {
-        Figure { run, pace, language, width, colour_scheme: ColourScheme::Both, title: "", address: "" }
+        Figure {
+            run,
+            pace,
+            language,
+            width,
+            colour_scheme: ColourScheme::Both,
+            title: "",
+            address: "",
+            footer: Strip::default(),
+        }
     }
 
     /// One frame as an SVG file.
@@ -71,6 +83,6 @@ impl<'a> Figure<'a> {
     fn write(&self, height: f64, elements: &str, style: &str) -> String {
         let mut ground = String::new();
         svg::rect(&mut ground, "ground", Area { x: 0.0, y: 0.0, width: self.width, height }, 0.0);
-        self.document((self.width, height)).write(&(ground + elements), self.colour_scheme, style)
+        self.document((self.width, height)).write_above(&(ground + elements), &self.footer, self.colour_scheme, style)
     }
 }

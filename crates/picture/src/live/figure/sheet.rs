@@ -11,7 +11,7 @@ const COLUMNS: usize = 6;
 /// Sizes are in pixels.
 #[non_exhaustive]
 pub struct Sheet {
-    /// The drawings on a transparent background.
+    /// The drawings on a transparent background, above the figure's footer.
     pub svg: String,
     pub size: (usize, usize),
     pub frame_size: (usize, usize),
@@ -56,8 +56,10 @@ impl Animation<'_> {
             cells[index] = Some(cell);
         }
 
-        let svg = self.figure.document((width as f64, height as f64)).write(&elements, self.figure.colour_scheme, "");
-        Sheet { svg, size: (width, height), frame_size, cells, frames: self.frames }
+        let footer = &self.figure.footer;
+        let document = self.figure.document((width as f64, height as f64));
+        let svg = document.write_above(&elements, footer, self.figure.colour_scheme, "");
+        Sheet { svg, size: (width, height + footer.height as usize), frame_size, cells, frames: self.frames }
     }
 }
 

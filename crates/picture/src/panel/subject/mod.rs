@@ -226,7 +226,6 @@ impl Subject {
     }
 }
 
-/// Whether a run is long enough to have rates. If it corrupts data, the few messages that do so matter more.
 /// Draws a panel that has a large form, and returns its height.
 fn large_panel(canvas: &mut Canvas, kind: Kind, width: f64, scene: &Scene) -> Option<f64> {
     scene.panels.iter().find_map(|panel| match (panel, kind) {

@@ -1,0 +1,15 @@
+//! The figure on the screen, as the link to it resolves.
+
+use crate::{PlayerState, State};
+use faultline_figure::Resolved;
+use faultline_scenario::link::Diagram;
+
+/// What [`address::to_share`](crate::address::to_share) shows in any outlet.
+pub fn of(state: &State) -> Resolved<'_> {
+    with_picture(&state.bench, state.chosen_diagram())
+}
+
+pub(crate) fn with_picture(player: &PlayerState, picture: Diagram) -> Resolved<'_> {
+    let other = if picture == Diagram::Pair { player.other_run() } else { None };
+    Resolved::of_parts(&player.run, player.entry.map(|spec| spec.0), picture, other)
+}
