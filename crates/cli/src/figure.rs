@@ -5,6 +5,7 @@ use crate::options::Parsed;
 use crate::{Failure, input};
 use clap::ArgMatches;
 use faultline_content::document::{Document, Error, Node};
+use faultline_content::figure::{self, Author, Entry, Value, Words};
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::text::RUN;
 use faultline_figure::edits::{Change, changed};
@@ -21,10 +22,6 @@ use faultline_text::Text;
 const COMMENT: &str = "#|";
 /// Far more than the edits that a link can hold, with the longest link.
 const BYTES_MAX: usize = 256 * 1024;
-
-const KEYS: [&str; 10] =
-    [RUN, "title", "caption", "names", "columns", "keep", "omit", "culprit", "hide-tags", "without"];
-const ROW: &str = "row";
 
 /// Edits as text, whose lines have the numbers of their file.
 pub(crate) struct Edits(Document);
@@ -73,7 +70,7 @@ impl Edits {
         // Quarto's options have the same prefix, but are YAML.
         let edit = |line: &'_ str| {
             let line = line.strip_prefix(COMMENT)?.trim_start();
-            let key = line.split(['.', '=', ' ']).next().filter(|key| KEYS.contains(key) || *key == ROW);
+            let key = line.split(['.', '=', ' ']).next().filter(|key| Author::User.keys().contains(key));
             key.map(|_| line.to_owned())
         };
         let lines: Vec<String> = source.lines().map(|line| edit(line).unwrap_or_default()).collect();
@@ -122,87 +119,70 @@ impl Edits {
 
     /// Each with its place.
     fn edits(&self) -> Read<Vec<(Annotation, Node<'_>)>> {
-        let root = self.0.root().with_keys(&[&KEYS[..], &[ROW]].concat())?;
         let mut edits = Vec::new();
-        for (key, node) in root.entries()? {
-            match key {
-                "title" => edits.push((Annotation::Title(filled(node)?), node)),
-                "caption" => edits.push((Annotation::Caption(text(node)?), node)),
-                "culprit" => edits.push((Annotation::Culprit(name(node)?), node)),
-                "columns" => edits.push((Annotation::Columns(names(node)?.into()), node)),
-                "hide-tags" => edits.push((Annotation::HideTags(names(node)?.into()), node)),
-                "keep" | "omit" | "without" => {
-                    for item in node.items()? {
-                        edits.push((listed(key, item)?, item));
-                    }
-                }
-                "names" => {
-                    for (id, node) in node.entries()? {
-                        edits.push((Annotation::Rename(cleaned(id).into(), filled(node)?), node));
-                    }
-                }
-                ROW => {
-                    for (row, node) in node.entries()? {
-                        edits.extend(of_row(cleaned(row).into(), node)?);
-                    }
-                }
-                _ => {}
-            }
+        for entry in figure::read(self.0.root(), Author::User)? {
+            add(entry, &mut edits)?;
         }
 
-        edits.iter().try_for_each(|(edit, node)| encoding::check(edit).map_err(|why| node.error(why)))?;
+        for (edit, place) in &edits {
+            encoding::check(edit).map_err(|why| place.error(why))?;
+        }
         Ok(edits)
     }
 }
 
-fn of_row(row: Name, node: Node<'_>) -> Read<Vec<(Annotation, Node<'_>)>> {
-    let edit = |(key, node)| {
-        let edit = match key {
-            "label" => Annotation::Label(row.clone(), filled(node)?),
-            "note" => Annotation::Note(row.clone(), text(node)?),
-            _ => Annotation::Fold(row.clone(), text(node)?),
-        };
-        Ok((edit, node))
-    };
-    node.with_keys(&["label", "note", "fold"])?.entries()?.into_iter().map(edit).collect()
-}
-
-/// One item of a list.
-fn listed(key: &str, item: Node) -> Read<Annotation> {
-    let unknown = || item.error(format!("expected one of {}", Extra::ALL.map(Extra::word).join(", ")));
-    Ok(match key {
-        "keep" => Annotation::Keep(vec![name(item)?].into()),
-        "omit" => Annotation::Omit(vec![name(item)?].into()),
-        _ => Annotation::Without(Extra::of(item.str()?).ok_or_else(unknown)?),
-    })
-}
-
-fn name(node: Node) -> Read<Name> {
-    Ok(cleaned(node.str()?).into())
-}
-
-fn names(node: Node) -> Read<Vec<Name>> {
-    node.items()?.into_iter().map(name).collect()
-}
-
-/// A string, or a table with `en`, `zh` or both. One language stands for the other.
-fn text(node: Node) -> Read<Text> {
-    let words = |node: Node| node.string().map(cleaned).ok_or_else(|| node.error("expected a string"));
-    let [en, zh] = match node.entries() {
-        Ok(_) => ["en", "zh"].map(|language| node.optional(language)),
-        Err(_) => [Some(node), None],
-    };
-    if node.entries().is_ok() {
-        node.with_keys(&["en", "zh"])?;
+/// An item of `keep`, `omit` or `without` is an edit of its own, so that an error names its line.
+fn add<'a>(Entry { value, place, .. }: Entry<'a>, edits: &mut Vec<(Annotation, Node<'a>)>) -> Read<()> {
+    match value {
+        Value::Title(words) => edits.push((Annotation::Title(filled(words, place)?), place)),
+        Value::Caption(words) => edits.push((Annotation::Caption(text(words)), place)),
+        Value::Rename(id, words) => edits.push((Annotation::Rename(name(id), filled(words, place)?), place)),
+        Value::Culprit(row) => edits.push((Annotation::Culprit(name(row)), place)),
+        Value::Columns(nodes) => edits.push((Annotation::Columns(names(&nodes).into()), place)),
+        Value::HideTags(tags) => edits.push((Annotation::HideTags(names(&tags).into()), place)),
+        Value::Label(row, words) => edits.push((Annotation::Label(name(row), filled(words, place)?), place)),
+        Value::Note(row, words) => edits.push((Annotation::Note(name(row), text(words)), place)),
+        Value::Fold(row, words) => edits.push((Annotation::Fold(name(row), text(words)), place)),
+        Value::Keep(rows) => {
+            for row in rows {
+                edits.push((Annotation::Keep(vec![name(row.text)].into()), row.place));
+            }
+        }
+        Value::Omit(rows) => {
+            for row in rows {
+                edits.push((Annotation::Omit(vec![name(row.text)].into()), row.place));
+            }
+        }
+        Value::Without(words) => {
+            for word in words {
+                edits.push((Annotation::Without(extra(&word)?), word.place));
+            }
+        }
+        _ => return Err(place.error("only the catalogue's figures have this key")),
     }
-
-    let either = en.or(zh).ok_or_else(|| node.error("expected a string, or `en` or `zh`"))?;
-    Ok(Text { en: words(en.unwrap_or(either))?.into(), zh: words(zh.unwrap_or(either))?.into() })
+    Ok(())
 }
 
-fn filled(node: Node) -> Read<Text> {
-    let text = text(node)?;
-    if text.en.is_empty() || text.zh.is_empty() { Err(node.error("expected a non-empty string")) } else { Ok(text) }
+fn extra(word: &figure::Name) -> Read<Extra> {
+    let unknown = || word.place.error(format!("expected one of {}", Extra::ALL.map(Extra::word).join(", ")));
+    Extra::of(word.text).ok_or_else(unknown)
+}
+
+fn name(text: &str) -> Name {
+    cleaned(text).into()
+}
+
+fn names(items: &[figure::Name]) -> Vec<Name> {
+    items.iter().map(|item| name(item.text)).collect()
+}
+
+fn text(words: Words) -> Text {
+    Text { en: cleaned(words.en).into(), zh: cleaned(words.zh).into() }
+}
+
+fn filled(words: Words, place: Node) -> Read<Text> {
+    let text = text(words);
+    if text.en.is_empty() || text.zh.is_empty() { Err(place.error("expected a non-empty string")) } else { Ok(text) }
 }
 
 /// The names that an edit could have meant.

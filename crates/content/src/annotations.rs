@@ -1,8 +1,8 @@
 //! Compiles `annotations.toml`. The names in it need a run, so the family's tests check them.
 
 use crate::document::{Document, Node, Result, list};
+use crate::figure::{self, Author, Entry, Name, Value, Words};
 
-const CHARTS_MAX: i64 = 16;
 const BORROWED: &str = "std::borrow::Cow::Borrowed";
 const FIGURE: &str = "faultline_protocol::annotation::Figure";
 
@@ -17,88 +17,48 @@ pub fn compile(document: Option<&Document>, scenarios: &Document) -> Result<Stri
     Ok(format!("pub static ANNOTATIONS: AnnotationTable = &[{table}];\n"))
 }
 
-fn scenario(node: Node) -> Result<String> {
-    node.with_keys(&[
-        "digest",
-        "keep",
-        "apart",
-        "omit",
-        "columns",
-        "idle",
-        "hide-tags",
-        "results",
-        "show",
-        "charts",
-        "subject-at",
-        "culprit",
-        "reason",
-        "row",
-    ])?;
-
-    let mut all = Vec::new();
-    for (key, variant) in [
-        ("keep", "Keep"),
-        ("apart", "Apart"),
-        ("omit", "Omit"),
-        ("columns", "Columns"),
-        ("idle", "Idle"),
-        ("hide-tags", "HideTags"),
-        ("results", "Results"),
-    ] {
-        if let Some(names) = node.optional(key) {
-            all.push(format!("{variant}({BORROWED}(&[{}]))", list(names.items()?, name)?));
-        }
-    }
-    if let Some(choice) = node.optional("show") {
-        all.push(format!("Show(Show::{})", show(choice)?));
-    }
-    if let Some(reason) = node.optional("reason") {
-        all.push(format!("Reason({})", reason.text()?));
-    }
-    if let Some(charts) = node.optional("charts") {
-        let position = |number: Node| Ok((number.number_in(1..=CHARTS_MAX)? - 1).to_string());
-        all.push(format!("Charts({BORROWED}(&[{}]))", list(charts.items()?, position)?));
-    }
-    for (key, variant) in [("subject-at", "SubjectAt"), ("culprit", "Culprit")] {
-        if let Some(event) = node.optional(key) {
-            all.push(format!("{variant}({})", name(event)?));
-        }
-    }
-
-    for (name, row) in node.entries_of("row")? {
-        row.with_keys(&["fold", "label", "detail", "note"])?;
-        for (key, variant) in [("fold", "Fold"), ("label", "Label"), ("detail", "Detail"), ("note", "Note")] {
-            if let Some(words) = row.optional(key) {
-                all.push(format!("{variant}({BORROWED}({name:?}), {})", words.text()?));
-            }
-        }
-    }
-
-    let mut all: Vec<String> = all.iter().map(|annotation| format!("Annotation::{annotation}")).collect();
-    all.extend(node.optional("digest").map(digest).transpose()?);
-    list(all, Ok)
+fn scenario(table: Node) -> Result<String> {
+    list(figure::read(table, Author::Catalogue)?, annotation)
 }
 
-fn name(node: Node) -> Result<String> {
-    Ok(format!("{BORROWED}({})", node.literal()?))
-}
-
-/// Only the tests read it, so the page is built without.
-fn digest(node: Node) -> Result<String> {
-    let digits = node.str()?;
-    match u32::from_str_radix(digits, 16) {
-        Ok(digest) if digits.len() == 8 => {
-            Ok(format!("#[cfg(not(target_family = \"wasm\"))] Annotation::Digest({digest})"))
+fn annotation(entry: Entry) -> Result<String> {
+    let variant = match entry.value {
+        // Only the tests read it, so the page is built without.
+        Value::Digest(digest) => {
+            return Ok(format!("#[cfg(not(target_family = \"wasm\"))] Annotation::Digest({digest})"));
         }
-        _ => Err(node.error("expected the first eight hexadecimal digits of the run's digest")),
-    }
+        Value::Keep(rows) => format!("Keep({})", names(rows)),
+        Value::Apart(rows) => format!("Apart({})", names(rows)),
+        Value::Omit(rows) => format!("Omit({})", names(rows)),
+        Value::Columns(nodes) => format!("Columns({})", names(nodes)),
+        Value::Idle(nodes) => format!("Idle({})", names(nodes)),
+        Value::HideTags(tags) => format!("HideTags({})", names(tags)),
+        Value::Results(results) => format!("Results({})", names(results)),
+        Value::Show(show) => format!("Show(Show::{show:?})"),
+        Value::Charts(positions) => format!("Charts({BORROWED}(&{positions:?}))"),
+        Value::SubjectAt(row) => format!("SubjectAt({})", name(row)),
+        Value::Culprit(row) => format!("Culprit({})", name(row)),
+        Value::Reason(words) => format!("Reason({})", text(words)),
+        Value::Fold(row, words) => format!("Fold({}, {})", name(row), text(words)),
+        Value::Label(row, words) => format!("Label({}, {})", name(row), text(words)),
+        Value::Detail(row, words) => format!("Detail({}, {})", name(row), text(words)),
+        Value::Note(row, words) => format!("Note({}, {})", name(row), text(words)),
+        Value::Title(_) | Value::Caption(_) | Value::Rename(..) | Value::Without(_) => {
+            return Err(entry.place.error("only a user's figure has this key"));
+        }
+    };
+    Ok(format!("Annotation::{variant}"))
 }
 
-fn show(choice: Node) -> Result<&'static str> {
-    match choice.str()? {
-        "steps" => Ok("Steps"),
-        "subject" => Ok("Subject"),
-        "both" => Ok("Both"),
-        other => Err(choice.error(format!("unknown picture `{other}`; expected steps, subject or both"))),
-    }
+fn name(name: &str) -> String {
+    format!("{BORROWED}({name:?})")
+}
+
+fn names(items: Vec<Name>) -> String {
+    let items: Vec<String> = items.iter().map(|item| name(item.text)).collect();
+    format!("{BORROWED}(&[{}])", items.join(", "))
+}
+
+fn text(Words { en, zh }: Words) -> String {
+    format!("Text::new({en:?}, {zh:?})")
 }

@@ -176,13 +176,19 @@ impl<'a> Node<'a> {
         Ok(format!("{:?}", self.str()?))
     }
 
-    /// A table with `en` and `zh`, as a Rust expression.
-    pub fn text(self) -> Result<String> {
+    /// The strings of a table with `en` and `zh`.
+    pub(crate) fn both_languages(self) -> Result<[&'a str; 2]> {
         if !matches!(self.value.kind, Kind::Table(_)) {
             return Err(self.error("expected both languages: write `<key>.en` and `<key>.zh`"));
         }
         self.with_keys(&["en", "zh"])?;
-        Ok(format!("Text::new({}, {})", self.get("en")?.literal()?, self.get("zh")?.literal()?))
+        Ok([self.get("en")?.str()?, self.get("zh")?.str()?])
+    }
+
+    /// A table with `en` and `zh`, as a Rust expression.
+    pub fn text(self) -> Result<String> {
+        let [en, zh] = self.both_languages()?;
+        Ok(format!("Text::new({en:?}, {zh:?})"))
     }
 
     /// The texts under these keys, as Rust fields of the same names.

@@ -8,6 +8,7 @@
 mod annotations;
 mod chapters;
 pub mod document;
+pub mod figure;
 mod index;
 mod interview;
 mod limits;

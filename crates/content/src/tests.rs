@@ -67,6 +67,15 @@ fn a_wrong_annotation_is_an_error_on_its_line() {
 }
 
 #[test]
+fn annotations_apply_in_the_order_of_their_keys_and_a_user_has_other_keys() {
+    let compiled =
+        |text| annotations::compile(Some(&document("a.toml", text)?), &document("scenarios.toml", SCENARIOS)?);
+    let code = compiled("[demo-crash]\nomit = ['a']\nkeep = ['b']").unwrap();
+    assert!(code.find("Keep(").unwrap() < code.find("Omit(").unwrap(), "{code}");
+    assert_error(compiled("[demo-crash]\ntitle = 'Ours'"), "a.toml:2: unknown key `title`; expected one of digest, ");
+}
+
+#[test]
 fn an_answer_must_use_its_required_terms() {
     let check = |term: &str| {
         let text = format!(
