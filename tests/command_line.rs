@@ -2,6 +2,8 @@
 
 #[path = "support/command.rs"]
 mod command;
+#[path = "command_line/counterexamples.rs"]
+mod counterexamples;
 #[path = "command_line/figures.rs"]
 mod figures;
 #[path = "support/lease.rs"]

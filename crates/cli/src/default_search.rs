@@ -3,7 +3,7 @@
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
 use super::verdicts::Printing;
-use super::{Failure, verdicts};
+use super::{Failure, counterexample, verdicts};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -24,7 +24,12 @@ pub(super) struct Searched {
     peak_memory_bytes: Option<u64>,
 }
 
-pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn explore(
+    options: &Options,
+    catalogue: Catalogue,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     let link = options.link(catalogue)?;
     let searched = Searched::of(&request(&link, &options.properties, options)?, catalogue)?;
     if options.json {
@@ -32,6 +37,7 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
     } else {
         searched.write(options.is_verbose, catalogue, out)?;
     }
+    counterexample::suggest(counterexample::of_report(&searched.report), options, catalogue, out, err)?;
     Ok(options.requirement.exit_code(&searched.report.verdicts, &searched.scenario))
 }
 

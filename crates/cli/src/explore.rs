@@ -3,7 +3,10 @@
 use super::memory::Memory;
 use super::options::{self, Parsed};
 use super::verdicts::Requirement;
-use super::{Failure, checked_property, default_search, designs, help, open_searchable, random_walk, sql, verdicts};
+use super::{
+    Failure, checked_property, counterexample, default_search, designs, help, open_searchable, random_walk, sql,
+    verdicts,
+};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
@@ -89,7 +92,8 @@ pub(super) fn command() -> Command {
                 "The default search is the page's: every kind of fault inside the assumptions, against all properties. Planned\n\
                  and random faults come first, then the proofs. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
-                 Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\n\
+                 Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\
+                 After a counterexample, it prints the `export` command that draws it on standard error, except with `--json`.\n\n\
                  For SQL, it searches every interleaving of the sessions at each of the engine's isolation levels; the chosen level\n\
                  gives the exit code. `--steps` limits the states of each search (by default {}), and `order=` is ignored.\n\
                  It also reads a server's deadlock report, in a .sql or .log file. docs/guide/sql.md describes the file and its options.\n\n\
@@ -167,9 +171,7 @@ impl<'a> Options<'a> {
             let from = scenario.protocol.id();
             return Err(input_error(format!("--from links to a run of {from}, but the scenario uses {named}")));
         }
-        if scenario.schedule.is_some() {
-            return Err(input_error(BY_ORDER.en.into_owned()));
-        }
+        require_timed(scenario)?;
         Ok(link)
     }
 
@@ -207,6 +209,14 @@ impl<'a> Options<'a> {
     }
 }
 
+/// A fixed interleaving has no instants at which to inject faults.
+pub(super) fn require_timed(scenario: &Scenario) -> Result<(), Failure> {
+    if scenario.schedule.is_some() {
+        return Err(input_error(BY_ORDER.en.into_owned()));
+    }
+    Ok(())
+}
+
 pub(super) fn property(scenario: &Scenario, id: &str) -> Result<&'static Property, Failure> {
     match checked_property(scenario, id).map_err(input_error)? {
         property if property.kind == PropertyKind::Sometimes => Err(input_error(format!(
@@ -233,16 +243,21 @@ pub(super) fn explore(
         return designs::explore(&options, arguments, catalogue, out, err);
     }
     if options.scenario.into_iter().chain(options.from).any(sql::is_named) {
-        return sql::explore(&options, arguments, out);
+        return sql::explore(&options, arguments, out, err);
     }
     match options.method {
-        Method::Default => default_search::explore(&options, catalogue, out),
-        Method::Faults => exhaustively(&options, catalogue, out),
-        Method::Exchanges => random_walk::explore(&options, catalogue, out),
+        Method::Default => default_search::explore(&options, catalogue, out, err),
+        Method::Faults => exhaustively(&options, catalogue, out, err),
+        Method::Exchanges => random_walk::explore(&options, catalogue, out, err),
     }
 }
 
-fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
+fn exhaustively(
+    options: &Options,
+    catalogue: Catalogue,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     let mut search = Search::new(options.request(catalogue)?);
     let parameters = search.parameters().clone();
     let memory = Memory::watch();
@@ -280,6 +295,7 @@ fn exhaustively(options: &Options, catalogue: Catalogue, out: &mut dyn Write) ->
             )?;
         }
     }
+    counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
     Ok(options.requirement.exit_code(&verdicts, &parameters.scenario))
 }
 

@@ -1,9 +1,11 @@
 //! `faultline export`: a run in another format, for posts, documents and other tools.
 
+use super::figure::Edits;
 use super::options::{self, Parsed};
-use super::{FINE, Failure, help};
+use super::{FINE, Failure, counterexample, help};
 use clap::{ArgMatches, Command};
 use faultline_export::{Export, Form};
+use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::live::horizon;
 use faultline_scenario::run::Run;
@@ -26,26 +28,53 @@ pub(super) fn command() -> Command {
         .arg(options::scenario_or_sql())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .arg(options::option("figure", "FILE", "A TOML file of edits: names, labels, notes and hidden rows"))
+        .args(counterexample::arguments())
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
              event, unless the link's `play=` selects a time range. With `picture=pair`, an image shows the run \
              before and after its edit, or beside the run that `beside=` names. A sandbox, or a link with `picture=live`, \
              shows Live. The page's Edit figure writes the edits for `--figure` with Copy as text. The link's `lang=` selects the language. `sql` gives \
              the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.\n\n\
+             With `--search`, it runs the default search of `explore`, and exports the counterexample: its steps, unless the \
+             link has another `picture=`. If there is none, it prints the verdict on standard error and exits with 1.\n\n\
              A SQL file exports as `svg`, `png`, `sql` or `json`: the run of its `order=`, or else its first counterexample, or else an example run.",
             &[
                 ("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid"),
+                ("Search a program, and draw its counterexample", "export 1/own --search --as svg"),
                 ("Print the statements of a deadlock", "export database-gap-locks-deadlock --as sql"),
             ],
         ))
 }
 
-pub(super) fn export(
-    link: &Link,
+/// `export --search`.
+pub(super) fn search(
+    link: Link,
+    catalogue: Catalogue,
     arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<i32, Failure> {
+    // Before the search, which may take a while.
+    let edits = Edits::of_option(arguments)?;
+
+    let report = counterexample::search(&link, arguments, catalogue)?;
+    match counterexample::of_report(&report) {
+        Some(found) => export(counterexample::figure(found, link, catalogue)?, edits, arguments, out, err),
+        None => counterexample::report_none(&report.brief, err),
+    }
+}
+
+pub(super) fn export(
+    link: Link,
+    edits: Option<Edits>,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
+    let link = &match edits {
+        Some(edits) => edits.applied_to(link)?,
+        None => link,
+    };
     let run = simulate(link);
     for warning in super::figure::warnings(link, &run) {
         writeln!(err, "warning: {warning}")?;

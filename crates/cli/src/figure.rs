@@ -28,16 +28,6 @@ pub(crate) struct Edits(Document);
 
 type Read<T> = Result<T, Error>;
 
-/// The link with the edits of `--figure`.
-pub(crate) fn of_option(link: Link, arguments: &ArgMatches) -> Result<Link, Failure> {
-    let Some(file) = arguments.text("figure") else { return Ok(link) };
-    let text = input::read(file).map_err(Failure::Input)?;
-
-    // Copy as text writes a fenced block.
-    let lines = text.lines().map(|line| if line.starts_with("```") { "" } else { line });
-    Edits::read(file, 0, &lines.collect::<Vec<_>>().join("\n"))?.applied_to(link)
-}
-
 /// What is wrong with the edits in a run's link.
 pub(crate) fn warnings(link: &Link, run: &Run) -> Vec<String> {
     let unapplied = run.figure_edits().map_or(Vec::new(), |_| with_pair(link, run, Draft::unapplied));
@@ -53,6 +43,16 @@ fn with_pair<T>(link: &Link, run: &Run, draft: fn(&Run, Option<&Run>) -> T) -> T
 }
 
 impl Edits {
+    /// Those of `--figure`.
+    pub fn of_option(arguments: &ArgMatches) -> Result<Option<Edits>, Failure> {
+        let Some(file) = arguments.text("figure") else { return Ok(None) };
+        let text = input::read(file).map_err(Failure::Input)?;
+
+        // Copy as text writes a fenced block.
+        let lines = text.lines().map(|line| if line.starts_with("```") { "" } else { line });
+        Edits::read(file, 0, &lines.collect::<Vec<_>>().join("\n")).map(Some)
+    }
+
     /// `text` follows this many lines of its file.
     pub fn read(file: &str, lines_before: usize, text: &str) -> Result<Edits, Failure> {
         if text.len() > BYTES_MAX {

@@ -7,6 +7,7 @@ mod check_program;
 mod compare;
 mod comparison_table;
 mod completions;
+mod counterexample;
 mod default_search;
 mod describe;
 mod designs;
@@ -53,6 +54,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Catalogue, Listed};
 use faultline_scenario::link::Link;
 use faultline_scenario::parsing::ParseError;
+use figure::Edits;
 use options::Parsed;
 use std::fmt;
 use std::io::{self, Write};
@@ -95,7 +97,7 @@ fn program() -> Command {
              \n\
              Exit codes:\n\
              - 0: success\n\
-             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, `linearizable` cannot decide, an answer does not pass `grade`, or `list` finds nothing\n\
+             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, `linearizable` cannot decide, an answer does not pass `grade`, `list` finds nothing, or `export --search` finds no counterexample\n\
              - 2: invalid input or an I/O error; the message is on standard error\n\
              - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked; with `--require-proof`, it did not verify every property",
             &[("Crash the coordinator of two-phase commit and print the trace", "run 2pc-coordinator-dies")],
@@ -199,7 +201,7 @@ fn execute(
         "check" if is_sql() => sql::check(arguments, out),
         "link" if is_sql() => sql::link(arguments, out),
         "source" if is_sql() => sql::source(arguments, out),
-        "export" if is_sql() => sql::export(arguments, out),
+        "export" if is_sql() => sql::export(arguments, out, err),
         "list" => match arguments.texts("words")[..] {
             [] => list::list(catalogue, json(), out),
             ref words => list::find(catalogue, &words.join(" "), json(), out),
@@ -225,7 +227,8 @@ fn execute(
         }
         "link" => program::link(&link()?, out),
         "source" => program::source(&link()?, out),
-        "export" => export::export(&figure::of_option(link()?, arguments)?, arguments, out, err),
+        "export" if arguments.get_flag("search") => export::search(searchable()?, catalogue, arguments, out, err),
+        "export" => export::export(link()?, Edits::of_option(arguments)?, arguments, out, err),
         "pages" => pages::pages(catalogue, arguments, out),
         "bench" if arguments.contains_id("scenario") => bench::bench(link()?.scenario, None, json(), out),
         "bench" => bench::bench(bench::default_workload(catalogue)?, load_test::first(catalogue), json(), out),

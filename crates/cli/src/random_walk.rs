@@ -1,7 +1,7 @@
 //! `faultline explore --by exchanges`: random walks in which one RPC round is one step.
 
 use super::explore::{Options, input_error, property};
-use super::{Failure, open_searchable, verdicts};
+use super::{Failure, counterexample, open_searchable, verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
@@ -43,7 +43,12 @@ fn request(options: &Options, catalogue: Catalogue) -> Result<SearchParameters, 
     Ok(SearchParameters { scenario, properties, aim: StopCondition::Each, steps_max, share: Share::WHOLE })
 }
 
-pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn explore(
+    options: &Options,
+    catalogue: Catalogue,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     let mut search = Search::new(request(options, catalogue)?);
     let start = Instant::now();
     let verdicts = search.run();
@@ -71,5 +76,6 @@ pub(super) fn explore(options: &Options, catalogue: Catalogue, out: &mut dyn Wri
         writeln!(out, "time        {seconds:.3} s\n{}", report.sentence)?;
         verdicts::write(&verdicts, scenario, catalogue, out)?;
     }
+    counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
     Ok(options.requirement.exit_code(&verdicts, scenario))
 }

@@ -1,6 +1,6 @@
 //! The generator of `docs/reference/cli.md`, and a test that runs every example in it and in the help.
 
-use super::tests::cli_with_catalogue;
+use super::tests::{cli_with_catalogue, is_hint};
 use super::{BAD_INPUT, FINE, UNEXPECTED, help, program};
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
@@ -117,7 +117,9 @@ fn every_command_has_an_example_and_every_example_runs() {
             // This needs a built site, so here it only gets as far as reading it. The browser tests run it on one.
             assert!(code == BAD_INPUT && err.contains("index.html cannot be read"), "{line}: {err}");
         } else {
-            assert_eq!((code, err.as_str(), out.is_empty()), (expected, "", false), "{line}");
+            let has_hint = words[0] == "explore" && expected == UNEXPECTED;
+            let is_quiet = if has_hint { is_hint(&err) } else { err.is_empty() };
+            assert_eq!((code, is_quiet, out.is_empty()), (expected, true, false), "{line}: {err}");
         }
     }
     fs::remove_dir_all(folder).unwrap();

@@ -11,13 +11,18 @@ use faultline_sim::show::Panel;
 use faultline_sim::trace::StepKind;
 use std::io::Write;
 
-/// The run of a counterexample, about the property that it violates if that is known.
-pub(super) fn run(link: &str, property: Option<&str>, catalogue: Catalogue) -> Result<Run, Failure> {
-    let mut scenario = Link::read(link, catalogue)?.scenario;
-    if let Some(property) = property.and_then(|id| scenario.property(id).ok()) {
-        scenario.about = Some(About::only(property.id));
+/// The link of a counterexample, about the property that it violates if that is known.
+pub(super) fn link(text: &str, property: Option<&str>, catalogue: Catalogue) -> Result<Link, Failure> {
+    let mut link = Link::read(text, catalogue)?;
+    if let Some(property) = property.and_then(|id| link.scenario.property(id).ok()) {
+        link.scenario.about = Some(About::only(property.id));
     }
-    Ok(Run::of(scenario))
+    Ok(link)
+}
+
+/// The run of that link.
+pub(super) fn run(text: &str, property: Option<&str>, catalogue: Catalogue) -> Result<Run, Failure> {
+    Ok(Run::of(link(text, property, catalogue)?.scenario))
 }
 
 /// Prints each row, and below it the last line of a program that it ran.

@@ -16,6 +16,11 @@ pub(super) fn cli(arguments: &[&str]) -> (i32, String, String) {
     (code, String::from_utf8(out).unwrap(), String::from_utf8(err).unwrap())
 }
 
+/// Whether standard error has only the command that draws a counterexample.
+pub(super) fn is_hint(err: &str) -> bool {
+    err.trim().starts_with(counterexample::HINT) && err.trim().lines().count() == 1
+}
+
 fn lines(out: &str) -> Vec<Value> {
     out.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
 }

@@ -13,7 +13,7 @@ use crate::export::{self, Format};
 use crate::options::Parsed;
 use crate::search_report::Bounds;
 use crate::verdicts::Printing;
-use crate::{FINE, Failure, search_exit_code};
+use crate::{FINE, Failure, counterexample, search_exit_code};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use faultline_check::search::End;
@@ -61,7 +61,12 @@ fn refuse_options(names: &[&str], arguments: &ArgMatches) -> Result<(), Failure>
     Err(Failure::Input(format!("--{name} does not apply to SQL: {advice}")))
 }
 
-pub(super) fn explore(options: &Options, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn explore(
+    options: &Options,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<i32, Failure> {
     refuse_options(&["faults", "at-most", "from", "by"], arguments)?;
     let design = open(arguments)?.with_properties(&options.properties);
     let searched = progress::shown(|watch| Searched::of(&design, budget(options.steps), watch))?;
@@ -71,6 +76,9 @@ pub(super) fn explore(options: &Options, arguments: &ArgMatches, out: &mut dyn W
     } else {
         writeln!(out, "{}", searched.title())?;
         searched.write(options.is_verbose, out)?;
+    }
+    if searched.verdicts.has_violation() {
+        counterexample::suggest_search(options, out, err)?;
     }
     Ok(searched.exit_code(options.requirement))
 }
@@ -137,29 +145,41 @@ pub(super) fn source(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32,
 }
 
 /// Exports what the page shows for the link: the run of its `order`, or else the result of a search.
-pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    let design = open(arguments)?;
-    let language = design.language();
-    let link = design.to_string();
-    let answer = || design.answer(&design.link.options, budget(None), &mut |_| None);
-    let figure = || -> Result<String, Failure> {
-        let answer = answer()?;
-        let finding = answer.headline().ok_or_else(|| Failure::Input("there is no property to draw".to_owned()))?;
-        Ok(faultline_picture::sql::figure(&answer, finding, language, design.colour_scheme(), &link))
+pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn Write) -> Result<i32, Failure> {
+    let format = *arguments.value::<Format>("as");
+    if !matches!(format, Format::Png | Format::Text(Form::Picture | Form::Sql | Form::Json)) {
+        return Err(Failure::Input("SQL has no export in this format; use --as svg, png, sql or json".into()));
+    }
+
+    let mut design = open(arguments)?;
+    let answer = if arguments.get_flag("search") {
+        let narrowed = design.with_properties(&arguments.texts("property"));
+        let searched = progress::shown(|watch| Searched::of(&narrowed, budget(arguments.number("steps")), watch))?;
+        if !searched.verdicts.has_violation() {
+            return counterexample::report_none(&searched.brief(), err);
+        }
+        design = searched.design;
+        searched.answer
+    } else {
+        design.answer(&design.link.options, budget(None), &mut |_| None)?
     };
 
-    let file = match *arguments.value::<Format>("as") {
-        Format::Text(Form::Picture) => figure()?.into_bytes(),
-        Format::Png => export::png(&figure()?, language, &link)?,
-        Format::Text(Form::Sql) => script(&answer()?, language)?.into(),
+    let file = match format {
+        Format::Png => export::png(&figure(&design, &answer)?, design.language(), &design.to_string())?,
+        Format::Text(Form::Sql) => script(&answer, design.language())?.into(),
         Format::Text(Form::Json) => {
-            let run = design.clone().with_option("order", &shown_run(&answer()?).order.to_string())?;
+            let run = design.with_option("order", &shown_run(&answer).order.to_string())?;
             json::run_lines(&run, &run.replay()?).into_bytes()
         }
-        _ => return Err(Failure::Input("SQL has no export in this format; use --as svg, png, sql or json".into())),
+        _ => figure(&design, &answer)?.into_bytes(),
     };
     out.write_all(&file)?;
     Ok(FINE)
+}
+
+fn figure(design: &Design, answer: &Answer) -> Result<String, Failure> {
+    let finding = answer.headline().ok_or_else(|| Failure::Input("there is no property to draw".to_owned()))?;
+    Ok(faultline_picture::sql::figure(answer, finding, design.language(), design.colour_scheme(), &design.to_string()))
 }
 
 fn script(answer: &Answer, language: Language) -> Result<&str, Failure> {

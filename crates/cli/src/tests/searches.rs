@@ -39,7 +39,7 @@ fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
 fn explore_reports_its_coverage() {
     let (code, out, err) = cli_with_catalogue(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
     // The chosen crash is inside the assumptions, and without a restart it blocks the databases.
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
     assert!(out.contains("violated      nobody-stays-in-doubt\n"), "{out}");
 
     let safety = ["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1", "--property", "agreement"];
