@@ -74,6 +74,21 @@ fn an_edit_that_does_not_apply_is_an_error_on_its_line() {
 }
 
 #[test]
+fn a_character_that_no_font_has_is_a_warning_in_png_and_gif() {
+    let edits = file("emoji.toml", "names.c = \"→ 🦀\"\n");
+    for format in ["png", "gif"] {
+        let arguments = ["export", "1/2pc-all-yes?play=-1ms", "--figure", &edits, "--as", format].map(str::to_owned);
+        let mut image = Vec::new();
+        let mut err = Vec::new();
+        let code = faultline::command::main(Catalogue(CATALOGUE), &arguments, &mut image, &mut err);
+
+        let err = String::from_utf8(err).unwrap();
+        assert!(code == FINE && !image.is_empty(), "{err}");
+        assert!(err.starts_with("warning: ") && err.contains("boxes: 🦀 (U+1F980). Replace them"), "{err}");
+    }
+}
+
+#[test]
 fn a_block_gives_a_link_whose_text_gives_the_same_link() {
     let post = file("post.md", format!("Text\n\n```toml faultline\nrun = \"{RUN}\"\n{EDITS}```\n"));
     let (code, link, err) = streams(&["link", &post]);

@@ -5,6 +5,7 @@
 //! - Under Trunk, a development build gets its static pages (`page_cache.rs`) and the manual.
 //! - The worker's files move into a folder named after their content, so that a browser never pairs the page with a cached
 //!   worker of an earlier build.
+//! - Every build gets the fonts for its images (`fonts.rs`).
 //! - A release's scripts and style sheets are minified (`minify.rs`).
 
 use crate::builds::{self, Build};
@@ -12,7 +13,7 @@ use crate::bundle::Edition;
 use crate::process::{Outcome, both, root, run, say, target};
 use crate::split::WORKER_LOADER;
 use crate::tools::Program;
-use crate::{build, directives, files, minify, optimiser, page_cache, source, split};
+use crate::{build, directives, files, fonts, minify, optimiser, page_cache, source, split};
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -41,6 +42,7 @@ pub fn trunk_hook() -> Outcome {
 
 pub fn finish(staging: &Path, edition: Edition) -> Outcome {
     rename_tutorials(staging)?;
+    fonts::write(staging)?;
 
     let worker = gather_worker(staging)?;
     if edition != Edition::Development {

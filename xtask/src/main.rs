@@ -8,6 +8,7 @@ mod costs;
 mod directives;
 mod files;
 mod finish;
+mod fonts;
 mod minify;
 mod minimum_rust;
 mod new_protocol;

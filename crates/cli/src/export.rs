@@ -83,8 +83,8 @@ pub(super) fn export(
     let export = Export::of(&run, link).map_err(failure)?;
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
-        Format::Png => png(&export.write(Form::Picture).map_err(failure)?, export.language, &export.address)?,
-        Format::Gif => gif(&export)?,
+        Format::Png => png(&export.write(Form::Picture).map_err(failure)?, export.language, &export.address, err)?,
+        Format::Gif => gif(&export, err)?,
     };
     out.write_all(&file)?;
     Ok(FINE)
@@ -106,17 +106,17 @@ fn failure(message: Text) -> Failure {
 }
 
 /// The SVG picture at twice its size, with its link inside.
-pub(super) fn png(svg: &str, language: Language, address: &str) -> Result<Vec<u8>, Failure> {
-    let (width, height, pixels) = render(language, svg, 2.0)?;
+pub(super) fn png(svg: &str, language: Language, address: &str, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
+    let (width, height, pixels) = render(language, svg, 2.0, err)?;
     let file = faultline_export::carrier::write(width, height, &pixels, address);
     file.ok_or_else(|| {
         Failure::Input("The picture is too large for a PNG: export SVG, or choose a shorter range with `play=`".into())
     })
 }
 
-fn gif(export: &Export) -> Result<Vec<u8>, Failure> {
+fn gif(export: &Export, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
     let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
-    let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0)?;
+    let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0, err)?;
     demultiply(&mut pixels);
 
     let mut cut = gif.cut(width, height, &pixels, &export.address, true).map_err(failure)?;
@@ -136,15 +136,25 @@ fn demultiply(pixels: &mut [u8]) {
 
 /// The width, the height and the RGBA pixels of a picture.
 #[cfg(feature = "raster")]
-pub(super) fn render(language: Language, svg: &str, scale: f32) -> Result<(u32, u32, Vec<u8>), Failure> {
+pub(super) fn render(
+    language: Language,
+    svg: &str,
+    scale: f32,
+    err: &mut dyn Write,
+) -> Result<(u32, u32, Vec<u8>), Failure> {
     let fonts = faultline_raster::Fonts::of_this_machine();
     let missing = || Failure::Input("No Chinese font is installed: install Noto Sans CJK SC, or export SVG".into());
-    let pixmap = fonts.of(language).ok_or_else(missing)?.render(svg, scale).map_err(Failure::Input)?;
+    let rendered = fonts.of(language).ok_or_else(missing)?.render_checked(svg, scale).map_err(Failure::Input)?;
+    if let Some(warning) = rendered.warning {
+        writeln!(err, "warning: {warning}")?;
+    }
+
+    let pixmap = rendered.pixmap;
     Ok((pixmap.width(), pixmap.height(), pixmap.take()))
 }
 
 #[cfg(not(feature = "raster"))]
-pub(super) fn render(_: Language, _: &str, _: f32) -> Result<(u32, u32, Vec<u8>), Failure> {
+pub(super) fn render(_: Language, _: &str, _: f32, _: &mut dyn Write) -> Result<(u32, u32, Vec<u8>), Failure> {
     Err(Failure::Input(
         "This build cannot write PNG or GIF: export SVG, or use the native command line with its default features"
             .into(),

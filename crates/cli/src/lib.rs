@@ -216,7 +216,7 @@ fn execute(
         "mutate" => mutate::mutate(&searchable()?, catalogue, arguments, out),
         "check" => check::check(searchable()?.scenario, catalogue, arguments, out),
         "model" => model::model(arguments, out),
-        "linearizable" => linearizable::linearizable(arguments, out),
+        "linearizable" => linearizable::linearizable(arguments, out, err),
         "schedule" => schedule::schedule(arguments.value::<String>("file"), out),
         "shop" => shop::shop(arguments.text("design").unwrap_or_default(), json(), out),
         "exercises" => exercises::exercises(arguments, out),

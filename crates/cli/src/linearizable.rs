@@ -77,7 +77,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn Write) -> Result<i32, Failure> {
     let picture = arguments.text("picture");
     let is_png = picture.map(is_png).transpose()?;
     let (history, format) = read(arguments)?;
@@ -98,7 +98,7 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write) -> Resul
         analysis.write(out)?;
     }
     if let Some((path, is_png)) = picture.zip(is_png) {
-        host::write(path, &analysis.picture(is_png)?)?;
+        host::write(path, &analysis.picture(is_png, err)?)?;
     }
     Ok(if analysis.report.is_linearizable() == Some(true) { FINE } else { UNEXPECTED })
 }
@@ -290,7 +290,7 @@ impl Analysis<'_> {
     }
 
     /// The picture that the page opens with.
-    fn picture(&self, is_png: bool) -> Result<Vec<u8>, Failure> {
+    fn picture(&self, is_png: bool, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
         let key = Key::of(&self.report.keys[0], self.explanation.as_ref(), PICTURE_OPERATIONS);
         let key = key.map_err(|why| Failure::Input(why.en.into_owned()))?;
         let picture = key.picture(Window::opening(&key.history, PICTURE_WIDTH), PICTURE_WIDTH, Language::English);
@@ -299,7 +299,7 @@ impl Analysis<'_> {
         if !is_png {
             return Ok(svg.into_bytes());
         }
-        let (width, height, pixels) = export::render(Language::English, &svg, 2.0)?;
+        let (width, height, pixels) = export::render(Language::English, &svg, 2.0, err)?;
         carrier::write(width, height, &pixels, "")
             .ok_or_else(|| Failure::Input("The picture is too large for a PNG: write SVG".into()))
     }

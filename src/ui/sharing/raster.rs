@@ -1,16 +1,26 @@
-//! SVG rasterisation on a canvas, with the browser's fonts.
+//! SVG rasterisation on a canvas, in the faces of the command line's images.
 
 use super::export::{PNG_SCALE, object_url};
 use super::exporter::{Reply, submit};
+use crate::ui::environment;
 use faultline_export::wire::Work;
 use js_sys::Uint8Array;
+use std::cell::OnceCell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Response, Url};
 use yew::Callback;
 
 /// The largest canvas that phones support.
 const PIXELS_MAX: u64 = 16_000_000;
+
+/// The faces, and the rules that apply them (xtask/src/fonts.rs).
+const FONTS_FILE: &str = "image-fonts.css";
+
+thread_local! {
+    static FONTS: OnceCell<Rc<str>> = const { OnceCell::new() };
+}
 
 /// An RGBA bitmap, one byte per channel.
 pub struct Bitmap {
@@ -21,10 +31,15 @@ pub struct Bitmap {
 
 /// Rasterises at `scale`, or at a smaller scale if that would be too large. Returns `None` on failure.
 pub async fn svg(text: &Uint8Array, scale: u32) -> Option<Bitmap> {
-    let (width, height) = size(&String::from_utf8(text.to_vec()).ok()?)?;
+    let mut text = String::from_utf8(text.to_vec()).ok()?;
+    let (width, height) = size(&text)?;
     let fits = |scale: u32| u64::from(width * scale) * u64::from(height * scale) <= PIXELS_MAX;
     let scale = (1..=scale).rev().find(|scale| fits(*scale))?;
-    let address = object_url(text, "image/svg+xml")?;
+
+    if let Some(fonts) = fonts().await {
+        text.insert_str(text.rfind("</svg>")?, &format!("<style>{fonts}</style>"));
+    }
+    let address = object_url(&text.as_bytes().into(), "image/svg+xml")?;
     let painted = paint(&address, width * scale, height * scale).await;
     drop(Url::revoke_object_url(&address));
     painted
@@ -36,6 +51,26 @@ pub async fn png(text: &str) -> Option<Uint8Array> {
     let work = Work::Picture { width, height, address: String::new() };
     let Reply::Made(file) = submit(work, Some(&pixels), Callback::noop()).await? else { return None };
     Some(file)
+}
+
+/// `None` leaves the text to the browser's fonts. The next image tries again.
+async fn fonts() -> Option<Rc<str>> {
+    if let Some(loaded) = FONTS.with(|fonts| fonts.get().cloned()) {
+        return Some(loaded);
+    }
+    // The single-file build, which inlines this style sheet, may load nothing.
+    if environment::element("sharing").is_some() {
+        return None;
+    }
+
+    let request = environment::window().fetch_with_str(&environment::file(FONTS_FILE));
+    let response = JsFuture::from(request).await.ok()?.dyn_into::<Response>().ok()?;
+    let sheet = JsFuture::from(response.text().ok()?).await.ok()?.as_string()?;
+    // Some hosts serve a page in place of a missing file, and markup would break the SVG.
+    if !response.ok() || sheet.contains(['<', '&']) {
+        return None;
+    }
+    Some(FONTS.with(|fonts| fonts.get_or_init(|| sheet.into()).clone()))
 }
 
 async fn paint(address: &str, width: u32, height: u32) -> Option<Bitmap> {

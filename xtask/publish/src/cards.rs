@@ -54,15 +54,10 @@ impl<'a> Cards<'a> {
             if self.coverage == Coverage::Sample && !is_first {
                 continue;
             }
-            let cached = self.cache.join(format!("{:016x}.png", key(&svg, font)));
-            let is_new = !cached.is_file();
-            if is_new {
-                fs::write(&cached, self.render(&svg, font)?).map_err(|error| unwritable(&cached, &error))?;
-            }
+
             let folder = self.site.join(format!("s/{}/{under}", listed.entry.id));
-            let copied = fs::create_dir_all(&folder).and_then(|()| fs::copy(&cached, folder.join("card.png")));
-            copied.map_err(|error| unwritable(&folder, &error))?;
-            self.used.lock().unwrap_or_else(PoisonError::into_inner).insert(cached, is_new);
+            fs::create_dir_all(&folder).map_err(|error| unwritable(&folder, &error))?;
+            self.save(&svg, font, &folder.join("card.png"))?;
         }
         Ok(())
     }
@@ -90,16 +85,35 @@ impl<'a> Cards<'a> {
         Ok(format!("{} preview cards, {rendered} of them new{chinese}", used.len()))
     }
 
-    fn render(&self, svg: &str, font: &Font) -> Outcome<Vec<u8>> {
-        self.palette
-            .encode(&font.render(svg, 1.0)?)
-            .map_err(|error| format!("A card cannot be encoded as PNG: {error}."))
-    }
-}
+    /// Copies a card from the cache, or renders it.
+    fn save(&self, svg: &str, font: &Font, file: &Path) -> Outcome {
+        let cached = self.cache.join(format!("{:016x}.png", self.key(svg)));
+        let is_new = !cached.is_file();
+        if is_new {
+            let rendered = font.render_checked(svg, 1.0)?;
+            let png = self.palette.encode(&rendered.pixmap);
+            let png = png.map_err(|error| format!("A card cannot be encoded as PNG: {error}."))?;
+            fs::write(file, &png).map_err(|error| unwritable(file, &error))?;
 
-/// The cache key of an SVG rendered in a font.
-fn key(svg: &str, font: &Font) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    (env!("CARGO_PKG_VERSION"), palette::RAMPS, &font.family, svg).hash(&mut hasher);
-    hasher.finish()
+            match rendered.warning {
+                // It is not cached, so that every build repeats the warning.
+                Some(warning) => eprintln!("warning: {}: {warning}", file.display()),
+                None => fs::write(&cached, &png).map_err(|error| unwritable(&cached, &error))?,
+            }
+        } else {
+            fs::copy(&cached, file).map_err(|error| unwritable(file, &error))?;
+        }
+
+        self.used.lock().unwrap_or_else(PoisonError::into_inner).insert(cached, is_new);
+        Ok(())
+    }
+
+    /// The cache key of an SVG. A card in either language can have text in the font of the other.
+    fn key(&self, svg: &str) -> u64 {
+        let family = |language| self.fonts.of(language).map(|font| &font.family);
+        let families = [Language::English, Language::SimplifiedChinese].map(family);
+        let mut hasher = DefaultHasher::new();
+        (env!("CARGO_PKG_VERSION"), palette::RAMPS, families, svg).hash(&mut hasher);
+        hasher.finish()
+    }
 }

@@ -8,9 +8,18 @@ use std::fs;
 use std::path::Path;
 
 const SERVICE_WORKER: &str = "sw.js";
-/// Top-level files that are left out of the list: they are cached separately or not used by the app.
-const EXCLUDED: [&str; 6] =
-    [SERVICE_WORKER, "fault-line.js", "faultline.html", "index.html", "manual.css", "scriptless.css"];
+/// Top-level files that are left out of the list: they are cached separately or not used by the app. Only those who make an
+/// image download its fonts.
+const EXCLUDED: [&str; 8] = [
+    SERVICE_WORKER,
+    "fault-line.js",
+    "faultline.html",
+    "image-fonts.css",
+    "image-fonts.LICENSE.txt",
+    "index.html",
+    "manual.css",
+    "scriptless.css",
+];
 
 pub fn write(folder: &Path) -> Outcome {
     let mut files = Vec::new();

@@ -165,7 +165,7 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
     };
 
     let file = match format {
-        Format::Png => export::png(&figure(&design, &answer)?, design.language(), &design.to_string())?,
+        Format::Png => export::png(&figure(&design, &answer)?, design.language(), &design.to_string(), err)?,
         Format::Text(Form::Sql) => script(&answer, design.language())?.into(),
         Format::Text(Form::Json) => {
             let run = design.with_option("order", &shown_run(&answer).order.to_string())?;
