@@ -20,6 +20,7 @@ pub mod icon;
 pub mod jobs;
 pub mod live;
 pub mod page;
+mod patch;
 pub mod player;
 pub mod playground;
 pub mod playhead;

@@ -4,6 +4,7 @@ use super::is_editable;
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
+use crate::ui::patch::patch;
 use faultline_picture::flow::Point;
 use faultline_picture::live::{Key, Shot, Sprite, Stage};
 use faultline_picture::path::written;
@@ -217,7 +218,7 @@ fn postpone_cards(frame: &mut [Sprite], drawn: &[Sprite], is_new_shot: bool) -> 
     }
 
     for (card, before) in changed.into_iter().skip(if is_new_shot { 0 } else { CARDS_PER_FRAME }) {
-        card.svg = before.svg.clone();
+        *card = before.clone();
     }
     true
 }
@@ -225,8 +226,8 @@ fn postpone_cards(frame: &mut [Sprite], drawn: &[Sprite], is_new_shot: bool) -> 
 fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
     match before {
         Some(before) if before.svg == sprite.svg => {}
-        Some(before) if patch(element, &before.svg, &sprite.svg).is_some() => {}
-        _ => element.set_inner_html(&sprite.svg),
+        Some(before) => patch(element, &reusable(before), &sprite.elements()),
+        None => element.set_inner_html(&sprite.svg),
     }
     if before.is_none_or(|before| before.at != sprite.at) {
         let transform = format!("translate({}px,{}px)", written(sprite.at.x), written(sprite.at.y));
@@ -241,53 +242,15 @@ fn update(element: &SvgElement, before: Option<&Sprite>, sprite: &Sprite) {
     }
 }
 
-/// Replaces only the children that differ. `None` if any are nested.
-fn patch(group: &Element, before: &str, after: &str) -> Option<()> {
-    let [before, after] = [children(before), children(after)];
-    let is_flat = |all: &[&str]| {
-        all.iter().all(|child| child.matches('<').count() == 1 + usize::from(child.ends_with("</text>")))
-    };
-    if !is_flat(&before) || !is_flat(&after) || group.child_element_count() as usize != before.len() {
-        return None;
+/// A drawn sprite's elements, with a blank for each highlight: a row that changes again lights up again.
+fn reusable(sprite: &Sprite) -> Vec<&str> {
+    let mut elements = sprite.elements();
+    for element in &mut elements {
+        if element.contains("class=\"lit") {
+            *element = "";
+        }
     }
-
-    let mut current = group.first_element_child();
-    let mut rest = &before[..];
-    for child in after {
-        // A row that changes again lights up again.
-        let kept = rest.iter().position(|old| *old == child && !child.contains("class=\"lit"));
-        let Some(skipped) = kept else {
-            let (anchor, place) = current.as_ref().map_or((group, "beforeend"), |next| (next, "beforebegin"));
-            anchor.insert_adjacent_html(place, child).ok()?;
-            continue;
-        };
-        current = remove(current, skipped)?.next_element_sibling();
-        rest = &rest[skipped + 1..];
-    }
-    remove(current, rest.len());
-    Some(())
-}
-
-/// Each element of some markup, if it has only empty elements and texts. Their content is escaped.
-fn children(mut svg: &str) -> Vec<&str> {
-    let mut all = Vec::new();
-    while let Some(start) = svg.find('<') {
-        svg = &svg[start..];
-        let close = if svg.starts_with("<text") { "</text>" } else { "/>" };
-        let (child, rest) = svg.split_at(svg.find(close).map_or(svg.len(), |end| end + close.len()));
-        all.push(child);
-        svg = rest;
-    }
-    all
-}
-
-/// Removes so many siblings, and returns the next.
-fn remove(first: Option<Element>, count: usize) -> Option<Element> {
-    (0..count).try_fold(first?, |element, _| {
-        let next = element.next_element_sibling();
-        element.remove();
-        next
-    })
+    elements
 }
 
 fn set(element: &Element, name: &str, value: &str) {

@@ -1,6 +1,7 @@
 //! Messages in flight: labels that travel along their routes. One that finds no free room shrinks to a dot.
 
 use super::geometry::ORIGIN;
+use super::markup::Markup;
 use super::route::Route;
 use super::{Key, Source, Sprite, links};
 use crate::flow::{Area, Point};
@@ -49,8 +50,8 @@ pub(super) struct Packet {
 
 struct Look {
     /// Each with its width, the longest first.
-    labels: Vec<(Rc<str>, f64)>,
-    dot: Rc<str>,
+    labels: Vec<(Markup, f64)>,
+    dot: Markup,
 }
 
 /// In the order in which they claim room for their labels. Updates the list of those that have one.
@@ -87,18 +88,15 @@ pub(super) fn draw(sprites: &mut Vec<Sprite>, packets: &[Packet], obstacles: &[A
     for packet in packets {
         let (share, look) = packet.progress(now_micros);
         let point = packet.route.at(share);
-        let label =
-            look.labels.iter().find_map(|(svg, width)| Some((svg, place(point, *width, packet.field, &obstacles)?)));
+        let label = look
+            .labels
+            .iter()
+            .find_map(|(markup, width)| Some((markup, place(point, *width, packet.field, &obstacles)?)));
         obstacles.extend(label.map(|(_, bounds)| bounds));
 
-        let (svg, bounds) = label.unwrap_or((&look.dot, Area::around(point, (DOT_PX, DOT_PX))));
-        sprites.push(Sprite {
-            key: Key::Message(packet.message),
-            at: bounds.middle(),
-            svg: svg.clone(),
-            description: Some(packet.description.clone()),
-            bounds: Some(bounds),
-        });
+        let (markup, bounds) = label.unwrap_or((&look.dot, Area::around(point, (DOT_PX, DOT_PX))));
+        let sprite = Sprite::of(packet.key(), bounds.middle(), markup.clone());
+        sprites.push(Sprite { description: Some(packet.description.clone()), bounds: Some(bounds), ..sprite });
     }
     sprites[first..].reverse();
 }
@@ -225,9 +223,9 @@ impl Look {
 
             let mut label = plate((width, HEIGHT_PX), side * (width - HEIGHT_PX) / 2.0);
             style.write(&mut label, (-side * 5.0, 4.2), words, words_px);
-            (label.into(), width)
+            (Markup::leaves(&label), width)
         });
-        Look { labels: labels.collect(), dot: plate((DOT_PX, DOT_PX), 0.0).into() }
+        Look { labels: labels.collect(), dot: Markup::leaves(&plate((DOT_PX, DOT_PX), 0.0)) }
     }
 }
 

@@ -9,6 +9,7 @@ pub mod figure;
 mod geometry;
 mod layout;
 mod links;
+mod markup;
 mod messages;
 mod node;
 mod ring;
@@ -30,6 +31,7 @@ use faultline_sim::trace::{MessageIndex, NodeId};
 use faultline_text::Language;
 use layout::{Layout, Shape};
 use links::Link;
+use markup::Markup;
 use messages::Packet;
 use route::{Route, Routes};
 use std::rc::Rc;
@@ -76,11 +78,22 @@ pub struct Sprite {
     pub description: Option<Rc<str>>,
     /// Where a node or a message is.
     pub bounds: Option<Area>,
+    markup: Markup,
 }
 
 impl Sprite {
+    /// Of shapes and texts without children.
     fn new(key: Key, at: Point, svg: &str) -> Sprite {
-        Sprite { key, at, svg: svg.into(), description: None, bounds: None }
+        Sprite::of(key, at, Markup::leaves(svg))
+    }
+
+    fn of(key: Key, at: Point, markup: Markup) -> Sprite {
+        Sprite { key, at, svg: markup.text.clone(), description: None, bounds: None, markup }
+    }
+
+    /// The elements that it was drawn with. Together they are its `svg`.
+    pub fn elements(&self) -> Vec<&str> {
+        self.markup.elements()
     }
 }
 

@@ -1,5 +1,6 @@
 //! The run's subject: a strip below the nodes, or the ring between them. Logs are part of the nodes.
 
+use super::markup::Markup;
 use super::ring::{Ring, Share};
 use super::{Key, Source, Sprite};
 use crate::flow::{Area, Point};
@@ -75,7 +76,7 @@ fn lock(mut canvas: Canvas, (mut queue, kind): (Queue, Kind), area: Area, scene:
     for (tile, spare) in tiles.iter().zip(u32::from(u8::MAX) + 1..) {
         let own = tile.node.map(|node| Key::Item(node.0.into())).filter(|key| sprites.iter().all(|it| it.key != *key));
         let at = Point { x: area.x, y: area.y } + Point { x: tile.x + 8.0, y: 18.0 } * SCALE;
-        sprites.push(Sprite::new(own.unwrap_or(Key::Item(spare)), at, &scaled(&tile.svg)));
+        sprites.push(Sprite::of(own.unwrap_or(Key::Item(spare)), at, scaled(&tile.svg)));
     }
     sprites
 }
@@ -85,13 +86,13 @@ fn inner(area: Area) -> Area {
     Area { x: 0.0, y: 0.0, width: area.width / SCALE, height: area.height / SCALE }
 }
 
-fn scaled(svg: &str) -> String {
-    format!("<g transform=\"scale({})\">{svg}</g>", written(SCALE))
+fn scaled(svg: &str) -> Markup {
+    Markup::group(&format!("<g transform=\"scale({})\">{svg}</g>", written(SCALE)))
 }
 
 fn backdrop(area: Area, contents: &str, description: &str) -> Sprite {
     let mut text = String::new();
     svg::rect(&mut text, "column", inner(area), 0.0);
-    let sprite = Sprite::new(Key::Subject, Point { x: area.x, y: area.y }, &scaled(&(text + contents)));
+    let sprite = Sprite::of(Key::Subject, Point { x: area.x, y: area.y }, scaled(&(text + contents)));
     Sprite { description: Some(description.into()), ..sprite }
 }

@@ -11,6 +11,7 @@ use super::{labels, outline};
 use crate::ui::environment::{self, now_ms};
 use crate::ui::faults::next_event::numbers;
 use crate::ui::faults::targets::SELECTED_ID;
+use crate::ui::patch::patch;
 use crate::ui::scheduler::{self, Slot, WAIT_MS_MAX};
 use faultline_picture::flow::camera::{NIB_PX, tile_start};
 use faultline_picture::flow::{FlowLayout, Orientation, cards, ruler};
@@ -59,19 +60,11 @@ fn measure(container: &Element, ctx: Option<&ViewContext>) -> ((f64, f64), f64) 
     ((width / scale, height / scale), scale)
 }
 
-/// Replaces those children of an element that have changed: laying out text is the costliest part of a frame.
+/// Shows these children of an element, and remembers them.
 fn update(parent: &Element, shown: &mut Vec<String>, children: Vec<String>) {
-    if shown.is_empty() {
-        parent.set_inner_html(&children.concat());
-    }
-    let mut next = parent.first_element_child();
-    for (child, shown) in children.iter().zip(&*shown) {
-        let Some(element) = next else { break };
-        next = element.next_element_sibling();
-        if child != shown {
-            element.set_outer_html(child);
-        }
-    }
+    let before: Vec<&str> = shown.iter().map(String::as_str).collect();
+    let after: Vec<&str> = children.iter().map(String::as_str).collect();
+    patch(parent, &before, &after);
     *shown = children;
 }
 
