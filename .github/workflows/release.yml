@@ -1,4 +1,4 @@
-# Attaches the native command line, the npm package and the site archive to the release of a tag such as v0.1.0.
+# Attaches the native command line, the npm package and the site archives to the release of a tag such as v0.1.0.
 name: Release
 
 on:
@@ -70,6 +70,7 @@ jobs:
           path: |
             target/faultline.tgz
             target/faultline-site.zip
+            target/faultline-embed.zip
           if-no-files-found: error
 
   release:

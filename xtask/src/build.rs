@@ -53,7 +53,19 @@ pub fn package() -> Outcome {
     npm::pack()
 }
 
-/// Packs `dist/` into `target/faultline-site.zip`. It fails if the archive exceeds its limit.
+/// Packs `dist/` into `target/faultline-site.zip`, and the app alone into `target/faultline-embed.zip`. It fails if the
+/// latter exceeds its limit.
 pub fn archive() -> Outcome {
-    run(Program::Publish.command().arg("package").arg(dist()).arg(target().join("faultline-site.zip")))
+    run(Program::Publish.command().arg("package").arg(dist()).arg(target().join("faultline-site.zip")))?;
+
+    let embed = target().join("embed");
+    files::remove_folder(&embed)?;
+    copy_embed(&embed)?;
+    run(Program::Publish.command().arg("package-embed").arg(embed).arg(target().join("faultline-embed.zip")))
+}
+
+/// Copies the app alone from `dist/`. It then links to no chapter.
+pub fn copy_embed(site: &Path) -> Outcome {
+    run(Program::Publish.command().arg("embed").arg(dist()).arg(site))?;
+    files::replace(&site.join("index.html"), finish::PAGES_META, "")
 }

@@ -46,7 +46,8 @@ cargo xtask build [--base <URL>]
     Set FAULTLINE_SOURCE to the source code's URL, and the front page and the manual link to it.
 cargo xtask package
     Builds the release site and packs it into target/faultline-site.zip, to be unpacked into any static site.
-    Also builds the npm package, target/faultline.tgz.
+    Also packs the app alone, for embeds, into target/faultline-embed.zip, and builds the npm package,
+    target/faultline.tgz.
 cargo xtask test
     Runs the quick native tests and the browser smoke tests. It reuses the build of `serve`.
 cargo xtask test --slow [--no-run]

@@ -1,11 +1,9 @@
 //! The npm package: `npm/`, the command line as WebAssembly, the files that an embed needs, and the language's reference.
 
-use crate::build::dist;
+use crate::build::{copy_embed, dist};
 use crate::files;
-use crate::finish::PAGES_META;
 use crate::process::{Outcome, command, find, root, run, say, target};
 use crate::tools::{Program, WASM_TARGET};
-use std::path::Path;
 
 pub const CRATE: &str = "faultline-node";
 /// The worker's, so that both share their compiled libraries.
@@ -35,10 +33,4 @@ pub fn pack() -> Outcome {
     files::rename(&folder.join(packed), &tarball)?;
     say(&format!("The npm package is {}", tarball.display()));
     Ok(())
-}
-
-/// The app alone. It then links to no chapter.
-fn copy_embed(site: &Path) -> Outcome {
-    run(Program::Publish.command().arg("embed").arg(dist()).arg(site))?;
-    files::replace(&site.join("index.html"), PAGES_META, "")
 }

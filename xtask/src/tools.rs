@@ -17,7 +17,7 @@ pub enum Program {
     WasmTool,
     /// Renders the manual (`xtask/manual`).
     Manual,
-    /// Writes the static pages and the archive (`xtask/publish`).
+    /// Writes the static pages and the archives (`xtask/publish`).
     Publish,
 }
 

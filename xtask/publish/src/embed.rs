@@ -1,4 +1,4 @@
-//! Copies the app without its static pages, for the embeds of the npm package.
+//! Copies the app without its static pages, for the npm package and the archive for embeds.
 
 use crate::{Outcome, entries, read, save, unwritable};
 use faultline_site::{PAGE_FOLDERS, without_first_frame};

@@ -4,6 +4,7 @@
 //!   preview cards, the single-file page and the service worker's file list.
 //! - `publish package <published folder> <archive>` writes the zip archive.
 //! - `publish embed <published folder> <folder>` copies the app alone.
+//! - `publish package-embed <that folder> <archive>` writes its zip archive, which has a size limit.
 
 mod cards;
 mod compress;
@@ -26,14 +27,16 @@ type Outcome<T = ()> = Result<T, String>;
 const USAGE: &str = "\
 Usage: publish <built page> <card cache> <unsplit page> [--base https://… | --sample-cards]
        publish package <published folder> <archive>
-       publish embed <published folder> <folder>";
+       publish embed <published folder> <folder>
+       publish package-embed <that folder> <archive>";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let outcome = match arguments.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["package", folder, archive] => package::write(folder.as_ref(), archive.as_ref()),
+        ["package", folder, archive] => package::write(folder.as_ref(), archive.as_ref(), package::SITE),
+        ["package-embed", folder, archive] => package::write(folder.as_ref(), archive.as_ref(), package::EMBED),
         ["embed", site, folder] => embed::write(site.as_ref(), folder.as_ref()),
-        ["package" | "embed", ..] => Err(USAGE.to_owned()),
+        ["package" | "package-embed" | "embed", ..] => Err(USAGE.to_owned()),
         [folder, cache, unsplit] => publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::All),
         [folder, cache, unsplit, "--sample-cards"] => {
             publish(folder.as_ref(), cache.as_ref(), unsplit.as_ref(), None, Coverage::Sample)

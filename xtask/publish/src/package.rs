@@ -1,6 +1,6 @@
-//! The zip archive that a blogger unpacks into any static site. It has everything that the app, the chapters and embeds
-//! load or link to. Link previews are left out: they need the site's absolute URL, and the cards alone exceed the limit.
-//! So are the scenario pages' static frames for desktops.
+//! The zip archives that a blogger unpacks into any static site. That of the site has everything that the app, the chapters
+//! and embeds load or link to. Link previews are left out: they need the site's absolute URL, and the cards are large.
+//! So are the scenario pages' static frames for desktops. That for embeds has the app alone, as `embed.rs` copies it.
 
 use crate::{Outcome, compress, read, unreadable, unwritable};
 use faultline_site::{without_desktop_frame, without_previews};
@@ -11,23 +11,32 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-const BYTES_MAX: usize = 35_000_000;
 /// The archive's only top-level folder.
 const FOLDER: &str = "faultline";
 const LEFT_OUT: [&str; 3] = ["card.png", "oembed.json", "sitemap.xml"];
-/// A development build lacks some of these.
-const REQUIRED: [&str; 5] = ["index.html", "fault-line.js", "faultline.html", "learn", "s"];
+
+#[derive(Clone, Copy)]
+pub struct Kind {
+    /// A development build lacks some of these.
+    required: &'static [&'static str],
+    bytes_max: Option<usize>,
+}
+
+/// It grows with the catalogue, and published posts link to its pictures, so it has no limit.
+pub const SITE: Kind =
+    Kind { required: &["index.html", "fault-line.js", "faultline.html", "learn", "s"], bytes_max: None };
+pub const EMBED: Kind = Kind { required: &["index.html", "fault-line.js"], bytes_max: Some(14_000_000) };
 
 /// Writes the archive of a published folder, and returns a summary. The same files always give the same bytes.
-pub fn write(site: &Path, archive: &Path) -> Outcome<String> {
-    let bytes = pack(site, BYTES_MAX)?;
+pub fn write(site: &Path, archive: &Path, kind: Kind) -> Outcome<String> {
+    let bytes = pack(site, kind)?;
     let written = archive.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(archive, &bytes));
     written.map_err(|error| unwritable(archive, &error))?;
     Ok(format!("{}: {:.1} MB", archive.display(), bytes.len() as f64 / 1e6))
 }
 
-fn pack(site: &Path, bytes_max: usize) -> Outcome<Vec<u8>> {
-    if let Some(missing) = REQUIRED.iter().find(|name| !site.join(name).exists()) {
+fn pack(site: &Path, kind: Kind) -> Outcome<Vec<u8>> {
+    if let Some(missing) = kind.required.iter().find(|name| !site.join(name).exists()) {
         return Err(format!("{} has no `{missing}`: run `cargo xtask build` first.", site.display()));
     }
     let license = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../LICENSE");
@@ -44,7 +53,9 @@ fn pack(site: &Path, bytes_max: usize) -> Outcome<Vec<u8>> {
         add(&mut zip, name, &content).map_err(failed)?;
     }
     let bytes = zip.finish().map_err(failed)?;
-    if bytes.len() > bytes_max {
+    if let Some(bytes_max) = kind.bytes_max
+        && bytes.len() > bytes_max
+    {
         return Err(format!("The archive would have {} bytes, but the limit is {bytes_max}.", bytes.len()));
     }
     Ok(bytes)
@@ -126,7 +137,7 @@ mod tests {
     #[test]
     fn the_archive_has_the_site_and_the_license_but_no_previews() {
         let site = Site::new("contents", KEPT.into_iter().chain(["s/a/card.png", "s/a/oembed.json", "sitemap.xml"]));
-        let files = unpack(&pack(&site.0, BYTES_MAX).unwrap());
+        let files = unpack(&pack(&site.0, SITE).unwrap());
         let expected = ["LICENSE"].into_iter().chain(KEPT).map(|name| format!("faultline/{name}"));
         assert_eq!(files.keys().cloned().collect::<Vec<_>>(), expected.collect::<Vec<_>>());
         assert!(files["faultline/LICENSE"].contains("Permission is hereby granted"));
@@ -136,26 +147,39 @@ mod tests {
     }
 
     #[test]
+    fn the_archive_for_embeds_has_the_app_alone() {
+        let app = ["image-fonts.css", "page-1_bg.wasm", "worker-1/worker.js"];
+        let site = Site::new("whole", KEPT.into_iter().chain(app).chain(["manual/index.html"]));
+        let copy = Site::new("embed", []);
+        crate::embed::write(&site.0, &copy.0).unwrap();
+
+        let files = unpack(&pack(&copy.0, EMBED).unwrap());
+        let names: Vec<&str> = files.keys().map(|name| name.trim_start_matches("faultline/")).collect();
+        assert_eq!(names, ["LICENSE", "fault-line.js", app[0], "index.html", app[1], app[2]]);
+    }
+
+    #[test]
     fn the_archive_is_reproducible() {
         let first = Site::new("first", KEPT);
         let second = Site::new("second", KEPT.into_iter().rev());
         let file = fs::File::options().write(true).open(second.0.join("index.html")).unwrap();
         file.set_modified(std::time::UNIX_EPOCH).unwrap();
-        assert_eq!(pack(&first.0, BYTES_MAX).unwrap(), pack(&second.0, BYTES_MAX).unwrap());
+        assert_eq!(pack(&first.0, SITE).unwrap(), pack(&second.0, SITE).unwrap());
     }
 
     #[test]
-    fn an_oversized_archive_is_an_error() {
-        let site = Site::new("size", KEPT);
-        let size = pack(&site.0, BYTES_MAX).unwrap().len();
-        assert!(pack(&site.0, size).is_ok());
+    fn an_oversized_archive_for_embeds_is_an_error() {
+        let site = Site::new("size", ["index.html", "fault-line.js"]);
+        let size = pack(&site.0, EMBED).unwrap().len();
+        let limited = |bytes_max| Kind { bytes_max: Some(bytes_max), ..EMBED };
+        assert!(pack(&site.0, limited(size)).is_ok());
         let expected = format!("The archive would have {size} bytes, but the limit is {}.", size - 1);
-        assert_eq!(pack(&site.0, size - 1), Err(expected));
+        assert_eq!(pack(&site.0, limited(size - 1)), Err(expected));
     }
 
     #[test]
     fn a_development_build_is_an_error() {
         let site = Site::new("development", ["index.html", "fault-line.js"]);
-        assert!(pack(&site.0, BYTES_MAX).unwrap_err().contains("has no `faultline.html`"));
+        assert!(pack(&site.0, SITE).unwrap_err().contains("has no `faultline.html`"));
     }
 }
