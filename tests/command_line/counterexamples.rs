@@ -69,7 +69,9 @@ fn a_search_exports_the_steps_of_the_counterexample_that_explore_finds() {
     let found = report["properties"][0]["link"].as_str().unwrap();
 
     let search = |format| exported(&[&program, "--search", "--property", "charged-once", "--as", format]);
-    assert_eq!(search("table"), exported(&[found, "--as", "table"]));
+    // A table ends with its link.
+    let events = |table: &str| table.trim_end().rsplit_once('\n').unwrap().0.to_owned();
+    assert_eq!(events(&search("table")), events(&exported(&[found, "--as", "table"])));
 
     let svg = search("svg");
     let link = link_in(&svg);

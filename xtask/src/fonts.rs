@@ -40,7 +40,8 @@ fn style_sheet() -> Result<String, ParseError> {
 }
 
 fn font_face(family: &str, weight: u16, bytes: &[u8]) -> Result<String, ParseError> {
-    let font = Font::opentype(bytes)?;
+    let bytes = upgraded(bytes);
+    let font = Font::opentype(&bytes)?;
     let wanted = RANGES.into_iter().flatten().chain(SYMBOLS.chars());
     let letters: BTreeSet<char> = wanted.filter(|letter| font.contains_char(*letter)).collect();
     let data = BASE64.encode(font.subset(&letters)?.to_opentype());
@@ -53,9 +54,49 @@ fn font_face(family: &str, weight: u16, bytes: &[u8]) -> Result<String, ParseErr
 
 /// The crate has the licence only inside the fonts. That of the sans-serif covers the monospace too.
 fn license() -> Result<String, ParseError> {
-    let font = Font::opentype(dejavu::sans::regular())?;
+    let bytes = upgraded(dejavu::sans::regular());
+    let font = Font::opentype(&bytes)?;
     let text = font.naming().license.unwrap_or_default();
     Ok(format!("{STYLE_SHEET} has subsets of DejaVu Sans and DejaVu Sans Mono.\n\n{text}\n"))
+}
+
+/// DejaVu with two old tables as current OpenType has them, which `font-subset` insists on. No glyph or metric changes.
+fn upgraded(font: &[u8]) -> Vec<u8> {
+    let mut font = font.to_vec();
+    rewrite_table(&mut font, b"OS/2", |table| {
+        // Version 2 only appends five fields, which may be zero.
+        table[..2].copy_from_slice(&2u16.to_be_bytes());
+        table.resize(96, 0);
+    });
+    rewrite_table(&mut font, b"head", |table| {
+        // The file's checksum, which the table's own leaves out, and the deprecated `fontDirectionHint`.
+        table[8..12].fill(0);
+        table[48..50].copy_from_slice(&2u16.to_be_bytes());
+    });
+    font
+}
+
+/// Appends an edited copy of a table, and points the directory at it. A record is a tag, a checksum, an offset and a length.
+fn rewrite_table(font: &mut Vec<u8>, tag: &[u8; 4], edit: fn(&mut Vec<u8>)) {
+    const DIRECTORY: usize = 12;
+    const RECORD_BYTES: usize = 16;
+
+    let mut records = (DIRECTORY..font.len()).step_by(RECORD_BYTES);
+    let record = records.find(|at| font[*at..].starts_with(tag)).expect("every font has this table");
+    let fields: Vec<u32> = words(&font[record..record + RECORD_BYTES]).collect();
+    let mut table = font[fields[2] as usize..][..fields[3] as usize].to_vec();
+    edit(&mut table);
+
+    let length = table.len();
+    table.resize(length.next_multiple_of(4), 0);
+    font.resize(font.len().next_multiple_of(4), 0);
+    let fields = [fields[0], words(&table).fold(0, u32::wrapping_add), font.len() as u32, length as u32];
+    font[record..record + RECORD_BYTES].copy_from_slice(fields.map(u32::to_be_bytes).as_flattened());
+    font.extend(table);
+}
+
+fn words(bytes: &[u8]) -> impl Iterator<Item = u32> {
+    bytes.as_chunks().0.iter().copied().map(u32::from_be_bytes)
 }
 
 #[cfg(test)]

@@ -91,6 +91,7 @@ pub const AREAS: &[Area] = &[
             "embed",
             "embed-shape",
             "exports",
+            "image-fonts",
             "figure",
             "present",
             "share",
