@@ -82,7 +82,9 @@ pub(super) fn suggest(
         return suggest_search(options, out, err);
     }
 
-    let figure = figure(found, open(catalogue, options.start())?, catalogue)?;
+    // A program's file may have changed during the search, which must not change the exit code.
+    let Ok(searched) = open(catalogue, options.start()) else { return Ok(()) };
+    let figure = figure(found, searched, catalogue)?;
     write_hint(&quoted(&figure.to_string()), options, out, err)
 }
 

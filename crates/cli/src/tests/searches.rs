@@ -6,7 +6,7 @@ use super::*;
 fn explore_links_to_a_counterexample() {
     let (code, out, err) =
         cli_with_catalogue(&["explore", "3pc", "--property", "agreement,irrevocable", "--faults=crash:c=1", "--json"]);
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((&report["standing"], &report["covered_at_most"]), (&"covered".into(), &1.into()));
     for number in ["runs", "candidates", "steps", "states", "seconds", "runs_per_second"] {
