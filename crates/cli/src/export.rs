@@ -4,7 +4,9 @@ use super::figure::Edits;
 use super::options::{self, Parsed};
 use super::{FINE, Failure, counterexample, help};
 use clap::{ArgMatches, Command};
+use faultline_export::framed::{Framed, ImageFrame, WIDTHS_PX};
 use faultline_export::{Export, Form};
+use faultline_picture::source::qr_refusal;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::live::horizon;
@@ -28,6 +30,10 @@ pub(super) fn command() -> Command {
         .arg(options::scenario_or_sql())
         .arg(options::option("as", "FORMAT", "The output format").required(true).value_parser(formats))
         .arg(options::option("figure", "FILE", "A TOML file of edits: names, labels, notes and hidden rows"))
+        .arg(options::number_option("width", (*WIDTHS_PX.start()).into(), (*WIDTHS_PX.end()).into(), "The width in pixels of the steps, a pair or Live"))
+        .arg(options::flag("source-line", "Add a line with the image's source"))
+        .arg(options::flag("qr-code", "Add that line, and a QR code of the link").requires("base"))
+        .arg(options::base("The URL of a Faultline site, on which the link in the export then opens"))
         .args(counterexample::arguments())
         .after_help(help::notes(
             "Writes to standard output; redirect PNG and GIF to a file. Pictures span from the cause to the decisive \
@@ -76,18 +82,37 @@ pub(super) fn export(
         None => link,
     };
     let run = simulate(link);
-    for warning in super::figure::warnings(link, &run) {
+    let mut export = Export::of(&run, link).map_err(failure)?;
+    export.address = address(&export.address, arguments);
+    let frame = image_frame(&export.address, arguments, err)?;
+    let export = Framed::of(&export, frame);
+    for warning in super::figure::warnings(&export.figure, export.language) {
         writeln!(err, "warning: {warning}")?;
     }
 
-    let export = Export::of(&run, link).map_err(failure)?;
     let file = match *arguments.value::<Format>("as") {
         Format::Text(form) => export.write(form).map_err(failure)?.into_bytes(),
         Format::Png => png(&export.write(Form::Picture).map_err(failure)?, export.language, &export.address, err)?,
-        Format::Gif => gif(&export, err)?,
+        Format::Gif => gif(&export, frame, err)?,
     };
     out.write_all(&file)?;
     Ok(FINE)
+}
+
+/// A link, on the site of `--base` if that is given.
+pub(super) fn address(link: &str, arguments: &ArgMatches) -> String {
+    arguments.text("base").map_or_else(|| link.to_owned(), |base| format!("{base}#{link}"))
+}
+
+pub(super) fn image_frame(address: &str, arguments: &ArgMatches, err: &mut dyn Write) -> Result<ImageFrame, Failure> {
+    let mut frame = ImageFrame::default();
+    frame.width_px = arguments.number("width").and_then(|width| width.try_into().ok());
+    frame.has_source = arguments.get_flag("source-line");
+    frame.has_qr_code = arguments.get_flag("qr-code");
+    if let Some(why) = qr_refusal(address).filter(|_| frame.has_qr_code) {
+        writeln!(err, "warning: the image has no QR code. {why}")?;
+    }
+    Ok(frame)
 }
 
 /// A sandbox keeps running, so its range can begin after its horizon.
@@ -114,8 +139,8 @@ pub(super) fn png(svg: &str, language: Language, address: &str, err: &mut dyn Wr
     })
 }
 
-fn gif(export: &Export, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
-    let gif = faultline_export::animated_gif::GifLayout::of(export).map_err(failure)?;
+fn gif(export: &Export, frame: ImageFrame, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
+    let gif = faultline_export::animated_gif::GifLayout::framed(export, frame).map_err(failure)?;
     let (width, height, mut pixels) = render(export.language, gif.sprite_sheet(), 1.0, err)?;
     demultiply(&mut pixels);
 

@@ -9,14 +9,16 @@ use faultline_content::figure::{self, Author, Entry, Value, Words};
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::text::RUN;
 use faultline_figure::edits::{Change, changed};
-use faultline_figure::named_run;
+use faultline_figure::review;
+use faultline_figure::Resolved;
+use faultline_picture::layout::Layout;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::figure_edits::encoding::{self, cleaned};
-use faultline_scenario::link::{Diagram, Link};
-use faultline_scenario::outline::{Reason, Unapplied};
+use faultline_scenario::link::Link;
+use faultline_scenario::outline::Reason;
 use faultline_scenario::run::Run;
-use faultline_text::Text;
+use faultline_text::{Language, Text};
 
 /// Begins a line of edits in a program, to which it is a comment.
 const COMMENT: &str = "#|";
@@ -28,18 +30,20 @@ pub(crate) struct Edits(Document);
 
 type Read<T> = Result<T, Error>;
 
-/// What is wrong with the edits in a run's link.
-pub(crate) fn warnings(link: &Link, run: &Run) -> Vec<String> {
-    let unapplied = run.figure_edits().map_or(Vec::new(), |_| with_pair(link, run, Draft::unapplied));
-    let unapplied = unapplied.iter().map(Unapplied::sentence);
-    run.figure_error().cloned().into_iter().chain(unapplied).map(|warning| warning.en.into_owned()).collect()
-}
+/// What is wrong with the edits in a run's link, and the sentences that may still use an old name.
+pub(crate) fn warnings(figure: &Resolved, language: Language) -> Vec<String> {
+    let run = figure.run();
+    let mut warnings: Vec<String> = run.figure_error().map(Text::to_string).into_iter().collect();
+    if run.figure_edits().is_some() {
+        let draft = figure.draft();
+        warnings.extend(draft.unapplied.iter().map(|edit| edit.sentence().to_string()));
 
-/// Calls `draft` with a run, and with the other run if its link shows a pair.
-fn with_pair<T>(link: &Link, run: &Run, draft: fn(&Run, Option<&Run>) -> T) -> T {
-    let named = named_run(link, run);
-    let counterpart = || (link.diagram() == Some(Diagram::Pair)).then(|| run.counterpart())?;
-    draft(run, named.as_ref().or_else(counterpart))
+        let rows = Layout::suits(figure.picture()).then_some(&draft);
+        for old in review::old_names(figure, rows, language) {
+            warnings.push(format!("“{}” may still use a node's old name.", old.text.in_language(language)));
+        }
+    }
+    warnings
 }
 
 impl Edits {
@@ -106,7 +110,7 @@ impl Edits {
             .values
             .set_figure_edits(encoding::encode(&changed(earlier.as_ref(), &changes)).map_err(too_large)?);
 
-        let draft = with_pair(&link, &Run::of(link.scenario.clone()), Draft::of);
+        let draft = Resolved::exported(&link, &Run::of(link.scenario.clone())).draft();
 
         let error = |(edit, node): &(Annotation, Node)| {
             let unapplied = draft.unapplied.iter().find(|unapplied| unapplied.edit == *edit)?;
@@ -164,7 +168,8 @@ fn add<'a>(Entry { value, place, .. }: Entry<'a>, edits: &mut Vec<(Annotation, N
 }
 
 fn extra(word: &figure::Name) -> Read<Extra> {
-    let unknown = || word.place.error(format!("expected one of {}", Extra::ALL.map(Extra::word).join(", ")));
+    let words = Extra::ALL.map(Extra::word).join(", ");
+    let unknown = || word.place.error(format!("expected one of {words}, {}", Extra::Band.word()));
     Extra::of(word.text).ok_or_else(unknown)
 }
 

@@ -27,7 +27,10 @@ pub fn of_pair(pair: &Pair, rows: [Option<&Row>; 2]) -> Option<Text> {
         if is_common && (!has_note(1 - side) || rows[1 - side].is_some_and(|twin| twin.note == row.note)) {
             return Some(of_row(row));
         }
-        sentences.push(titled(&side_name(pair, side), &of_row(row)));
+        // Two sentences are long enough without their nodes, which the arrows show.
+        let is_brief = rows[1 - side].is_some() && row.note.is_none() && !row.is_verdict();
+        let sentence = if is_brief { row.label.clone() } else { of_row(row) };
+        sentences.push(titled(&side_name(pair, side), &sentence));
     }
     sentences.into_iter().reduce(|left, right| say!("{left} · {right}", "{} · {}", left.zh, right.zh))
 }

@@ -146,11 +146,6 @@ impl<'a> Resolved<'a> {
         Edit::between(renamed.as_ref().unwrap_or(origin), self.run).sentence()
     }
 
-    /// Whether its wording is its author's, which every outlet must say.
-    pub fn is_edited(&self) -> bool {
-        self.run.figure_edits().is_some()
-    }
-
     pub fn draft(&self) -> Draft {
         Draft::of(self.run, self.other())
     }

@@ -10,7 +10,7 @@ use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::sheet::{Handle, Sheet};
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_scenario::run::Run;
-use faultline_text::{Language, Text, say};
+use faultline_text::{Language, Text};
 
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
@@ -20,13 +20,6 @@ pub struct OldName {
     pub proposal: Text,
     /// The edit that would put the proposal in its place. A verdict cannot be edited.
     pub edit: Option<Annotation>,
-}
-
-impl OldName {
-    pub fn sentence(&self) -> Text {
-        let text = &self.text;
-        say!("“{text}” may still use a node's old name.", "“{}”可能仍在使用节点的旧名称。", text.zh)
-    }
 }
 
 /// Those that a reader of this language sees. `draft` is that of the figure, if it shows any rows.

@@ -18,6 +18,8 @@ use clap::ArgMatches;
 use clap::parser::ValueSource;
 use faultline_check::search::End;
 use faultline_export::Form;
+use faultline_picture::source::Source;
+use faultline_picture::sql::figure_with_source;
 use faultline_sql::answer::Run;
 use faultline_sql::{Answer, Budget, Link, Verdict};
 use faultline_text::Language;
@@ -151,6 +153,10 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         return Err(Failure::Input("SQL has no export in this format; use --as svg, png, sql or json".into()));
     }
 
+    if arguments.contains_id("width") {
+        return Err(Failure::Input("a SQL image is as wide as its sessions need; leave out --width".into()));
+    }
+
     let mut design = open(arguments)?;
     let answer = if arguments.get_flag("search") {
         let narrowed = design.with_properties(&arguments.texts("property"));
@@ -164,22 +170,25 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         design.answer(&design.link.options, budget(None), &mut |_| None)?
     };
 
+    let address = export::address(&design.to_string(), arguments);
+    let source = export::image_frame(&address, arguments, err)?.source(&address);
+    let figure = || figure(&design, &answer, &address, source.as_ref());
     let file = match format {
-        Format::Png => export::png(&figure(&design, &answer)?, design.language(), &design.to_string(), err)?,
+        Format::Png => export::png(&figure()?, design.language(), &address, err)?,
         Format::Text(Form::Sql) => script(&answer, design.language())?.into(),
         Format::Text(Form::Json) => {
             let run = design.with_option("order", &shown_run(&answer).order.to_string())?;
             json::run_lines(&run, &run.replay()?).into_bytes()
         }
-        _ => figure(&design, &answer)?.into_bytes(),
+        _ => figure()?.into_bytes(),
     };
     out.write_all(&file)?;
     Ok(FINE)
 }
 
-fn figure(design: &Design, answer: &Answer) -> Result<String, Failure> {
+fn figure(design: &Design, answer: &Answer, address: &str, source: Option<&Source>) -> Result<String, Failure> {
     let finding = answer.headline().ok_or_else(|| Failure::Input("there is no property to draw".to_owned()))?;
-    Ok(faultline_picture::sql::figure(answer, finding, design.language(), design.colour_scheme(), &design.to_string()))
+    Ok(figure_with_source(answer, finding, design.language(), design.colour_scheme(), address, source))
 }
 
 fn script(answer: &Answer, language: Language) -> Result<&str, Failure> {

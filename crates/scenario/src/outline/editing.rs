@@ -284,6 +284,7 @@ impl<'a> Layer<'a> {
                 rows.iter_mut().filter(|row| row.items.first().is_some_and(|first| first.whole() == item.whole()));
             own.filter(|row| source.can_hide_row(row)).for_each(|row| row.is_hidden = true);
         }
+        super::lifelines::hide_bands_of_hidden_rows(rows);
 
         let mut numbers = 1..;
         for row in rows.iter_mut().filter(|row| row.number.is_some()) {

@@ -130,6 +130,27 @@ pub(super) fn hide_unnamed_bands(rows: &mut [Row]) {
     }
 }
 
+/// The same for the bars that begin at a row which the user has hidden.
+pub(super) fn hide_bands_of_hidden_rows(rows: &mut [Row]) {
+    let mut unnamed: Vec<usize> = Vec::new();
+    let mut above: Vec<Option<BandKind>> = Vec::new();
+    for row in rows {
+        let bands: Vec<Option<BandKind>> = row.lifelines.iter().map(|lifeline| lifeline.band).collect();
+        for (column, lifeline) in row.lifelines.iter_mut().enumerate() {
+            let is_named = row.effects.iter().any(|it| Some(it.kind) == lifeline.band && it.columns.contains(&column));
+            let begins = above.get(column).copied().flatten() != lifeline.band;
+            if begins || (is_named && !row.is_hidden) {
+                unnamed.retain(|other| *other != column);
+            }
+            if begins && row.is_hidden {
+                unnamed.push(column);
+            }
+            lifeline.band = lifeline.band.filter(|_| !unnamed.contains(&column));
+        }
+        above = bands;
+    }
+}
+
 /// A message can get past a one-way or partial partition, which a wall would contradict.
 pub(super) fn hide_crossed_walls(rows: &mut [Row]) {
     for column in 0..rows.first().map_or(0, |row| row.lifelines.len()) {
