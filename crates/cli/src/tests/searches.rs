@@ -6,7 +6,7 @@ use super::*;
 fn explore_links_to_a_counterexample() {
     let (code, out, err) =
         cli_with_catalogue(&["explore", "3pc", "--property", "agreement,irrevocable", "--faults=crash:c=1", "--json"]);
-    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
+    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((&report["standing"], &report["covered_at_most"]), (&"covered".into(), &1.into()));
     for number in ["runs", "candidates", "steps", "states", "seconds", "runs_per_second"] {
@@ -29,7 +29,7 @@ fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
         cli_with_catalogue(&["explore", "3pc", "--faults", faults, "--steps", steps, "--require-complete"])
     };
     let (code, out, err) = limited("5000");
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
     assert!(out.contains("violated      agreement\n") && out.contains("\n○ Validity: "), "{out}");
     assert!(out.contains("Incomplete: ") && out.contains("all runs with at most "), "{out}");
     assert_eq!(limited("1").0, INCOMPLETE);
