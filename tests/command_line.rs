@@ -8,6 +8,8 @@ mod counterexamples;
 mod figures;
 #[path = "support/lease.rs"]
 mod lease;
+#[path = "command_line/outlets.rs"]
+mod outlets;
 
 use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use faultline::protocols::{CATALOGUE, Protocol};

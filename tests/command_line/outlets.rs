@@ -1,0 +1,401 @@
+//! One link, one picture: every kind of link, in every outlet that supports it.
+
+use crate::command::streams;
+use faultline::command::FINE;
+use faultline_export::animated_gif::GifLayout;
+use faultline_export::{Export, Form, card, carrier};
+use faultline_figure::Resolved;
+use faultline_figure::edits::{Change, changed};
+use faultline_figure::talk::{Scene, Talk};
+use faultline_picture::layout::{Frame, Layout, Role, Slide};
+use faultline_protocol::annotation::Annotation;
+use faultline_protocol::card::literal;
+use faultline_scenario::figure_edits::encoding::encode;
+use faultline_scenario::link::{Diagram, Link};
+use faultline_scenario::outline::{Column, Row, RowKind};
+use faultline_scenario::run::Run;
+use faultline_state::address::{self, CATALOGUE};
+use faultline_state::{Browser, State, Theme, resolved};
+use faultline_text::Language;
+
+const ENGLISH: Language = Language::English;
+const WIDTHS_PX: [f64; 2] = [390.0, 680.0];
+
+const PAUSE: &str = "1/redis-lock-pause";
+const CHARGED_TWICE: &str = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
+const RETRY: &str = "class Shop(Node):
+    def main(self):
+        try:
+            bank.charge(key=unique())
+        except Timeout:
+            bank.charge(key=unique())
+
+class Bank(Node):
+    charges = durable(set())
+    def charge(self, key):
+        self.charges.add(key)
+
+shop, bank = Shop(), Bank()
+
+@always
+def charged_once():
+    return len(bank.charges) <= 1
+";
+
+/// A link, with what its author expects of it.
+struct Case {
+    kind: &'static str,
+    link: String,
+    picture: Diagram,
+    names: &'static [&'static str],
+    /// The author's own title, labels and notes.
+    wording: &'static [&'static str],
+    /// The sign of each run's verdict.
+    outcome: &'static str,
+}
+
+fn cases() -> Vec<Case> {
+    let edits = [
+        Annotation::Title(literal("Why we charged twice")),
+        Annotation::Rename("c".into(), literal("checkout-service")),
+        Annotation::Rename("db".into(), literal("账单库")),
+        Annotation::Note("c sends pay to s2".into(), literal("Our retry <b>& its key")),
+        Annotation::Omit(vec!["c sends pay to s1".into()].into()),
+    ];
+    let sandbox_edits =
+        [Annotation::Title(literal("Try our lock")), Annotation::Rename("c1".into(), literal("invoice-worker-1"))];
+    let program = format!("{}&drop=bank:charge-reply:shop", program_link());
+    let case = |kind, link: &str, picture, names, wording, outcome| Case {
+        kind,
+        link: link.to_owned(),
+        picture,
+        names,
+        wording,
+        outcome,
+    };
+
+    let payment = &["Client", "Database"];
+    let renamed = &["checkout-service", "账单库"];
+    let wording = &["Why we charged twice", "Our retry <b>& its key"];
+    let as_pair = |link: &str| format!("{link}&picture=pair");
+    vec![
+        case("built in", PAUSE, Diagram::Steps, &["Client 1", "Redis", "Client 2"], &[], "✗"),
+        case("changed", CHARGED_TWICE, Diagram::Steps, payment, &[], "✗"),
+        case("edited", &edited(CHARGED_TWICE, &edits), Diagram::Steps, renamed, wording, "✗"),
+        case("pair", &as_pair(CHARGED_TWICE), Diagram::Pair, payment, &[], "✓✗"),
+        case("edited pair", &as_pair(&edited(CHARGED_TWICE, &edits)), Diagram::Pair, renamed, wording, "✓✗"),
+        case("program", &program, Diagram::Steps, &["shop", "bank"], &[], "✗"),
+        case("program's pair", &as_pair(&program), Diagram::Pair, &["shop", "bank"], &[], "✓✗"),
+        case("sandbox", "1/redis-lock-sandbox", Diagram::Live, &["Client 1", "Redis"], &[], ""),
+        case(
+            "edited sandbox",
+            &edited("1/redis-lock-sandbox", &sandbox_edits),
+            Diagram::Live,
+            &["invoice-worker-1", "Redis"],
+            &["Try our lock"],
+            "",
+        ),
+    ]
+}
+
+fn read(link: &str) -> Link {
+    Link::read(link, CATALOGUE).unwrap_or_else(|error| panic!("{link}: {}", error.sentence()))
+}
+
+fn edited(link: &str, edits: &[Annotation]) -> String {
+    let changes: Vec<Change> = edits.iter().cloned().map(Change::Set).collect();
+    let mut link = read(link);
+    link.scenario.values.set_figure_edits(encode(&changed(None, &changes)).unwrap());
+    link.to_string()
+}
+
+fn program_link() -> String {
+    let path = format!("{}/outlets-{:?}.py", env!("CARGO_TARGET_TMPDIR"), std::thread::current().id());
+    std::fs::write(&path, RETRY).unwrap();
+    command_line(&["link", &path]).trim().to_owned()
+}
+
+fn command_line(arguments: &[&str]) -> String {
+    let (code, out, err) = streams(arguments);
+    assert_eq!(code, FINE, "{arguments:?}: {err}");
+    out
+}
+
+fn page(link: &str) -> State {
+    address::first(link, Browser { language: ENGLISH, theme: Theme::Light, still: true, framed: true })
+}
+
+/// What a reader takes from a figure.
+#[derive(Debug, PartialEq)]
+struct Shown {
+    picture: Diagram,
+    title: String,
+    caption: String,
+    sides: Vec<Side>,
+}
+
+#[derive(Debug, Default, PartialEq)]
+struct Side {
+    names: Vec<String>,
+    labels: Vec<String>,
+    notes: Vec<String>,
+    verdict: String,
+}
+
+impl Side {
+    fn of(columns: &[Column], rows: &[Row]) -> Side {
+        let mut side = Side { names: columns.iter().map(|it| it.name.to_string()).collect(), ..Side::default() };
+        for row in rows {
+            side.notes.extend(row.note.iter().map(ToString::to_string));
+            match row.kind {
+                RowKind::Verdict(ending) => side.verdict = ending.signed(&row.label).to_string(),
+                _ => side.labels.push(row.label.to_string()),
+            }
+        }
+        side
+    }
+}
+
+impl Shown {
+    fn of(figure: &Resolved) -> Shown {
+        let run = figure.run();
+        let sides = match figure.pair() {
+            Some(pair) => pair.sides.iter().map(|side| Side::of(&side.columns, &side.rows)).collect(),
+            None if figure.picture() == Diagram::Live => {
+                let names = run.topology.nodes.iter().map(|node| node.title.to_string()).collect();
+                vec![Side { names, ..Side::default() }]
+            }
+            None => vec![Side::of(&run.outline().columns, &run.outline().rows)],
+        };
+        Shown {
+            picture: figure.picture(),
+            title: figure.title().to_string(),
+            caption: figure.caption().to_string(),
+            sides,
+        }
+    }
+
+    /// `text` has every name, note and verdict, and each side's rows in their order.
+    fn assert_written(&self, text: &str, outlet: &str) {
+        let text = unbroken(text);
+        for side in &self.sides {
+            for words in side.names.iter().chain(&side.notes).chain([&side.verdict]) {
+                let words = unbroken(words.trim_start_matches(['✓', '✗']));
+                assert!(text.contains(&words), "{outlet} lacks {words}: {text}");
+            }
+
+            let mut rest = text.as_str();
+            for label in &side.labels {
+                let found = rest.split_once(&unbroken(label));
+                rest = found.unwrap_or_else(|| panic!("{outlet} lacks the row {label}: {text}")).1;
+            }
+        }
+    }
+}
+
+/// Each outlet wraps its lines elsewhere.
+fn unbroken(text: &str) -> String {
+    text.split_whitespace().collect()
+}
+
+/// What an SVG draws as text, without its title, description and link.
+fn visible(svg: &str) -> String {
+    let document = roxmltree::Document::parse(svg).unwrap();
+    let texts = document.descendants().filter(|node| node.is_text());
+    texts.filter(|node| node.ancestors().any(|it| it.has_tag_name("text"))).filter_map(|node| node.text()).collect()
+}
+
+fn visible_marks(marks: &str) -> String {
+    visible(&format!("<svg>{marks}</svg>"))
+}
+
+fn mermaid_text(diagram: &str) -> String {
+    let mut text = diagram.replace("<br/>", " ");
+    for letter in ['#', ';', '<', '>', '&', ':', '%'] {
+        text = text.replace(&format!("#{};", u32::from(letter)), &letter.to_string());
+    }
+    text
+}
+
+/// The page's figure, and the link that Share gives for it.
+fn on_the_page(case: &Case) -> (Shown, Link) {
+    let state = page(&case.link);
+    (Shown::of(&resolved::of(&state)), address::to_share(&state, false))
+}
+
+#[test]
+fn every_kind_of_link_shows_the_same_figure_in_every_outlet() {
+    for case in cases() {
+        let (shown, link) = on_the_page(&case);
+        assert_expected(&case, &shown);
+        assert_pages(&case, &shown, &link);
+        assert_files(&case, &shown, &link);
+    }
+    assert_card(PAUSE);
+    assert_sql();
+}
+
+fn assert_expected(case: &Case, shown: &Shown) {
+    let kind = case.kind;
+    assert_eq!(shown.picture, case.picture, "{kind}");
+
+    let signs: String = shown.sides.iter().filter_map(|side| side.verdict.chars().next()).collect();
+    assert_eq!(signs, case.outcome, "{kind}");
+    for side in &shown.sides {
+        assert!(case.names.iter().all(|name| side.names.iter().any(|it| it == name)), "{kind}: {side:?}");
+        assert_eq!(side.labels.is_empty(), case.picture == Diagram::Live, "{kind}");
+    }
+    for words in case.wording {
+        let is_note = shown.sides.iter().any(|side| side.notes.iter().any(|note| note == words));
+        assert!(is_note || shown.title == *words, "{kind} lacks {words}: {shown:?}");
+    }
+}
+
+/// The outlets that are pages: each opens the same figure, and lays all of it out.
+fn assert_pages(case: &Case, shown: &Shown, link: &Link) {
+    let kind = case.kind;
+    let talk = Talk { scenes: vec![Scene::of(link)], ..Talk::default() };
+    let mut links = vec![("link", link.to_string()), ("embed", format!("{link}&embed=1")), ("talk", talk.to_string())];
+    if case.picture != Diagram::Live {
+        links.push(("revealed embed", format!("{link}&embed=1&reveal=1")));
+    }
+    for (outlet, link) in links {
+        assert_eq!(Shown::of(&resolved::of(&page(&link))), *shown, "{kind}: {outlet}");
+    }
+    assert_eq!(talk.scenes[0].name(CATALOGUE).to_string(), shown.title, "{kind}: the name of its slide");
+
+    let state = page(&link.to_string());
+    let figure = resolved::of(&state);
+    if !Layout::suits(figure.picture()) {
+        return;
+    }
+    for width in WIDTHS_PX {
+        let editor = Layout::of(&figure, &Frame::image(width, ENGLISH));
+        shown.assert_written(&visible_marks(&editor.elements(usize::MAX)), &format!("{kind}: editor at {width}"));
+
+        let reveal = Layout::of(&figure, &Frame::bare(width, ENGLISH));
+        let revealed = visible_marks(&reveal.elements(reveal.steps.len()));
+        shown.assert_written(&revealed, &format!("{kind}: revealed embed at {width}"));
+
+        let first = unbroken(&visible_marks(&reveal.elements(1)));
+        assert!(case.names.iter().all(|name| first.contains(&unbroken(name))), "{kind}: {first}");
+        assert!(!first.contains(['✓', '✗']), "{kind}: the first step gives the ending away");
+    }
+
+    let slide = Slide::of(&figure, (1_280.0, 600.0), ENGLISH);
+    let marks = slide.elements(figure.run(), slide.layout.steps.len());
+    shown.assert_written(&visible_marks(&marks), &format!("{kind}: slide"));
+
+    let headlines: String = slide.layout.steps.iter().map(|step| step.headline.to_string()).collect();
+    for note in shown.sides.iter().flat_map(|side| &side.notes) {
+        assert!(headlines.contains(note), "{kind}: no headline has {note}: {headlines}");
+    }
+}
+
+/// The outlets that are files. The page's worker and the command line both write them with `Export`.
+fn assert_files(case: &Case, shown: &Shown, link: &Link) {
+    let kind = case.kind;
+    let run = Run::of(link.scenario.clone());
+    assert_eq!(Shown::of(&Resolved::exported(link, &run)), *shown, "{kind}: export");
+
+    let export = Export::of(&run, link).unwrap();
+    let mut images = vec![("gif", GifLayout::of(&export).unwrap().sprite_sheet().to_owned())];
+    for form in [Form::Picture, Form::Small, Form::Animation] {
+        let image = export.write(form).unwrap();
+        assert_eq!(command_line(&["export", &link.to_string(), "--as", form.word()]), image, "{kind}: command line");
+        images.push((form.word(), image));
+    }
+    for (format, image) in images {
+        let text = visible(&image);
+        shown.assert_written(&text, &format!("{kind}: {format}"));
+        assert!(unbroken(&text).contains(&unbroken(&shown.title)), "{kind}: {format} lacks its title");
+    }
+
+    if case.picture != Diagram::Live {
+        let diagram = command_line(&["export", &link.to_string(), "--as", "mermaid"]);
+        shown.assert_written(&mermaid_text(&diagram), &format!("{kind}: mermaid"));
+    }
+
+    let mut png = Vec::new();
+    let arguments = ["export", &link.to_string(), "--as", "png"].map(str::to_owned);
+    assert_eq!(faultline::command::main(CATALOGUE, &arguments, &mut png, &mut Vec::new()), FINE);
+    let carried = carrier::read(&png, CATALOGUE).unwrap();
+    assert_eq!(Shown::of(&resolved::of(&page(&carried.to_string()))), *shown, "{kind}: the link in a PNG");
+}
+
+/// Only a built-in scenario has a preview card.
+fn assert_card(link: &str) {
+    let state = page(link);
+    let shown = Shown::of(&resolved::of(&state));
+    let listed = CATALOGUE.find(read(link).entry.unwrap().id).unwrap();
+
+    let text = visible(&card::write(listed, &state.bench.run, ENGLISH));
+    shown.assert_written(&text, "preview card");
+    assert!(unbroken(&text).contains(&unbroken(&shown.title)));
+}
+
+/// SQL has a page, an embed and images. Each draws the answer to its link.
+fn assert_sql() {
+    let link = "1/sql?example=gap-lock";
+    let run = command_line(&["export", link, "--as", "json"]);
+    let image = unbroken(&visible(&command_line(&["export", link, "--as", "svg"])));
+
+    let mut statements = 0;
+    for line in run.lines() {
+        let step: serde_json::Value = serde_json::from_str(line).unwrap();
+        for words in [&step["session"], &step["sql"]].into_iter().filter_map(serde_json::Value::as_str) {
+            assert!(image.contains(&unbroken(words)), "the image lacks {words}: {image}");
+        }
+        statements += usize::from(step["sql"].is_string());
+    }
+    assert!(statements >= 4 && image.contains('✗') && image.contains("eadlock"), "{run}\n{image}");
+    assert_eq!(page(&format!("{link}&embed=1")).place.sql_query(), Some("example=gap-lock&embed=1"));
+}
+
+#[test]
+fn long_names_share_one_line_of_headings_at_any_width() {
+    let names = [("c1", "invoice-worker-1"), ("c2", "invoice-worker-2")];
+    let edits = names.map(|(id, name)| Annotation::Rename(id.into(), literal(name)));
+    for picture in ["steps", "pair"] {
+        let state = page(&format!("{}&picture={picture}", edited(&format!("{PAUSE}?lease=60s"), &edits)));
+        for width in [320.0, 390.0, 680.0, 1_040.0] {
+            let layout = Layout::of(&resolved::of(&state), &Frame::image(width, ENGLISH));
+            let headings = layout.parts.iter().filter(|part| part.role == Role::Heading);
+            for heading in headings {
+                for neighbours in heading.targets.windows(2) {
+                    let [left, right] = [neighbours[0].area, neighbours[1].area];
+                    assert_eq!(left.y, right.y, "{picture} at {width}");
+                    assert!(left.x + left.width <= right.x + 0.5, "{picture} at {width}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_hidden_row_takes_its_bar_with_it() {
+    let bars = |link: &str| {
+        let run = Run::of(read(link).scenario);
+        run.outline().rows.iter().filter(|row| row.lifelines[0].band.is_some()).count()
+    };
+    let hidden = edited(PAUSE, &[Annotation::Omit(vec!["c1 sends set to r1".into()].into())]);
+    assert!(bars(PAUSE) > 1);
+    assert_eq!(bars(&hidden), 0);
+}
+
+#[test]
+fn the_command_line_frames_an_image_on_request() {
+    let link = format!("{PAUSE}?picture=steps");
+    let export = |options: &[&str]| streams(&[&["export", &link, "--as", "svg"], options].concat());
+    assert!(!export(&[]).1.contains("Made with Faultline"));
+
+    let (code, svg, err) = export(&["--width", "500", "--qr-code", "--base", "https://example.org/f"]);
+    assert_eq!((code, err.as_str()), (FINE, ""));
+    assert!(svg.contains("width=\"500\"") && svg.contains("data-qr"), "{svg}");
+    assert!(visible(&svg).contains("example.org/f/#1/redis-lock-pause"));
+
+    let long = format!("https://example.org/{}", "x".repeat(900));
+    let (code, svg, err) = export(&["--qr-code", "--base", &long]);
+    assert!(code == FINE && !svg.contains("data-qr") && err.contains("no QR code"), "{err}");
+    assert_ne!(export(&["--qr-code"]).0, FINE);
+}
