@@ -164,11 +164,33 @@ pub struct View<'a> {
     nodes: &'a [Arc<dyn Node>],
     /// The nodes whose state was read, for partial-order reduction.
     looked_at: Cell<NodeSet>,
+    /// The names that a user has given to nodes.
+    renamed: &'a [(NodeId, Text)],
 }
 
 impl<'a> View<'a> {
     pub fn new(step: Step, trace: &'a Trace, nodes: &'a [Arc<dyn Node>]) -> View<'a> {
-        View { step, trace, nodes, looked_at: Cell::new(0) }
+        View { step, trace, nodes, looked_at: Cell::new(0), renamed: &[] }
+    }
+
+    /// The same view with a user's names for nodes, as in [`Topology::renamed`](faultline_sim::topology::Topology::renamed).
+    #[must_use]
+    pub fn with_names(self, renamed: &'a [(NodeId, Text)]) -> View<'a> {
+        View { renamed, ..self }
+    }
+
+    /// The names that a user has given to nodes.
+    pub fn renamed(&self) -> &'a [(NodeId, Text)] {
+        self.renamed
+    }
+
+    /// What a text calls a node: the name that a user has given to it, or else its usual one. A search has no topology
+    /// to take that from.
+    pub fn name_or(&self, node: NodeId, usual: Text) -> Text {
+        match self.renamed.iter().rfind(|(renamed, _)| *renamed == node) {
+            Some((_, name)) => name.clone(),
+            None => usual,
+        }
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -8,7 +8,7 @@ use crate::properties::stopped;
 use faultline_lang::{Body, TimerKind, Uncaught, Wait, excerpt};
 use faultline_protocol::EventContext;
 use faultline_protocol::card::literal;
-use faultline_sim::trace::StepKind;
+use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::{Text, say};
 
 /// The most consequences that a sentence lists.
@@ -21,6 +21,11 @@ fn nodes<'a>(context: &EventContext<'a>) -> Option<(&'a ProgramNode, &'a Program
     ProgramNode::of(&*context.before[index]).zip(ProgramNode::of(&*context.after[index]))
 }
 
+/// The name that a user has given to a node, or else its variable. Code, such as `bank.charge`, always has the variable.
+fn name_of(context: &EventContext, node: NodeId) -> Text {
+    context.view().name_or(node, literal(context.name(node)))
+}
+
 /// Whether the event reached the node's process.
 pub fn has_run(context: &EventContext) -> bool {
     nodes(context).is_some_and(|(before, after)| after.report.is_some() && before.reports != after.reports)
@@ -30,9 +35,9 @@ pub fn has_run(context: &EventContext) -> bool {
 pub fn narrate(context: &EventContext) -> Option<Text> {
     let (before, node) = nodes(context)?;
     let system = node.system();
-    let name = context.name(context.step().node);
+    let name = name_of(context, context.step().node);
     if let Some(error) = node.process.error().filter(|_| before.process.error().is_none()) {
-        return Some(stopped(name, error));
+        return Some(stopped(&name, error));
     }
     let is_ignored = node.report.as_ref().is_some_and(|report| report.is_ignored);
     let event = match context.step().kind {
@@ -41,19 +46,20 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         StepKind::Deliver(index) => {
             let message = context.trace.message(index);
             let sent = Item::message(&*message.payload)?;
-            let from = context.name(message.name.from);
+            let from = name_of(context, message.name.from);
+            let callee = context.name(message.name.from);
             let method = system.module.name(sent.method);
             let (what, _) = picture::message(system, message)?;
             match sent.body {
                 _ if before.process.error().is_some() => {
-                    say!("has stopped and ignores {from}", "已出错停止，忽略 {from} 的消息")
+                    say!("has stopped and ignores {from}", "已出错停止，忽略 {from:#} 的消息")
                 }
-                Body::Request { .. } => say!("runs {what} for {from}", "为 {from} 执行 {what}"),
-                Body::SwitchMaster { .. } => say!("switches to the new primary, {from}", "切换到新主库 {from}"),
+                Body::Request { .. } => say!("runs {what} for {from}", "为 {from:#} 执行 {what}"),
+                Body::SwitchMaster { .. } => say!("switches to the new primary, {from}", "切换到新主库 {from:#}"),
                 _ if is_ignored => {
-                    say!("ignores a late response from {from}.{method}", "忽略 {from}.{method} 迟到的响应")
+                    say!("ignores a late response from {callee}.{method}", "忽略 {callee}.{method} 迟到的响应")
                 }
-                _ => say!("gets {what} from {from}.{method}", "收到 {from}.{method} 的响应 {what}"),
+                _ => say!("gets {what} from {callee}.{method}", "收到 {callee}.{method} 的响应 {what}"),
             }
         }
         StepKind::Fire(index) => {
@@ -85,7 +91,7 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
         .collect();
     let zh = actions.iter().map(|action| &*action.zh).collect::<Vec<_>>().join("，");
     let en = Text::list(actions);
-    Some(say!("{name} {en}", "{name} {zh}"))
+    Some(say!("{name} {en}", "{name:#} {zh}"))
 }
 
 fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode) -> Vec<Text> {
@@ -97,23 +103,24 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
         all.push(say!("ends {method}() with {exception}", "{method}() 因 {exception} 而结束"));
     }
     if report.is_some() && node.process.database().is_some() {
-        all.extend(database::narration::locking(node, &|client| literal(&system.names[usize::from(client)])));
+        all.extend(database::narration::locking(node, &|client| name_of(context, NodeId(client))));
     }
     let changed = node.shown().iter().zip(before.shown()).filter(|(new, old)| new != old);
     all.extend(
         changed.take(LISTED_MAX - 1).map(|((field, value), _)| say!("sets {field} to {value}", "{field} 变为 {value}")),
     );
     // Each distinct message with its receivers.
-    let mut sends: Vec<(String, bool, Vec<&str>)> = Vec::new();
+    let mut sends: Vec<(String, bool, Vec<NodeId>)> = Vec::new();
     for effect in context.effects() {
         match effect.kind {
             StepKind::Write(_) => all.push(say!("writes its changes to disk", "把修改写入磁盘")),
             StepKind::Send(index) if sends.len() <= LISTED_MAX => {
                 let message = context.trace.message(index);
                 let what = picture::message(system, message).unwrap_or_default().0;
-                let to = context.name(message.name.to);
+                let to = message.name.to;
                 if picture::is_statement(system, message) {
-                    all.push(say!("sends {what} to {to}", "向 {to} 发送 {what}"));
+                    let to = name_of(context, to);
+                    all.push(say!("sends {what} to {to}", "向 {to:#} 发送 {what}"));
                     continue;
                 }
                 match sends.last_mut().filter(|(last, _, receivers)| *last == what && !receivers.contains(&to)) {
@@ -128,8 +135,14 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
     }
     all.extend(sends.into_iter().map(|(what, is_request, receivers)| {
         match (is_request, &receivers[..], receivers.len()) {
-            (true, [to], _) => say!("calls {to}.{what}", "调用 {to}.{what}"),
-            (false, [to], _) => say!("returns {what} to {to}", "向 {to} 返回 {what}"),
+            (true, [to], _) => {
+                let callee = context.name(*to);
+                say!("calls {callee}.{what}", "调用 {callee}.{what}")
+            }
+            (false, [to], _) => {
+                let to = name_of(context, *to);
+                say!("returns {what} to {to}", "向 {to:#} 返回 {what}")
+            }
             (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),
         }
     }));

@@ -278,7 +278,7 @@ impl Protocol for Program {
             return nodes.into_iter().map(picture::card).collect();
         };
 
-        let mut cards = presentation.cards(&nodes);
+        let mut cards = presentation.cards(&nodes, &context.topology.renamed);
         if self.compiled().has_database {
             database::panel::mark_lock_waits(&nodes, &mut cards);
         }
@@ -288,7 +288,9 @@ impl Protocol for Program {
     fn label(&self, message: &Message, context: &EventContext, _values: &Values) -> Option<MessageLabel> {
         let nodes = nodes(context);
         let instance = &nodes.first()?.instance;
-        let declared = self.labels(instance).and_then(|presentation| presentation.label(&nodes, message));
+        let declared = self
+            .labels(instance)
+            .and_then(|presentation| presentation.label(&nodes, message, &context.topology.renamed));
         declared.or_else(|| picture::label(&instance.system, message))
     }
 

@@ -88,7 +88,7 @@ impl Monitor for Declared {
         let declared_why = || {
             let presentation = acting.presentation()?;
             let text = find(presentation.description.properties, names::key(&properties[self.index].name))?;
-            Some(presentation.renderer(acting.system(), &snapshot).text(text.why.as_ref()?))
+            Some(presentation.renderer(acting.system(), &snapshot).with_names(view.renamed()).text(text.why.as_ref()?))
         };
         match (properties[self.index].kind, result) {
             (_, Err(failure)) if failure.is_limit => {
@@ -132,7 +132,7 @@ impl Monitor for NoErrors {
         let node = view.step.kind.is_event().then(|| ProgramNode::of(view.process(view.step.node))).flatten();
         let node = node.filter(|node| !node.process.is_at_limit());
         match node.and_then(|node| Some((&node.system().names[usize::from(node.me)], node.process.error()?))) {
-            Some((name, error)) => MonitorOutput::Broken(stopped(name, error)),
+            Some((name, error)) => MonitorOutput::Broken(stopped(&view.name_or(view.step.node, literal(name)), error)),
             None => MonitorOutput::Unchanged,
         }
     }
@@ -144,9 +144,9 @@ impl Monitor for NoErrors {
     }
 }
 
-pub fn stopped(name: &str, error: &Error) -> Text {
+pub fn stopped(name: &Text, error: &Error) -> Text {
     let error = on_line(error);
-    say!("{name} stops on {error}", "{name} 出错，{error:#}")
+    say!("{name} stops on {error}", "{name:#} 出错，{error:#}")
 }
 
 pub fn at_limit(name: &str, error: &Error) -> Text {

@@ -8,7 +8,7 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Message, NodeId};
 
 fn shown<'a>(node: &ProgramNode, values: impl IntoIterator<Item = &'a Observed>) -> Vec<String> {
-    let show = |value| Some(node.instance.own_presentation()?.show(value).en.into_owned());
+    let show = |value| Some(node.instance.own_presentation()?.show(value, &[]).en.into_owned());
     values.into_iter().filter_map(show).collect()
 }
 

@@ -43,7 +43,7 @@ impl Presentation {
             _ => None,
         };
         let snapshot = |node: u8| nodes[usize::from(node)].latest();
-        let mut renderer = self.renderer(node.system(), &snapshot);
+        let mut renderer = self.renderer(node.system(), &snapshot).with_names(&context.topology.renamed);
         renderer.inspector.bind_nodes(&[Some(node.me), peer]);
         let mut rules = self.description.narration.iter();
         let rule = rules.find(|rule| report.lines.contains(&rule.detail) && renderer.applies(rule))?;
@@ -58,7 +58,7 @@ impl Presentation {
             StepKind::Deliver(index) => {
                 let message = context.trace.message(index);
                 let from = context.display_name(message.name.from);
-                let what = self.label(nodes, message)?.long;
+                let what = self.label(nodes, message, &context.topology.renamed)?.long;
                 Some(match nodes[message.name.to.index()].report.as_ref().is_some_and(|report| report.is_ignored) {
                     true => say!("ignores a late response from {from}", "忽略{from:#}迟到的响应"),
                     false => say!("receives “{what}” from {from}", "收到{from:#}的“{what:#}”"),
@@ -87,7 +87,7 @@ impl Presentation {
 
     /// The event's first message, with every node that gets the same.
     fn sent(&self, context: &EventContext, nodes: &[&ProgramNode]) -> Option<Text> {
-        let label = |message: &Message| self.label(nodes, message).map(|label| label.long);
+        let label = |message: &Message| self.label(nodes, message, &context.topology.renamed).map(|label| label.long);
         let messages = context.effects().iter().filter_map(|effect| match effect.kind {
             StepKind::Send(index) => Some(context.trace.message(index)),
             _ => None,

@@ -1,6 +1,6 @@
 //! The cards, statuses and arrow labels that a description declares.
 
-use super::render::{Presentation, Renderer};
+use super::render::{Presentation, Renamed, Renderer};
 use super::{FieldView, Query, find};
 use crate::database;
 use crate::node::ProgramNode;
@@ -12,9 +12,9 @@ use faultline_sim::trace::Message;
 use faultline_text::Text;
 
 impl Presentation {
-    pub fn cards(&self, nodes: &[&ProgramNode]) -> Vec<Card> {
+    pub fn cards(&self, nodes: &[&ProgramNode], renamed: Renamed) -> Vec<Card> {
         let snapshot = |node: u8| nodes[usize::from(node)].latest();
-        let mut renderer = self.renderer(nodes[0].system(), &snapshot);
+        let mut renderer = self.renderer(nodes[0].system(), &snapshot).with_names(renamed);
         nodes.iter().map(|node| self.card(&mut renderer, node)).collect()
     }
 
@@ -32,7 +32,7 @@ impl Presentation {
             }
             FieldView::Log(query) => {
                 let cells = if let Observed::Items(cells) = renderer.value(*query) { cells } else { Vec::new() };
-                card.log(label.clone(), cells.len() as u32, &|index| self.cell(&cells[index as usize - 1]))
+                card.log(label.clone(), cells.len() as u32, &|index| Self::cell(renderer, &cells[index as usize - 1]))
             }
         };
         let card = view.fields.iter().fold(Card { voters: view.voters, ..Card::new(view.icon) }, field);
@@ -41,10 +41,10 @@ impl Presentation {
             .alert(renderer.first(view.alert).map(|(text, ..)| text))
     }
 
-    fn cell(&self, cell: &Observed) -> Option<LogCell> {
+    fn cell(renderer: &Renderer, cell: &Observed) -> Option<LogCell> {
         let Observed::Items(parts) = cell else { return None };
         let [text, Observed::Int(term), Observed::Bool(is_committed)] = &parts[..] else { return None };
-        Some(LogCell { text: self.show(text).en.into_owned(), term: *term as u32, is_committed: *is_committed })
+        Some(LogCell { text: renderer.show(text).en.into_owned(), term: *term as u32, is_committed: *is_committed })
     }
 
     pub fn status(&self, node: &ProgramNode) -> NodeStatus {
@@ -56,12 +56,12 @@ impl Presentation {
         NodeStatus { word: declared.map_or(Text::new("Up", "运行中"), |(word, ..)| word), mood: StatusKind::Idle }
     }
 
-    pub fn label(&self, nodes: &[&ProgramNode], message: &Message) -> Option<MessageLabel> {
+    pub fn label(&self, nodes: &[&ProgramNode], message: &Message, renamed: Renamed) -> Option<MessageLabel> {
         let system = nodes[0].system();
         let sent = Item::message(&*message.payload)?;
         let shown_or = |values, empty: Text| match system.observe(values).first() {
             Some(Observed::None) | None => empty,
-            Some(value) => Some(self.show(value)).filter(|text| !text.en.is_empty()).unwrap_or(empty),
+            Some(value) => Some(self.show(value, renamed)).filter(|text| !text.en.is_empty()).unwrap_or(empty),
         };
         if crate::picture::is_statement(system, message) {
             return crate::picture::label(system, message);
@@ -84,7 +84,7 @@ impl Presentation {
             Body::Misuse { .. } | Body::SwitchMaster { .. } => return None,
         };
         let snapshot = |node: u8| nodes[usize::from(node)].latest();
-        let mut renderer = self.renderer(system, &snapshot);
+        let mut renderer = self.renderer(system, &snapshot).with_names(renamed);
         renderer.inspector.bind_values(values);
         let label = renderer.first(rules).map(|(long, short, is_routine)| MessageLabel { long, short, is_routine });
         Some(label.unwrap_or_else(|| MessageLabel::of(default)))

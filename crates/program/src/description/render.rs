@@ -3,6 +3,7 @@
 use super::{Description, Expression, Query, Rule, Scope, Template, find};
 use faultline_lang::{Error, Inspector, Observed, Queries, Snapshot, System};
 use faultline_protocol::card::literal;
+use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say, spaced};
 use std::sync::OnceLock;
 
@@ -17,8 +18,12 @@ pub struct Presentation {
     pub(crate) is_borrowed: bool,
 }
 
+/// The names that a user has given to nodes.
+pub type Renamed<'a> = &'a [(NodeId, Text)];
+
 pub struct Renderer<'a, 's> {
     presentation: &'a Presentation,
+    renamed: Renamed<'a>,
     pub inspector: Inspector<'a, 's>,
 }
 
@@ -42,7 +47,7 @@ impl Presentation {
             panic!("`{code}`: {}", error.message)
         };
         let queries = self.queries.get_or_init(|| self.compile(system).unwrap_or_else(invalid));
-        Renderer { presentation: self, inspector: queries.inspect(snapshot) }
+        Renderer { presentation: self, renamed: &[], inspector: queries.inspect(snapshot) }
     }
 
     fn compile(&self, system: &System) -> Result<Queries, Box<Error>> {
@@ -60,8 +65,8 @@ impl Presentation {
     }
 
     /// A value with display names and translated words. The outermost collection has no brackets.
-    pub fn show(&self, value: &Observed) -> Text {
-        let nested = |value: &Observed| match (value, self.show(value)) {
+    pub fn show(&self, value: &Observed, renamed: Renamed) -> Text {
+        let nested = |value: &Observed| match (value, self.show(value, renamed)) {
             (Observed::Items(_) | Observed::Entries(_), text) => say!("({text})", "({text:#})"),
             (_, text) => text,
         };
@@ -76,16 +81,32 @@ impl Presentation {
             Observed::Bool(true) => Some(Text::new("yes", "是")),
             Observed::Bool(false) => Some(Text::new("no", "否")),
             Observed::Int(number) => Some(literal(number)),
-            Observed::Node(node) => self.names.get().and_then(|names| names.get(usize::from(*node))).cloned(),
+            Observed::Node(node) => self.name(NodeId(*node), renamed).cloned(),
             Observed::Text(word) => Some(find(self.description.words, word).cloned().unwrap_or_else(|| literal(word))),
             Observed::Items(items) => items.iter().map(nested).reduce(join),
             Observed::Entries(entries) => entries.iter().map(entry).reduce(join),
         };
         shown.unwrap_or(Text::new("none", "无"))
     }
+
+    fn name<'a>(&'a self, node: NodeId, renamed: Renamed<'a>) -> Option<&'a Text> {
+        match renamed.iter().rfind(|(own, _)| *own == node) {
+            Some((_, name)) => Some(name),
+            None => self.names.get()?.get(node.index()),
+        }
+    }
 }
 
-impl Renderer<'_, '_> {
+impl<'a> Renderer<'a, '_> {
+    #[must_use]
+    pub fn with_names(self, renamed: Renamed<'a>) -> Self {
+        Renderer { renamed, ..self }
+    }
+
+    pub fn show(&self, value: &Observed) -> Text {
+        self.presentation.show(value, self.renamed)
+    }
+
     /// An expression that raises fails a test, but must not stop the page.
     pub fn value(&mut self, Query(index): Query) -> Observed {
         self.inspector.evaluate(index).unwrap_or_else(|error| {
@@ -131,7 +152,7 @@ impl Renderer<'_, '_> {
         let mut text = String::new();
         for (words, query) in segments(template) {
             text += words;
-            text.extend(query.map(|query| write(self.presentation.show(&self.value(query)))));
+            text.extend(query.map(|query| write(self.presentation.show(&self.value(query), self.renamed))));
         }
         text
     }

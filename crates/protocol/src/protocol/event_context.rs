@@ -74,7 +74,7 @@ impl EventContext<'_> {
     /// The world just after the event's effects, as monitors see it. The trace is that of the whole run.
     pub fn view(&self) -> View<'_> {
         let steps = self.trace.steps_of(self.event);
-        View::new(steps[steps.len() - 1], self.trace, self.after)
+        View::new(steps[steps.len() - 1], self.trace, self.after).with_names(&self.topology.renamed)
     }
 
     /// The message that arrived in this event, if one of that type did.

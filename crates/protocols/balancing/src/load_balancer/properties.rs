@@ -117,9 +117,18 @@ fn sandbox_balancer<'a>(view: &View<'a>) -> Option<&'a Balancer> {
     view.node::<Balancer>(view.step.node)?.0.filter(|balancer| balancer.settings().is_sandbox)
 }
 
-/// The number in a provider's display name.
-fn number(index: Index) -> Index {
-    index + 1
+/// For a step at a balancer.
+fn provider_name(view: &View, index: Index) -> Text {
+    name_with_title(view, index, &Text::new("Provider", "提供者"))
+}
+
+fn name_with_title(view: &View, index: Index, title: &Text) -> Text {
+    let number = index + 1;
+    let usual = say!("{title} {number}", "{title:#} {number}");
+    match view.node::<Balancer>(view.step.node) {
+        Some((Some(balancer), _)) => view.name_or(balancer.settings().provider(index), usual),
+        _ => usual,
+    }
 }
 
 /// A balancer's picks since its view last changed or the last cycle ended.
@@ -156,10 +165,10 @@ pub(super) fn exact_cycles() -> Box<dyn Monitor> {
         match uneven {
             None => MonitorOutput::Unchanged,
             Some((index, (picks, weight))) => {
-                let name = number(index);
+                let name = provider_name(view, index);
                 MonitorOutput::Broken(say!(
-                    "Provider {name} got {picks} of {made} consecutive requests, but its weight is {weight}",
-                    "连续 {made} 个请求中，提供者 {name} 分到 {picks} 个，按权重应为 {weight} 个"
+                    "{name} got {picks} of {made} consecutive requests, but its weight is {weight}",
+                    "连续 {made} 个请求中，{name:#}分到 {picks} 个，按权重应为 {weight} 个"
                 ))
             }
         }
@@ -177,11 +186,12 @@ struct Route {
 fn needless_move(view: &View) -> Option<Text> {
     let moved = sandbox_balancer(view)?.moves()?.iter().find(|moved| moved.is_needless)?;
     let key = moved.key;
-    let from = number(moved.from);
-    let to = number(moved.to);
+    let title = Text::new("Server", "服务器");
+    let from = name_with_title(view, moved.from, &title);
+    let to = name_with_title(view, moved.to, &title);
     Some(say!(
-        "Key {key} moves from Server {from} to Server {to}, although neither server joined or left",
-        "键 {key} 从服务器 {from} 迁移到了服务器 {to}，但两者都没有上线或下线"
+        "Key {key} moves from {from} to {to}, although neither server joined or left",
+        "键 {key} 从{from:#}迁移到了{to:#}，但两者都没有上线或下线"
     ))
 }
 
@@ -199,11 +209,11 @@ pub(super) fn keys_stay() -> Box<dyn Monitor> {
         let Some(before) = routes.insert((balancer, key), route.clone()) else { return MonitorOutput::Unchanged };
         let moved = before.provider != route.provider;
         if moved && is(&route.available, before.provider) && is(&before.available, route.provider) {
-            let from = number(before.provider);
-            let to = number(route.provider);
+            let from = provider_name(view, before.provider);
+            let to = provider_name(view, route.provider);
             return MonitorOutput::Broken(say!(
-                "Client {key} is remapped from Provider {from} to Provider {to}, although neither provider joined or left",
-                "客户端 {key} 从提供者 {from} 迁移到了提供者 {to}，但两者都没有上线或下线"
+                "Client {key} is remapped from {from} to {to}, although neither provider joined or left",
+                "客户端 {key} 从{from:#}迁移到了{to:#}，但两者都没有上线或下线"
             ));
         }
         MonitorOutput::Unchanged
@@ -222,10 +232,10 @@ pub(super) fn bounded() -> Box<dyn Monitor> {
         if !chosen.available || load <= bound {
             return MonitorOutput::Unchanged;
         }
-        let name = number(seen.picked);
+        let name = provider_name(view, seen.picked);
         MonitorOutput::Broken(say!(
-            "Provider {name} now has {load} of the balancer's {in_flight} in-flight requests, exceeding its load bound of {bound}",
-            "负载均衡器共有 {in_flight} 个在途请求，提供者 {name} 占了 {load} 个，超过上限 {bound}"
+            "{name} now has {load} of the balancer's {in_flight} in-flight requests, exceeding its load bound of {bound}",
+            "负载均衡器共有 {in_flight} 个在途请求，{name:#}占了 {load} 个，超过上限 {bound}"
         ))
     })
 }
@@ -236,10 +246,10 @@ pub(super) fn dead_get_nothing() -> Box<dyn Monitor> {
         if seen.chosen().is_none_or(|chosen| chosen.available) {
             return MonitorOutput::Unchanged;
         }
-        let name = number(seen.picked);
+        let name = provider_name(view, seen.picked);
         MonitorOutput::Broken(say!(
-            "The balancer sends a request to Provider {name}, which it has marked down",
-            "负载均衡器已摘除提供者 {name}，却仍向它发送请求"
+            "The balancer sends a request to {name}, which it has marked down",
+            "负载均衡器已摘除{name:#}，却仍向它发送请求"
         ))
     })
 }
@@ -254,13 +264,13 @@ pub(super) fn least_busy() -> Box<dyn Monitor> {
             .min_by_key(|(_, provider)| provider.in_flight);
         match least_loaded {
             Some((idle, provider)) if chosen.available && provider.in_flight < chosen.in_flight => {
-                let busy = number(seen.picked);
-                let idle = number(idle);
+                let busy = provider_name(view, seen.picked);
+                let idle = provider_name(view, idle);
                 let more = chosen.in_flight;
                 let less = provider.in_flight;
                 MonitorOutput::Broken(say!(
-                    "The balancer picks Provider {busy}, with {more} in flight; Provider {idle} has {less}",
-                    "负载均衡器选了提供者 {busy}（{more} 个在途请求），而提供者 {idle} 只有 {less} 个"
+                    "The balancer picks {busy}, with {more} in flight; {idle} has {less}",
+                    "负载均衡器选了{busy:#}（{more} 个在途请求），而{idle:#}只有 {less} 个"
                 ))
             }
             _ => MonitorOutput::Unchanged,
@@ -281,10 +291,10 @@ pub(super) fn counted_once() -> Box<dyn Monitor> {
         match wrong {
             None => MonitorOutput::Unchanged,
             Some((index, counted, awaited)) => {
-                let name = number(index);
+                let name = provider_name(view, index);
                 MonitorOutput::Broken(say!(
-                    "The balancer's in-flight count for Provider {name} is {counted}, but the actual number is {awaited}",
-                    "负载均衡器记录提供者 {name} 有 {counted} 个在途请求，实际为 {awaited} 个"
+                    "The balancer's in-flight count for {name} is {counted}, but the actual number is {awaited}",
+                    "负载均衡器记录{name:#}有 {counted} 个在途请求，实际为 {awaited} 个"
                 ))
             }
         }

@@ -8,6 +8,7 @@ use super::settings::Mistake;
 use faultline_components::consensus::cards::server_numbers;
 use faultline_components::consensus::{Tally, client};
 use faultline_protocol::prelude::*;
+use faultline_sim::network::NodeSet;
 
 pub fn narrate(context: &EventContext) -> Option<Text> {
     client::narrate::<Message>(context, name).or_else(|| server(context))
@@ -21,7 +22,7 @@ fn server(context: &EventContext) -> Option<Text> {
         return Some(becomes_leader(&me, before, after, leadership.number.to_string()));
     }
     if after.leadership().is_some() && (after.applied > before.applied || after.ahead.len() > before.ahead.len()) {
-        return chosen(before, after);
+        return chosen(context, before, after);
     }
     if let Some(sentence) = unchecked_apply(context, before, after) {
         return Some(sentence);
@@ -138,8 +139,19 @@ fn becomes_leader(me: &Text, before: &Server, after: &Server, number: String) ->
     }
 }
 
+/// "Servers 3–5", or each one's name if any is renamed.
+fn servers(context: &EventContext, members: NodeSet) -> Text {
+    let nodes: Vec<NodeId> = context.view().nodes().filter(|node| members >> node.0 & 1 == 1).collect();
+    if context.topology.renamed.iter().any(|(node, _)| nodes.contains(node)) {
+        return context.names(&nodes);
+    }
+
+    let numbers = server_numbers(members);
+    say!("Servers {numbers}", "服务器 {numbers}")
+}
+
 /// Narrates the leader learning that a slot is chosen.
-fn chosen(before: &Server, after: &Server) -> Option<Text> {
+fn chosen(context: &EventContext, before: &Server, after: &Server) -> Option<Text> {
     let last = after.applied;
     if last == before.applied {
         let slot = after.ahead.last()?;
@@ -153,10 +165,10 @@ fn chosen(before: &Server, after: &Server) -> Option<Text> {
     let proposal = after.written.accepted.get(&last).or_else(|| before.written.accepted.get(&last));
     let command = proposal?.command;
     if let (Command::Members(members), Some(from)) = (command, after.groups.next_change(before.applied)) {
-        let members = server_numbers(members);
+        let members = servers(context, members);
         return Some(say!(
-            "The membership change is chosen in slot {last}: from slot {from}, the voters are Servers {members}",
-            "成员变更已在槽位 {last} 选定：从槽位 {from} 起由服务器 {members} 投票"
+            "The membership change is chosen in slot {last}: from slot {from}, the voters are {members}",
+            "成员变更已在槽位 {last} 选定：从槽位 {from} 起由{members:#}投票"
         ));
     }
     let command = describe(after, command);

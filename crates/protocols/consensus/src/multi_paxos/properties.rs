@@ -119,19 +119,24 @@ struct Applied {
     servers: SortedMap<NodeId, u32>,
 }
 
+fn server_name(view: &View, server: NodeId) -> Text {
+    let number = server.0;
+    view.name_or(server, say!("Server {number}", "服务器 {number}"))
+}
+
 fn same_order(seen: &mut Applied, view: &View) -> MonitorOutput {
     let Some((Some(server), _)) = view.node::<Server>(view.step.node) else { return MonitorOutput::Unchanged };
-    let me = view.step.node.0;
     let before = seen.servers.insert(view.step.node, server.applied).unwrap_or(0).min(server.applied);
     for slot in before + 1..=server.applied {
         let Some(Proposal { command, .. }) = server.written.accepted.get(&slot).copied() else { continue };
         let first = *seen.commands.entry(slot).or_insert(command);
         if first != command {
+            let me = server_name(view, view.step.node);
             let command = server.settings.called(command);
             let first = server.settings.called(first);
             return MonitorOutput::Broken(say!(
-                "In slot {slot}, Server {me} applied {command}, but another server applied {first}",
-                "槽位 {slot}：服务器 {me} 执行了 {command}，另一台执行了 {first}"
+                "In slot {slot}, {me} applied {command}, but another server applied {first}",
+                "槽位 {slot}：{me:#}执行了 {command}，另一台执行了 {first}"
             ));
         }
     }
@@ -139,9 +144,10 @@ fn same_order(seen: &mut Applied, view: &View) -> MonitorOutput {
     let value = server.counter.value;
     let first = *seen.values.entry(slot).or_insert(value);
     if first != value {
+        let me = server_name(view, view.step.node);
         return MonitorOutput::Broken(say!(
-            "After slot {slot}, the counter is {value} on Server {me} but {first} on another server",
-            "执行到槽位 {slot} 后，服务器 {me} 的计数器是 {value}，另一台是 {first}"
+            "After slot {slot}, the counter is {value} on {me} but {first} on another server",
+            "执行到槽位 {slot} 后，{me:#}的计数器是 {value}，另一台是 {first}"
         ));
     }
     MonitorOutput::Unchanged
@@ -157,7 +163,7 @@ fn caught_up(seen: &mut Outstanding<NodeId>, view: &View) -> MonitorOutput {
     let behind =
         servers().find(|(node, server)| server.applied < first.applied && is_member(*node)).map(|(node, _)| node);
     seen.evaluate(behind, |server| {
-        let server = server.0;
-        say!("Server {server} is lagging", "服务器 {server} 落后")
+        let server = server_name(view, server);
+        say!("{server} is lagging", "{server:#}落后")
     })
 }

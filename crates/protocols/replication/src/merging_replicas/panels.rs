@@ -12,13 +12,13 @@ pub(super) fn panels(view: &View, settings: &Settings) -> Vec<Panel> {
     let mailbox = |node| {
         let (replica, disk) = view.node::<Replica>(node)?;
         let state = replica.map(Replica::snapshot).or(disk.snapshot()).map_or(&initial, |snapshot| &snapshot.state);
-        Some(Mailbox { node, name: state.value().text(), letters: entries(state, settings.object()) })
+        Some(Mailbox { node, name: state.value().text(), letters: entries(view, state, settings.object()) })
     };
     let boxes = view.nodes().filter_map(mailbox).collect();
     vec![Panel::Mailboxes(Mailboxes { title: Text::new("Replica states", "各副本的状态"), boxes })]
 }
 
-fn entries(state: &State, object: Object) -> Vec<QueuedMessage> {
+fn entries(view: &View, state: &State, object: Object) -> Vec<QueuedMessage> {
     let marked = |items: &[Item], mark: &str, kind| -> Vec<QueuedMessage> {
         items.iter().map(|item| QueuedMessage { name: mark.to_owned(), state: item.text(), mood: kind }).collect()
     };
@@ -28,8 +28,10 @@ fn entries(state: &State, object: Object) -> Vec<QueuedMessage> {
             [marked(added, "+", StatusKind::Holding), marked(removed, "−", StatusKind::Idle)].concat()
         }
         State::Union(items) => marked(items, "+", StatusKind::Holding),
-        State::Likes(likes) => counts(likes, "+", object).collect(),
-        State::Stock { restocked, sold } => counts(restocked, "+", object).chain(counts(sold, "−", object)).collect(),
+        State::Likes(likes) => counts(view, likes, "+", object).collect(),
+        State::Stock { restocked, sold } => {
+            counts(view, restocked, "+", object).chain(counts(view, sold, "−", object)).collect()
+        }
         State::Names(names) => tagged(names, Name::text),
         State::LastWrite(Stamped { time: None, .. }) => Vec::new(),
         State::LastWrite(held) => {
@@ -53,9 +55,9 @@ fn tagged<V: Copy + Ord>(set: &Siblings<V>, text: fn(V) -> Text) -> Vec<QueuedMe
     set_of(set.values()).into_iter().map(entry).chain(seen).collect()
 }
 
-fn counts(counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = QueuedMessage> {
+fn counts(view: &View, counter: &Counter, sign: &str, object: Object) -> impl Iterator<Item = QueuedMessage> {
     counter.0.entries().map(move |entry| {
-        let author = display_name(object, entry.replica);
+        let author = display_name(view, object, entry.replica);
         let state = say!("{author}'s count", "{author:#}的计数");
         QueuedMessage { name: format!("{sign}{}", entry.counter), state, mood: StatusKind::Holding }
     })

@@ -98,7 +98,7 @@ fn saved<'a>(view: &View<'a>, node: NodeId) -> Option<&'a Snapshot> {
 /// A violation always follows a write, so some disk shows which object is replicated.
 fn name(view: &View, identity: NodeId) -> Text {
     let snapshot = view.nodes().find_map(|node| saved(view, node));
-    display_name(snapshot.map_or(Object::List, |it| it.state.value().object()), identity)
+    display_name(view, snapshot.map_or(Object::List, |it| it.state.value().object()), identity)
 }
 
 /// Whether a disk may have changed in this step: by an fsync, or by a crash that unsynced writes survive.
@@ -111,15 +111,16 @@ fn just_saved<'a>(view: &View<'a>) -> Option<&'a Snapshot> {
     saved(view, view.step.node).filter(|_| touches_disk(view))
 }
 
-/// Checks a replica's value against its history. `check` takes the replica's name and describes the violation.
-fn check_replica(view: &View, check: fn(&Text, &Value, &History) -> Option<Text>) -> MonitorOutput {
-    let violation = just_saved(view).and_then(|it| check(&name(view, view.step.node), &it.state.value(), &it.history));
+/// Checks a replica's value against its history. `check` describes the violation.
+fn check_replica(view: &View, check: fn(&View, &Value, &History) -> Option<Text>) -> MonitorOutput {
+    let violation = just_saved(view).and_then(|it| check(view, &it.state.value(), &it.history));
     violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
 }
 
-fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
+fn nothing_lost(view: &View, value: &Value, history: &History) -> Option<Text> {
     let DottedUpdate { dot, update, .. } = history.lost(value).next()?;
-    let author = display_name(value.object(), dot.replica);
+    let here = name(view, view.step.node);
+    let author = display_name(view, value.object(), dot.replica);
     let Text { en, zh } = update.text();
     Some(say!(
         "{here} discarded {en}, which was saved on {author} and never undone",
@@ -127,29 +128,32 @@ fn nothing_lost(here: &Text, value: &Value, history: &History) -> Option<Text> {
     ))
 }
 
-fn add_wins(here: &Text, value: &Value, history: &History) -> Option<Text> {
+fn add_wins(view: &View, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.contested().find(|item| !value.has(*item))?.text();
+    let here = name(view, view.step.node);
     Some(say!(
         "An add and a remove of {en} were concurrent, but {here} no longer has {en}",
         "{zh}的添加和删除是并发的，而{here:#}的清单上没有{zh}"
     ))
 }
 
-fn stays_removed(here: &Text, value: &Value, history: &History) -> Option<Text> {
+fn stays_removed(view: &View, value: &Value, history: &History) -> Option<Text> {
     let Text { en, zh } = history.revived(value)?.text();
+    let here = name(view, view.step.node);
     Some(say!(
         "{here} lists {en}, although it has seen the removal and no new add",
         "{here:#}已见过删除操作，也没有收到新的添加，清单上却仍有{zh}"
     ))
 }
 
-fn exact(here: &Text, value: &Value, history: &History) -> Option<Text> {
+fn exact(view: &View, value: &Value, history: &History) -> Option<Text> {
     let expected = match value {
         Value::Likes(_) => history.counted(Object::Likes),
         Value::Stock(_) => history.counted(Object::Stock),
         Value::List(_) | Value::Names(_) => return None,
     };
     (expected != *value).then(|| {
+        let here = name(view, view.step.node);
         let Text { en, zh } = value.text();
         let Text { en: expected, zh: expected_zh } = expected.text();
         say!(

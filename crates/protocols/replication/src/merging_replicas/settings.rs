@@ -146,8 +146,9 @@ pub fn identity_name(identity: NodeId) -> String {
 }
 
 /// The name on the card of the replica that has, or had, this ID.
-pub(super) fn display_name(object: Object, identity: NodeId) -> Text {
+pub(super) fn display_name(view: &View, object: Object, identity: NodeId) -> Text {
     let title = object.title();
-    let number = identity.index() % NAMES.len() + 1;
-    say!("{title} {number}", "{title:#} {number}")
+    let index = identity.index() % NAMES.len();
+    let number = index + 1;
+    view.name_or(NodeId(index as u8), say!("{title} {number}", "{title:#} {number}"))
 }

@@ -7,9 +7,9 @@ use faultline_protocol::prelude::*;
 
 pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
     let mailbox = |StoredReplica { node, disk, .. }| {
-        let version = disk.content.version.map(|version| (version.value, tag(version.tag, settings.way)));
+        let version = disk.content.version.map(|version| (version.value, tag(view, version.tag, settings.way)));
         let siblings = disk.content.siblings.versions().iter().map(|(dot, value)| {
-            let server = display_name(dot.replica);
+            let server = display_name(view, dot.replica);
             let counter = dot.counter;
             (*value, say!("{server}, write {counter}", "{server:#}的第 {counter} 次写入"))
         });
@@ -25,8 +25,8 @@ pub(super) fn disks(view: &View, settings: &Settings) -> Panel {
     Panel::Mailboxes(Mailboxes { title: Text::new("Values on disk", "已落盘的值"), boxes })
 }
 
-fn tag(Tag { epoch, number, writer }: Tag, strategy: Strategy) -> Text {
-    match (strategy, writer.map(display_name)) {
+fn tag(view: &View, Tag { epoch, number, writer }: Tag, strategy: Strategy) -> Text {
+    match (strategy, writer.map(|writer| display_name(view, writer))) {
         (Strategy::LastWrite, _) => {
             let millis = number / 1_000;
             say!("timestamp {millis} ms", "时间戳 {millis} ms")

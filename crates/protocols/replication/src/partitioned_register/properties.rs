@@ -50,9 +50,9 @@ pub(super) fn replicas<'a>(view: &View<'a>) -> Vec<StoredReplica<'a>> {
     view.nodes().filter_map(replica).collect()
 }
 
-/// A server's display name, for text that has no access to the topology.
-pub(super) fn display_name(NodeId(number): NodeId) -> Text {
-    say!("Server {number}", "服务器 {number}")
+pub(super) fn display_name(view: &View, server: NodeId) -> Text {
+    let number = server.0;
+    view.name_or(server, say!("Server {number}", "服务器 {number}"))
 }
 
 /// Whether the step can change a disk or the set of live servers.
@@ -71,9 +71,9 @@ fn converged(outstanding: &mut Outstanding<(ServerValues, ServerValues)>, view: 
     let mut values = up.map(|replica| (replica.node, replica.disk.content.values()));
     let differing = values.next().and_then(|first| values.find(|other| other.1 != first.1).map(|other| (first, other)));
     outstanding.evaluate(differing, |((one, has), (other, other_has))| {
-        let one = display_name(one);
+        let one = display_name(view, one);
         let has = listed(&has);
-        let other = display_name(other);
+        let other = display_name(view, other);
         let other_has = listed(&other_has);
         say!("{one} has {has}, but {other} has {other_has}", "{one:#}的值是 {has:#}，{other:#}却是 {other_has:#}")
     })

@@ -39,7 +39,9 @@ pub(super) fn label(message: &Message, context: &EventContext) -> Option<Message
     Some(match message {
         Message::Request(request) => request_label(*request),
         Message::Reply { request, reply: Reply::Paid(Receipt { customer, .. }) } if *customer != request.customer => {
-            let long = say!("Client {customer}'s receipt", "客户端 {customer} 的回执");
+            let owner = NodeId(customer.saturating_sub(1));
+            let owner = context.view().name_or(owner, say!("Client {customer}", "客户端 {customer}"));
+            let long = say!("{owner}'s receipt", "{owner:#}的回执");
             MessageLabel::new(long, Text::new("receipt", "回执"))
         }
         Message::Reply { reply, .. } => response(*reply),

@@ -17,9 +17,9 @@ pub(super) fn cards(context: &EventContext, settings: &Settings) -> Vec<Card> {
     let view = &context.view();
     let card = |node| {
         if let Some((browser, _)) = view.node::<Browser>(node) {
-            user(browser, settings)
+            user(view, browser, settings)
         } else if let Some((balancer, _)) = view.node::<Balancer>(node) {
-            routing(balancer, settings)
+            routing(view, balancer, settings)
         } else if let Some((server, disk)) = view.node::<Server>(node) {
             match settings.keeping {
                 Storage::Token => signer(server.map_or(*disk, Server::keys)),
@@ -46,12 +46,29 @@ fn list(numbers: &mut dyn Iterator<Item = u8>) -> Option<String> {
     (!numbers.is_empty()).then(|| numbers.join(", "))
 }
 
-/// "User 1, 3"
-pub(super) fn users(users: &mut dyn Iterator<Item = u8>) -> Option<Text> {
-    list(users).map(|list| say!("User {list}", "用户 {list}"))
+/// The `usual` list of some nodes by their numbers, or else their names if any is renamed.
+fn listed(view: &View, nodes: Vec<(NodeId, Text)>, usual: Text) -> Text {
+    if !view.renamed().iter().any(|(renamed, _)| nodes.iter().any(|(node, _)| node == renamed)) {
+        return usual;
+    }
+    let names = nodes.into_iter().map(|(_, name)| name);
+    names.reduce(|all, next| say!("{all}, {next}", "{all:#}, {next:#}")).unwrap_or(usual)
 }
 
-fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
+/// "User 1, 3"
+fn users(view: &View, users: &mut dyn Iterator<Item = u8>, settings: &Settings) -> Option<Text> {
+    let users: SortedSet<u8> = users.collect();
+    let numbers = list(&mut users.iter().copied())?;
+    let nodes = users.iter().map(|user| (settings.browser(*user), settings.user_name(view, *user))).collect();
+    Some(listed(view, nodes, say!("User {numbers}", "用户 {numbers}")))
+}
+
+fn server_name(view: &View, index: u8, settings: &Settings) -> Text {
+    let number = index + 1;
+    view.name_or(settings.server(index), say!("Server {number}", "服务器 {number}"))
+}
+
+fn user(view: &View, browser: Option<&Browser>, settings: &Settings) -> Card {
     let confirmed = browser.and_then(Browser::confirmed).map(|(_, confirmed)| confirmed);
     let cookie = browser.and_then(Browser::cookie);
     let content = cookie.map(|cookie| match (&cookie.holds, cookie.route) {
@@ -61,8 +78,8 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
             say!("{bytes} B, key {key}", "{bytes} B，密钥 {key}")
         }
         (Holds::Identifier(_), Some(index)) => {
-            let number = index + 1;
-            say!("to Server {number}", "指向服务器 {number}")
+            let server = server_name(view, index, settings);
+            say!("to {server}", "指向{server:#}")
         }
         (Holds::Identifier(_), None) => Text::new("session ID", "会话 ID"),
     });
@@ -76,7 +93,7 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
         .optional(Text::new("cookie", "Cookie"), content);
     let Some(browser) = browser else { return card };
     if let Some(incident) = browser.incident() {
-        let (label, alert) = describe(incident);
+        let (label, alert) = describe(view, incident, settings);
         return card.band(Some(Band::new(BandKind::Wrong, label, alert.clone()))).alert(Some(alert));
     }
     let short = match browser.login_state() {
@@ -92,7 +109,7 @@ fn user(browser: Option<&Browser>, settings: &Settings) -> Card {
 }
 
 /// The band's label and the alert.
-fn describe(incident: Incident) -> (Text, Text) {
+fn describe(view: &View, incident: Incident, settings: &Settings) -> (Text, Text) {
     match incident {
         Incident::LoggedOut => {
             (Text::new("must log in again", "被要求重新登录"), Text::new("Session lost", "会话丢失"))
@@ -108,13 +125,14 @@ fn describe(incident: Incident) -> (Text, Text) {
             (Text::new("old cookie still works", "旧 Cookie 仍然有效"), Text::new("Hijacked", "会话被盗用"))
         }
         Incident::PageOf(user) => {
-            (say!("sees User {user}'s page", "看到用户 {user} 的页面"), Text::new("Impersonator", "冒充他人"))
+            let user = settings.user_name(view, user);
+            (say!("sees {user}'s page", "看到{user:#}的页面"), Text::new("Impersonator", "冒充他人"))
         }
         Incident::Error => (Text::new("gets error pages", "看到错误页"), Text::new("Error page", "错误页")),
     }
 }
 
-fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
+fn routing(view: &View, balancer: Option<&Balancer>, settings: &Settings) -> Card {
     let rule = match settings.routing {
         Routing::Cookie => Text::new("sticky", "粘性会话"),
         Routing::IpHash => Text::same("ip_hash"),
@@ -123,7 +141,11 @@ fn routing(balancer: Option<&Balancer>, settings: &Settings) -> Card {
     let is_available = |index: &u8| balancer.is_some_and(|balancer| balancer.is_available(*index));
     let pool = list(&mut settings.server_indices().filter(is_available).map(|index| index + 1));
     let band = pool.as_ref().map(|pool| {
-        Band::new(BandKind::Value, say!("{rule}: servers {pool}", "{rule:#}：服务器 {pool}"), rule.clone())
+        let servers = settings.server_indices().filter(is_available);
+        let servers: Vec<_> =
+            servers.map(|index| (settings.server(index), server_name(view, index, settings))).collect();
+        let pool = listed(view, servers, say!("servers {pool}", "服务器 {pool}"));
+        Band::new(BandKind::Value, say!("{rule}: {pool}", "{rule:#}：{pool:#}"), rule.clone())
     });
     Card::new(Icon::Balancer)
         .field(Text::new("routing", "路由"), rule)
@@ -150,7 +172,10 @@ fn memory(view: &View, server: Option<&Server>, settings: &Settings) -> Card {
         return card;
     }
     let backups = kept().filter(|(_, kept)| matches!(kept.part, ReplicaRole::Backup { .. }));
-    card.optional(Text::new("as backup", "备份会话"), users(&mut backups.map(|(_, kept)| kept.session.user)))
+    card.optional(
+        Text::new("as backup", "备份会话"),
+        users(view, &mut backups.map(|(_, kept)| kept.session.user), settings),
+    )
 }
 
 fn store(view: &View, node: NodeId, settings: &Settings) -> Option<Card> {
@@ -191,7 +216,7 @@ fn holder(view: &View, icon: Icon, sessions: &[(SessionId, Session)], settings: 
     };
     let missing: u32 = sessions.iter().filter_map(lacks).sum();
     let count: u32 = sessions.iter().map(|(_, session)| session.contents.count()).sum();
-    let owners = users(&mut sessions.iter().map(|(_, session)| session.user));
+    let owners = users(view, &mut sessions.iter().map(|(_, session)| session.user), settings);
     let card = Card::new(icon).optional(SESSIONS, owners.clone());
     let label = Text::new("items", "商品数");
     let Some(owners) = owners else { return card.optional(label, None) };

@@ -12,8 +12,8 @@ use faultline_sim::trace::Message as Sent;
 
 pub(super) fn label(message: &Sent, context: &EventContext, settings: &Settings) -> Option<MessageLabel> {
     Some(match message.payload.get::<Message>()? {
-        Message::Ask(http_request) => request(http_request, settings),
-        Message::Answer(answer) => response(answer, settings),
+        Message::Ask(http_request) => request(context, http_request, settings),
+        Message::Answer(answer) => response(context, answer, settings),
         Message::Join => MessageLabel::of(Text::new("join pool", "加入集群")),
         Message::Leave => MessageLabel::of(Text::new("leave pool", "摘除流量")),
         Message::Peer(message) => peer(message, context),
@@ -29,11 +29,15 @@ fn carrying(what: &Text, content: Text) -> MessageLabel {
 }
 
 /// Behind the balancer, an arrow does not show whose request it is.
-fn of_user(user: u8, text: Text, settings: &Settings) -> MessageLabel {
-    if settings.users == 1 { MessageLabel::of(text) } else { carrying(&say!("User {user}", "用户 {user}"), text) }
+fn of_user(context: &EventContext, user: u8, text: Text, settings: &Settings) -> MessageLabel {
+    if settings.users == 1 {
+        MessageLabel::of(text)
+    } else {
+        carrying(&settings.user_name(&context.view(), user), text)
+    }
 }
 
-fn request(request: &HttpRequest, settings: &Settings) -> MessageLabel {
+fn request(context: &EventContext, request: &HttpRequest, settings: &Settings) -> MessageLabel {
     let text = match (request.action, &request.cookie) {
         (_, Some(cookie)) if is_foreign(request.number) => {
             let (long, short) = match &cookie.holds {
@@ -53,19 +57,20 @@ fn request(request: &HttpRequest, settings: &Settings) -> MessageLabel {
         (Action::View, _) => Text::new("view page", "查看页面"),
         (Action::LogOut, _) => Text::new("log out", "登出"),
     };
-    of_user(user_of(request.number), text, settings)
+    of_user(context, user_of(request.number), text, settings)
 }
 
-fn response(response: &HttpResponse, settings: &Settings) -> MessageLabel {
+fn response(context: &EventContext, response: &HttpResponse, settings: &Settings) -> MessageLabel {
     match (&response.page, &response.cookie) {
         (Page::Shows { session, .. }, SetCookie::Set(cookie)) if cookie.bytes() > COOKIE_BYTES_MAX => {
             carrying(&literal(format_args!("Cookie {} B", cookie.bytes())), items(session.contents.count()))
         }
-        (Page::Shows { session, .. }, _) if settings.users > 1 && session.contents.count() == 0 => {
-            MessageLabel::new(of_user(session.user, Text::new("empty cart", "空购物车"), settings).long, items(0))
-        }
+        (Page::Shows { session, .. }, _) if settings.users > 1 && session.contents.count() == 0 => MessageLabel::new(
+            of_user(context, session.user, Text::new("empty cart", "空购物车"), settings).long,
+            items(0),
+        ),
         (Page::Shows { session, .. }, _) if settings.users > 1 => {
-            of_user(session.user, items(session.contents.count()), settings)
+            of_user(context, session.user, items(session.contents.count()), settings)
         }
         (Page::Shows { session, .. }, _) => carrying(&Text::new("page", "页面"), items(session.contents.count())),
         (Page::PleaseLogIn, _) => MessageLabel::of(Text::new("login form", "请登录")),

@@ -223,7 +223,7 @@ impl Definition for WebSession {
     }
 
     fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {
-        let mut panels = panels::panels(world, settings);
+        let mut panels = panels::panels(&context.view(), world, settings);
         panels.push(contents::of(context, world, settings));
         panels
     }

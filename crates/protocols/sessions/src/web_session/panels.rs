@@ -9,26 +9,25 @@ use super::session::{Holds, Session};
 use super::settings::{Settings, Storage};
 use faultline_protocol::prelude::*;
 
-pub(super) fn panels(world: &World, settings: &Settings) -> Vec<Panel> {
+pub(super) fn panels(view: &View, world: &World, settings: &Settings) -> Vec<Panel> {
     let mut boxes: Vec<Mailbox> = match settings.keeping {
-        Storage::Token => (1..=settings.users).map(|user| cookie(world, settings, user)).collect(),
+        Storage::Token => (1..=settings.users).map(|user| cookie(view, world, settings, user)).collect(),
         Storage::Container | Storage::Above if !settings.local_copy => Vec::new(),
-        _ => settings.server_indices().map(|index| memory(world, settings, index)).collect(),
+        _ => settings.server_indices().map(|index| memory(view, world, settings, index)).collect(),
     };
-    boxes.extend(settings.store().and_then(|node| store(world, node)));
+    boxes.extend(settings.store().and_then(|node| store(view, world, settings, node)));
     let title = Text::new("Where sessions are stored", "会话存储位置");
     vec![Panel::Mailboxes(Mailboxes { title, boxes }), Panel::Loads(loads(world, settings))]
 }
 
 /// A session's row: its owner and item count, followed by `what`.
-fn queued_message(name: String, session: Session, what: &Text, kind: StatusKind) -> QueuedMessage {
-    let user = session.user;
+fn queued_message(name: String, user: &Text, session: Session, what: &Text, kind: StatusKind) -> QueuedMessage {
     let items = items(session.contents.count());
-    QueuedMessage { name, state: say!("User {user}, {items}{what}", "用户 {user}，{items:#}{what:#}"), mood: kind }
+    QueuedMessage { name, state: say!("{user}, {items}{what}", "{user:#}，{items:#}{what:#}"), mood: kind }
 }
 
 /// A user's cookie, if it holds the session.
-fn cookie(world: &World, settings: &Settings, user: u8) -> Mailbox {
+fn cookie(view: &View, world: &World, settings: &Settings, user: u8) -> Mailbox {
     let node = settings.browser(user);
     let browser = look::<Browser>(&*world.nodes()[node.index()]).and_then(|(browser, _)| browser);
     let token = browser.and_then(Browser::cookie).and_then(|cookie| match &cookie.holds {
@@ -38,13 +37,19 @@ fn cookie(world: &World, settings: &Settings, user: u8) -> Mailbox {
     let letters = token.map(|token| {
         let bytes = token.bytes;
         let what = say!(", {bytes} bytes", "，{bytes} 字节");
-        queued_message(token.id.to_string(), token.session, &what, StatusKind::Holding)
+        queued_message(
+            token.id.to_string(),
+            &settings.user_name(view, token.session.user),
+            token.session,
+            &what,
+            StatusKind::Holding,
+        )
     });
     Mailbox { node, name: Text::new("Cookie", "Cookie"), letters: letters.into_iter().collect() }
 }
 
 /// The sessions in a server's memory.
-fn memory(world: &World, settings: &Settings, index: u8) -> Mailbox {
+fn memory(view: &View, world: &World, settings: &Settings, index: u8) -> Mailbox {
     let node = settings.server(index);
     let server = look::<Server>(&*world.nodes()[node.index()]).and_then(|(server, _)| server);
     let letters = server.into_iter().flat_map(Server::sessions).map(|(id, kept)| {
@@ -54,13 +59,13 @@ fn memory(world: &World, settings: &Settings, index: u8) -> Mailbox {
             (Storage::Container, _) => (Text::new(", local cache", "，本地缓存"), StatusKind::Idle),
             _ => (Text::new("", ""), StatusKind::Holding),
         };
-        queued_message(id.to_string(), kept.session, &what, kind)
+        queued_message(id.to_string(), &settings.user_name(view, kept.session.user), kept.session, &what, kind)
     });
     Mailbox { node, name: Text::new("Memory", "内存"), letters: letters.collect() }
 }
 
 /// The sessions and revoked tokens in Redis.
-fn store(world: &World, node: NodeId) -> Option<Mailbox> {
+fn store(view: &View, world: &World, settings: &Settings, node: NodeId) -> Option<Mailbox> {
     let (store, disk) = look::<Store>(&*world.nodes()[node.index()])?;
     let keys = store.map_or(disk.keys(), Store::keys);
     let letters = keys.all().map(|(key, entry)| match Session::stored(&entry.value) {
@@ -71,6 +76,7 @@ fn store(world: &World, node: NodeId) -> Option<Mailbox> {
         },
         Some(session) => queued_message(
             key.rsplit(':').next().unwrap_or("").to_owned(),
+            &settings.user_name(view, session.user),
             session,
             &Text::new("", ""),
             StatusKind::Holding,

@@ -124,11 +124,11 @@ pub(super) fn stays_logged_in() -> Box<dyn Monitor> {
         {
             return MonitorOutput::Unchanged;
         }
-        let user = user_of(number);
+        let user = browser.settings().user_name(view, user_of(number));
         let time_out = browser.settings().time_out.short();
         MonitorOutput::Broken(say!(
-            "User {user} is asked to log in again, although they have not logged out or been idle for {time_out}",
-            "用户 {user} 未退出登录，空闲时间也未达到 {time_out}，却被要求重新登录"
+            "{user} is asked to log in again, although they have not logged out or been idle for {time_out}",
+            "{user:#}未退出登录，空闲时间也未达到 {time_out}，却被要求重新登录"
         ))
     })
 }
@@ -143,7 +143,7 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
         {
             expected.insert(http_request.number, confirmed);
         }
-        let Some((_, HttpResponse { number, page: Page::Shows { id, session }, .. })) = response(view) else {
+        let Some((browser, HttpResponse { number, page: Page::Shows { id, session }, .. })) = response(view) else {
             return MonitorOutput::Unchanged;
         };
         let Some((_, confirmed)) = expected.remove(number).filter(|(of, _)| of == id) else {
@@ -152,12 +152,12 @@ pub(super) fn sees_own_writes() -> Box<dyn Monitor> {
         match session.contents.lacks(&confirmed) {
             0 => MonitorOutput::Unchanged,
             missing => {
-                let user = user_of(*number);
+                let user = browser.settings().user_name(view, user_of(*number));
                 let all = confirmed.count();
                 let plural = if all == 1 { "" } else { "s" };
                 MonitorOutput::Broken(say!(
-                    "User {user} had already added {all} item{plural}, but the page is missing {missing}",
-                    "用户 {user} 已成功加购 {all} 件商品，页面上却少了 {missing} 件"
+                    "{user} had already added {all} item{plural}, but the page is missing {missing}",
+                    "{user:#}已成功加购 {all} 件商品，页面上却少了 {missing} 件"
                 ))
             }
         }
@@ -191,30 +191,34 @@ fn replicas(view: &View, settings: &Settings, browser: &Browser, id: SessionId) 
 fn missing(view: &View, user: u8, browser: &Browser) -> Option<Text> {
     let (id, confirmed) = browser.confirmed()?;
     let replicas = replicas(view, browser.settings(), browser, id);
+    let name = || browser.settings().user_name(view, user);
     if replicas.is_empty() {
-        return Some(say!("User {user}'s session no longer exists", "用户 {user} 的会话已经不存在了"));
+        let user = name();
+        return Some(say!("{user}'s session no longer exists", "{user:#}的会话已经不存在了"));
     }
     let mut shortfalls = replicas.iter().map(|(node, session)| (*node, session.contents.lacks(&confirmed)));
     let (node, lacks) = shortfalls.find(|(_, lacks)| *lacks > 0)?;
-    Some(match node.map(|node| display_name(browser.settings(), node)) {
+    let user = name();
+    Some(match node.map(|node| display_name(view, browser.settings(), node)) {
         None => say!(
-            "User {user}'s cookie is missing {lacks} of the confirmed items",
-            "用户 {user} 的 Cookie 里少了 {lacks} 件已确认的商品"
+            "{user}'s cookie is missing {lacks} of the confirmed items",
+            "{user:#}的 Cookie 里少了 {lacks} 件已确认的商品"
         ),
         Some(node) => say!(
-            "User {user}'s session on {node} is missing {lacks} of the confirmed items",
-            "用户 {user} 在{node:#}上的会话缺少 {lacks} 件已成功加购的商品"
+            "{user}'s session on {node} is missing {lacks} of the confirmed items",
+            "{user:#}在{node:#}上的会话缺少 {lacks} 件已成功加购的商品"
         ),
     })
 }
 
-/// The display name of a server or Redis. Monitors have no topology to ask.
-fn display_name(settings: &Settings, node: NodeId) -> Text {
-    match settings.server_index(node).map(|index| index + 1) {
+/// Of a server or Redis.
+fn display_name(view: &View, settings: &Settings, node: NodeId) -> Text {
+    let usual = match settings.server_index(node).map(|index| index + 1) {
         Some(_) if settings.server_indices().len() == 1 => Text::new("Server", "服务器"),
         Some(number) => say!("Server {number}", "服务器 {number}"),
         None => Text::same("Redis"),
-    }
+    };
+    view.name_or(node, usual)
 }
 
 /// Every user's browser, or `None` while it is down.
@@ -248,16 +252,18 @@ pub(super) fn logout_invalidates() -> Box<dyn Monitor> {
                 logouts.since.insert(http_request.number);
             }
         }
-        match response(view).map(|(_, reply)| reply) {
-            Some(HttpResponse { page: Page::Goodbye { id }, .. }) => {
+        match response(view) {
+            Some((_, HttpResponse { page: Page::Goodbye { id }, .. })) => {
                 logouts.sessions.insert(*id);
                 MonitorOutput::Unchanged
             }
-            Some(HttpResponse { page: Page::Shows { .. }, number, .. }) if logouts.since.contains(number) => {
-                let user = user_of(*number);
+            Some((browser, HttpResponse { page: Page::Shows { .. }, number, .. }))
+                if logouts.since.contains(number) =>
+            {
+                let user = browser.settings().user_name(view, user_of(*number));
                 MonitorOutput::Broken(say!(
-                    "User {user}'s cookie is still accepted after the logout",
-                    "用户 {user} 已经登出，其 Cookie 却仍然有效"
+                    "{user}'s cookie is still accepted after the logout",
+                    "{user:#}已经登出，其 Cookie 却仍然有效"
                 ))
             }
             _ => MonitorOutput::Unchanged,
@@ -267,7 +273,7 @@ pub(super) fn logout_invalidates() -> Box<dyn Monitor> {
 
 pub(super) fn own_only() -> Box<dyn Monitor> {
     watching((), |(), view| {
-        let Some((_, HttpResponse { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
+        let Some((browser, HttpResponse { number, page: Page::Shows { session, .. }, .. })) = response(view) else {
             return MonitorOutput::Unchanged;
         };
         let requester = user_of(*number);
@@ -275,10 +281,24 @@ pub(super) fn own_only() -> Box<dyn Monitor> {
         if requester == owner {
             return MonitorOutput::Unchanged;
         }
-        MonitorOutput::Broken(say!(
-            "User {requester} is shown User {owner}'s page",
-            "用户 {requester} 看到了用户 {owner} 的页面"
-        ))
+        let requester = browser.settings().user_name(view, requester);
+        let owner = browser.settings().user_name(view, owner);
+        MonitorOutput::Broken(say!("{requester} is shown {owner}'s page", "{requester:#}看到了{owner:#}的页面"))
+    })
+}
+
+/// Why a user has not had a response to every request, if that is so.
+fn unfinished(view: &View, number: u8, browser: Option<&Browser>) -> Option<Text> {
+    if browser.is_some_and(|browser| browser.unanswered().is_none() && browser.is_done()) {
+        return None;
+    }
+
+    let user = view.name_or(NodeId(number - 1), say!("User {number}", "用户 {number}"));
+    let Some(browser) = browser else { return Some(say!("{user}'s browser is down", "{user:#}的浏览器已宕机")) };
+    Some(match browser.unanswered() {
+        Some(number) if browser.has_failed(number) => say!("A request from {user} failed", "{user:#}有请求失败了"),
+        Some(_) => say!("{user} is still waiting for a response", "{user:#}还在等待响应"),
+        None => say!("{user} has not finished yet", "{user:#}的操作尚未完成"),
     })
 }
 
@@ -294,17 +314,7 @@ pub(super) fn all_requests_succeed() -> Box<dyn Monitor> {
         if last.has_begun() && !can_change && !is_back {
             return MonitorOutput::Unchanged;
         }
-        let outstanding = browsers(view).find_map(|(user, browser)| match browser {
-            None => Some(say!("User {user}'s browser is down", "用户 {user} 的浏览器已宕机")),
-            Some(browser) => match browser.unanswered() {
-                Some(number) if browser.has_failed(number) => {
-                    Some(say!("A request from User {user} failed", "用户 {user} 有请求失败了"))
-                }
-                Some(_) => Some(say!("User {user} is still waiting for a response", "用户 {user} 还在等待响应")),
-                None if browser.is_done() => None,
-                None => Some(say!("User {user} has not finished yet", "用户 {user} 的操作尚未完成")),
-            },
-        });
+        let outstanding = browsers(view).find_map(|(user, browser)| unfinished(view, user, browser));
         last.evaluate(outstanding, |why| why)
     })
 }

@@ -296,6 +296,12 @@ impl Settings {
         NodeId(user.saturating_sub(1))
     }
 
+    /// A user has the name of their browser's node. An attacker's claim may be to a user who has none.
+    pub fn user_name(&self, view: &View, user: u8) -> Text {
+        let usual = say!("User {user}", "用户 {user}");
+        if (1..=self.users).contains(&user) { view.name_or(self.browser(user), usual) } else { usual }
+    }
+
     /// The user at this node, if it is a browser.
     pub fn user(&self, node: NodeId) -> Option<u8> {
         (node.0 < self.users).then_some(node.0 + 1)

@@ -43,6 +43,11 @@ struct Narrator<'a> {
 }
 
 impl Narrator<'_> {
+    /// It is the last node.
+    fn payments(&self) -> Text {
+        self.context.display_name(NodeId(self.context.after.len() as u8 - 1))
+    }
+
     fn sender_before(&self) -> Option<&Sender> {
         Some(self.context.ran::<Sender>()?.0)
     }
@@ -114,6 +119,7 @@ impl Narrator<'_> {
     }
 
     fn client(&self, message: client::Message) -> Option<Text> {
+        let payments = self.payments();
         let here = self.here;
         match message {
             client::Message::Order { transaction, order } => {
@@ -150,8 +156,8 @@ impl Narrator<'_> {
                     ),
                     (false, _) => say!(
                         "{here} begins the local transaction for order {transaction:#} ({en}) without consulting \
-                         Payments",
-                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），不调用支付服务",
+                         {payments}",
+                        "{here:#}开始执行订单 {transaction:#} 的本地事务（{zh}），不调用{payments:#}",
                     ),
                 })
             }
@@ -160,6 +166,7 @@ impl Narrator<'_> {
     }
 
     fn direct_message(&self, message: consumer::Message) -> Option<Text> {
+        let payments = self.payments();
         let here = self.here;
         match message {
             consumer::Message::Notify { event } => shared::arrives::<Message>(self.context, event),
@@ -167,8 +174,8 @@ impl Narrator<'_> {
                 let row = self.sender_before()?.volatile_state().table().row_of(transaction);
                 Some(match row {
                     Some(_) => say!(
-                        "Payments has processed order {transaction:#}, so {here} marks the outbox row as done",
-                        "支付服务已处理订单 {transaction:#}，{here:#}把该行标记为完成",
+                        "{payments} has processed order {transaction:#}, so {here} marks the outbox row as done",
+                        "{payments:#}已处理订单 {transaction:#}，{here:#}把该行标记为完成",
                     ),
                     None => say!(
                         "{here} receives a callback for order {transaction:#}, which has no pending outbox row",
@@ -177,8 +184,8 @@ impl Narrator<'_> {
                 })
             }
             consumer::Message::Refused { transaction } => Some(say!(
-                "Payments rejects order {transaction:#}. {here} has already committed and can't roll back, so it flags the order for manual handling",
-                "支付服务拒绝了订单 {transaction:#}。{here:#}已提交，无法回滚，只能记录下来待人工处理",
+                "{payments} rejects order {transaction:#}. {here} has already committed and can't roll back, so it flags the order for manual handling",
+                "{payments:#}拒绝了订单 {transaction:#}。{here:#}已提交，无法回滚，只能记录下来待人工处理",
             )),
         }
     }
@@ -243,6 +250,7 @@ impl Narrator<'_> {
     }
 
     fn durable_at_sender(&self, record: &Record<Change>) -> Option<Text> {
+        let payments = self.payments();
         let here = self.here;
         Some(match record {
             Record::Local { posting, row: Some(_) } => {
@@ -273,8 +281,8 @@ impl Narrator<'_> {
                 "{here:#}库存不足，拒绝订单 {transaction:#}：没有提交任何数据",
             ),
             Record::Row(Change::Refused { transaction, .. }) => say!(
-                "Order {transaction:#} is recorded as rejected by Payments: stock was deducted but nothing was charged, so manual intervention is needed",
-                "订单 {transaction:#} 已标记为“支付服务拒绝”：库存已扣减，但没有收款，需要人工处理",
+                "Order {transaction:#} is recorded as rejected by {payments}: stock was deducted but nothing was charged, so manual intervention is needed",
+                "订单 {transaction:#} 已标记为“{payments:#}拒绝”：库存已扣减，但没有收款，需要人工处理",
             ),
             Record::Row(Change::Done { transaction, .. }) => say!(
                 "{here} durably marks order {transaction:#} as done and won't resend its message",

@@ -66,9 +66,11 @@ impl InOrder {
                 self.committed.entry(row).or_default().push(transaction);
             } else if let Some(first) = self.record_applied(view, row, transaction) {
                 let first = first.0;
+                let stock = view.name_or(SENDER_NODE, Text::new("Stock", "库存服务"));
+                let payments = view.name_or(view.step.node, Text::new("Payments", "支付服务"));
                 return MonitorOutput::Broken(say!(
-                    "Payments applied order {transaction:#} before order {first}, which Stock committed first",
-                    "同一商品的订单 {first} 先提交，支付服务却先执行了订单 {transaction:#}"
+                    "{payments} applied order {transaction:#} before order {first}, which {stock} committed first",
+                    "同一商品的订单 {first} 先提交，{payments:#}却先执行了订单 {transaction:#}"
                 ));
             }
         }

@@ -6,7 +6,7 @@ use super::service::Service;
 use crate::components::atomic_commitment::NAMES;
 use crate::components::database::Transaction;
 use crate::components::eventual::service_rows::Operation;
-use crate::components::eventual::{self, Probe, Reader, ServiceRows, service_name};
+use crate::components::eventual::{self, Probe, Reader, ServiceRows, display_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::bookkeeping;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -104,8 +104,8 @@ impl ReverseOrder {
                 _ => {
                     applied.remove(&step);
                     if let Some((_, later)) = applied.last().filter(|later| **later > step) {
-                        let here = service_name::<SagaProbe>(view, node);
-                        let later = service_name::<SagaProbe>(view, *later);
+                        let here = display_name::<SagaProbe>(view, node);
+                        let later = display_name::<SagaProbe>(view, *later);
                         return MonitorOutput::Broken(say!(
                             "{here} compensated order {transaction:#} out of sequence: the later step at {later} had not been compensated yet",
                             "{}服务已补偿订单 {transaction:#}，但排在其后的{}服务尚未补偿",
@@ -139,7 +139,7 @@ impl PivotIsFinal {
                     }
                 }
                 _ if self.passed.contains(&transaction) => {
-                    let here = service_name::<SagaProbe>(view, node);
+                    let here = display_name::<SagaProbe>(view, node);
                     return MonitorOutput::Broken(say!(
                         "{here} compensates order {transaction:#} after its pivot, which cannot be undone",
                         "订单 {transaction:#} 的关键步骤已经完成、无法撤销，{}服务却做了补偿",

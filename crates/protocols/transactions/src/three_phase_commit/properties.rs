@@ -6,7 +6,7 @@ use super::message::{Body, CoordinatorRecord, Message, ParticipantRecord, Timer,
 use super::participant::Participant;
 use super::state::LocalState;
 use crate::components::atomic_commitment::monitors::*;
-use crate::components::atomic_commitment::{Probe, property, title};
+use crate::components::atomic_commitment::{Probe, display_name, property};
 use crate::components::database::{Database, Record, Stored, Transaction};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -139,8 +139,8 @@ impl Lagging {
         }
         for transaction in committed {
             if let Some((other, state)) = Lagging::laggard(view, transaction) {
-                let here = title(node);
-                let there = title(other);
+                let here = display_name(view, node);
+                let there = display_name(view, other);
                 let state = state.word();
                 return MonitorOutput::Broken(say!(
                     "{here} committed order {transaction:#} while {there} was still in {state}",

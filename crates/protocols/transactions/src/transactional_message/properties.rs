@@ -54,9 +54,10 @@ fn half_hidden() -> Box<dyn Monitor> {
             }
             Some(Message::Broker(Brokered::Deliver { body, .. })) if !committed.contains(body.transaction.0) => {
                 let transaction = body.transaction;
+                let payments = view.name_or(view.step.node, Text::new("Payments", "支付服务"));
                 MonitorOutput::Broken(say!(
-                    "Payments received the message for order {transaction:#} before it was committed",
-                    "订单 {transaction:#} 的消息还没有提交，支付服务就收到了"
+                    "{payments} received the message for order {transaction:#} before it was committed",
+                    "订单 {transaction:#} 的消息还没有提交，{payments:#}就收到了"
                 ))
             }
             _ => MonitorOutput::Unchanged,

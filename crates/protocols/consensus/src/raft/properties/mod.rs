@@ -104,6 +104,11 @@ pub static PROPERTIES: &[Property] = &[
     MONOTONIC_TERMS.watched(|| watching_eq((), monotonic_terms)),
 ];
 
+fn server_name(view: &View, server: NodeId) -> Text {
+    let number = server.0;
+    view.name_or(server, say!("Server {number}", "服务器 {number}"))
+}
+
 /// The server that took this step, if it is up, and its disk.
 fn current_server<'a>(view: &View<'a>) -> Option<(&'a Server, &'a Disk)> {
     let (server, disk) = view.node::<Server>(view.step.node)?;
@@ -124,11 +129,11 @@ fn election_safety(leaders: &mut SortedMap<u32, NodeId>, view: &View) -> Monitor
     let term = server.term();
     match leaders.insert(term, me) {
         Some(other) if other != me => {
-            let other = other.0;
-            let me = me.0;
+            let other = server_name(view, other);
+            let me = server_name(view, me);
             MonitorOutput::Broken(say!(
-                "Server {other} and Server {me} are both leaders in term {term}",
-                "服务器 {other} 和服务器 {me} 都是任期 {term} 的 Leader"
+                "{other} and {me} are both leaders in term {term}",
+                "{other:#}和{me:#}都是任期 {term} 的 Leader"
             ))
         }
         _ => MonitorOutput::Unchanged,
@@ -143,12 +148,12 @@ fn one_vote(votes: &mut SortedMap<NodeId, (u32, NodeId)>, view: &View) -> Monito
     let candidate = sent.name.to;
     match votes.insert(voter, (*term, candidate)) {
         Some((before, other)) if before == *term && other != candidate => {
-            let voter = voter.0;
-            let one = other.0;
-            let other = candidate.0;
+            let voter = server_name(view, voter);
+            let one = server_name(view, other);
+            let other = server_name(view, candidate);
             MonitorOutput::Broken(say!(
-                "Server {voter} voted for Server {one} and for Server {other} in term {term}",
-                "服务器 {voter} 在任期 {term} 既投票给服务器 {one}，又投票给服务器 {other}"
+                "{voter} voted for {one} and for {other} in term {term}",
+                "{voter:#}在任期 {term} 既投票给{one:#}，又投票给{other:#}"
             ))
         }
         _ => MonitorOutput::Unchanged,
@@ -202,7 +207,7 @@ fn leader_completeness(seen: &mut Committed, view: &View) -> MonitorOutput {
         missing = missing.or_else(|| seen.record(&disk.log, replicated.min(last.index), last.term));
     }
     if let Some(id) = missing {
-        return lost(id, me);
+        return lost(view, id, me);
     }
     let is_new = server.leadership().is_some() && seen.leader.is_none_or(|(term, _)| server.term() > term);
     if is_new {
@@ -212,16 +217,16 @@ fn leader_completeness(seen: &mut Committed, view: &View) -> MonitorOutput {
         && let Some((Some(leading), _)) = view.node::<Server>(leader)
         && let Some(id) = seen.first_missing(&leading.written.log, u32::MAX, term)
     {
-        return lost(id, leader);
+        return lost(view, id, leader);
     }
     MonitorOutput::Unchanged
 }
 
-fn lost(EntryId { index, term }: EntryId, at: NodeId) -> MonitorOutput {
-    let at = at.0;
+fn lost(view: &View, EntryId { index, term }: EntryId, at: NodeId) -> MonitorOutput {
+    let at = server_name(view, at);
     MonitorOutput::Broken(say!(
-        "Entry {index} from term {term} was committed, but Server {at} doesn't have it",
-        "任期 {term} 的日志 {index} 已提交，服务器 {at} 却缺少这条日志"
+        "Entry {index} from term {term} was committed, but {at} doesn't have it",
+        "任期 {term} 的日志 {index} 已提交，{at:#}却缺少这条日志"
     ))
 }
 
@@ -241,10 +246,10 @@ fn state_machine_safety(seen: &mut Applied, view: &View) -> MonitorOutput {
         let Some(EntryId { term, .. }) = server.written.log.id_at(index) else { continue };
         match seen.entries.get(index as usize - 1) {
             Some(other) if *other != 0 && *other != term => {
-                let me = me.0;
+                let me = server_name(view, me);
                 return MonitorOutput::Broken(say!(
-                    "Server {me} and another server applied different entries at index {index}",
-                    "服务器 {me} 在索引 {index} 应用的日志与其他服务器不同"
+                    "{me} and another server applied different entries at index {index}",
+                    "{me:#}在索引 {index} 应用的日志与其他服务器不同"
                 ));
             }
             _ => {
@@ -275,10 +280,10 @@ fn log_matching(before: &mut SortedMap<u32, EntryId>, view: &View) -> MonitorOut
     let Some((server, _)) = current_server(view) else { return MonitorOutput::Unchanged };
     let term = find_log_mismatch(before, &server.written.log, *first..first + entries.len() as u32);
     term.map_or(MonitorOutput::Unchanged, |term| {
-        let me = view.step.node.0;
+        let me = server_name(view, view.step.node);
         MonitorOutput::Broken(say!(
-            "Server {me}'s log shares an entry from term {term} with another log, but the preceding entries differ",
-            "服务器 {me} 与另一台服务器有同一条任期 {term} 的日志，但之前的日志不一致"
+            "{me}'s log shares an entry from term {term} with another log, but the preceding entries differ",
+            "{me:#}与另一台服务器有同一条任期 {term} 的日志，但之前的日志不一致"
         ))
     })
 }
@@ -296,10 +301,10 @@ fn monotonic_terms((): &mut (), view: &View) -> MonitorOutput {
         (id.term < previous.term).then_some((previous.term, id))
     });
     decrease.map_or(MonitorOutput::Unchanged, |(previous, EntryId { term, index })| {
-        let me = view.step.node.0;
+        let me = server_name(view, view.step.node);
         MonitorOutput::Broken(say!(
-            "Entry {index} on Server {me} has term {term}, but follows an entry from term {previous}",
-            "服务器 {me} 的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
+            "Entry {index} on {me} has term {term}, but follows an entry from term {previous}",
+            "{me:#}的条目 {index} 属于任期 {term}，前一条却属于任期 {previous}"
         ))
     })
 }
@@ -332,10 +337,10 @@ fn leader_stability(support: &mut SortedMap<NodeId, Support>, view: &View) -> Mo
     let is_same_term = before.is_some_and(|before| before.term == term);
     support.insert(me, Support { term, has_quorum, lost_at: lost_at.filter(|at| is_same_term && is_recent(at)) });
     if before.is_some_and(|it| it.has_quorum && it.lost_at.is_none() && it.term < term) {
-        let me = me.0;
+        let me = server_name(view, me);
         return MonitorOutput::Broken(say!(
-            "Server {me} had recently heard from a quorum, but a higher term ({term}) forced it to step down",
-            "服务器 {me} 不久前还收到多数派的响应，却因发现更高的任期 {term} 而被迫退位"
+            "{me} had recently heard from a quorum, but a higher term ({term}) forced it to step down",
+            "{me:#}不久前还收到多数派的响应，却因发现更高的任期 {term} 而被迫退位"
         ));
     }
     MonitorOutput::Unchanged
@@ -356,10 +361,10 @@ fn lease_revocation(transfers: &mut SortedMap<NodeId, (u32, NodeId)>, view: &Vie
     if lease.is_none_or(|lease| lease <= view.now(me)) {
         return MonitorOutput::Unchanged;
     }
-    let me = me.0;
-    let successor = successor.0;
+    let me = server_name(view, me);
+    let successor = server_name(view, *successor);
     MonitorOutput::Broken(say!(
-        "Server {me} still uses its lease after sending TimeoutNow to Server {successor}, which may be elected at any moment",
-        "服务器 {me} 仍在使用租约，但它已向服务器 {successor} 发送 TimeoutNow，对方随时可能当选"
+        "{me} still uses its lease after sending TimeoutNow to {successor}, which may be elected at any moment",
+        "{me:#}仍在使用租约，但它已向{successor:#}发送 TimeoutNow，对方随时可能当选"
     ))
 }

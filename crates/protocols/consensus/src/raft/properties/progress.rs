@@ -6,7 +6,7 @@
 use super::super::message::{Message, Timer};
 use super::super::progress::Progress;
 use super::super::server::{RaftState, Server};
-use super::current_server;
+use super::{current_server, server_name};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
 
@@ -41,12 +41,12 @@ impl ElectionState {
         }
         // A fault may have prevented the response.
         let could_respond = matches!(view.step.kind, StepKind::Deliver(_) | StepKind::Fire(_));
-        let me = view.step.node.0;
         if let Some(Duty::TellTerm(sender)) = self.duty.take().filter(|_| could_respond) {
-            let sender = sender.0;
+            let me = server_name(view, view.step.node);
+            let sender = server_name(view, sender);
             return Some(say!(
-                "Server {sender} sent a request with a stale term, and Server {me} did not reject it",
-                "服务器 {sender} 的请求任期已过期，服务器 {me} 却没有拒绝"
+                "{sender} sent a request with a stale term, and {me} did not reject it",
+                "{sender:#}的请求任期已过期，{me:#}却没有拒绝"
             ));
         }
         let (from, request) = view.delivered().and_then(|message| Some((message.name.from, message.payload.get()?)))?;
@@ -63,23 +63,25 @@ impl ElectionState {
             return None;
         }
         self.spoken_for = term;
-        let candidate = from.0;
         (has_no_leader && !has_vote).then(|| {
+            let me = server_name(view, view.step.node);
+            let candidate = server_name(view, from);
             say!(
-                "Server {me} has not voted in term {term}, but rejects Server {candidate}, whose log is up to date",
-                "服务器 {me} 在任期 {term} 还没投过票，却拒绝了日志足够新的服务器 {candidate}"
+                "{me} has not voted in term {term}, but rejects {candidate}, whose log is up to date",
+                "{me:#}在任期 {term} 还没投过票，却拒绝了日志足够新的{candidate:#}"
             )
         })
     }
 
     /// Checks a reset of the election timer.
-    fn on_timer_reset(&mut self, timeout: Span, server: &Server, me: u8) -> Option<Text> {
+    fn on_timer_reset(&mut self, timeout: Span, server: &Server, view: &View) -> Option<Text> {
         self.waits = is_candidate(server).then_some((server.term(), timeout));
         let Some(Duty::KeepTimer(sender)) = self.duty else { return None };
-        let sender = sender.0;
+        let me = server_name(view, view.step.node);
+        let sender = server_name(view, sender);
         Some(say!(
-            "Server {me} resets its election timer for Server {sender}, whose log is less up to date",
-            "服务器 {sender} 的日志更旧，其请求却让服务器 {me} 重置了选举计时器"
+            "{me} resets its election timer for {sender}, whose log is less up to date",
+            "{sender:#}的日志更旧，其请求却让{me:#}重置了选举计时器"
         ))
     }
 }
@@ -100,7 +102,7 @@ pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &V
         }
         StepKind::Set(timer) if matches!(view.trace.local(timer).payload.get(), Some(Timer::Election)) => {
             let timeout = view.trace.local(timer).due.since(view.step.at);
-            state.on_timer_reset(timeout, server, me.0).or_else(|| check_lockstep(states, me))
+            state.on_timer_reset(timeout, server, view).or_else(|| check_lockstep(states, view))
         }
         kind if kind.is_event() => state.on_event(server, view),
         _ => None,
@@ -110,17 +112,19 @@ pub fn election_progress(states: &mut SortedMap<NodeId, ElectionState>, view: &V
 
 /// Candidates with equal timeouts split the vote again. Timeouts are random to the microsecond, so two such terms in a
 /// row are not a coincidence.
-fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, me: NodeId) -> Option<Text> {
+fn check_lockstep(states: &mut SortedMap<NodeId, ElectionState>, view: &View) -> Option<Text> {
+    let me = view.step.node;
     let waits = states.get(&me)?.waits;
     let (term, _) = waits?;
     let (rival, _) = states.iter().find(|(other, state)| **other != me && state.waits == waits)?;
-    let rival = rival.0;
+    let rival = *rival;
     let before = states.get_mut(&me)?.in_step.replace(term);
-    let me = me.0;
     (before == Some(term - 1)).then(|| {
+        let me = server_name(view, me);
+        let rival = server_name(view, rival);
         say!(
-            "Server {rival} and Server {me} are both candidates in term {term}, and their election timeouts are identical again",
-            "服务器 {rival} 和服务器 {me} 都在任期 {term} 发起选举，两者的选举超时时间又一次相同"
+            "{rival} and {me} are both candidates in term {term}, and their election timeouts are identical again",
+            "{rival:#}和{me:#}都在任期 {term} 发起选举，两者的选举超时时间又一次相同"
         )
     })
 }
@@ -132,8 +136,6 @@ pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, vi
     let node = view.step.node;
     let sends = view.sent().is_some();
     let peer = if sends { message.name.to } else { message.name.from };
-    let me = node.0;
-    let other = peer.0;
     let violation = match (message.payload.get(), sends) {
         (Some(&Message::Appended { term, matched, .. }), true) => {
             let highest = acknowledged.entry(node).or_default();
@@ -145,15 +147,17 @@ pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, vi
             let has_acknowledged =
                 acknowledged.get(&node).is_some_and(|(term, last)| *term == append.term && index <= *last);
             (has_acknowledged && append.term == server.term() && !server.written.log.has(append.previous)).then(|| {
+                let me = server_name(view, node);
+                let other = server_name(view, peer);
                 say!(
-                    "Server {me} acknowledged entry {index} to Server {other}, but doesn't have it",
-                    "服务器 {me} 曾向服务器 {other} 确认收到日志 {index}，但本地并没有这条日志"
+                    "{me} acknowledged entry {index} to {other}, but doesn't have it",
+                    "{me:#}曾向{other:#}确认收到日志 {index}，但本地并没有这条日志"
                 )
             })
         }
         (Some(&Message::Refused { term, asked: rejected, .. }), false) if term == server.term() => {
             let follower = server.leadership().and_then(|leadership| leadership.followers.get(&peer));
-            follower.and_then(|follower| check_backtracking(follower.progress, rejected, me, other))
+            follower.and_then(|follower| check_backtracking(follower.progress, rejected, view, peer))
         }
         _ => None,
     };
@@ -161,17 +165,26 @@ pub fn replication_progress(acknowledged: &mut SortedMap<NodeId, (u32, u32)>, vi
 }
 
 /// After a rejection, nextIndex must be at most the rejected index, and above matchIndex.
-fn check_backtracking(Progress { matched, next, .. }: Progress, rejected: u32, me: u8, other: u8) -> Option<Text> {
+fn check_backtracking(
+    Progress { matched, next, .. }: Progress,
+    rejected: u32,
+    view: &View,
+    peer: NodeId,
+) -> Option<Text> {
     if next <= matched {
+        let me = server_name(view, view.step.node);
+        let other = server_name(view, peer);
         return Some(say!(
-            "Server {me} lowers nextIndex to {next}, although Server {other} has acknowledged that entry",
-            "服务器 {other} 已确认日志 {next}，服务器 {me} 却把 nextIndex 回退到该位置"
+            "{me} lowers nextIndex to {next}, although {other} has acknowledged that entry",
+            "{other:#}已确认日志 {next}，{me:#}却把 nextIndex 回退到该位置"
         ));
     }
     (matched < rejected && next == rejected + 1).then(|| {
+        let me = server_name(view, view.step.node);
+        let other = server_name(view, peer);
         say!(
-            "Server {other} is missing entry {rejected}, but Server {me} keeps sending only later entries",
-            "服务器 {other} 缺少日志 {rejected}，服务器 {me} 却仍只发送之后的日志"
+            "{other} is missing entry {rejected}, but {me} keeps sending only later entries",
+            "{other:#}缺少日志 {rejected}，{me:#}却仍只发送之后的日志"
         )
     })
 }

@@ -6,9 +6,9 @@ use super::{Hold, Probe, Woken, clients};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
-/// The number in a client's display name.
-fn number(client: NodeId) -> usize {
-    client.index() + 1
+fn name(view: &View, client: NodeId) -> Text {
+    let number = client.index() + 1;
+    view.name_or(client, say!("Client {number}", "客户端 {number}"))
 }
 
 /// Whether this is a running client of a sandbox.
@@ -22,11 +22,11 @@ pub fn one_holder<P: Probe>() -> Box<dyn Monitor> {
             clients::<P>(view).into_iter().filter(|client| P::belief(view, *client).is_some()).collect();
         match stale_holders[..] {
             [one, other, ..] => {
-                let one = number(one);
-                let other = number(other);
+                let one = name(view, one);
+                let other = name(view, other);
                 MonitorOutput::Broken(say!(
-                    "Client {one} and Client {other} both think they hold the lock",
-                    "客户端 {one} 和客户端 {other} 都认为自己持有锁"
+                    "{one} and {other} both think they hold the lock",
+                    "{one:#}和{other:#}都认为自己持有锁"
                 ))
             }
             _ => MonitorOutput::Unchanged,
@@ -90,8 +90,8 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
         let Some((written, later)) = written.and_then(|written| Some((written, grants.write(written.hold)?))) else {
             return MonitorOutput::Unchanged;
         };
-        let earlier = number(written.hold.client);
-        let later = number(later.client);
+        let earlier = name(view, written.hold.client);
+        let later = name(view, later.client);
         let stored = view
             .node::<Resource<P::Recipe>>(view.step.node)
             .and_then(|(_, disk)| Resource::<P::Recipe>::state(None, disk).0);
@@ -106,8 +106,8 @@ pub fn no_stale_write<P: Probe>() -> Box<dyn Monitor> {
             ),
         };
         MonitorOutput::Broken(say!(
-            "Client {earlier}, an earlier lock holder, overwrites Client {later}'s newer data{despite_fencing}",
-            "客户端 {later} 写入的新数据，被之前持锁的客户端 {earlier} 覆盖了{despite_fencing:#}"
+            "{earlier}, an earlier lock holder, overwrites {later}'s newer data{despite_fencing}",
+            "{later:#}写入的新数据，被之前持锁的{earlier:#}覆盖了{despite_fencing:#}"
         ))
     })
 }
@@ -129,12 +129,9 @@ pub fn owner_releases<P: Probe>() -> Box<dyn Monitor> {
         let expired = until.is_some_and(|until| until <= now);
         match P::released_by(view) {
             Some(by) if lost && !expired && by != hold.client && P::is_done(view, by).is_some() => {
-                let by = number(by);
-                let owner = number(hold.client);
-                MonitorOutput::Broken(say!(
-                    "Client {by} released Client {owner}'s lock",
-                    "客户端 {by} 释放了客户端 {owner} 的锁"
-                ))
+                let by = name(view, by);
+                let owner = name(view, hold.client);
+                MonitorOutput::Broken(say!("{by} released {owner}'s lock", "{by:#}释放了{owner:#}的锁"))
             }
             _ => MonitorOutput::Unchanged,
         }
@@ -146,10 +143,10 @@ pub fn served<P: Probe>() -> Box<dyn Monitor> {
         match clients::<P>(view).into_iter().find(|client| P::is_done(view, *client) == Some(false)) {
             None => MonitorOutput::Met,
             Some(client) => {
-                let client = number(client);
+                let client = name(view, client);
                 MonitorOutput::Pending(say!(
-                    "Client {client} still has work that needs the lock",
-                    "客户端 {client} 仍有需要锁的业务未完成"
+                    "{client} still has work that needs the lock",
+                    "{client:#}仍有需要锁的业务未完成"
                 ))
             }
         }
@@ -188,16 +185,20 @@ pub fn fairness<P: Probe>() -> Box<dyn Monitor> {
         // Only a live waiter can be overtaken.
         let first = waiting.order.iter().position(|waits| wanting.contains(waits) && Some(*waits) != new);
         let overtaking = new.zip(first).filter(|(new, first)| index(*new).is_some_and(|index| *first < index));
-        let overtaken = overtaking.map(|(new, first)| (number(new), number(waiting.order[first])));
+        let overtaken = overtaking.map(|(new, first)| (new, waiting.order[first]));
         waiting.order.retain(|waits| wanting.contains(waits));
         let has_arrived = |client: &NodeId| P::has_come(view, *client) && !waiting.order.contains(client);
         let arrived: Vec<NodeId> = wanting.into_iter().filter(has_arrived).collect();
         waiting.order.extend(arrived);
         match overtaken {
-            Some((new, first)) if P::PROMISES_ORDER => MonitorOutput::Broken(say!(
-                "Client {new} acquires the lock ahead of Client {first}, which requested it earlier and is still waiting",
-                "客户端 {new} 先于更早排队的客户端 {first} 拿到锁"
-            )),
+            Some((new, first)) if P::PROMISES_ORDER => {
+                let new = name(view, new);
+                let first = name(view, first);
+                MonitorOutput::Broken(say!(
+                    "{new} acquires the lock ahead of {first}, which requested it earlier and is still waiting",
+                    "{new:#}先于更早排队的{first:#}拿到锁"
+                ))
+            }
             Some(_) => MonitorOutput::Met,
             None => MonitorOutput::Unchanged,
         }
@@ -224,10 +225,10 @@ pub fn freed<P: Probe>() -> Box<dyn Monitor> {
         let holds = dead.hold.is_some_and(blocks);
         match (std::mem::replace(&mut dead.holds, holds), dead.hold) {
             (false, Some(hold)) if holds => {
-                let client = number(hold.client);
+                let client = name(view, hold.client);
                 MonitorOutput::Pending(say!(
-                    "Client {client} has crashed but still holds the lock",
-                    "客户端 {client} 已宕机，却仍持有锁"
+                    "{client} has crashed but still holds the lock",
+                    "{client:#}已宕机，却仍持有锁"
                 ))
             }
             (true, _) if !holds => MonitorOutput::Met,

@@ -33,6 +33,12 @@ impl<'a, R: Recipe> Event<'a, R> {
         self.moment.display_name(self.node)
     }
 
+    /// The display name of the node that runs a role. Empty if there is none.
+    fn name_of_role<T: Role>(&self) -> Text {
+        let view = self.moment.view();
+        view.all::<T>().next().map_or(Text::NONE, |(node, _)| self.moment.display_name(node))
+    }
+
     /// The display name of a hold's client.
     pub fn client_name(&self, hold: Hold) -> Text {
         self.moment.display_name(hold.client)
@@ -127,6 +133,7 @@ impl<'a, R: Recipe> Event<'a, R> {
 
     /// Narrates a change of the client's state caused by a response.
     pub fn progressed(&self) -> Option<Text> {
+        let counter = self.name_of_role::<counter::Counter<R>>();
         let node = self.name();
         Some(match (self.before()?.stage(), self.after()?.stage()) {
             (Stage::Asking, Stage::Holding(_)) => say!(
@@ -134,8 +141,8 @@ impl<'a, R: Recipe> Event<'a, R> {
                 "{node:#}拿到锁；之后即使锁丢失，它也不会收到通知"
             ),
             (Stage::Asking, Stage::Drawing(_)) => say!(
-                "{node} acquires the lock and requests a fencing token from Counter",
-                "{node:#}加锁成功，再向发号器申请 fencing token"
+                "{node} acquires the lock and requests a fencing token from {counter}",
+                "{node:#}加锁成功，再向{counter:#}申请 fencing token"
             ),
             (Stage::LookingAgain(token), Stage::Holding(_)) => say!(
                 "{node} still holds the lock, so token {token} is valid, and the client starts its work",
@@ -178,6 +185,7 @@ impl<'a, R: Recipe> Event<'a, R> {
     }
 
     fn common_timer(&self, timer: Timer) -> Option<Text> {
+        let storage = self.name_of_role::<resource::Resource<R>>();
         let node = self.name();
         Some(match timer {
             Timer::Want(_) => say!("{node} requests the lock", "{node:#}请求加锁"),
@@ -187,17 +195,23 @@ impl<'a, R: Recipe> Event<'a, R> {
             }
             Timer::Work(_) | Timer::Resend(_) => match (self.after()?.stage(), timer) {
                 (Stage::Holding(_), _) if self.is_sandbox() => {
-                    say!("{node} believes it holds the lock and writes to Storage", "{node:#}认为自己持有锁，写入存储")
+                    say!(
+                        "{node} believes it holds the lock and writes to {storage}",
+                        "{node:#}认为自己持有锁，写入{storage:#}"
+                    )
                 }
                 (Stage::Releasing, _) if self.is_sandbox() => self.finished(),
                 (Stage::Holding(_), Timer::Work(_)) => {
                     say!(
-                        "{node} finishes its work and writes the result to Storage",
-                        "{node:#}执行完业务，把结果写入存储"
+                        "{node} finishes its work and writes the result to {storage}",
+                        "{node:#}执行完业务，把结果写入{storage:#}"
                     )
                 }
                 (Stage::Holding(_), _) => {
-                    say!("{node} gets no response from Storage and retries the write", "存储没有响应，{node:#}重试写入")
+                    say!(
+                        "{node} gets no response from {storage} and retries the write",
+                        "{storage:#}没有响应，{node:#}重试写入"
+                    )
                 }
                 (Stage::Releasing, _) => {
                     say!("{node} runs out of write retries and releases the lock", "{node:#}写入重试次数用尽，释放锁")

@@ -4,14 +4,14 @@ use super::super::message::{Action, HttpRequest, HttpResponse, Page, ServerTimer
 use super::super::server::{COMMANDS_OF_A_REQUEST, DENIED};
 use super::super::session::{Cookie, Holds, SessionId};
 use super::super::settings::{Mistake, Storage};
-use super::{Command, Event, Redis, Server, counted, request_name, role, session_name};
+use super::{Command, Event, Redis, Server, counted, role};
 use faultline_components::redis::Reply;
 use faultline_protocol::prelude::*;
 
 /// What a Redis key holds.
-fn key_name(key: &str) -> Text {
+fn key_name(event: &Event, key: &str) -> Text {
     match key.rsplit(':').next().and_then(|id| id.parse().ok()) {
-        Some(id) if !key.starts_with(DENIED) => session_name(SessionId(id)),
+        Some(id) if !key.starts_with(DENIED) => event.session_name(SessionId(id)),
         _ => Text::new("the token's denylist entry", "令牌的黑名单记录"),
     }
 }
@@ -20,12 +20,13 @@ impl Event<'_> {
     pub(super) fn request_at_server(&self, request: &HttpRequest) -> Option<Text> {
         let here = self.here;
         if let Action::LogIn { user } = request.action {
+            let user = self.user_name(user);
             return Some(say!(
-                "{here} authenticates User {user} and creates a session",
-                "用户 {user} 认证通过，{here:#}创建会话"
+                "{here} authenticates {user} and creates a session",
+                "{user:#}认证通过，{here:#}创建会话"
             ));
         }
-        let session = session_name(request.cookie.as_ref().map_or(SessionId(0), Cookie::id));
+        let session = self.session_name(request.cookie.as_ref().map_or(SessionId(0), Cookie::id));
         if let Some(response) = self.response() {
             return Some(self.immediate_response(request, &session, &response));
         }
@@ -111,7 +112,7 @@ impl Event<'_> {
                 "{here:#}等待 Redis 超时，返回错误页"
             ));
         };
-        let request = request_name(number);
+        let request = self.request_name(number);
         if let Some(command) = self.command() {
             return Some(match command {
                 Command::Set { .. } => say!(
@@ -260,7 +261,7 @@ impl Event<'_> {
                 say!("The write completes, and {here} renews the session's TTL", "写入完成，{here:#}接着给会话续期")
             }
             (_, None, _) => {
-                let request = request_name(number);
+                let request = self.request_name(number);
                 say!("{here} continues with {request}", "{here:#}继续处理{request:#}")
             }
         }
@@ -278,7 +279,7 @@ impl Event<'_> {
             | Command::Hset { key, .. }
             | Command::Del { key }
             | Command::Exists { key }
-            | Command::Pexpire { key, .. } => key_name(key),
+            | Command::Pexpire { key, .. } => key_name(self, key),
             _ => return None,
         };
         Some(match (command, reply) {

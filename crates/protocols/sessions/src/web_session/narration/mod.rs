@@ -51,21 +51,6 @@ fn role<R: Role>(nodes: &[Arc<dyn Node>], node: NodeId) -> Option<&R> {
     look::<R>(&**nodes.get(node.index())?)?.0
 }
 
-/// "User 1's request". Sentences name requests and sessions by their user, not by their number.
-fn request_name(number: u32) -> Text {
-    match user_of(number) {
-        _ if is_foreign(number) => Text::new("the attacker's request", "攻击者的请求"),
-        user => say!("User {user}'s request", "用户 {user} 的请求"),
-    }
-}
-
-fn session_name(id: SessionId) -> Text {
-    match user_of(id.0) {
-        0 => Text::new("the forged session", "伪造的会话"),
-        user => say!("User {user}'s session", "用户 {user} 的会话"),
-    }
-}
-
 fn counted(count: usize, noun: &str, zh: &str) -> Text {
     let plural = if count == 1 { "" } else { "s" };
     say!("{count} {noun}{plural}", "{count} 个{zh}")
@@ -80,6 +65,27 @@ struct Event<'a> {
 }
 
 impl Event<'_> {
+    fn user_name(&self, user: u8) -> Text {
+        self.settings.user_name(&self.context.view(), user)
+    }
+
+    /// "User 1's request". Sentences name requests and sessions by their user, not by their number.
+    fn request_name(&self, number: u32) -> Text {
+        if is_foreign(number) {
+            return Text::new("the attacker's request", "攻击者的请求");
+        }
+        let user = self.user_name(user_of(number));
+        say!("{user}'s request", "{user:#}的请求")
+    }
+
+    fn session_name(&self, id: SessionId) -> Text {
+        if user_of(id.0) == 0 {
+            return Text::new("the forged session", "伪造的会话");
+        }
+        let user = self.user_name(user_of(id.0));
+        say!("{user}'s session", "{user:#}的会话")
+    }
+
     /// The first message sent in this event that `wanted` accepts.
     fn sent<T>(&self, wanted: impl Fn(NodeId, &Message) -> Option<T>) -> Option<T> {
         self.context.sent().find_map(|(to, message)| wanted(to, message))
@@ -259,10 +265,10 @@ impl Event<'_> {
         let here = self.here;
         match &response.page {
             Page::Shows { session, .. } if session.user != user_of(response.number) => {
-                let owner = session.user;
+                let owner = self.user_name(session.user);
                 say!(
-                    "The forged cookie is accepted: {here} sees User {owner}'s page",
-                    "伪造的 Cookie 被接受：{here:#}看到了用户 {owner} 的页面"
+                    "The forged cookie is accepted: {here} sees {owner}'s page",
+                    "伪造的 Cookie 被接受：{here:#}看到了{owner:#}的页面"
                 )
             }
             Page::Shows { .. } => {
@@ -277,7 +283,7 @@ impl Event<'_> {
 
     fn routed(&self, http_request: &HttpRequest) -> Text {
         let here = self.here;
-        let request = request_name(http_request.number);
+        let request = self.request_name(http_request.number);
         let Some(to) = self.sent(|to, message| matches!(message, Message::Ask(_)).then_some(to)) else {
             return say!("{here} has no server available, so {request} fails", "没有可用的服务器，{request:#}失败");
         };

@@ -2,7 +2,7 @@
 
 use super::super::cards::items;
 use super::super::message::{Message, Page, Peer};
-use super::{Event, Server, counted, role, session_name};
+use super::{Event, Server, counted, role};
 use faultline_protocol::prelude::*;
 
 impl Event<'_> {
@@ -24,7 +24,7 @@ impl Event<'_> {
             Peer::Delta { id, .. } => {
                 let before = role::<Server>(self.context.before, self.node)?.local_session(*id);
                 let after = self.server()?.local_session(*id)?;
-                let session = session_name(*id);
+                let session = self.session_name(*id);
                 match before.map(|before| after.session.contents.lacks(&before.session.contents)) {
                     None => say!("{here} stores a replica of {session}", "{here:#}保存{session:#}副本"),
                     Some(0) => say!("{here} updates its replica of {session}", "{here:#}更新{session:#}副本"),
@@ -38,7 +38,7 @@ impl Event<'_> {
                 }
             }
             Peer::Copy { id, .. } => {
-                let session = session_name(*id);
+                let session = self.session_name(*id);
                 say!("{here} backs up {session} for {sender}", "{here:#}为{sender:#}备份{session:#}")
             }
             Peer::Stored { .. } => match self.response() {
@@ -47,15 +47,15 @@ impl Event<'_> {
             },
             Peer::Whereabouts { id, located } => {
                 let primary = self.context.display_name(located.primary);
-                let session = session_name(*id);
+                let session = self.session_name(*id);
                 say!("{here} records that {session} is stored on {primary}", "{here:#}记录：{session:#}在{primary:#}上")
             }
             Peer::Gone { id, .. } => {
-                let session = session_name(*id);
+                let session = self.session_name(*id);
                 say!("{here} invalidates {session} after the logout", "用户已登出，{here:#}删除{session:#}")
             }
             Peer::Fetch { id, .. } => {
-                let session = session_name(*id);
+                let session = self.session_name(*id);
                 say!("{here} sends {session} to {sender}", "{here:#}把{session:#}发给{sender:#}")
             }
             Peer::Fetched { session, .. } => match (session, self.response().map(|response| response.page)) {

@@ -3,6 +3,7 @@
 use super::Narrator;
 use crate::best_effort_notification::message::NotifierTimer;
 use crate::best_effort_notification::notifier::{self, Status};
+use crate::best_effort_notification::settings::RECEIVER_NODE;
 use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 
@@ -46,6 +47,7 @@ impl Narrator<'_> {
     }
 
     pub(super) fn durable_at_notifier(&self, record: &notifier::Record) -> Option<Text> {
+        let payments = self.context.display_name(RECEIVER_NODE);
         let here = self.here;
         let row = record.0;
         let transaction = row.event.transaction;
@@ -70,13 +72,14 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的第 {attempts} 次通知得到确认，{here:#}停止重试",
             ),
             Status::GivenUp => say!(
-                "{here} gives up on order {transaction:#} after all {attempts} scheduled attempts; Payments can still query the order",
-                "订单 {transaction:#} 已通知 {attempts} 次，{here:#}按规则停止重试；支付服务仍可以主动查询",
+                "{here} gives up on order {transaction:#} after all {attempts} scheduled attempts; {payments} can still query the order",
+                "订单 {transaction:#} 已通知 {attempts} 次，{here:#}按规则停止重试；{payments:#}仍可以主动查询",
             ),
         })
     }
 
     pub(super) fn notifier_timer(&self, timer: NotifierTimer) -> Text {
+        let payments = self.context.display_name(RECEIVER_NODE);
         let here = self.here;
         match timer {
             NotifierTimer::NoAnswer(transaction) if self.has_given_up(transaction) => say!(
@@ -84,11 +87,11 @@ impl Narrator<'_> {
                 "订单 {transaction:#} 的最后一次通知超时，{here:#}不再重试",
             ),
             NotifierTimer::NoAnswer(transaction) => say!(
-                "The notification for order {transaction:#} times out: Payments may be down or slow, or may already have processed it. {here} will retry",
-                "订单 {transaction:#} 的通知超时：支付服务可能已宕机或响应过慢，也可能已处理完成。{here:#}将重试",
+                "The notification for order {transaction:#} times out: {payments} may be down or slow, or may already have processed it. {here} will retry",
+                "订单 {transaction:#} 的通知超时：{payments:#}可能已宕机或响应过慢，也可能已处理完成。{here:#}将重试",
             ),
             NotifierTimer::Attempt(transaction) => say!(
-                "The backoff ends, and {here} notifies Payments of order {transaction:#} again",
+                "The backoff ends, and {here} notifies {payments} of order {transaction:#} again",
                 "重试间隔已到，{here:#}重发订单 {transaction:#} 的通知",
             ),
         }

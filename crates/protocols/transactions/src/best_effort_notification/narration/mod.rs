@@ -6,6 +6,7 @@ use super::message::{Message, Notice, ReceiverTimer, Republish};
 use super::notifier::Notifier;
 use super::receiver::Receiver;
 use super::sender::{Row, Sender};
+use super::settings::{RECEIVER_NODE, SENDER_NODE};
 use crate::components::business::Business;
 use crate::components::database::Transaction;
 use crate::components::messaging::client::{self};
@@ -52,14 +53,16 @@ impl Narrator<'_> {
     }
 
     fn start(&self) -> Option<Text> {
+        let stock = self.context.display_name(SENDER_NODE);
+        let payments = self.context.display_name(RECEIVER_NODE);
         let node = self.context.step().node;
         let here = self.here;
         if self.context.step().at == Instant::START {
             return (node == CLIENT).then(|| {
-                Text::new(
-                    "Payments runs on another company's server, so Stock commits first and notifies it afterwards, \
+                say!(
+                    "{payments} runs on another company's server, so {stock} commits first and notifies it afterwards, \
                      on a best-effort basis",
-                    "支付服务部署在第三方，因此库存服务先提交事务，再以最大努力通知的方式告知支付服务",
+                    "{payments:#}部署在第三方，因此{stock:#}先提交事务，再以最大努力通知的方式告知{payments:#}",
                 )
             });
         }
@@ -126,6 +129,7 @@ impl Narrator<'_> {
     }
 
     fn client(&self, message: client::Message) -> Option<Text> {
+        let payments = self.context.display_name(RECEIVER_NODE);
         let here = self.here;
         match message {
             client::Message::Order { transaction, order } => {
@@ -134,8 +138,8 @@ impl Narrator<'_> {
                 let zh = description.zh;
                 Some(match (self.context.writes("local-commit"), self.context.writes("order-rejected")) {
                     (true, _) => say!(
-                        "{here} deducts stock for order {transaction:#} ({en}) without consulting Payments, which is notified afterwards",
-                        "{here:#}直接为订单 {transaction:#} 扣库存（{zh}），事后再通知支付服务",
+                        "{here} deducts stock for order {transaction:#} ({en}) without consulting {payments}, which is notified afterwards",
+                        "{here:#}直接为订单 {transaction:#} 扣库存（{zh}），事后再通知{payments:#}",
                     ),
                     (_, true) => say!(
                         "{here} rejects order {transaction:#} as out of stock, so no notification is sent",
@@ -178,6 +182,7 @@ impl Narrator<'_> {
     }
 
     fn notified(&self, Event { transaction, order }: Event) -> Option<Text> {
+        let stock = self.context.display_name(SENDER_NODE);
         let here = self.here;
         let description = Business::describe(order);
         let en = description.en;
@@ -195,7 +200,7 @@ impl Narrator<'_> {
                 "验签通过且不是重复通知，{here:#}将订单 {transaction:#} 的款项入账（{zh}）",
             ),
             (_, _, true) => say!(
-                "{here} declines the payment because the account is over its limit, but Stock has already committed order {transaction:#}",
+                "{here} declines the payment because the account is over its limit, but {stock} has already committed order {transaction:#}",
                 "账户超出限额，{here:#}拒绝收款，但发送方已提交订单 {transaction:#}",
             ),
             _ if self.context.sends("failure") && !is_known => say!(
@@ -212,13 +217,14 @@ impl Narrator<'_> {
     }
 
     fn durable_at_sender(&self, record: &Record<Row>) -> Option<Text> {
+        let payments = self.context.display_name(RECEIVER_NODE);
         let here = self.here;
         Some(match record {
             Record::Local { posting, .. } => {
                 let transaction = posting.transaction;
                 say!(
-                    "Order {transaction:#} commits at {here}, whether or not Payments is up",
-                    "订单 {transaction:#} 已在{here:#}提交，不依赖支付服务是否在线",
+                    "Order {transaction:#} commits at {here}, whether or not {payments} is up",
+                    "订单 {transaction:#} 已在{here:#}提交，不依赖{payments:#}是否在线",
                 )
             }
             Record::Row(Row::Rejected { transaction }) => {
@@ -233,6 +239,7 @@ impl Narrator<'_> {
     }
 
     fn receiver_timer(&self, timer: ReceiverTimer) -> Text {
+        let stock = self.context.display_name(SENDER_NODE);
         let here = self.here;
         match timer {
             ReceiverTimer::Work(transaction) => say!(
@@ -240,7 +247,7 @@ impl Narrator<'_> {
                 "{here:#}处理完订单 {transaction:#} 并返回响应，但通知服务可能已经超时",
             ),
             ReceiverTimer::Reconcile => say!(
-                "{here} starts reconciliation by querying Stock for all committed orders",
+                "{here} starts reconciliation by querying {stock} for all committed orders",
                 "{here:#}开始对账：向发送方查询已提交的全部订单",
             ),
         }

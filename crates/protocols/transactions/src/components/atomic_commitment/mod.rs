@@ -71,6 +71,11 @@ pub fn title(node: NodeId) -> Text {
     }
 }
 
+/// Its title, unless a user has renamed it.
+pub(crate) fn display_name(view: &View, node: NodeId) -> Text {
+    view.name_or(node, title(node))
+}
+
 /// The node's ID, as links write it.
 pub fn name(node: NodeId) -> &'static str {
     NAMES.get(node.index()).copied().unwrap_or("?")

@@ -1,7 +1,7 @@
 //! Monitors for the atomic commitment properties.
 
 use super::observer::{Observation, Observed, Observer};
-use super::{COORDINATOR, Probe, title};
+use super::{COORDINATOR, Probe, display_name};
 use crate::components::business::Business;
 use crate::components::database::{Database, Transaction, TransactionState};
 use crate::components::orders::Unanswered;
@@ -76,24 +76,24 @@ type DecisionLog = SortedMap<Transaction, Decisions>;
 pub struct Agreement(DecisionLog);
 
 impl<P: Probe> Watch<P> for Agreement {
-    fn judge(&mut self, _view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let decisions = self.0.entry(observation.transaction).or_default();
             if decisions.record(observation)
                 && let (Some(committed), Some(aborted)) = (decisions.committed.first(), decisions.aborted.first())
             {
-                return MonitorOutput::Broken(disagreement(observation, committed, aborted));
+                return MonitorOutput::Broken(disagreement(view, observation, committed, aborted));
             }
         }
         MonitorOutput::Unchanged
     }
 }
 
-fn disagreement(observation: &Observation, committed: NodeId, aborted: NodeId) -> Text {
+fn disagreement(view: &View, observation: &Observation, committed: NodeId, aborted: NodeId) -> Text {
     let transaction = observation.transaction;
-    let here = title(observation.node);
-    let committed = title(committed);
-    let aborted = title(aborted);
+    let here = display_name(view, observation.node);
+    let committed = display_name(view, committed);
+    let aborted = display_name(view, aborted);
     match observation.kind {
         Observed::LostPreparedRecord => say!(
             "{committed} committed order {transaction:#}, but {here} lost its prepared record and rolled back",
@@ -119,8 +119,8 @@ impl<P: Probe> Watch<P> for AllVotedYes {
                     let voted = self.0.get(transaction).copied().unwrap_or_default();
                     let unvoted = view.nodes().find(|other| P::site(view, *other).is_some() && !voted.has(*other));
                     if let Some(unvoted) = unvoted {
-                        let here = title(*node);
-                        let unvoted = title(unvoted);
+                        let here = display_name(view, *node);
+                        let unvoted = display_name(view, unvoted);
                         return MonitorOutput::Broken(say!(
                             "{here} committed order {transaction:#}, but {unvoted} never voted yes",
                             "{unvoted:#}从未投赞成票，{here:#}却提交了订单 {transaction:#}"
@@ -160,7 +160,7 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
                     let promised = self.promised.get(transaction).is_some_and(|nodes| nodes.has(*node));
                     let may_refuse = P::site(view, *node).is_some() && !promised;
                     if !may_refuse && !self.reasons.contains(transaction) {
-                        let here = title(*node);
+                        let here = display_name(view, *node);
                         return MonitorOutput::Broken(say!(
                             "{here} chose to abort order {transaction:#} without a no vote, a vote timeout or a fault",
                             "在没有反对票、投票超时或故障的情况下，{here:#}决定回滚订单 {transaction:#}"
@@ -178,10 +178,10 @@ impl<P: Probe> Watch<P> for AbortHasAReason {
 pub struct Irrevocable(DecisionLog);
 
 impl<P: Probe> Watch<P> for Irrevocable {
-    fn judge(&mut self, _view: &View, observations: &[Observation]) -> MonitorOutput {
+    fn judge(&mut self, view: &View, observations: &[Observation]) -> MonitorOutput {
         for observation in observations {
             let Observation { node, transaction, kind } = *observation;
-            let here = title(node);
+            let here = display_name(view, node);
             let decisions = self.0.entry(transaction).or_default();
             if kind == Observed::Reopened {
                 return MonitorOutput::Broken(say!(
@@ -217,16 +217,16 @@ impl<P: Probe> Watch<P> for Locks {
         let seen = self.seen.insert(node, database.touches()).unwrap_or(0);
         let touched = if view.step.kind == StepKind::Start { None } else { database.touched_since(seen) };
         let violation = match touched {
-            Some(mut touched) => touched.find_map(|transaction| lock_violation(database, transaction, node)),
-            None => database.open().find_map(|(transaction, _)| lock_violation(database, transaction, node)),
+            Some(mut touched) => touched.find_map(|transaction| lock_violation(view, database, transaction, node)),
+            None => database.open().find_map(|(transaction, _)| lock_violation(view, database, transaction, node)),
         };
         violation.map_or(MonitorOutput::Unchanged, MonitorOutput::Broken)
     }
 }
 
 /// The lock violation of a transaction, if there is one.
-fn lock_violation(database: &Database, transaction: Transaction, node: NodeId) -> Option<Text> {
-    let here = title(node);
+fn lock_violation(view: &View, database: &Database, transaction: Transaction, node: NodeId) -> Option<Text> {
+    let here = display_name(view, node);
     if let Some(row) = database.stray_lock(transaction) {
         let row = row + 1;
         return Some(say!(
@@ -261,8 +261,8 @@ impl<P: Probe> Watch<P> for Forgetting {
         };
         match view.nodes().find(undecided) {
             Some(node) if committed => {
-                let here = title(view.step.node);
-                let there = title(node);
+                let here = display_name(view, view.step.node);
+                let there = display_name(view, node);
                 MonitorOutput::Broken(say!(
                     "{here} forgot order {transaction:#} before {there} had committed it",
                     "{there:#}还没有提交订单 {transaction:#}，{here:#}就清除了该订单的记录"
@@ -296,7 +296,7 @@ impl<P: Probe> Watch<P> for NobodyInDoubt {
             return MonitorOutput::Unchanged;
         }
         let Some((node, transaction)) = self.doubts.first() else { return MonitorOutput::Met };
-        let here = title(*node);
+        let here = display_name(view, *node);
         let others = self.doubts.len() - 1;
         MonitorOutput::Pending(match others {
             0 => say!(

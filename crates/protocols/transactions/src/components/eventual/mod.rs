@@ -49,6 +49,11 @@ pub fn service_name<P: Probe>(view: &View, node: NodeId) -> &'static Text {
     Business::name(service_number::<P>(view, node))
 }
 
+/// The same, unless a user has renamed it.
+pub(crate) fn display_name<P: Probe>(view: &View, node: NodeId) -> Text {
+    view.name_or(node, service_name::<P>(view, node).clone())
+}
+
 fn service_number<P: Probe>(view: &View, node: NodeId) -> u8 {
     view.nodes().filter(|other| *other <= node && P::books(view, *other).is_some()).count() as u8
 }

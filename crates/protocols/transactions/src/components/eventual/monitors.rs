@@ -2,7 +2,7 @@
 
 use super::ledger::imbalance_yuan;
 use super::service_rows::{Levels, Operation, Posting, Written};
-use super::{Probe, service_amount, service_name, service_number};
+use super::{Probe, display_name, service_amount, service_number};
 use crate::components::business::Business;
 use crate::components::database::{RowNumber, Transaction};
 use crate::components::orders::Unanswered;
@@ -89,7 +89,7 @@ impl Order {
         let clean = services().find(|node| self.at(*node) == NetEffect::CLEAN);
         match (odd, done, clean) {
             (Some(node), ..) if self.at(node).reserved > 0 => {
-                let here = service_name::<P>(view, node);
+                let here = display_name::<P>(view, node);
                 say!(
                     "{here} still holds a reservation for order {transaction:#}",
                     "{}服务仍未释放订单 {transaction:#} 预留的资源",
@@ -97,8 +97,8 @@ impl Order {
                 )
             }
             (None, Some(done), Some(clean)) => {
-                let done = service_name::<P>(view, done);
-                let clean = service_name::<P>(view, clean);
+                let done = display_name::<P>(view, done);
+                let clean = display_name::<P>(view, clean);
                 say!(
                     "order {transaction:#} is in effect at {done}, but not at {clean}",
                     "订单 {transaction:#} 在{}服务已生效，在{}服务却未生效或已撤销",
@@ -107,7 +107,7 @@ impl Order {
                 )
             }
             _ => {
-                let here = service_name::<P>(view, odd.unwrap_or(view.step.node));
+                let here = display_name::<P>(view, odd.unwrap_or(view.step.node));
                 say!(
                     "{here} applied order {transaction:#} more than once, or rolled back more than it had applied",
                     "{}服务重复执行了订单 {transaction:#}，或撤销量大于执行量",
@@ -157,7 +157,7 @@ impl<P: Probe> Watch<P> for NoEffectTwice {
         let node = view.step.node;
         for Posting { transaction, operation, .. } in postings.iter().filter(|posting| posting.written.is_some()) {
             if !self.0.insert((*transaction, node, *operation)) {
-                let here = service_name::<P>(view, node);
+                let here = display_name::<P>(view, node);
                 let (verb, what_zh) = match operation {
                     Operation::Try => ("applied Try for", "的 Try"),
                     Operation::Confirm => ("applied Confirm for", "的 Confirm"),
@@ -187,7 +187,7 @@ impl<P: Probe> Watch<P> for NoLateEffect {
             if operation.undoes() {
                 self.0.insert((*transaction, node));
             } else if operation.begins() && written.is_some() && self.0.contains(&(*transaction, node)) {
-                let here = service_name::<P>(view, node);
+                let here = display_name::<P>(view, node);
                 let (what, what_zh) = match operation {
                     Operation::Try => ("Try", " Try "),
                     _ => ("action", "正向操作"),
@@ -214,7 +214,7 @@ impl<P: Probe> Watch<P> for UndoesWhatWasDone {
             if operation.begins() {
                 self.0.insert((*transaction, node));
             } else if operation.undoes() && !self.0.contains(&(*transaction, node)) {
-                let here = service_name::<P>(view, node);
+                let here = display_name::<P>(view, node);
                 return MonitorOutput::Broken(say!(
                     "{here} rolled back order {transaction:#}, which it had never applied",
                     "{}服务从未执行过订单 {transaction:#}，却对它做了回滚",
@@ -243,15 +243,15 @@ impl<P: Probe> Watch<P> for OneWay {
             };
             if let (Some(one), Some(other)) = (self.confirmed.get(transaction), self.cancelled.get(transaction)) {
                 if one == other {
-                    let here = service_name::<P>(view, *one);
+                    let here = display_name::<P>(view, *one);
                     return MonitorOutput::Broken(say!(
                         "{here} both confirmed and cancelled order {transaction:#}",
                         "{}服务对订单 {transaction:#} 既执行了 Confirm，又执行了 Cancel",
                         here.zh
                     ));
                 }
-                let one = service_name::<P>(view, *one);
-                let other = service_name::<P>(view, *other);
+                let one = display_name::<P>(view, *one);
+                let other = display_name::<P>(view, *other);
                 return MonitorOutput::Broken(say!(
                     "{one} confirmed order {transaction:#}, but {other} cancelled it",
                     "订单 {transaction:#} 在{}服务已确认，在{}服务却已取消",
@@ -272,7 +272,7 @@ impl<P: Probe> Watch<P> for NeverBelowZero {
         for Posting { transaction, written, .. } in postings {
             let Some(Written { after, .. }) = written else { continue };
             if after.lowest() < 0 {
-                let here = service_name::<P>(view, view.step.node);
+                let here = display_name::<P>(view, view.step.node);
                 let lowest = service_amount::<P>(view, view.step.node, after.lowest());
                 let (what, what_zh) = match after {
                     Levels { available: ..0, .. } => ("available", "可用量"),
@@ -299,7 +299,7 @@ impl<P: Probe> Watch<P> for NoLostUpdate {
             let Some(Written { change, before, after }) = written else { continue };
             let due = before.after(*operation, change.by);
             if due != *after {
-                let here = service_name::<P>(view, view.step.node);
+                let here = display_name::<P>(view, view.step.node);
                 let lost = service_amount::<P>(view, view.step.node, due.available - after.available);
                 return MonitorOutput::Broken(say!(
                     "order {transaction:#} wrote a stale value back to {here}, overwriting a change of {lost}",
@@ -335,16 +335,15 @@ impl<P: Probe> Watch<P> for NothingReserved {
         }
         match self.rows.first() {
             None => MonitorOutput::Met,
-            Some(((node, _), levels)) => {
-                MonitorOutput::Pending(still_reserved(service_number::<P>(view, *node), *levels))
-            }
+            Some(((node, _), levels)) => MonitorOutput::Pending(still_reserved::<P>(view, *node, *levels)),
         }
     }
 }
 
 /// Describes a row's open reservations. Their orders may still be running, so it does not say how they ended.
-fn still_reserved(service: u8, Levels { frozen, pending, .. }: Levels) -> Text {
-    let here = Business::name(service);
+fn still_reserved<P: Probe>(view: &View, node: NodeId, Levels { frozen, pending, .. }: Levels) -> Text {
+    let service = service_number::<P>(view, node);
+    let here = display_name::<P>(view, node);
     let unit = &Business::unit(service).zh;
     let held = Business::amount(service, if frozen != 0 { frozen } else { pending });
     let chinese = match frozen {

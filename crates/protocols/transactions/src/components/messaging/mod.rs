@@ -104,6 +104,19 @@ pub trait Probe: eventual::Probe {
     }
 }
 
+/// What a monitor calls a service.
+pub(crate) fn display_name<P: Probe>(view: &View, service: Service) -> Text {
+    let usual = match service {
+        Service::Sender => Text::new("Stock", "库存服务"),
+        Service::Receiver => Text::new("Payments", "支付服务"),
+    };
+    let mut services = view.nodes().filter(|node| P::books(view, *node).is_some());
+    match services.nth(usize::from(service == Service::Receiver)) {
+        Some(node) => view.name_or(node, usual),
+        None => usual,
+    }
+}
+
 /// The business model with one sender and one receiver.
 pub fn business(rows: u16, orders: u32, refuser: Refuser) -> Business {
     let refuses = match refuser {

@@ -1,6 +1,6 @@
 //! Monitors for the messaging properties.
 
-use super::{CLIENT, Probe, Service};
+use super::{CLIENT, Probe, Service, display_name};
 use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -19,10 +19,14 @@ pub fn committed_first<P: Probe>() -> Box<dyn Monitor> {
         let both = P::done(view, Service::Receiver).zip(P::done(view, Service::Sender));
         match both.and_then(|(receiver, sender)| receiver.difference(sender).next()).map(Transaction) {
             None => MonitorOutput::Unchanged,
-            Some(transaction) => MonitorOutput::Broken(say!(
-                "Payments charged for order {transaction:#}, which Stock has not committed",
-                "库存服务并未提交订单 {transaction:#}，支付服务却已收款"
-            )),
+            Some(transaction) => {
+                let stock = display_name::<P>(view, Service::Sender);
+                let payments = display_name::<P>(view, Service::Receiver);
+                MonitorOutput::Broken(say!(
+                    "{payments} charged for order {transaction:#}, which {stock} has not committed",
+                    "{stock:#}并未提交订单 {transaction:#}，{payments:#}却已收款"
+                ))
+            }
         }
     })
 }
@@ -109,10 +113,14 @@ pub fn in_hands<P: Probe>() -> Box<dyn Monitor> {
         }
         match tracker.find_lost::<P>(view) {
             None => MonitorOutput::Unchanged,
-            Some(transaction) => MonitorOutput::Broken(say!(
-                "Stock committed order {transaction:#}, but the message was lost before Payments charged for it",
-                "库存服务已提交订单 {transaction:#}，支付服务还没收款，消息却已丢失"
-            )),
+            Some(transaction) => {
+                let stock = display_name::<P>(view, Service::Sender);
+                let payments = display_name::<P>(view, Service::Receiver);
+                MonitorOutput::Broken(say!(
+                    "{stock} committed order {transaction:#}, but the message was lost before {payments} charged for it",
+                    "{stock:#}已提交订单 {transaction:#}，{payments:#}还没收款，消息却已丢失"
+                ))
+            }
         }
     })
 }
