@@ -1,11 +1,12 @@
 //! Property checking for one run: feeds each step to the monitors and computes the final verdicts.
 
 use super::Scenario;
-use super::run::PropertyVerdict;
+use super::naming::Names;
+use super::run::{PropertyVerdict, Run};
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, View};
 use faultline_protocol::Protocol;
 use faultline_sim::node::Node;
-use faultline_sim::recorder::Watcher;
+use faultline_sim::recorder::{Recording, Watcher};
 use faultline_sim::show::Condition;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{Ending, EventIndex, NodeId, Step, Trace};
@@ -54,6 +55,8 @@ pub struct RunMonitors {
     pub(super) last_change: Instant,
     /// The limit of the interpreter that has ended the run.
     limit: Option<Text>,
+    /// For the reasons of failures.
+    names: Names,
 }
 
 impl RunMonitors {
@@ -71,6 +74,7 @@ impl RunMonitors {
             until: Instant::START + scenario.until,
             last_change: Instant::START,
             limit: None,
+            names: Names::new(),
         }
     }
 
@@ -112,7 +116,7 @@ impl RunMonitors {
 impl Watcher for RunMonitors {
     /// Feeds a step to every monitor. A violation is final.
     fn observe(&mut self, step: Step, trace: &Trace, nodes: &[Arc<dyn Node>]) {
-        let view = View::new(step, trace, nodes);
+        let view = View::new(step, trace, nodes).with_names(&self.names);
         let event = trace.events.len().saturating_sub(1) as EventIndex;
         self.limit = nodes[step.node.index()].limit().cloned();
         self.witnessed = self.protocol.witnessed(&view);
@@ -139,6 +143,36 @@ impl Watcher for RunMonitors {
 
     fn witnessed(&self) -> &[(NodeId, Condition)] {
         &self.witnessed
+    }
+}
+
+/// A run's verdicts with the names of its topology in their reasons. It checks the run again, up to its last failure.
+/// A run that was made in the worker cannot be replayed, and keeps its reasons.
+pub(crate) fn reworded(run: &Run) -> Vec<PropertyVerdict> {
+    let mut verdicts = run.verdicts.clone();
+    let Some(last) = verdicts.iter().filter_map(|result| failing_event(run, result)).max() else { return verdicts };
+    let Some(mut driver) = run.snapshots.first().cloned() else { return verdicts };
+
+    let monitors = RunMonitors { names: run.topology.renamed.clone(), ..RunMonitors::new(&run.scenario) };
+    let mut recording = Recording::new(run.topology.nodes.len(), run.scenario.faults.len(), monitors);
+    while driver.steps() < run.end_of(last) && driver.advance(&mut recording).is_none() {}
+
+    let (named, _) = recording.watcher.finish(&run.trace, run.ending);
+    for (result, named) in verdicts.iter_mut().zip(named) {
+        if let Verdict::Violated { why, .. } | Verdict::NotYet { why } = &mut result.verdict
+            && let Verdict::Violated { why: reworded, .. } | Verdict::NotYet { why: reworded } = named.verdict
+        {
+            *why = reworded;
+        }
+    }
+    verdicts
+}
+
+fn failing_event(run: &Run, result: &PropertyVerdict) -> Option<EventIndex> {
+    match result.verdict {
+        Verdict::Violated { at, .. } => Some(at),
+        Verdict::NotYet { .. } => run.len().checked_sub(1),
+        Verdict::Holds | Verdict::NotSeen => None,
     }
 }
 

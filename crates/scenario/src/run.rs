@@ -4,6 +4,7 @@ use super::Scenario;
 use super::figure_edits::{self, Edited};
 use super::key_event::{KeyEvent, key_events};
 use super::monitors::RunMonitors;
+use super::naming::Naming;
 use super::neighbours::Neighbours;
 use super::outline::Outline;
 use super::replay::Replay;
@@ -23,7 +24,7 @@ use faultline_sim::trace::{Ending, EventIndex, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
-use std::sync::OnceLock;
+use std::sync::{Arc, Mutex, OnceLock};
 
 #[doc(hidden)]
 pub use crate::deprecated::run::*;
@@ -55,6 +56,8 @@ pub struct Run {
     pub(super) story: OnceLock<Story>,
     pub(super) outline: OnceLock<Outline>,
     pub(super) neighbours: Neighbours,
+    /// The latest names that it has had. Its copies share them.
+    pub(super) naming: Arc<Mutex<Option<Arc<Naming>>>>,
     /// Present if the user has edited its figure.
     pub(super) edited: Option<Box<Edited>>,
 }
@@ -255,7 +258,7 @@ impl Run {
     pub fn scenes_in_words(&self) -> impl Iterator<Item = Scene> {
         let mut driver = self.snapshots.first().cloned();
         (0..self.len())
-            .map_while(move |event| Some(self.build_scene(event, driver.as_mut()?, |_, _| Default::default())))
+            .map_while(move |event| Some(self.build_scene(event, driver.as_mut()?, &|_, _| Default::default())))
     }
 
     /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
@@ -275,24 +278,12 @@ impl Run {
     /// Advances `driver`, which is just before `event`, past it and returns the scene.
     pub(super) fn next_scene(&self, event: EventIndex, driver: &mut Driver) -> Scene {
         let Scenario { protocol, values, .. } = &self.scenario;
-        self.build_scene(event, driver, |context, world| {
+        self.build_scene(event, driver, &|context, world| {
             (protocol.cards(context, world, values), protocol.panels(context, world, values))
         })
     }
 
-    fn build_scene(
-        &self,
-        event: EventIndex,
-        driver: &mut Driver,
-        state: impl Fn(&protocols::EventContext, &World) -> (Vec<Card>, Vec<Panel>),
-    ) -> Scene {
-        match &self.edited {
-            Some(edited) => edited.scene(edited.unedited.unedited_scene(event, driver, &state)),
-            None => self.unedited_scene(event, driver, &state),
-        }
-    }
-
-    fn unedited_scene(&self, event: EventIndex, driver: &mut Driver, state: &CardsAndPanels) -> Scene {
+    fn build_scene(&self, event: EventIndex, driver: &mut Driver, state: &CardsAndPanels) -> Scene {
         // Nodes are reference-counted, so this copy is cheap.
         let before = driver.nodes().to_vec();
         driver.replay_to(self.end_of(event));
@@ -423,6 +414,7 @@ impl IncrementalRun {
             story: OnceLock::new(),
             outline: OnceLock::new(),
             neighbours: Neighbours::default(),
+            naming: Arc::default(),
             edited: None,
             trace,
             ending,

@@ -3,6 +3,7 @@
 
 use super::Scenario;
 use super::key_event::KeyEvent;
+use super::naming::{Names, Naming};
 use super::run::{Digest, NodeScene, Precomputed, PropertyVerdict, Run, Scene};
 use faultline_check::Verdict;
 use faultline_sim::clock::Clock;
@@ -33,6 +34,8 @@ pub struct WireRun {
     ending: Ending,
     /// In the order of the checked properties.
     verdicts: Vec<(Verdict, Vec<EventIndex>)>,
+    /// The user's names, if there are any, and the same verdicts under them. The page cannot check the run again.
+    named: Option<(Names, Vec<Verdict>)>,
     key_events: Vec<KeyEvent>,
     digest: Digest,
     precomputed: Precomputed,
@@ -101,6 +104,10 @@ impl Kinds {
 
 impl WireRun {
     pub fn of(run: &Run) -> WireRun {
+        let names = &run.topology.renamed;
+        let verdicts = run.verdicts.iter().map(|result| result.verdict.clone());
+        let named = (!names.is_empty()).then(|| (names.clone(), verdicts.collect()));
+
         let run = run.unedited();
         let mut kinds = Kinds::default();
         let trace = &run.trace;
@@ -133,6 +140,7 @@ impl WireRun {
             precomputed: Precomputed { measures: run.measures(), charts: run.charts() },
             ending: run.ending,
             verdicts: run.verdicts.iter().map(|result| (result.verdict.clone(), result.turns.clone())).collect(),
+            named,
             key_events: run.beats.clone(),
             digest: run.digest,
         }
@@ -188,9 +196,13 @@ impl WireRun {
             story: OnceLock::new(),
             outline: OnceLock::new(),
             neighbours: Default::default(),
+            naming: Arc::default(),
             edited: None,
             scenario,
         };
+        if let Some((names, verdicts)) = self.named {
+            Naming::preset(&run, names, verdicts);
+        }
         Some(run.with_own_edits())
     }
 }

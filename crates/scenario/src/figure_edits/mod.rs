@@ -1,23 +1,21 @@
 //! A user's edits of a run's figure: names, labels, notes, and the rows to show. They never change the run.
 //!
 //! The edits are a [`Figure`], like a catalogue scenario's annotations. A scenario carries them in their link
-//! [`encoding`], and a run that has some is a reworded copy of the [unedited](Run::unedited) one, from which everything
-//! is derived. `docs/reference/figures.md` is the reference.
+//! [`encoding`], and a run that has some is a copy of the [unedited](Run::unedited) one, from which everything but the
+//! wording is derived. `docs/reference/figures.md` is the reference.
 
 mod edit;
 pub mod encoding;
-mod renaming;
+mod proposal;
 #[cfg(test)]
 mod tests;
 
 pub use edit::{describe, single};
-pub(crate) use renaming::Renaming;
 
-use crate::run::{PropertyVerdict, Run, Scene};
+use crate::naming::Naming;
+use crate::run::Run;
 use crate::story::Story;
-use faultline_check::Verdict;
 use faultline_protocol::annotation::{Annotation, Figure};
-use faultline_protocol::card::{Band, FieldValue};
 use faultline_text::Text;
 use std::sync::{Arc, OnceLock};
 
@@ -29,48 +27,15 @@ pub(crate) struct Edited {
     pub unedited: Arc<Run>,
     /// Or else why the edits cannot be read.
     figure: Result<Figure, Text>,
-    renaming: Renaming,
+    naming: Option<Arc<Naming>>,
 }
 
 impl Edited {
-    pub fn scene(&self, mut scene: Scene) -> Scene {
-        self.renaming.apply(&mut scene.narration);
-        for card in &mut scene.cards {
-            card.band.iter_mut().for_each(|band| self.band(band));
-            for field in &mut card.fields {
-                self.renaming.apply(&mut field.label);
-                match &mut field.value {
-                    FieldValue::Text(text) | FieldValue::Wrong(text) => self.renaming.apply(text),
-                    FieldValue::Abridged(texts) => texts.iter_mut().for_each(|text| self.renaming.apply(text)),
-                    _ => {}
-                }
-            }
-        }
-        scene
-    }
-
     pub fn story(&self) -> Story {
-        let mut story = self.unedited.story().clone();
-        story.bands.iter_mut().for_each(|span| self.band(&mut span.band));
-
-        let labels = story.arrows.iter_mut().flat_map(|arrow| [&mut arrow.label.long, &mut arrow.label.short]);
-        let expiries = story.expiries.iter_mut().map(|expiry| &mut expiry.label);
-        let note = story.note.iter_mut().map(|note| &mut note.text);
-        labels.chain(expiries).chain(note).for_each(|text| self.renaming.apply(text));
-        story
-    }
-
-    fn band(&self, band: &mut Band) {
-        self.renaming.apply(&mut band.label);
-        self.renaming.apply(&mut band.short);
-    }
-
-    fn verdict(&self, result: &PropertyVerdict) -> PropertyVerdict {
-        let mut result = result.clone();
-        if let Verdict::Violated { why, .. } | Verdict::NotYet { why } = &mut result.verdict {
-            self.renaming.apply(why);
+        match &self.naming {
+            Some(naming) => naming.run(&self.unedited).story().clone(),
+            None => self.unedited.story().clone(),
         }
-        result
     }
 }
 
@@ -100,11 +65,13 @@ impl Run {
         edits.find_map(|edit| if let Annotation::Caption(caption) = edit { Some(caption) } else { None })
     }
 
-    /// A text about this run, with the names that the user has given to its nodes.
+    /// Proposes how an author's sentence could read with the names that the user has given to the nodes. The result
+    /// differs from `text` if that seems to have an old name.
+    ///
+    /// It replaces words, and cannot tell a name from the same word in another sense. So it is for the author to review,
+    /// and not for display: the run's own texts have the new names already.
     pub fn renamed(&self, text: &Text) -> Text {
-        let mut text = text.clone();
-        self.edited.iter().for_each(|edited| edited.renaming.apply(&mut text));
-        text
+        proposal::propose(self, text)
     }
 
     /// The same run with other edits, as [`encoding::encode`] writes them. Nothing is simulated again.
@@ -118,10 +85,15 @@ impl Run {
 
     /// Of an unedited run, with all that has been derived from it.
     fn copy(&self) -> Run {
-        Run { story: self.story.clone(), outline: self.outline.clone(), ..self.bare_copy() }
+        Run {
+            story: self.story.clone(),
+            outline: self.outline.clone(),
+            naming: self.naming.clone(),
+            ..self.bare_copy()
+        }
     }
 
-    fn bare_copy(&self) -> Run {
+    pub(crate) fn bare_copy(&self) -> Run {
         Run {
             scenario: self.scenario.clone(),
             topology: self.topology.clone(),
@@ -135,6 +107,7 @@ impl Run {
             story: OnceLock::new(),
             outline: OnceLock::new(),
             neighbours: Default::default(),
+            naming: Arc::default(),
             edited: None,
         }
     }
@@ -153,10 +126,12 @@ fn edit(unedited: Arc<Run>, encoded: Arc<str>) -> Run {
     run.scenario.values.set_figure_edits(Some(encoded));
 
     let edits = figure.as_ref().map_or(&[][..], Figure::annotations);
-    run.topology.renamed = renaming::names(&run.topology, edits);
-    let renaming = Renaming::of(&unedited.topology, edits, &|_| None);
+    let naming = Naming::of(&unedited, edits);
+    if let Some(naming) = &naming {
+        run.topology.renamed = naming.bare().topology.renamed.clone();
+        run.verdicts = naming.bare().verdicts.clone();
+    }
 
-    let edited = Edited { unedited, figure, renaming };
-    run.verdicts = run.verdicts.iter().map(|result| edited.verdict(result)).collect();
+    let edited = Edited { unedited, figure, naming };
     Run { edited: Some(Box::new(edited)), ..run }
 }

@@ -75,20 +75,18 @@ fn a_link_keeps_its_edits_through_what_chat_apps_add() {
 }
 
 #[test]
-fn a_new_name_replaces_only_whole_names_and_only_once() {
-    let mut topology = Run::of(Link::read("1/errand", CATALOGUE).unwrap().scenario).topology;
+fn a_proposal_replaces_only_whole_names_and_only_once() {
+    let mut run = Run::of(Link::read("1/errand", CATALOGUE).unwrap().scenario);
+    let topology = &mut run.topology;
     let titles = [("API", "接口"), ("Client 1", "客户端 1"), ("Client 12", "客户端 12")];
-    topology.nodes.truncate(titles.len());
     topology.nodes.iter_mut().zip(titles).for_each(|(node, (en, zh))| node.title = Text::new(en, zh));
 
     let renamed = |names: &[&'static str], text: Text| {
         let rename = |(node, name): (&faultline_sim::topology::NodeSpec, &&'static str)| {
             Annotation::Rename(node.name.into(), Text::same(name))
         };
-        let mut text = text;
-        let edits: Vec<Annotation> = topology.nodes.iter().zip(names).map(rename).collect();
-        Renaming::of(&topology, &edits, &|_| None).apply(&mut text);
-        text
+        let edits: Figure = run.topology.nodes.iter().zip(names).map(rename).collect();
+        run.with_figure_edits(encode(&edits).unwrap()).renamed(&text)
     };
     let text = Text::new("Client 1 and Client 12 call the api: API-1, API.get, APIs, API.", "客户端 1 调用接口");
     let expected =

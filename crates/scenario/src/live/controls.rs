@@ -176,13 +176,18 @@ impl Controls<'_> {
     }
 
     fn tool(&self, control: &'static Control) -> Option<Tool> {
-        let choice = |(name, command): &(Text, Command)| Choice { name: name.clone(), input: self.command(command) };
+        let choice = |(name, command): &(Text, Command)| Choice {
+            name: self.run.expand_mentions(name),
+            input: self.command(command),
+        };
         match control {
             Control::Button(alternatives) => {
                 let possible = alternatives.iter().map(choice).find(|choice| choice.input.is_some());
                 possible.or_else(|| alternatives.first().map(choice)).map(Tool::Button)
             }
-            Control::Menu(name, items) => Some(Tool::Menu(name.clone(), items.iter().map(choice).collect())),
+            Control::Menu(name, items) => {
+                Some(Tool::Menu(self.run.expand_mentions(name), items.iter().map(choice).collect()))
+            }
             Control::Setting(name, key, values) => {
                 self.setting(name, key, values.iter().map(|it| (None, *it)).collect())
             }

@@ -113,7 +113,7 @@ impl Guide {
                     input: Some(Input::partition(run, &side)?),
                 });
             }
-            Deed::Do(text) => (self.button(text)?, operation(run, text)?),
+            Deed::Do(text) => (run.expand_mentions(&self.button(text)?), operation(run, text)?),
             Deed::Crash(id) => node(id)
                 .map(|(node, name)| (say!("Crash {name}", "让{name:#}宕机"), Fault::Crash { node, place: NOW }))?,
             Deed::Restart(id) => node(id)
@@ -133,7 +133,7 @@ impl Guide {
         Some(Choice { name, input: Some(Input::Inject(fault)) })
     }
 
-    /// The name of the toolbar's button for an operation.
+    /// The name of the toolbar's button for an operation, with its mentions unexpanded.
     fn button(&self, operation: &str) -> Option<Text> {
         let find = |buttons: &[(Text, Command)]| {
             let own = buttons.iter().find(|(_, it)| matches!(it, Command::Do(all) if all.contains(&operation)));

@@ -3,6 +3,7 @@
 use super::Source;
 use super::order::{Item, Part, is_late};
 use crate::event_name::numbered;
+use crate::mentions;
 use crate::run::Run;
 use faultline_protocol::annotation::{Annotation, Figure, Name, Show};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
@@ -12,7 +13,7 @@ use std::mem::discriminant;
 /// The name of the closing row.
 pub(super) const VERDICT: &str = "verdict";
 
-/// Texts by the row that they belong to. A later one replaces an earlier one.
+/// Texts by the row that they belong to. A later one replaces an earlier one. An author's have unexpanded [`mentions`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct Texts(pub Vec<(Item, Text)>);
 
@@ -46,6 +47,8 @@ pub struct Annotations {
     /// The rows that follow a fold whose text the rules supply.
     pub(super) plain_folds: Vec<Item>,
     pub(super) labels: Texts,
+    /// They win over `labels`, and are shown as they are written.
+    pub(super) user_labels: Texts,
     pub(super) heading: Option<Text>,
     pub(super) details: Texts,
     pub(super) reason: Option<Text>,
@@ -127,7 +130,7 @@ impl Annotations {
 
     /// Whether an author wrote this note. Any other is the protocol's narration, or derived from a program.
     pub fn has_note(&self, note: &Text) -> bool {
-        self.notes.0.iter().any(|(_, own)| own == note)
+        self.notes.0.iter().any(|(_, own)| mentions::can_expand_to(own, note))
     }
 
     /// Whether one row has room for what the author says of two.

@@ -6,10 +6,10 @@
 use super::annotations::{Annotations, VERDICT};
 use super::arrangement::Plan;
 use super::exchanges::Traffic;
-use super::labels::joined;
 use super::order::Item;
 use super::{Column, Lifeline, Row, RowKind, Source, selection};
-use crate::figure_edits::{BESIDE, Renaming, describe, single};
+use crate::figure_edits::{BESIDE, describe, single};
+use crate::naming::Naming;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_sim::trace::EventIndex;
 use faultline_text::{Text, say};
@@ -198,7 +198,7 @@ impl<'a> Layer<'a> {
     pub fn compose(&self, source: Source, traffic: &Traffic, mut annotations: Annotations, plan: &Plan) -> Drawn {
         let own = &self.annotations;
         for (item, label) in &own.labels.0 {
-            annotations.labels.0.push((item.whole(), label.clone()));
+            annotations.user_labels.0.push((item.whole(), label.clone()));
             annotations.details.0.retain(|(other, _)| other.whole() != item.whole());
         }
         annotations.culprit = own.culprit.or(annotations.culprit);
@@ -208,9 +208,9 @@ impl<'a> Layer<'a> {
         annotations.hidden_tags.extend(self.is_without(Extra::Tags).then(Name::default));
 
         let source = source.showing(&annotations);
-        let (mut columns, mut rows) = super::compose(source, traffic, plan);
+        let naming = Naming::of(source.run, self.figure.annotations());
+        let (columns, mut rows) = super::compose(source.named(naming.as_deref()), traffic, plan);
         self.strip(source, &mut rows);
-        self.rename(source, &mut columns, &mut rows);
         self.write(&mut rows, columns.len());
         self.hide(source, &mut rows);
 
@@ -228,28 +228,6 @@ impl<'a> Layer<'a> {
                 && rows.first().is_some_and(|row| row.kind == RowKind::Fold && row.fold.is_none());
             rows.drain(..usize::from(has_premises));
             rows.iter_mut().for_each(|row| (row.note, row.fix) = (None, None));
-        }
-    }
-
-    /// The verdict's own words stay as they are.
-    fn rename(&self, source: Source, columns: &mut [Column], rows: &mut [Row]) {
-        let renaming = Renaming::of(&source.run.topology, self.figure.annotations(), &|node| Some(source.name(node)));
-        for column in columns {
-            let old: Vec<Text> = column.nodes.iter().map(|node| source.name(*node)).collect();
-            let mut new = old.clone();
-            new.iter_mut().for_each(|name| renaming.apply(name));
-            if new != old {
-                new.dedup();
-                column.name = joined(new.into_iter(), ", ");
-            }
-        }
-
-        for row in rows {
-            let label = (!row.is_verdict()).then_some(&mut row.label);
-            let effects = row.effects.iter_mut().flat_map(|effect| [&mut effect.names, &mut effect.label]);
-            let itemised = row.itemised.iter_mut().map(|(label, _)| label);
-            let others = [&mut row.subject, &mut row.sentence].into_iter().chain(&mut row.details).chain(&mut row.note);
-            others.chain(label).chain(effects).chain(itemised).for_each(|text| renaming.apply(text));
         }
     }
 

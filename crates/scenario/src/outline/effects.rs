@@ -28,7 +28,12 @@ pub(super) struct Effects<'a> {
 }
 
 /// The state of one node.
-type State = (BandKind, Text);
+struct State {
+    kind: BandKind,
+    /// With the original names, by which tags are hidden and merged.
+    plain: Text,
+    label: Text,
+}
 
 impl<'a> Effects<'a> {
     pub fn new(source: Source<'a>, parts: &'a [Part], columns: &'a [Column]) -> Effects<'a> {
@@ -96,11 +101,16 @@ impl<'a> Effects<'a> {
 
         self.gather(&mut |effects, node| {
             let start = own.iter().filter(|(own, _)| *own == node).find_map(|(_, event)| source.restarted(*event));
-            let Some(reset) = start.and_then(|start| restarts::reset(source, node, start)) else {
+            let Some(plain) = start.and_then(|start| restarts::reset(source.plain(), node, start)) else {
                 return effects.state(node, &|event| own.contains(&(node, event)), &is_wanted);
             };
             // A program's row has a note instead.
-            (!source.is_own_program()).then_some((BandKind::Value, reset))
+            if source.is_own_program() {
+                return None;
+            }
+
+            let named = if source.is_named() { restarts::reset(source, node, start?) } else { None };
+            Some(State { kind: BandKind::Value, label: named.unwrap_or_else(|| plain.clone()), plain })
         })
     }
 
@@ -157,13 +167,18 @@ impl<'a> Effects<'a> {
                 |event| events(event) && !is_said(event) && named < Some(event) && !self.is_too_late(node, event);
             let (last, label) = source.assigned(node, &is_assigning)?;
             self.assigned.insert(node, last);
-            return Some((BandKind::Value, label));
+            return Some(State { kind: BandKind::Value, plain: label.clone(), label });
         }
 
-        let latest = source.story.bands.iter().rfind(|span| span.node == node && is_wanted(span));
-        let span = latest.filter(|span| self.is_news(span))?;
+        let latest = source.story.bands.iter().rposition(|span| span.node == node && is_wanted(span))?;
+        let span = &source.story.bands[latest];
+        if !self.is_news(span) {
+            return None;
+        }
+
         self.named.insert(key(span), span);
-        Some((span.band.kind, span.band.label.clone()))
+        let label = source.worded_story().bands[latest].band.label.clone();
+        Some(State { kind: span.band.kind, plain: span.band.label.clone(), label })
     }
 
     /// Whether a row straddles the violation, and this later change would contradict the verdict or only end a call.
@@ -179,10 +194,10 @@ impl<'a> Effects<'a> {
         for (index, column) in self.columns.iter().enumerate() {
             for &node in &column.nodes {
                 let Some(state) = state_of(self, node) else { continue };
-                if self.source.annotations.hidden_tags.iter().any(|tag| state.1.en.starts_with(&**tag)) {
+                if self.source.annotations.hidden_tags.iter().any(|tag| state.plain.en.starts_with(&**tag)) {
                     continue;
                 }
-                match found.iter_mut().find(|(other, ..)| *other == state) {
+                match found.iter_mut().find(|(other, ..)| other.kind == state.kind && other.plain == state.plain) {
                     Some((_, nodes, columns)) => {
                         nodes.push(node);
                         columns.extend(Some(index).filter(|index| columns.last() != Some(index)));
@@ -192,11 +207,11 @@ impl<'a> Effects<'a> {
             }
         }
 
-        sort_by_key(&mut found, |((kind, _), ..)| rank(*kind));
+        sort_by_key(&mut found, |(state, ..)| rank(state.kind));
         found.truncate(EFFECTS_MAX);
         sort_by_key(&mut found, |(.., columns)| columns[0]);
 
-        let effect = |((kind, label), nodes, columns): (State, Vec<NodeId>, Vec<usize>)| {
+        let effect = |(State { kind, label, .. }, nodes, columns): (State, Vec<NodeId>, Vec<usize>)| {
             let is_whole = nodes.len() == columns.iter().map(|column| self.columns[*column].nodes.len()).sum();
             let names = self.source.names(&nodes);
             match is_whole {

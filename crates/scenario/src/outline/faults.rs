@@ -13,7 +13,7 @@ use faultline_text::{Text, say};
 
 impl Source<'_> {
     pub fn fault_label(self, fault: &Fault) -> Text {
-        let words = Words::new(self.run.scenario.protocol, &self.run.topology);
+        let words = Words::new(self.run.scenario.protocol, &self.worded_run().topology);
         // A search has chosen a program's durations, and its notes round them too.
         let span = if self.is_own_program() { Span::short } else { span };
         match fault {

@@ -76,7 +76,7 @@ impl Identities {
 
 impl<'a> Source<'a> {
     fn identities(self) -> &'a Identities {
-        self.identities.get_or_init(|| Identities::of(self))
+        self.identities.get_or_init(|| Identities::of(self.plain()))
     }
 
     /// The item of another run that has the same name. If that one goes differently and another goes alike, it is the

@@ -15,6 +15,7 @@ use super::order::Item;
 use super::{Outline, Row, RowKind, Source};
 use crate::edits::{Edit, Setting};
 use crate::figures::LOAD_EVENTS_MIN;
+use crate::mentions::are_known;
 use crate::run::Run;
 use crate::words::finest_time;
 use faultline_protocol::Value;
@@ -162,19 +163,24 @@ impl<'a> Inheritance<'a> {
     }
 
     fn texts(&self, texts: &Texts, is_true: &dyn Fn(Item, &Text) -> bool) -> Texts {
-        let kept = texts.0.iter().filter(|(item, text)| is_true(*item, text));
+        let kept = texts.0.iter().filter(|(item, text)| self.has_nodes_of(text) && is_true(*item, text));
         Texts(kept.filter_map(|(item, text)| Some((self.item(*item)?, text.clone()))).collect())
+    }
+
+    fn has_nodes_of(&self, text: &Text) -> bool {
+        are_known(text, &self.heir.run.topology)
     }
 
     fn is_still_true(&self, item: Item, text: &Text) -> bool {
         self.origin.event_of(item) < self.common
             && self.item(item).is_some_and(|twin| self.origin.is_like(item, self.heir, twin))
-            && !self.edit.settings.iter().any(|setting| mentions(text, setting))
+            && !self.edit.settings.iter().any(|setting| mentions(&self.origin.expand(text), setting))
     }
 
     /// Another seed moves every event a little, which a round figure does not show.
     fn keeps_times(&self, text: &Text) -> bool {
-        finest_time(&text.en).is_none_or(|resolution| self.drift.is_some_and(|drift| drift.times(2) <= resolution))
+        finest_time(&self.origin.expand(text).en)
+            .is_none_or(|resolution| self.drift.is_some_and(|drift| drift.times(2) <= resolution))
     }
 
     /// A fold's text may count what it stands for.

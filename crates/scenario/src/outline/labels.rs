@@ -19,7 +19,7 @@ const FOLD_KINDS_MAX: usize = 2;
 impl Source<'_> {
     /// A fault or a local event in a few words, or else its narration.
     pub fn local_label(self, event: EventIndex) -> Text {
-        let written = self.annotations.labels.at(Item::Local(event)).cloned();
+        let written = self.written_label(Item::Local(event));
         let of_program = || match self.kind(event) {
             _ if !self.is_own_program() => None,
             StepKind::Start => Some(match self.local_update(event) {
@@ -28,11 +28,14 @@ impl Source<'_> {
             }),
             _ => self.timer_label(event),
         };
-        written.or_else(|| self.term_of(event)).or_else(of_program).unwrap_or_else(|| self.run.scene(event).narration)
+        written
+            .or_else(|| self.term_of(event))
+            .or_else(of_program)
+            .unwrap_or_else(|| self.worded_run().scene(event).narration)
     }
 
     pub fn expiry_label(self, index: usize) -> Text {
-        self.annotations.labels.at(Item::Expiry(index)).unwrap_or(&self.story.expiries[index].label).clone()
+        self.written_label(Item::Expiry(index)).unwrap_or_else(|| self.worded_story().expiries[index].label.clone())
     }
 
     /// The standard name of a fault or a local event, if it has one. It does not name the node.
@@ -175,30 +178,38 @@ impl Source<'_> {
     }
 
     pub fn summary(self, messages: &[MessageIndex]) -> Text {
-        let written = messages.iter().find_map(|message| self.annotations.labels.at(Item::Send(*message)));
-        let label = written.cloned().unwrap_or_else(|| self.common_label(messages));
+        let written = messages.iter().find_map(|message| self.written_label(Item::Send(*message)));
+        let label = written.unwrap_or_else(|| self.common_label(messages));
         match messages.iter().find_map(|message| self.annotations.details.at(Item::Send(*message))) {
-            Some(detail) => say!("{label}, {detail}", "{}，{}", label.zh, detail.zh),
+            Some(detail) => {
+                let detail = self.expand(detail);
+                say!("{label}, {detail}", "{}，{}", label.zh, detail.zh)
+            }
             None => label,
         }
     }
 
     /// The labels of similar messages: one if they are equal, and otherwise the first and the last.
     fn common_label(self, messages: &[MessageIndex]) -> Text {
-        let mut labels: Vec<Text> = Vec::new();
-        for label in messages.iter().map(|it| self.named_result(*it).unwrap_or_else(|| self.full_label(*it))) {
-            if !labels.contains(&label) {
-                labels.push(label);
+        let mut labels: Vec<(Text, MessageIndex)> = Vec::new();
+        for &message in messages {
+            let label = self.plain().own_label(message);
+            if labels.iter().all(|(known, _)| *known != label) {
+                labels.push((label, message));
             }
         }
 
         let short = |message: &MessageIndex| self.label(*message).short.clone();
-        let is_mixed = labels.iter().any(|label| category(0, &label.en) != category(0, &labels[0].en));
+        let is_mixed = labels.iter().any(|(label, _)| category(0, &label.en) != category(0, &labels[0].0.en));
         match &labels[..] {
             [] => Text::NONE,
-            [only] => only.clone(),
-            _ if is_mixed && messages.iter().all(|it| short(it) == short(&messages[0])) => short(&messages[0]),
-            [first, between @ .., last] => {
+            [(_, only)] => self.own_label(*only),
+            _ if is_mixed && messages.iter().all(|it| short(it) == short(&messages[0])) => {
+                self.worded_label(messages[0]).short.clone()
+            }
+            [(_, first), between @ .., (_, last)] => {
+                let first = self.own_label(*first);
+                let last = self.own_label(*last);
                 let separator = if between.is_empty() { " / " } else { " … " };
                 let abridged =
                     |first: &str, last: &str| format!("{first}{separator}{}", without_common_words(first, last));
@@ -207,8 +218,12 @@ impl Source<'_> {
         }
     }
 
+    fn own_label(self, message: MessageIndex) -> Text {
+        self.named_result(message).unwrap_or_else(|| self.full_label(message))
+    }
+
     pub fn full_label(self, message: MessageIndex) -> Text {
-        let usual = &self.label(message).long;
+        let usual = &self.worded_label(message).long;
         let source = self.run.scenario.protocol.source();
         let full = source.and_then(|source| source.full_label(&self.run.topology, self.message(message), usual));
         let full = full.unwrap_or_else(|| usual.clone());
@@ -295,13 +310,14 @@ impl Source<'_> {
         let common = |label: &dyn Fn(MessageIndex) -> Option<Text>| {
             label(requests[0]).filter(|first| requests.iter().all(|it| label(*it).as_ref() == Some(first)))
         };
-        let short = |it| if self.has_own_labels() { self.call_label(it) } else { self.label(it).short.clone() };
+        let short = |it| if self.has_own_labels() { self.call_label(it) } else { self.worded_label(it).short.clone() };
         let label =
             common(&|it| Some(short(it))).unwrap_or_else(|| term(self.run, self.message(requests[0]).name.kind));
         let label = if requests.len() > 1 { times(requests.len(), &label) } else { label };
 
         let response = common(&|it| {
-            response(it).map(|it| if self.has_own_labels() { self.full_label(it) } else { self.label(it).long.clone() })
+            response(it)
+                .map(|it| if self.has_own_labels() { self.full_label(it) } else { self.worded_label(it).long.clone() })
         })
         .filter(|_| !self.label(requests[0]).is_routine);
         match response {

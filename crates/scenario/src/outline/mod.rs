@@ -9,7 +9,7 @@
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
 //! A user's [`program`] has further rules in each stage. [`joint`] draws two runs with the same rows, in [`alignment`].
-//! A user's edits are a last layer, which [`editing`] applies.
+//! A user's edits are a last layer, which [`editing`] applies. Their names for nodes reach only the [`wording`].
 
 mod alignment;
 mod annotations;
@@ -40,11 +40,13 @@ mod selection;
 pub mod sheet;
 mod verdict;
 mod weights;
+mod wording;
 
 pub use alignment::Line;
 pub use annotations::Annotations;
 pub use editing::{Reason, Unapplied};
 pub use labels::titled;
+pub(crate) use names::name_in_steps;
 
 use crate::link::Diagram;
 use crate::run::Run;
@@ -64,6 +66,7 @@ use program::Diagnosis;
 use relevance::Relevance;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock, PoisonError};
+use wording::Named;
 
 /// See the module documentation.
 #[derive(Clone, Debug, Default)]
@@ -291,6 +294,8 @@ pub struct Fold {
 struct Source<'a> {
     run: &'a Run,
     story: &'a Story,
+    /// Present while rows are worded with a user's names. The run and the story above never have them.
+    named: Option<Named<'a>>,
     /// The event that the outline leads up to.
     decisive: EventIndex,
     /// The last event that may have a row without being a fault. The outline of a failure ends with it.
@@ -321,10 +326,14 @@ const BEGINNING_EVENTS: EventIndex = EVENTS_MAX / 4;
 /// How many of the latest narrated events keep their rows.
 const NARRATED_MAX: usize = 12;
 
+fn beginning_limits() -> Limits {
+    Limits { events_max: BEGINNING_EVENTS, ..Limits::default() }
+}
+
 impl Basis {
     /// Without a figure, and without any further run.
     fn bare(run: &Run) -> Basis {
-        let limits = Limits { events_max: BEGINNING_EVENTS, ..Limits::default() };
+        let limits = beginning_limits();
         let beginning = (!run.story().is_detailed).then(|| Run::within(run.scenario.clone(), limits).story().clone());
         let story = beginning.as_ref().unwrap_or(run.story());
         let failure = run.story().note.as_ref();
@@ -395,6 +404,7 @@ impl Basis {
         Source {
             run,
             story,
+            named: None,
             decisive: *decisive,
             last: *last,
             icons,

@@ -2,6 +2,8 @@
 
 use super::Source;
 use super::labels::joined;
+use super::program::component_name;
+use crate::run::Run;
 use faultline_protocol::card::literal;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::NodeId;
@@ -22,25 +24,19 @@ impl Source<'_> {
         )
     }
 
-    /// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
     pub fn name(self, node: NodeId) -> Text {
-        let name = self.run.topology.display_name(node);
-        if !self.is_own_program() || name.en != name.zh {
-            return name;
-        }
-
-        if let Some(name) = self.component_name(node, &name.en) {
-            return name;
-        }
-
-        let own = proper(&name.en);
-
-        let namesakes = self.run.topology.nodes.iter().filter(|other| proper(other.name) == own);
-        if namesakes.count() > 1 { name } else { literal(own) }
+        name_in_steps(self.worded_run(), node)
     }
 
     fn name_of_alike(self, nodes: &[NodeId]) -> Text {
-        let names: Vec<Text> = nodes.iter().map(|node| self.name(*node)).collect();
+        let mut names: Vec<Text> = nodes.iter().map(|node| self.name(*node)).collect();
+
+        // A user's names need not share a stem, nor differ.
+        if nodes.iter().any(|node| is_renamed(self.worded_run(), *node)) {
+            names.dedup();
+            return joined(names.into_iter(), ", ");
+        }
+
         let stem = |name: &str| name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
         let numbers: Option<Vec<u32>> = names.iter().map(|name| name.en[stem(&name.en).len()..].parse().ok()).collect();
         let Some(mut numbers) = numbers.filter(|numbers| numbers.len() > 1) else {
@@ -57,6 +53,27 @@ impl Source<'_> {
         let en = plural(&stem(&names[0].en));
         say!("{en}{numbers}", "{}{numbers}", stem(&names[0].zh))
     }
+}
+
+/// A program's variable becomes a proper name, so that "Old has changed" reads as a sentence.
+pub(crate) fn name_in_steps(run: &Run, node: NodeId) -> Text {
+    let name = run.topology.display_name(node);
+    if run.scenario.own_source().is_none() || name.en != name.zh || is_renamed(run, node) {
+        return name;
+    }
+
+    if let Some(name) = component_name(run, node, &name.en) {
+        return name;
+    }
+
+    let own = proper(&name.en);
+
+    let namesakes = run.topology.nodes.iter().filter(|other| proper(other.name) == own);
+    if namesakes.count() > 1 { name } else { literal(own) }
+}
+
+fn is_renamed(run: &Run, node: NodeId) -> bool {
+    run.topology.renamed.iter().any(|(renamed, _)| *renamed == node)
 }
 
 /// Of a name before its number. Only a plain noun has one: not Redis, ZooKeeper or etcd.

@@ -2,8 +2,10 @@
 
 use super::order::{Moment, Part, Phase};
 use super::{Row, Source};
+use crate::replay::Replay;
 use faultline_sim::sorted::sort_by_key;
 use faultline_sim::trace::{EventIndex, NodeId};
+use faultline_text::Text;
 
 const NOTES_MAX: usize = 2;
 /// What it adds to an event's relevance to be the decisive one, and the least relevance of a note.
@@ -22,7 +24,7 @@ pub(super) fn write(source: Source, parts: &[Part], rows: &mut [Row]) {
     let (shown, parts): (Vec<&Row>, Vec<&Part>) = rows.iter().map(|(row, part)| (&**row, *part)).unzip();
     let notes = match source.is_own_program() {
         true => source.program_notes(&shown, &parts),
-        false => parts.iter().map(|part| source.annotations.notes.of(part).cloned()).collect(),
+        false => parts.iter().map(|part| Some(source.expand(source.annotations.notes.of(part)?))).collect(),
     };
 
     rows.iter_mut().zip(notes).for_each(|((row, _), note)| row.note = note);
@@ -44,15 +46,28 @@ fn add_narration(source: Source, rows: &mut [(&mut Row, &Part)]) {
     // A sentence is known by its first event.
     let mut said: Vec<EventIndex> = Vec::new();
     for (_, event, index) in candidates {
-        let Some((sentence, note)) = source.relevance.at(event) else { continue };
-        let is_new = !said.contains(&sentence.event) && rows.iter().all(|(row, _)| row.label != *note);
+        let Some((sentence, plain)) = source.relevance.at(event) else { continue };
+        let note = worded_narration(source, event).unwrap_or_else(|| plain.clone());
+        let is_new = !said.contains(&sentence.event) && rows.iter().all(|(row, _)| row.label != note);
 
         let (row, _) = &mut rows[index];
-        if is_new && row.note.is_none() && said.len() < NOTES_MAX {
-            row.note = Some(note.clone());
+        if is_new && row.note.is_none() {
+            row.note = Some(note);
             said.push(sentence.event);
         }
+        if said.len() == NOTES_MAX {
+            break;
+        }
     }
+}
+
+/// The protocol's sentence with the user's names, if there are any.
+fn worded_narration(source: Source, event: EventIndex) -> Option<Text> {
+    if !source.is_named() {
+        return None;
+    }
+    let run = source.worded_run();
+    run.inspect(&mut Replay::default(), event, |context, _| run.scenario.protocol.narrate(context))?
 }
 
 /// The events of a part at which a node handles something. Of several responses, only those count on which the node acts,

@@ -13,7 +13,7 @@ const FIELDS_MAX: usize = 2;
 pub(super) fn reset(source: Source, node: NodeId, start: EventIndex) -> Option<Text> {
     let mut stretches = source.run.trace.stretches.iter();
     let outage = stretches.rfind(|it| it.node == node && it.what == StretchKind::Down && it.from < start)?;
-    let card_at = |event| source.run.scene(event).cards.into_iter().nth(node.index()).unwrap_or_default();
+    let card_at = |event| source.worded_run().scene(event).cards.into_iter().nth(node.index()).unwrap_or_default();
     let [before, after] = [outage.from.checked_sub(1)?, start].map(|event| card_at(event).fields);
 
     let change = |(old, new): (&Field, &Field)| {

@@ -67,6 +67,23 @@ pub(super) fn write(source: Source, traffic: &Traffic, Plan { parts, gaps }: &Pl
     writer.rows
 }
 
+/// Whether the label of a local row names its nodes. A short new name may be in it by chance, and an old one may stay.
+fn is_implied(source: Source, item: Item, nodes: &[NodeId]) -> bool {
+    let label = match item {
+        Item::Local(event) => source.local_label(event),
+        Item::Expiry(index) => source.expiry_label(index),
+        Item::Send(_) | Item::End(..) | Item::Verdict(_) => return false,
+    };
+
+    // A program's node may be called "A".
+    let names = source.names(nodes);
+    let has_names = match source.is_own_program() {
+        true => label.en.split(' ').any(|word| word == names.en),
+        false => label.en.contains(&*names.en),
+    };
+    has_names && (!source.is_named() || is_implied(source.plain(), item, nodes))
+}
+
 impl Writer<'_> {
     fn gap(&mut self, position: usize, gap: &Gap, next: Option<EventIndex>) {
         if !gap.has_row {
@@ -77,7 +94,10 @@ impl Writer<'_> {
         let previous = self.rows.last().map_or(0, |row| row.event);
         let event = last.min(next.unwrap_or(last)).max(previous);
         let state = (self.lifelines.after_fold(position, last), self.effects.of_fold(&gap.unshared));
-        let label = gap.summary.clone().unwrap_or_else(|| self.source.fold_label(self.traffic, gap));
+        let label = match &gap.summary {
+            Some(summary) => self.source.expand(summary),
+            None => self.source.fold_label(self.traffic, gap),
+        };
         let row = self.row(RowKind::Fold, event, label, Text::NONE, state);
         self.rows.push(Row { fold: gap.fold(), ..row });
     }
@@ -96,7 +116,7 @@ impl Writer<'_> {
         let nodes = part.moments.iter().map(|(node, _)| *node);
         let nodes: Vec<NodeId> = nodes.filter(|node| node.index() < source.run.topology.nodes.len()).collect();
         let columns = self.columns_of(&nodes);
-        let names = source.names(&nodes);
+        let names = if is_implied(source, part.items[0], &nodes) { Text::NONE } else { source.names(&nodes) };
 
         let (kind, label, subject) = match part.items[0] {
             Item::Send(_) | Item::End(..) => self.arrow(part),
@@ -281,14 +301,6 @@ impl Writer<'_> {
         state: (Vec<Lifeline>, Vec<Effect>),
     ) -> Row {
         let (lifelines, effects) = state;
-        // A program's node may be called "A".
-        let is_named = match self.source.is_own_program() {
-            true => label.en.split(' ').any(|word| word == subject.en),
-            false => label.en.contains(&*subject.en),
-        };
-        let is_implied = is_named && !matches!(kind, RowKind::Messages(_));
-        let subject = if is_implied { Text::NONE } else { subject };
-
         let mut sentence = titled(&subject, &label);
         if !effects.is_empty() {
             let effects = joined(effects.iter().map(|effect| titled(&effect.names, &effect.label)), "; ");

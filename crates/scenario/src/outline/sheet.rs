@@ -3,7 +3,8 @@
 use super::editing::{self, Drawn, Layer, Reason, Unapplied};
 use super::order::Item;
 use super::{Leg, Outline, Row, RowKind, Source};
-use crate::figure_edits::{BESIDE, Renaming, single};
+use crate::figure_edits::{BESIDE, single};
+use crate::naming::Naming;
 use crate::run::Run;
 use faultline_protocol::annotation::{Annotation, Figure, Name};
 use faultline_text::{Text, say};
@@ -64,11 +65,8 @@ pub fn is_about_other_run(edit: &Annotation) -> bool {
 impl Sheet {
     pub(super) fn of(source: Source, drawn: Drawn, figure: &Figure, is_other: bool) -> Sheet {
         let Drawn { columns, rows, .. } = drawn;
-        let renaming = Renaming::of(&source.run.topology, figure.annotations(), &|node| Some(source.name(node)));
-        let renamed = |mut text: Text| {
-            renaming.apply(&mut text);
-            text
-        };
+        let naming = Naming::of(source.run, figure.annotations());
+        let source = source.named(naming.as_deref());
         let name = |item: Item| match source.name_of(item) {
             name if is_other => format!("{BESIDE}{name}").into(),
             name => name,
@@ -84,11 +82,11 @@ impl Sheet {
                 _ => None,
             });
             let label = item.filter(|item| !is_fold && source.can_relabel(*item)).map(|_| match &row.kind {
-                RowKind::Messages(arrow) => written.unwrap_or_else(|| renamed(source.summary(&arrow.messages))),
+                RowKind::Messages(arrow) => written.unwrap_or_else(|| source.summary(&arrow.messages)),
                 _ => row.label.clone(),
             });
 
-            let folded = folded(source, row, &rows).map(|item| (name(item), renamed(source.offer(item)))).collect();
+            let folded = folded(source, row, &rows).map(|item| (name(item), source.offer(item))).collect();
             let digest = item.map_or(0, |item| source.digest_of(item));
             Handle {
                 name: own_name,
@@ -101,7 +99,7 @@ impl Sheet {
         };
         let handles = rows.iter().enumerate().map(handle).collect();
 
-        let node = |node: &_| (source.run.topology.name(*node).into(), renamed(source.name(*node)));
+        let node = |node: &_| (source.run.topology.name(*node).into(), source.name(*node));
         let nodes = columns.iter().map(|column| column.nodes.iter().map(node).collect()).collect();
         Sheet { title: Text::NONE, nodes, handles, outline: Outline { columns, rows, ..Outline::default() } }
     }

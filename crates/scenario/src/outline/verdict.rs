@@ -21,7 +21,7 @@ impl Summary {
     pub fn of(source: Source) -> Option<Summary> {
         let mut summary = Summary::computed(source)?;
         if let Some(heading) = &source.annotations.heading {
-            summary.details.insert(0, std::mem::replace(&mut summary.label, heading.clone()));
+            summary.details.insert(0, std::mem::replace(&mut summary.label, source.expand(heading)));
         }
         Some(summary)
     }
@@ -31,13 +31,16 @@ impl Summary {
         let Some(ending) = source.ending() else { return Summary::inconclusive(source) };
         let label = source.verdict_label();
         let mut reason =
-            source.annotations.reason.as_ref().map_or_else(|| source.reason(), |written| vec![written.clone()]);
+            source.annotations.reason.as_ref().map_or_else(|| source.reason(), |written| vec![source.expand(written)]);
         reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
 
         let Some(ids) = &source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.
-            let measures =
-                if run.story().note.is_none() || run.len() >= LOAD_EVENTS_MIN { answering(run) } else { Vec::new() };
+            let measures = if run.story().note.is_none() || run.len() >= LOAD_EVENTS_MIN {
+                answering(source.worded_run())
+            } else {
+                Vec::new()
+            };
             return Some(Summary { ending, label, details: reason.into_iter().chain(measures).collect() });
         };
 
@@ -51,7 +54,11 @@ impl Summary {
         // Measures only support the author's conclusion.
         let has_verdict = results.first().is_some_and(|(ending, _)| *ending != Ending::Measured);
         if let Some(conclusion) = source.annotations.reason.as_ref().filter(|_| !has_verdict) {
-            return Some(Summary { ending: Ending::Measured, label: conclusion.clone(), details: lines.collect() });
+            return Some(Summary {
+                ending: Ending::Measured,
+                label: source.expand(conclusion),
+                details: lines.collect(),
+            });
         }
 
         let first = lines.next()?;
@@ -68,7 +75,7 @@ impl Summary {
         Some(Summary {
             ending: Ending::Measured,
             label: Text::new("Inconclusive", "无法下结论"),
-            details: vec![warning(run, fault)],
+            details: vec![warning(source.worded_run(), fault)],
         })
     }
 }
@@ -103,7 +110,7 @@ impl Source<'_> {
     /// The verdicts and the measures that have these IDs.
     fn results(self, ids: &[Name]) -> Vec<(Ending, Text)> {
         let run = self.run;
-        let measures = run.measures();
+        let measures = self.worded_run().measures();
         let result = |id: &Name| match run.verdicts.iter().find(|result| result.property.id == *id) {
             Some(result) => Some((self.ending_of(result)?, run.verdict_text(result, run.len() - 1).clone())),
             None => measures.iter().find(|measure| measure.id == *id).map(|it| (Ending::Measured, named(it))),
@@ -113,7 +120,7 @@ impl Source<'_> {
 
     /// Why the headline property fails, unless its author's heading says that.
     fn reason(self) -> Vec<Text> {
-        let Some(note) = self.run.story().note.as_ref().filter(|_| self.annotations.heading.is_none()) else {
+        let Some(note) = self.worded_run().story().note.as_ref().filter(|_| self.annotations.heading.is_none()) else {
             return Vec::new();
         };
         if self.is_own_program()

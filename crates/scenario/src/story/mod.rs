@@ -8,6 +8,7 @@ mod folding;
 mod key_steps;
 mod observation;
 mod resting;
+mod rewording;
 
 use crate::catalogue::Listed;
 use crate::run::Run;
@@ -179,16 +180,21 @@ impl Story {
     }
 }
 
-fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> Option<Note> {
-    let asked = run.asked()?;
-    let (is_violation, mut text) = match &asked.verdict {
-        Verdict::Violated { why, .. } => (true, why.clone()),
-        Verdict::NotYet { why } => (false, why.clone()),
-        Verdict::Holds | Verdict::NotSeen => return None,
-    };
+fn capitalised(mut text: Text) -> Text {
     if let Some(initial) = text.en.to_mut().get_mut(..1) {
         initial.make_ascii_uppercase();
     }
+    text
+}
+
+fn note(run: &Run, observation: Option<&Observation>, decisive: EventIndex) -> Option<Note> {
+    let asked = run.asked()?;
+    let (is_violation, why) = match &asked.verdict {
+        Verdict::Violated { why, .. } => (true, why),
+        Verdict::NotYet { why } => (false, why),
+        Verdict::Holds | Verdict::NotSeen => return None,
+    };
+    let text = capitalised(why.clone());
     let acting = run.trace.event(decisive).node;
     let alerted = observation.and_then(|observation| observation.alert_at(decisive)).map(|alert| alert.node);
     let node = alerted.unwrap_or(acting);

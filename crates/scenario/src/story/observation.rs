@@ -121,7 +121,6 @@ impl Observation {
     }
 
     fn messages(&mut self, run: &Run, context: &EventContext, node: &mut Tracked) {
-        let Scenario { protocol, values, .. } = &run.scenario;
         let kind = context.step().kind;
         let handled = match kind {
             StepKind::Deliver(message) => Some(message),
@@ -139,9 +138,7 @@ impl Observation {
         }
         for effect in context.effects() {
             let StepKind::Send(index) = effect.kind else { continue };
-            let message = run.trace.message(index);
-            let label = protocol.label(message, context, values);
-            let label = label.unwrap_or_else(|| MessageLabel::of(term(run, message.name.kind)));
+            let label = label_of(run, context, index);
             self.arrows.push(ArrowStory { label, parent: handled, is_folded: false });
         }
     }
@@ -220,6 +217,13 @@ impl Observation {
         }
         true
     }
+}
+
+/// Of a message that the context's event sends.
+pub(super) fn label_of(run: &Run, context: &EventContext, index: MessageIndex) -> MessageLabel {
+    let message = run.trace.message(index);
+    let label = run.scenario.protocol.label(message, context, &run.scenario.values);
+    label.unwrap_or_else(|| MessageLabel::of(term(run, message.name.kind)))
 }
 
 /// The event that sent the message which this one delivers or loses, or that wrote the record which it syncs.

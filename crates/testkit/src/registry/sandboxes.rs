@@ -43,8 +43,8 @@ pub fn a_sandbox_starts_small_and_healthy(catalogue: Catalogue) {
 
 pub fn every_sandbox_control_works(catalogue: Catalogue) {
     for (sandbox, link) in sandboxes(catalogue) {
-        let mut unused: BTreeSet<String> = sandbox.controls.iter().flat_map(names).collect();
         let mut player = Player::open(catalogue, &link);
+        let mut unused: BTreeSet<String> = sandbox.controls.iter().flat_map(|it| names(&player.run, it)).collect();
         for seed in 0..120 {
             if unused.is_empty() {
                 break;
@@ -93,10 +93,17 @@ pub fn every_try_has_its_result(catalogue: Catalogue) {
     assert!(problems.is_empty(), "{}", problems.concat());
 }
 
-fn names(control: &Control) -> Vec<String> {
+fn names(run: &Run, control: &Control) -> Vec<String> {
+    let expanded = |name| {
+        let name = run.expand_mentions(name);
+        assert!(!name.en.contains("{@") && !name.zh.contains("{@"), "a mention of an unknown node: {name:?}");
+        name.to_string()
+    };
     match control {
-        Control::Button(alternatives) => alternatives.iter().map(|(name, _)| name.to_string()).collect(),
-        Control::Menu(menu, items) => items.iter().map(|(name, _)| format!("{menu} › {name}")).collect(),
+        Control::Button(alternatives) => alternatives.iter().map(|(name, _)| expanded(name)).collect(),
+        Control::Menu(menu, items) => {
+            items.iter().map(|(name, _)| format!("{} › {}", expanded(menu), expanded(name))).collect()
+        }
         _ => Vec::new(),
     }
 }

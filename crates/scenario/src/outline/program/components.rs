@@ -3,29 +3,32 @@
 use crate::outline::Source;
 use crate::outline::names::proper;
 use crate::outline::order::is_late;
+use crate::run::Run;
 use faultline_explanation::Component;
 use faultline_explanation::components::{self, Access, KEYS};
+use faultline_program::ProgramNode;
 use faultline_protocol::card::literal;
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 
+/// What a component is, if its variable does not say so.
+pub(in crate::outline) fn component_name(run: &Run, node: NodeId, variable: &str) -> Option<Text> {
+    let system = ProgramNode::of(&*run.topology.nodes.get(node.index())?.node)?.system();
+    match (system.component(node.0)?, variable) {
+        (Component::Database, "db") => components::engine(system, node.0).map(Text::same),
+        (Component::Queue, "dead") => Some(Text::new("DLQ", "死信队列")),
+        (Component::Queue, _) if variable.ends_with('s') && variable.len() > 3 => {
+            let name = proper(variable);
+            Some(say!("{name} queue", "{name} 队列"))
+        }
+        (Component::Redis, _) if variable.len() == 1 => Some(literal(format!("Redis {}", variable.to_uppercase()))),
+        _ => None,
+    }
+}
+
 impl Source<'_> {
     pub(super) fn access(self, request: MessageIndex) -> Option<Access> {
         components::access(self.system()?, self.message(request)).filter(|_| self.is_request(request))
-    }
-
-    /// What a component is, if its variable does not say so.
-    pub fn component_name(self, node: NodeId, variable: &str) -> Option<Text> {
-        match (self.component(node)?, variable) {
-            (Component::Database, "db") => components::engine(self.system()?, node.0).map(Text::same),
-            (Component::Queue, "dead") => Some(Text::new("DLQ", "死信队列")),
-            (Component::Queue, _) if variable.ends_with('s') && variable.len() > 3 => {
-                let name = proper(variable);
-                Some(say!("{name} queue", "{name} 队列"))
-            }
-            (Component::Redis, _) if variable.len() == 1 => Some(literal(format!("Redis {}", variable.to_uppercase()))),
-            _ => None,
-        }
     }
 
     /// Whether a timer of a Redis removes a key.

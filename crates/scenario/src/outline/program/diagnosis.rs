@@ -37,7 +37,7 @@ pub struct Diagnosis {
     pub(super) contrast: Vec<Item>,
     pub(super) fix: Option<Fix>,
     /// The request that a liveness failure waits for in vain.
-    pub(super) omission: Option<Text>,
+    pub(super) omission: Option<verdict::Call>,
 }
 
 impl Diagnosis {

@@ -125,7 +125,7 @@ impl<'a> Source<'a> {
 
     /// The same for a label. A copy of a catalogue program keeps its author's words.
     pub fn call_label(self, request: MessageIndex) -> Text {
-        let short = &self.label(request).short;
+        let short = &self.worded_label(request).short;
         if short.en == short.zh { literal(self.call_noun(request)) } else { short.clone() }
     }
 }

@@ -24,4 +24,5 @@ mod timeouts;
 mod timers;
 mod verdict;
 
+pub(super) use components::component_name;
 pub(super) use diagnosis::Diagnosis;

@@ -27,7 +27,11 @@ impl Source<'_> {
         let (node, first) = ids.next()?;
         let (_, second) = ids.find(|(own, _)| *own == node)?;
 
-        let name = Some(self.name(node?)).filter(|name| !name.en.ends_with(|letter: char| letter.is_ascii_digit()))?;
+        if self.plain().name(node?).en.ends_with(|letter: char| letter.is_ascii_digit()) {
+            return None;
+        }
+
+        let name = self.name(node?);
         Some(say!(
             "{name} generates the unique IDs {first}, {second}, …",
             "{first}、{second} 等是{name:#}生成的唯一 ID"

@@ -8,7 +8,15 @@ use faultline_check::PropertyKind;
 use faultline_explanation::{Reason, negation};
 use faultline_sim::payload::Tone;
 use faultline_sim::sorted::SortedSet;
+use faultline_sim::trace::NodeId;
 use faultline_text::{Text, say};
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Call {
+    from: NodeId,
+    kind: &'static str,
+    to: NodeId,
+}
 
 impl Source<'_> {
     /// A user's property has no wording for its failure, and must not read as if it were true.
@@ -25,7 +33,15 @@ impl Source<'_> {
     /// The sentences under it. `None` if nothing is known beyond what the property's monitor reports.
     pub fn program_reason(self) -> Option<Vec<Text>> {
         let sentence = self.reason_sentence(self.diagnosis.reason.as_ref()?);
-        Some(sentence.into_iter().chain(self.diagnosis.omission.clone()).collect())
+        let omission = self.diagnosis.omission.map(|call| self.omission_sentence(call));
+        Some(sentence.into_iter().chain(omission).collect())
+    }
+
+    fn omission_sentence(self, Call { from, kind, to }: Call) -> Text {
+        let from = self.name(from);
+        let callee = self.name(to);
+        let method = kind.trim_end_matches("-request");
+        say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()")
     }
 
     fn reason_sentence(self, reason: &Reason) -> Option<Text> {
@@ -61,7 +77,7 @@ fn is_comparable(run: &Run, calm: &Run) -> bool {
 }
 
 /// The first call that one of the program's own nodes makes only without the faults.
-pub(super) fn omission(source: Source, calm: &Run) -> Option<Text> {
+pub(super) fn omission(source: Source, calm: &Run) -> Option<Call> {
     if !is_comparable(source.run, calm) {
         return None;
     }
@@ -70,9 +86,5 @@ pub(super) fn omission(source: Source, calm: &Run) -> Option<Text> {
     let requests = calm.trace.messages.iter().filter(|message| message.payload.tone() == Tone::Request);
     let (from, kind, to) =
         requests.map(route).find(|call| !made.contains(call) && source.component(call.0).is_none())?;
-
-    let from = source.name(from);
-    let callee = source.name(to);
-    let method = kind.trim_end_matches("-request");
-    Some(say!("{from} never sends {method}() to {callee}", "{from:#}始终没有向{callee:#}发出 {method}()"))
+    Some(Call { from, kind, to })
 }

@@ -102,7 +102,7 @@ impl Step<'_> {
 
         let is_timed = source.diagnosis.time_checks().any(|event| self.introduces(event));
         let mistake = source.diagnosis.mistake().filter(|mistake| !is_timed && self.introduces(mistake.event));
-        let bug = mistake.and_then(|mistake| Some((mistake.event, mistake.sentence.clone()?)));
+        let bug = mistake.and_then(|mistake| Some((mistake.event, source.diagnosis.fix.as_ref()?.bug(source)?)));
 
         // The label already says that a message is late or repeated.
         let is_stale = matches!(self.part.items[0], Item::End(..));
