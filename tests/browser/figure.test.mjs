@@ -2,41 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { chargedTwice, inPost, laptop, phone, visiting } from "./lib/author.mjs";
 import { axe } from "./lib/axe.mjs";
-import { open } from "./lib/browser.mjs";
 import { faultline } from "./lib/command.mjs";
-import { copy, editor, rename, row, write } from "./lib/figure.mjs";
-import { address, laboratory } from "./lib/laboratory.mjs";
-import { post } from "./lib/post.mjs";
-import { browser, site } from "./lib/stage.mjs";
-
-const granted = { permissions: ["clipboard-read", "clipboard-write"], picture: "steps" };
-const laptop = { viewport: { width: 1366, height: 768 } };
-const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
-const chargedTwice = "1/idempotent-request-answer-lost?mistake=key-per-attempt";
-
-async function visiting(link, options, use) {
-  const visit = await laboratory(browser, site, link, { ...granted, ...options });
-  try {
-    await use(visit.page);
-    visit.assertQuiet();
-  } finally {
-    await visit.close();
-  }
-}
-
-/** Opens a post with this HTML, and gives `use` the embed. */
-async function inPost(html, options, use) {
-  const blog = await post(site, html, { element: html.includes("<fault-line") });
-  const visit = await open(browser, blog.url, { origins: [site.origin], reducedMotion: "reduce", serviceWorkers: "allow", ...options });
-  try {
-    await use(visit.page.frameLocator("iframe"), visit.page);
-    visit.assertQuiet();
-  } finally {
-    await visit.close();
-    await blog.close();
-  }
-}
+import { copy, editor, rename, row, rowsWith, write } from "./lib/figure.mjs";
+import { address } from "./lib/laboratory.mjs";
+import { site } from "./lib/stage.mjs";
 
 /** The sentences of a pair. Its layout decides how they are grouped. */
 const sentences = async (scope) => new Set((await scope.locator(".sequence.pair li .unseen").allTextContents()).join(" ").split(/\s+/));
@@ -64,9 +35,9 @@ for (const [start, { link, hidden, begin }] of Object.entries(starts)) {
         for (const [column, name] of names.entries()) await rename(page, column, name);
 
         const rows = page.locator(".figure-row");
-        await row(page, rows.filter({ hasText: hidden }).first());
+        await row(page, rowsWith(page, hidden).first());
         await page.locator(".figure-form .hide").click();
-        await page.locator(".figure-sheet li.is-hidden").waitFor();
+        await page.locator(".figure-hidden li").waitFor();
 
         const notes = ["Our first note & more", "Our second note"];
         for (const [index, note] of notes.entries()) {
@@ -76,7 +47,7 @@ for (const [start, { link, hidden, begin }] of Object.entries(starts)) {
         }
 
         await page.locator("#figure-pair").check();
-        await page.locator(".figure-sheet").nth(1).waitFor();
+        await page.locator(".figure-row[data-side='1']").first().waitFor();
         assert.equal(await page.locator("dialog.sharing").evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth), 0);
         const embed = await copy(page, "#copy-embed");
         await page.locator("#close-sharing").click();
@@ -101,12 +72,12 @@ for (const [start, { link, hidden, begin }] of Object.entries(starts)) {
 test("the keyboard reaches every edit, and undoes it", () =>
   visiting(chargedTwice, laptop, async (page) => {
     await editor(page);
-    await page.locator(".figure-columns button").first().focus();
+    await page.locator(".figure-column").first().focus();
     await page.keyboard.press("Enter");
     await page.locator("#figure-text:focus").waitFor();
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await page.locator(".figure-columns button >> nth=1").and(page.getByLabel(/Client/)).waitFor();
+    await page.locator(".figure-column >> nth=1").and(page.getByLabel(/Client/)).waitFor();
 
     await page.locator(".figure-row").first().focus();
     await page.keyboard.press("Enter");
@@ -114,12 +85,12 @@ test("the keyboard reaches every edit, and undoes it", () =>
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.type("POST /pay");
     await page.keyboard.press("Enter");
-    await page.locator(".figure-row", { hasText: "POST /pay" }).waitFor();
+    await rowsWith(page, "POST /pay").waitFor();
     assert.deepEqual((await axe(page).include("dialog.sharing").analyze()).violations.map(({ id }) => id), []);
 
     await page.locator(".figure-row").first().focus();
     await page.keyboard.press("ControlOrMeta+z");
-    await page.locator(".figure-row", { hasText: "POST /pay" }).waitFor({ state: "detached" });
+    await rowsWith(page, "POST /pay").waitFor({ state: "detached" });
 
     // What was typed last is kept when Escape closes the dialog.
     await page.locator("#figure-title").fill("Ours");
@@ -130,14 +101,14 @@ test("the keyboard reaches every edit, and undoes it", () =>
 test("several rows share one fold, and the copied text draws the same figure", () =>
   visiting(chargedTwice, laptop, async (page) => {
     await editor(page);
-    for (const hasText of ["pay 100, key 1", "INSERT key 1"]) {
-      await row(page, page.locator(".figure-row", { hasText }).last());
+    for (const text of ["pay 100, key 1", "INSERT key 1"]) {
+      await row(page, rowsWith(page, text).last());
       await page.locator(".figure-form .fold").click();
     }
-    await row(page, page.locator("li:not(.is-hidden) > .figure-row").first());
+    await row(page, page.locator(".figure-row").first());
     await write(page, "#figure-text", "The first attempt succeeds");
-    await page.locator(".figure-row", { hasText: "The first attempt succeeds" }).waitFor();
-    await row(page, page.locator(".figure-row", { hasText: "(dropped)" }));
+    await rowsWith(page, "The first attempt succeeds").waitFor();
+    await row(page, rowsWith(page, "(dropped)"));
     assert.equal(await page.locator(".figure-form .hide").count(), 0);
 
     const text = await copy(page, "#copy-edits");
@@ -150,7 +121,7 @@ test("edits survive a change of the program, and those that no longer apply are 
   visiting("1/own?drop=bank:charge-reply:api", laptop, async (page) => {
     await editor(page);
     await rename(page, 3, "Stripe");
-    await row(page, page.locator(".figure-row", { hasText: "SELECT" }).first());
+    await row(page, rowsWith(page, "SELECT").first());
     await write(page, "#figure-note", "Our lookup");
     await page.locator("#close-sharing").click();
 
@@ -175,20 +146,23 @@ for (const [form, html] of Object.entries({
   test(`an ${form} reveals its steps one by one, at one height`, () =>
     inPost(html(), laptop, async (frame, page) => {
       const next = frame.locator("#reveal-next");
-      await next.click();
-      await frame.locator(".sequence li").waitFor();
-      await frame.locator("#reveal-back").click();
-      await frame.locator(".sequence li").waitFor({ state: "detached" });
+      const steps = frame.locator(".sequence li.step");
+      await steps.first().waitFor();
       assert.equal(await page.locator("img:visible").count(), 0);
+
+      await next.click();
+      await steps.nth(1).waitFor();
+      await frame.locator("#reveal-back").click();
+      await steps.nth(1).waitFor({ state: "detached" });
 
       const height = async () => [await page.locator("iframe").boundingBox(), await frame.locator("#flow").boundingBox()].map((box) => box.height);
       const first = await height();
-      for (let steps = 1; steps <= 6; steps += 1) {
+      for (let shown = 1; shown <= 6; shown += 1) {
+        await steps.nth(shown - 1).waitFor();
+        assert.equal(await steps.count(), shown);
         assert.doesNotMatch(await frame.locator("main").textContent(), /was charged twice/);
-        await next.click();
-        await frame.locator(".sequence li.step").nth(steps - 1).waitFor();
-        assert.equal(await frame.locator(".sequence li.step").count(), steps);
         assert.deepEqual(await height(), first);
+        await next.click();
       }
       await frame.locator(".sequence li", { hasText: "was charged twice" }).waitFor();
     }));
@@ -200,9 +174,9 @@ test("a talk presents an edited figure as its steps", () =>
     await rename(page, 0, "Checkout");
     await page.locator("#close-sharing").click();
     await page.locator("#full-screen").click();
-    await page.locator(".presenting .sequence-header", { hasText: "Checkout" }).waitFor();
+    await page.locator(".presenting .slide", { hasText: "Checkout" }).waitFor();
     await page.keyboard.press("ArrowRight");
-    await page.locator(".presenting .sequence li.step").waitFor();
+    await page.locator(".presenting .slide[data-steps='1']").waitFor();
   }));
 
 /** Stands in for Safari, which refuses a write after the click, and for an in-app browser, which refuses any. */

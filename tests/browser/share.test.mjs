@@ -31,7 +31,7 @@ test("the link is copied with one press, under a picture of what is sent", async
   await page.locator("#from-here").uncheck();
   assert.match(await copiedLink(page), /#1[/]2pc-coordinator-dies[?]picture=timeline&model=\d+&digest=[0-9a-f]{8}$/);
   const picture = page.waitForEvent("download");
-  await page.locator("a#save").click();
+  await page.locator("#save").click();
   assert.equal((await picture).suggestedFilename(), "faultline-2pc-coordinator-dies.png");
   // One button is filled.
   assert.deepEqual(await page.locator("dialog.sharing .first").evaluateAll((all) => all.map(({ id }) => id)), ["copy"]);

@@ -378,7 +378,7 @@ fn a_hidden_row_takes_its_bar_with_it() {
         let run = Run::of(read(link).scenario);
         run.outline().rows.iter().filter(|row| row.lifelines[0].band.is_some()).count()
     };
-    let hidden = edited(PAUSE, &[Annotation::Omit(vec!["c1 sends set to r1".into()].into())]);
+    let hidden = edited(PAUSE, &[Annotation::Omit(vec!["c1 sends set to m".into()].into())]);
     assert!(bars(PAUSE) > 1);
     assert_eq!(bars(&hidden), 0);
 }

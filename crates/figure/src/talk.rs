@@ -3,13 +3,12 @@
 //! In `1/talk?scene=2pc-coordinator-dies&scene=redis-lock;lease=60s;t=41s`, each scene is a nested link with `;` for
 //! `?` and `&`. An invalid scene keeps its position and shows its error.
 
-use faultline_protocol::annotation::Annotation;
+use crate::Resolved;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::figure_edits::encoding::decode;
 use faultline_scenario::link::{BYTES_MAX, Diagram, Link, Theme, VERSION, without_additions};
 use faultline_scenario::parsing::{InputSlice, Read};
-use faultline_text::say;
-use faultline_text::{Language, Text};
+use faultline_scenario::run::Run;
+use faultline_text::{Language, Text, say};
 use std::fmt;
 
 /// The path of a talk's link. No scenario or protocol may have this ID.
@@ -70,33 +69,16 @@ impl Scene {
         }
     }
 
-    /// The user's title, the question of an unmodified catalogue scenario, or else the protocol's name. It takes no run.
-    pub fn name(&self, catalogue: Catalogue) -> Text {
+    /// The title of its figure. It simulates the run.
+    pub fn name(&self, _: Catalogue) -> Text {
         match &self.link {
-            Ok(link) => {
-                if let Some(title) = edited_title(link) {
-                    return title;
-                }
-                let sandbox = link.scenario.sandbox().map(|sandbox| &sandbox.spec);
-                let spec = if link.is_as_written(catalogue) { link.entry } else { sandbox };
-                spec.map_or_else(|| link.scenario.protocol.name(), |spec| spec.question.clone())
-            }
+            Ok(link) => Resolved::of(link, &Run::of(link.scenario.clone())).title(),
             Err(_) => {
                 let text = &self.text;
                 say!("{text}", "{text}")
             }
         }
     }
-}
-
-fn edited_title(link: &Link) -> Option<Text> {
-    let figure = decode(link.scenario.values.figure_edits()?).ok()?;
-    for edit in figure.annotations().iter().rev() {
-        if let Annotation::Title(title) = edit {
-            return Some(title.clone());
-        }
-    }
-    None
 }
 
 /// It keeps its picture, and the other run if that is a pair.

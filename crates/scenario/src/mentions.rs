@@ -62,7 +62,7 @@ pub(crate) fn can_expand_to(template: &Text, text: &Text) -> bool {
 }
 
 impl Run {
-    /// A text of the catalogue's annotations or of a sandbox's controls, with each `{@id}` replaced by that node's
+    /// A text of the catalogue's annotations or of a sandbox's controls and tries, with each `{@id}` replaced by that node's
     /// display name. A mention of an unknown node stays as it is.
     pub fn expand_mentions(&self, template: &Text) -> Text {
         expand(template, &self.topology)

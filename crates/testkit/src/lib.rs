@@ -11,6 +11,7 @@ pub use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::Link;
 pub use faultline_scenario::run::Run;
+use faultline_text::Text;
 pub use player::Player;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -86,4 +87,12 @@ macro_rules! family_helpers {
             $crate::Run::of(scenario(link))
         }
     };
+}
+
+/// # Panics
+/// If the text mentions a node that the run does not have.
+fn expanded(run: &Run, template: &Text) -> Text {
+    let text = run.expand_mentions(template);
+    assert!(!text.en.contains("{@") && !text.zh.contains("{@"), "a mention of an unknown node: {text:?}");
+    text
 }

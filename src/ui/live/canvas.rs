@@ -200,7 +200,9 @@ fn node_ids(run: &Run) -> impl Iterator<Item = &str> {
 
 fn is_same_system(one: &Run, other: &Run) -> bool {
     let identity = |run: &Run| (run.scenario.protocol.id(), run.scenario.own_source().map(|source| source.text()));
-    identity(one) == identity(other) && one.scenario.values == other.scenario.values
+    // A longer name needs a wider card.
+    let has_same_names = one.topology.renamed == other.topology.renamed;
+    identity(one) == identity(other) && one.scenario.values == other.scenario.values && has_same_names
 }
 
 /// Keeps some changed cards as they are drawn, and returns whether it has. A frame that has computed a shot rewrites none.

@@ -42,7 +42,7 @@ fn instruction(parts: &Parts, index: usize) -> Html {
 
     html! {
         <div class={classes!("live-guide", stop.map(|_| "is-waiting"), is_result.then_some("is-result"))}>
-            <p role="status">{ stop.map(|stop| app.text(stop.text)) }</p>
+            <p role="status">{ stop.map(|stop| app.text(&app.state.bench.run.expand_mentions(stop.text))) }</p>
             <div>
                 <button class="button suggested" id="proceed" aria-disabled={message.is_none().then_some("true")}
                     onclick={parts.on_click(message.clone())}>{ app.text(&name) }</button>

@@ -14,13 +14,13 @@ use super::views::companion::Companion;
 use super::views::flow::Flow;
 use super::views::steps::use_size;
 use crate::ui::style_sheet::style_sheet;
+use faultline_figure::talk::Scene;
 use faultline_picture::layout::EDITED;
 use faultline_picture::text_metrics::is_long;
 use faultline_scenario::link::Diagram;
 use faultline_state::presenting::{Command, Presented, is_shown, next};
 use faultline_state::{Action, address, words};
-use faultline_text::Text;
-use faultline_text::say;
+use faultline_text::{Language, Text, say};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use slide::{Shown, use_slide};
 use std::cell::RefCell;
@@ -157,6 +157,19 @@ fn sentence(app: &AppContext, presented: &Presented, slide: &Shown) -> Option<St
     (!state.bench.behind).then(|| app.text(&state.bench.scene.narration))
 }
 
+#[derive(PartialEq, Properties)]
+struct UpcomingProps {
+    scene: Scene,
+    language: Language,
+}
+
+/// The name of the next scene, which takes a run.
+#[component]
+fn Upcoming(UpcomingProps { scene, language }: &UpcomingProps) -> Html {
+    let name = scene.name(address::CATALOGUE);
+    html! { { say!("Next: {name}", "下一个场景：{name:#}").in_language(*language) } }
+}
+
 /// The position in the talk, the next scene's name at the end of this one, and buttons for touch devices.
 fn footer(app: &AppContext, presented: &Presented, remote: &Remote) -> Html {
     let state = &app.state;
@@ -164,10 +177,6 @@ fn footer(app: &AppContext, presented: &Presented, remote: &Remote) -> Html {
     let is_over =
         !is_shown(state, presented) || (next(state, presented).is_none() && remote.slide.borrow().is_finished());
     let upcoming = presented.scene.filter(|_| is_over).and_then(|scene| state.talk.scenes.get(scene + 1));
-    let upcoming = upcoming.map(|scene| {
-        let name = scene.name(address::CATALOGUE);
-        say!("Next: {name}", "下一个场景：{name:#}")
-    });
     let button = |id: &'static str, name: Text, sign, press: fn(&Remote)| {
         let remote = remote.clone();
         let onclick = Callback::from(move |event: MouseEvent| {
@@ -183,7 +192,7 @@ fn footer(app: &AppContext, presented: &Presented, remote: &Remote) -> Html {
             if state.bench.run.figure_edits().is_some() && is_shown(state, presented) {
                 <span title={app.text(&EDITED)}>{ app.text(&Text::new("Edited by its author", "此图经作者编辑")) }</span>
             }
-            <span class="coming">{ upcoming.map(|upcoming| app.text(&upcoming)) }</span>
+            <span class="coming">if let Some(scene) = upcoming { <Upcoming scene={scene.clone()} language={app.language()} /> }</span>
             if state.bench.is_live() && presented.scene.is_some() {
                 { button("previous-scene", Text::new("Previous slide", "上一页"), icon::BACK, |remote| remote.press(Command::Back)) }
                 { button("next-scene", Text::new("Next slide", "下一页"), icon::ON, |remote| remote.press(Command::Onward)) }

@@ -154,7 +154,7 @@ async fn single_file(request: &ExportRequest, language: Language) -> ExportStatu
 }
 
 /// Fetches an asset as text.
-async fn fetched(name: &str) -> Option<String> {
+pub(super) async fn fetched(name: &str) -> Option<String> {
     let response = JsFuture::from(environment::window().fetch_with_str(&environment::file(name))).await.ok()?;
     let response = response.dyn_into::<Response>().ok().filter(Response::ok)?;
     JsFuture::from(response.text().ok()?).await.ok()?.as_string()

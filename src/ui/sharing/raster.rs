@@ -1,6 +1,6 @@
 //! SVG rasterisation on a canvas, in the faces of the command line's images.
 
-use super::export::{PNG_SCALE, object_url};
+use super::export::{PNG_SCALE, fetched, object_url};
 use super::exporter::{Reply, submit};
 use crate::ui::environment;
 use faultline_export::wire::Work;
@@ -9,7 +9,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Response, Url};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 use yew::Callback;
 
 /// The largest canvas that phones support.
@@ -63,11 +63,9 @@ async fn fonts() -> Option<Rc<str>> {
         return None;
     }
 
-    let request = environment::window().fetch_with_str(&environment::file(FONTS_FILE));
-    let response = JsFuture::from(request).await.ok()?.dyn_into::<Response>().ok()?;
-    let sheet = JsFuture::from(response.text().ok()?).await.ok()?.as_string()?;
+    let sheet = fetched(FONTS_FILE).await?;
     // Some hosts serve a page in place of a missing file, and markup would break the SVG.
-    if !response.ok() || sheet.contains(['<', '&']) {
+    if sheet.contains(['<', '&']) {
         return None;
     }
     Some(FONTS.with(|fonts| fonts.get_or_init(|| sheet.into()).clone()))

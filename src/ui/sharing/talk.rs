@@ -22,6 +22,10 @@ pub fn use_talk(app: &AppContext) -> Html {
     let error = use_state_eq(|| None::<Text>);
     let field = use_node_ref();
     let talk = app.state.talk.clone();
+    let names = use_memo((talk.clone(), *is_open), |(talk, is_open)| {
+        let listed = talk.scenes.iter().filter(|_| *is_open);
+        listed.map(|scene| scene.name(address::CATALOGUE)).collect::<Vec<_>>()
+    });
     {
         let copied = copied.clone();
         use_effect_with(talk.clone(), move |_| copied.set(None));
@@ -67,7 +71,7 @@ pub fn use_talk(app: &AppContext) -> Html {
         let is_full = talk.scenes.len() >= SCENES_MAX;
         html! {
             <div class="form">
-                <ol>{ for talk.scenes.iter().enumerate().map(|(index, scene)| line(app, index, scene)) }</ol>
+                <ol>{ for names.iter().enumerate().map(|(index, name)| line(app, index, name)) }</ol>
                 <p class="acts">
                     <button class="button" id="add-run" onclick={this} disabled={is_full}>{ translate("Add this run", "添加本次运行") }</button>
                 </p>
@@ -106,8 +110,8 @@ pub fn use_talk(app: &AppContext) -> Html {
 }
 
 /// A scene with buttons to move and remove it.
-fn line(app: &AppContext, index: usize, scene: &Scene) -> Html {
-    let name = app.text(&scene.name(address::CATALOGUE));
+fn line(app: &AppContext, index: usize, name: &Text) -> Html {
+    let name = app.text(name);
     let count = app.state.talk.scenes.len();
     let button = |what: Text, sign, enabled: bool, does: fn(&mut Vec<Scene>, usize)| {
         let app = app.clone();

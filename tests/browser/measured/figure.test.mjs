@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { repeated } from "../lib/benchmark.mjs";
-import { editor, row } from "../lib/figure.mjs";
+import { editor, row, rowsWith } from "../lib/figure.mjs";
 import { laboratory } from "../lib/laboratory.mjs";
 import { browser, site } from "../lib/stage.mjs";
 import { idle } from "../lib/wait.mjs";
 
 /** From a click on Hide or Show to the end of the frame that shows it. */
 async function toggle() {
-  const hidden = () => document.querySelectorAll("li.is-hidden").length;
+  const hidden = () => document.querySelectorAll(".figure-hidden li").length;
   const before = hidden();
   const start = performance.now();
   document.querySelector(".figure-form .hide").click();
@@ -29,7 +29,7 @@ for (const link of ["1/redis-lock-pause", "1/raft-figure-8", "1/own?drop=bank:ch
     const visit = await laboratory(browser, site, link, { picture: "steps" });
     const { page } = visit;
     await editor(page);
-    await row(page, page.locator(".figure-row", { hasText: /→/ }).first());
+    await row(page, rowsWith(page, /→/).first());
 
     const times = [];
     for (let edit = 0; edit < repeated(20); edit += 1) {

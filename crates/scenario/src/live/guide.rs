@@ -33,7 +33,7 @@ pub struct Stop {
     pub at: Instant,
     /// The message that it has waited for.
     pub message: Option<MessageIndex>,
-    /// The instruction, or the try's result.
+    /// The instruction, or the try's result, before [`Run::expand_mentions`].
     pub text: &'static Text,
     /// `None` at the result. The choice has no input if the user only looks.
     pub choice: Option<Choice>,

@@ -1,7 +1,7 @@
 //! What every sandbox must do.
 
 use super::text::{in_both_languages, named};
-use crate::{Catalogue, Player, Run, scenario};
+use crate::{Catalogue, Player, Run, expanded, scenario};
 use faultline_protocol::sandbox::{Control, Sandbox};
 use faultline_scenario::live::horizon::EVENTS_MAX;
 use faultline_scenario::live::{Input, Pace};
@@ -77,7 +77,7 @@ pub fn every_try_has_its_result(catalogue: Catalogue) {
     for (sandbox, link) in sandboxes(catalogue) {
         for (index, script) in sandbox.tries.iter().enumerate() {
             let mut player = Player::open(catalogue, &link);
-            player.follow(index, &mut |_, stop| in_both_languages(&link, stop.text));
+            player.follow(index, &mut |player, stop| in_both_languages(&link, &expanded(&player.run, stop.text)));
 
             let run = &player.run;
             let mut failed = [player.violations(), player.unmet()].concat();
@@ -94,11 +94,7 @@ pub fn every_try_has_its_result(catalogue: Catalogue) {
 }
 
 fn names(run: &Run, control: &Control) -> Vec<String> {
-    let expanded = |name| {
-        let name = run.expand_mentions(name);
-        assert!(!name.en.contains("{@") && !name.zh.contains("{@"), "a mention of an unknown node: {name:?}");
-        name.to_string()
-    };
+    let expanded = |name| expanded(run, name).to_string();
     match control {
         Control::Button(alternatives) => alternatives.iter().map(|(name, _)| expanded(name)).collect(),
         Control::Menu(menu, items) => {

@@ -1,6 +1,6 @@
 //! Checks of the event on which a scenario opens, and of its annotations.
 
-use crate::runs;
+use crate::{expanded, runs};
 use faultline_protocol::annotation::{Annotation, Name};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
@@ -24,15 +24,12 @@ pub fn every_scenario_rests_on_its_declared_event(catalogue: Catalogue) {
     }
 }
 
-/// # Panics
-/// If its text mentions a node that the run does not have.
-fn expanded(run: &Run, annotation: &Annotation) -> Annotation {
+fn with_names(run: &Run, annotation: &Annotation) -> Annotation {
     use Annotation::{Detail, Fold, Label, Note, Reason};
 
     let mut annotation = annotation.clone();
     if let Note(_, text) | Fold(_, text) | Label(_, text) | Detail(_, text) | Reason(text) = &mut annotation {
-        *text = run.expand_mentions(text);
-        assert!(!text.en.contains("{@") && !text.zh.contains("{@"), "a mention of an unknown node: {text:?}");
+        *text = expanded(run, text);
     }
     annotation
 }
@@ -56,7 +53,7 @@ pub fn every_annotation_is_in_the_picture(catalogue: Catalogue) {
             "{id}: its run has changed. Check its texts in annotations.toml against it, and set `digest = \"{digest:08x}\"`"
         );
         for annotation in annotations {
-            let annotation = &expanded(run, annotation);
+            let annotation = &with_names(run, annotation);
             let is_shown = match annotation {
                 Annotation::Note(_, text) => outline.rows.iter().any(|row| row.note.as_ref() == Some(text)),
                 Annotation::Fold(_, text) => outline.rows.iter().any(|row| row.label == *text),
