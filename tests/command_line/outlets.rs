@@ -210,11 +210,8 @@ fn visible_marks(marks: &str) -> String {
 }
 
 fn mermaid_text(diagram: &str) -> String {
-    let mut text = diagram.replace("<br/>", " ");
-    for letter in ['#', ';', '<', '>', '&', ':', '%'] {
-        text = text.replace(&format!("#{};", u32::from(letter)), &letter.to_string());
-    }
-    text
+    let escapes = [("<br/>", " "), ("#lt;", "<"), ("#gt;", ">"), ("#38;", "&"), ("#58;", ":"), ("#59;", ";")];
+    escapes.iter().fold(diagram.to_owned(), |text, (escape, letter)| text.replace(escape, letter))
 }
 
 /// The page's figure, and the link that Share gives for it.
@@ -374,13 +371,18 @@ fn long_names_share_one_line_of_headings_at_any_width() {
 
 #[test]
 fn a_hidden_row_takes_its_bar_with_it() {
-    let bars = |link: &str| {
+    let bars = |link: &str| -> Vec<_> {
         let run = Run::of(read(link).scenario);
-        run.outline().rows.iter().filter(|row| row.lifelines[0].band.is_some()).count()
+        run.outline().rows.iter().filter_map(|row| row.lifelines[0].band).collect()
     };
+    let mut expected = bars(PAUSE);
+    let holding = expected[0];
+    // A later row names the other bar: the client still thinks that it holds the lock.
+    expected.retain(|bar| *bar != holding);
+
     let hidden = edited(PAUSE, &[Annotation::Omit(vec!["c1 sends set to m".into()].into())]);
-    assert!(bars(PAUSE) > 1);
-    assert_eq!(bars(&hidden), 0);
+    assert!(!expected.is_empty());
+    assert_eq!(bars(&hidden), expected);
 }
 
 #[test]

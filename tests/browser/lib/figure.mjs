@@ -4,7 +4,7 @@
 export async function editor(page) {
   await page.locator("#edit-figure").click();
   await page.locator("#figure-title").waitFor();
-  await page.waitForFunction(() => getComputedStyle(document.querySelector(".figure-editor")).display === "grid");
+  await page.waitForFunction(() => getComputedStyle(document.querySelector(".figure-field")).display === "grid");
 }
 
 /** Replaces a field's text, and confirms it. */
