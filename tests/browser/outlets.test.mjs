@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { chargedTwice, inPost, laptop, phone, visiting } from "./lib/author.mjs";
 import { faultline } from "./lib/command.mjs";
 import { copy, editor, rename, row, rowsWith, write } from "./lib/figure.mjs";
-import { share } from "./lib/laboratory.mjs";
+import { share, unfold } from "./lib/laboratory.mjs";
 import { browser } from "./lib/stage.mjs";
 
 const NAME = "checkout-service";
@@ -57,9 +57,8 @@ for (const [width, screen] of [[390, phone], [680, tablet]]) {
       await page.locator("#close-sharing").click();
       assertEdited((await faultline("export", link, "--as", "mermaid")).output, "the link");
 
-      await share(page, "svg");
-      await page.locator("#export-width").selectOption(String(width));
-      await page.locator(`.form img[width='${width}']`).waitFor();
+      await share(page, "picture");
+      assert.equal(await page.locator("#export-width").inputValue(), String(width));
       const svg = await readFile(await saved(page, "#save-form"), "utf8");
       assert.equal(unbroken(drawnText(svg)).replaceAll("&#39;", "'"), unbroken(onScreen));
       await page.locator("#close-sharing").click();
@@ -131,7 +130,7 @@ for (const link of [`${chargedTwice}&picture=pair`, "1/redis-lock-pause?picture=
   for (const colorScheme of ["light", "dark"]) {
     test(`an SVG of ${link} that is saved in the ${colorScheme} theme is legible in both`, () =>
       visiting(link, { ...laptop, colorScheme }, async (page) => {
-        await share(page, "svg");
+        await share(page, "picture");
         const own = await readFile(await saved(page, "#save-form"), "utf8");
         const before = await page.locator("#save-form").getAttribute("href");
         await page.locator("#export-theme").selectOption("reader");
@@ -196,7 +195,9 @@ test("a new name reaches a sandbox's buttons, its tries and its slide, which can
     await page.locator(".live-guide", { hasText: "Worker A holds the lock" }).waitFor();
     await page.locator("#leave-try").click();
 
-    await page.locator("#full-screen").click();
+    await page.locator("#start-over").click();
+    await unfold(page);
+    for (const button of ["#open-talk", "#add-run", "#start-talk"]) await page.locator(button).click();
     await page.locator(".presenting").getByRole("button", { name: "Worker A: release" }).click();
     await page.locator(".presenting").getByRole("button", { name: "Worker A: acquire" }).waitFor();
     assert.doesNotMatch(await page.locator(".presenting").textContent(), /Client 1/);

@@ -14,6 +14,7 @@ use faultline_scenario::figure_edits::encoding::encode;
 use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::outline::{Column, Row, RowKind};
 use faultline_scenario::run::Run;
+use faultline_sim::trace::NodeId;
 use faultline_state::address::{self, CATALOGUE};
 use faultline_state::{Browser, State, Theme, resolved};
 use faultline_text::Language;
@@ -84,8 +85,8 @@ fn cases() -> Vec<Case> {
         case("edited", &edited(CHARGED_TWICE, &edits), Diagram::Steps, renamed, wording, "✗"),
         case("pair", &as_pair(CHARGED_TWICE), Diagram::Pair, payment, &[], "✓✗"),
         case("edited pair", &as_pair(&edited(CHARGED_TWICE, &edits)), Diagram::Pair, renamed, wording, "✓✗"),
-        case("program", &program, Diagram::Steps, &["shop", "bank"], &[], "✗"),
-        case("program's pair", &as_pair(&program), Diagram::Pair, &["shop", "bank"], &[], "✓✗"),
+        case("program", &program, Diagram::Steps, &["Shop", "Bank"], &[], "✗"),
+        case("program's pair", &as_pair(&program), Diagram::Pair, &["Shop", "Bank"], &[], "✗✓"),
         case("sandbox", "1/redis-lock-sandbox", Diagram::Live, &["Client 1", "Redis"], &[], ""),
         case(
             "edited sandbox",
@@ -162,7 +163,9 @@ impl Shown {
         let sides = match figure.pair() {
             Some(pair) => pair.sides.iter().map(|side| Side::of(&side.columns, &side.rows)).collect(),
             None if figure.picture() == Diagram::Live => {
-                let names = run.topology.nodes.iter().map(|node| node.title.to_string()).collect();
+                let names = (0..run.topology.nodes.len())
+                    .map(|node| run.topology.display_name(NodeId(node as _)).to_string())
+                    .collect();
                 vec![Side { names, ..Side::default() }]
             }
             None => vec![Side::of(&run.outline().columns, &run.outline().rows)],

@@ -70,9 +70,9 @@ fn write_pair(text: &mut String, pair: &Pair, language: Language) {
         steps.declare(text, &mut declared);
     }
 
-    let common = &pair.lines[..pair.first_difference.unwrap_or(0)];
-    for row in common.iter().filter_map(|line| line.rows[pair.own]) {
-        sides[pair.own].write(text, &pair.sides[pair.own].rows[row]);
+    let common = pair.beginning();
+    for (side, row) in common.iter().filter_map(|line| pair.representative(line.rows)) {
+        sides[side].write(text, &pair.sides[side].rows[row]);
     }
 
     for (index, keyword) in ["alt", "else"].into_iter().enumerate() {

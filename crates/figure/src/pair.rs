@@ -98,6 +98,26 @@ impl<'a> Pair<'a> {
         Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.values.figure_edits().cloned() }
     }
 
+    /// The lines that are written only once if the sides are not level. They end at the first difference, or where
+    /// each side has a note of its own.
+    pub fn beginning(&self) -> &[Line] {
+        let common = &self.lines[..self.first_difference.unwrap_or(0)];
+        let has_two_notes = |line: &Line| matches!(self.notes(line.rows), [Some(left), Some(right)] if left != right);
+        &common[..common.iter().position(has_two_notes).unwrap_or(common.len())]
+    }
+
+    /// Of two equal rows, the side and the index of the one that stands for both: the one with a note, or else the own.
+    pub fn representative(&self, rows: [Option<usize>; 2]) -> Option<(usize, usize)> {
+        let notes = self.notes(rows);
+        let other = 1 - self.own;
+        let side = if notes[self.own].is_none() && notes[other].is_some() { other } else { self.own };
+        Some((side, rows[side]?))
+    }
+
+    fn notes(&self, rows: [Option<usize>; 2]) -> [Option<&Text>; 2] {
+        [0, 1].map(|side| self.sides[side].rows.get(rows[side]?)?.note.as_ref())
+    }
+
     /// A side's run with the names that the user has given to its nodes. `None` if there are no edits.
     pub fn renamed(&self, side: usize) -> Option<Run> {
         if side != self.own && self.lines.is_empty() {

@@ -302,7 +302,7 @@ fn an_embed_stays_read_only_across_navigation() {
 #[test]
 fn presentation_steps_are_reversible_and_restore_the_playhead() {
     use presenting::Command::{Back, Begin, Leave, Onward};
-    let opened = page("1/2pc-coordinator-dies?t=2ms");
+    let opened = page("1/2pc-coordinator-dies?t=2ms&picture=timeline");
     let mut state = opened.clone();
     let [question, first, second, back, asked_again, left] =
         [Begin(Default::default()), Onward, Onward, Back, Back, Leave].map(|command| {

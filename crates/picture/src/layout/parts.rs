@@ -153,7 +153,9 @@ fn of_pair(pair: &Pair, frame: &Frame) -> Vec<Part> {
                 Role::Heading => add_columns(&mut part, side, &pair.sides[side].columns, &edges[side], frame.language),
                 Role::Rows(rows) => {
                     let (left, width) = extents[side];
-                    if let Some(row) = rows[side] {
+                    let is_shared = sides.len() == 1 && rows[1 - side].is_some();
+                    let drawn = if is_shared { pair.representative(rows) } else { rows[side].map(|row| (side, row)) };
+                    if let Some((side, row)) = drawn {
                         add_row(&mut part, side, row, (margin + left, width));
                     }
                 }

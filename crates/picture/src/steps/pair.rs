@@ -9,7 +9,7 @@ use crate::panel::Subject;
 use faultline_figure::pair::{Pair, Side};
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::Diagram;
-use faultline_scenario::outline::{Ending, Line, Row, RowKind};
+use faultline_scenario::outline::{Ending, Row, RowKind};
 use faultline_text::Language;
 
 /// The least width of a side, and of each of its columns.
@@ -84,10 +84,13 @@ pub fn rows_of<'a>(pair: &'a Pair, band: &Band) -> [Option<&'a Row>; 2] {
 /// A band for a screen reader. A row that both runs have is read once.
 pub fn spoken(pair: &Pair, band: &Band, language: Language) -> String {
     let mut sentences = Vec::new();
-    for (index, (side, row)) in pair.sides.iter().zip(rows_of(pair, band)).enumerate() {
+    let rows = rows_of(pair, band);
+    let has_notes = rows.map(|row| row.is_some_and(|row| row.note.is_some()));
+    for (index, (side, row)) in pair.sides.iter().zip(rows).enumerate() {
         let title = side.title.in_language(language);
         match (band.contents, row) {
             (Contents::Heading(sides), _) if sides[index] => sentences.push(title.to_owned()),
+            (_, Some(row)) if row.is_quiet && has_notes[1 - index] && !has_notes[index] => {}
             (_, Some(row)) if row.is_quiet => return super::spoken(row, language),
             (_, Some(row)) => sentences.push(format!("{title}: {}", super::spoken(row, language))),
             _ => {}
@@ -177,18 +180,17 @@ impl Painter<'_> {
 
     /// The common beginning once, and then each ending.
     fn stacked(&self, columns: &[Column; 2]) -> Vec<Band> {
-        let Pair { lines, own, first_difference, .. } = self.pair;
-        let common: &[Line] = &lines[..first_difference.unwrap_or(0)];
+        let Pair { lines, own, .. } = self.pair;
+        let common = self.pair.beginning();
         let only = |side: usize, row: usize| [0, 1].map(|index| (index == side).then_some(row));
 
         let mut bands = Vec::new();
-        let beginning: Vec<usize> = common.iter().filter_map(|line| line.rows[*own]).collect();
-        if !beginning.is_empty() {
-            bands.push(self.heading(columns, [*own == 0, *own == 1], false));
-        }
-        for row in beginning {
-            bands
-                .push(Band { strip: columns[*own].rows[row].strip.clone(), contents: Contents::Rows(only(*own, row)) });
+        for line in common {
+            let Some((side, row)) = self.pair.representative(line.rows) else { continue };
+            if bands.is_empty() {
+                bands.push(self.heading(columns, [*own == 0, *own == 1], false));
+            }
+            bands.push(Band { strip: columns[side].rows[row].strip.clone(), contents: Contents::Rows(line.rows) });
         }
 
         for (side, column) in columns.iter().enumerate() {
