@@ -51,11 +51,14 @@ test("texts are those of the command line, whole or in part, in the language of 
     for (const [form, word] of [["picture", "svg"], ["animation", "animated-svg"], ["mermaid", "mermaid"], ["shiviz", "shiviz"], ["json", "json"], ["table", "table"]]) {
       for (const [range, part] of [["", ""], ["1ms", "&play=1ms-3ms"]]) {
         await share(page, form);
+        // The page's images have its theme, and name the site unless that is turned off.
+        const isImage = word.endsWith("svg");
+        if (isImage) await page.locator("#export-source").uncheck();
         await page.locator("#from").fill(range);
         await page.locator("#to").fill(range && "3ms");
         await page.locator("dialog.sharing .preview[aria-busy=false]").waitFor();
         const text = await copied(page);
-        assert.deepEqual(withoutLink(text), withoutLink(await written(broken + part, word)), `${form}${part}`);
+        assert.deepEqual(withoutLink(text), withoutLink(await written(broken + part + (isImage ? "&theme=light" : ""), word)), `${form}${part}`);
         const { bytes } = await downloaded(page);
         assert.equal(bytes.toString("utf8"), text.replaceAll("\r\n", "\n"));
       }

@@ -27,6 +27,12 @@ async function saved(page, button) {
   return (await download).path();
 }
 
+/** Makes a talk of this run, and starts it. */
+async function present(page) {
+  await unfold(page);
+  for (const button of ["#open-talk", "#add-run", "#start-talk"]) await page.locator(button).click();
+}
+
 /** What an SVG draws as text. */
 const drawnText = (svg) => [...svg.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text]) => text.replace(/<[^>]*>/g, "")).join("");
 
@@ -61,9 +67,8 @@ for (const [width, screen] of [[390, phone], [680, tablet]]) {
       assert.equal(await page.locator("#export-width").inputValue(), String(width));
       const svg = await readFile(await saved(page, "#save-form"), "utf8");
       assert.equal(unbroken(drawnText(svg)).replaceAll("&#39;", "'"), unbroken(onScreen));
-      await page.locator("#close-sharing").click();
 
-      await page.locator("#full-screen").click();
+      await present(page);
       const slide = page.locator(".presenting .slide");
       for (let steps = 1; !(await slide.textContent()).includes("✗"); steps += 1) {
         await page.keyboard.press("PageDown");
@@ -196,8 +201,7 @@ test("a new name reaches a sandbox's buttons, its tries and its slide, which can
     await page.locator("#leave-try").click();
 
     await page.locator("#start-over").click();
-    await unfold(page);
-    for (const button of ["#open-talk", "#add-run", "#start-talk"]) await page.locator(button).click();
+    await present(page);
     await page.locator(".presenting").getByRole("button", { name: "Worker A: release" }).click();
     await page.locator(".presenting").getByRole("button", { name: "Worker A: acquire" }).waitFor();
     assert.doesNotMatch(await page.locator(".presenting").textContent(), /Client 1/);

@@ -5,9 +5,9 @@ use faultline::command::FINE;
 use faultline_export::animated_gif::GifLayout;
 use faultline_export::{Export, Form, card, carrier};
 use faultline_figure::Resolved;
-use faultline_figure::edits::{Change, changed};
+use faultline_figure::edits::{Change, changed, written};
 use faultline_figure::talk::{Scene, Talk};
-use faultline_picture::layout::{Frame, Layout, Role, Slide};
+use faultline_picture::layout::{EDITED, Frame, Layout, Role, Slide};
 use faultline_protocol::annotation::Annotation;
 use faultline_protocol::card::literal;
 use faultline_scenario::figure_edits::encoding::encode;
@@ -63,8 +63,11 @@ fn cases() -> Vec<Case> {
         Annotation::Note("c sends pay to s2".into(), literal("Our retry <b>& its key")),
         Annotation::Omit(vec!["c sends pay to s1".into()].into()),
     ];
-    let sandbox_edits =
-        [Annotation::Title(literal("Try our lock")), Annotation::Rename("c1".into(), literal("invoice-worker-1"))];
+    let sandbox_edits = [
+        Annotation::Title(literal("Try our lock")),
+        Annotation::Caption(literal("Pause the holder.")),
+        Annotation::Rename("c1".into(), literal("invoice-worker-1")),
+    ];
     let program = format!("{}&drop=bank:charge-reply:shop", program_link());
     let case = |kind, link: &str, picture, names, wording, outcome| Case {
         kind,
@@ -308,7 +311,11 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     for (format, image) in images {
         let text = visible(&image);
         shown.assert_written(&text, &format!("{kind}: {format}"));
-        assert!(unbroken(&text).contains(&unbroken(&shown.title)), "{kind}: {format} lacks its title");
+        let notice = run.figure_edits().map(|_| &*EDITED.en);
+        let caption = run.edited_caption().map(|caption| &*caption.en);
+        for words in [shown.title.as_str()].into_iter().chain(notice).chain(caption) {
+            assert!(unbroken(&text).contains(&unbroken(words)), "{kind}: {format} lacks {words}");
+        }
     }
 
     if case.picture != Diagram::Live {
@@ -323,10 +330,12 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     assert_eq!(Shown::of(&resolved::of(&page(&carried.to_string()))), *shown, "{kind}: the link in a PNG");
 }
 
-/// Only a built-in scenario has a preview card.
+/// Only a built-in scenario has a preview card, which has room for its last rows.
 fn assert_card(link: &str) {
     let state = page(link);
-    let shown = Shown::of(&resolved::of(&state));
+    let mut shown = Shown::of(&resolved::of(&state));
+    let labels = &mut shown.sides[0].labels;
+    labels.drain(..labels.len() - 3);
     let listed = CATALOGUE.find(read(link).entry.unwrap().id).unwrap();
 
     let text = visible(&card::write(listed, &state.bench.run, ENGLISH));
@@ -343,6 +352,10 @@ fn assert_sql() {
     let mut statements = 0;
     for line in run.lines() {
         let step: serde_json::Value = serde_json::from_str(line).unwrap();
+        // An image leaves out the statements that only begin a transaction.
+        if step["sql"] == "BEGIN" {
+            continue;
+        }
         for words in [&step["session"], &step["sql"]].into_iter().filter_map(serde_json::Value::as_str) {
             assert!(image.contains(&unbroken(words)), "the image lacks {words}: {image}");
         }
@@ -386,6 +399,30 @@ fn a_hidden_row_takes_its_bar_with_it() {
     let hidden = edited(PAUSE, &[Annotation::Omit(vec!["c1 sends set to m".into()].into())]);
     assert!(!expected.is_empty());
     assert_eq!(bars(&hidden), expected);
+}
+
+#[test]
+fn a_caption_is_listed_for_review_once_the_verdict_has_changed() {
+    let caption = Annotation::Caption(literal("We lost a write."));
+    let edits = encode(&changed(None, &written(caption, &Run::of(read(PAUSE).scenario)))).unwrap();
+    for (link, is_listed) in
+        [(PAUSE.to_owned(), false), (format!("{PAUSE}?seed=2"), false), (format!("{PAUSE}?fencing=on"), true)]
+    {
+        let mut link = read(&link);
+        link.scenario.values.set_figure_edits(edits.clone());
+        let (_, _, warnings) = streams(&["export", &link.to_string(), "--as", "svg"]);
+        assert_eq!(warnings.contains("the verdict has changed"), is_listed, "{link}: {warnings}");
+    }
+}
+
+#[test]
+fn a_slide_is_never_too_small_to_read() {
+    let state = page(&format!("{PAUSE}?fencing=on&picture=pair"));
+    for (width, height) in [(1_320.0, 560.0), (1_880.0, 900.0), (370.0, 520.0)] {
+        let slide = Slide::of(&resolved::of(&state), (width, height), ENGLISH);
+        let scale = (width / slide.size.0).min(height / slide.size.1);
+        assert!(scale >= 0.8, "{scale} at {width} × {height}");
+    }
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use crate::live::Live;
 use crate::{Export, Form, animated, json, mermaid, picture, shiviz, sql, table};
 use faultline_figure::Resolved;
-use faultline_picture::layout::{Animation, Frame, Layout};
-use faultline_picture::source::{self, Source};
+use faultline_picture::layout::{self, Animation, Frame, Layout};
+use faultline_picture::source::Source;
 use faultline_picture::steps::Strip;
 use faultline_scenario::link::Diagram;
 use faultline_text::Text;
@@ -84,7 +84,7 @@ impl<'a> Framed<'a> {
     }
 
     pub(crate) fn footer(&self, width: f64) -> Strip {
-        source::footer(self.frame.source(&self.address).as_ref(), width, self.language)
+        layout::footer(self.run, self.frame.source(&self.address).as_ref(), width, self.language)
     }
 
     pub(crate) fn animation(&self) -> Animation {

@@ -54,7 +54,7 @@ pub const TOKENS: [(&str, &str, &str); 23] = [
     ("request-tint", "#E4ECFC", "#1E2C42"),
     ("decision-tint", "#F5EEFD", "#241B33"),
     ("hold-tint", "#E6F6F0", "#14322D"),
-    ("wait-tint", "#FCF2DB", "#332E1C"),
+    ("wait-tint", "#FCF2DB", "#2B2510"),
     ("violation-tint", "#FDE9ED", "#331C21"),
     ("orange", "#B84A00", "#FF9F5A"),
     ("teal", "#00707F", "#4FD3E8"),

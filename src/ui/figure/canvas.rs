@@ -127,3 +127,16 @@ impl Canvas<'_> {
         })
     }
 }
+
+/// Scrolls the dialog until the selection is above its form, if that is docked over the figure.
+pub(super) fn scroll_above_form() {
+    let find = |selector| gloo::utils::document().query_selector(selector).ok().flatten();
+    let Some(selection) = find(".figure-targets [aria-expanded=true]") else { return };
+    let Some((form, dialog)) = find(".figure-selection").zip(find("dialog.sharing")) else { return };
+
+    let selection = selection.get_bounding_client_rect();
+    let form = form.get_bounding_client_rect();
+    if form.left() < selection.right() && form.top() < selection.bottom() {
+        dialog.set_scroll_top(dialog.scroll_top() + (selection.bottom() - form.top()).ceil() as i32);
+    }
+}

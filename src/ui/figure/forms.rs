@@ -5,7 +5,7 @@ use super::canvas::Selected;
 use super::field::Field;
 use faultline_figure::Resolved;
 use faultline_figure::draft::Draft;
-use faultline_figure::edits::Change;
+use faultline_figure::edits::{Change, written};
 use faultline_protocol::annotation::{Annotation, Name};
 use faultline_scenario::figure_edits::BESIDE;
 use faultline_scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
@@ -25,9 +25,11 @@ pub(super) fn captions(editing: &Editing, figure: &Resolved, caption: &Text) -> 
 
     // Removing the figure's own caption takes an edit.
     let has_own = figure.answer().is_some() || figure.hint().is_some() || figure.run().origin().is_some();
+    let run = editing.app.state.bench.run.clone();
     let on_caption = move |caption: Text| {
-        let edit = Annotation::Caption(caption.clone());
-        vec![if has_own { Change::Set(edit) } else { set_unless_empty(&caption, edit) }]
+        let is_unset = caption == Text::NONE && !has_own;
+        let edit = Annotation::Caption(caption);
+        if is_unset { vec![Change::Unset(edit)] } else { written(edit, &run) }
     };
     html! {
         <>

@@ -2,13 +2,16 @@
 
 use super::forms::{SHOW, showing};
 use super::{Editing, notice};
+use crate::ui::environment;
 use faultline_figure::draft::Draft;
-use faultline_figure::edits::Change;
+use faultline_figure::edits::{Change, row_described, written};
 use faultline_figure::review::OldName;
 use faultline_protocol::annotation::Annotation;
 use faultline_scenario::outline::{Reason, Unapplied};
-use faultline_text::Text;
+use faultline_text::{Text, say};
 use yew::prelude::*;
+
+pub(super) const REVIEW_ID: &str = "figure-review";
 
 pub(super) fn hidden(editing: &Editing, draft: &Draft) -> Option<Html> {
     let app = &editing.app;
@@ -34,8 +37,8 @@ pub(super) fn unapplied(editing: &Editing, all: &[Unapplied]) -> Option<Html> {
     let app = &editing.app;
     let mut items = Vec::new();
     for unapplied in all {
-        let confirmation = match (&unapplied.edit, unapplied.reason) {
-            (Annotation::Note(row, _), Reason::Changed(digest)) => Some(Annotation::RowDigest(row.clone(), digest)),
+        let confirmation = match (row_described(&unapplied.edit), unapplied.reason) {
+            (Some(row), Reason::Changed(digest)) => Some(Annotation::RowDigest(row, digest)),
             _ => None,
         };
         items.push(html! {
@@ -57,7 +60,7 @@ pub(super) fn old_names(editing: &Editing, all: &[OldName]) -> Option<Html> {
             Some(edit) => html! {
                 <>
                     <span class="muted">{ "→ " }{ app.text(&old.proposal) }</span>
-                    { editing.button("replace", &Text::new("Use the new name", "改用新名称"), vec![Change::Set(edit.clone())]) }
+                    { editing.button("replace", &Text::new("Use the new name", "改用新名称"), written(edit.clone(), &app.state.bench.run)) }
                 </>
             },
             None => {
@@ -76,6 +79,15 @@ pub(super) fn old_names(editing: &Editing, all: &[OldName]) -> Option<Html> {
         app.text(&Text::new("Old names to review", "需要检查的旧名称")),
         Some(app.text(&hint)),
         items,
+    )
+}
+
+/// Beside the outputs, because the lists may be out of view when the author saves the figure.
+pub(super) fn reminder(editing: &Editing, texts: usize) -> Option<Html> {
+    let name = say!("Review before you publish ({texts})", "发布前请先检查（{texts} 处）");
+    let onclick = |_: MouseEvent| environment::go_to(REVIEW_ID);
+    (texts > 0).then(
+        || html! { <button class="quiet warning" id="figure-reminder" {onclick}>{ editing.app.text(&name) }</button> },
     )
 }
 

@@ -87,6 +87,11 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
     let key = (player.run.clone(), player.compared.clone(), picture, settings.image, address, app.language());
     let drawn = use_memo(key, |(.., image, address, _)| Drawn::of(app, *image, address));
 
+    // On a phone, the form would cover what it edits.
+    use_effect_with((*selected).clone(), |_| canvas::scroll_above_form());
+
+    let unapplied = drawn.draft.as_ref().map_or(&[][..], |draft| &draft.unapplied);
+    let to_review = unapplied.len() + drawn.old_names.len();
     let has_rows = matches!(picture, Diagram::Steps | Diagram::Pair);
     let laid_out = drawn.layout.as_ref().zip(drawn.draft.as_ref());
     let form = selected.as_ref().zip(drawn.draft.as_ref()).and_then(|(it, draft)| forms::selected(&editing, draft, it));
@@ -123,11 +128,14 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
                     { switches::picture(&editing, drawn.layout.as_ref().is_some_and(|(layout, _)| layout.has_band)) }
                     { switches::reveal(app, &settings) }
                     <p class="warning" role="alert" hidden={editing.refusal.is_none()}>{ editing.refusal.as_ref().map(|why| app.text(why)) }</p>
-                    if let Some(draft) = &drawn.draft { { lists::unapplied(&editing, &draft.unapplied) } }
-                    { lists::old_names(&editing, &drawn.old_names) }
+                    <div id={lists::REVIEW_ID} tabindex="-1" hidden={to_review == 0}>
+                        { lists::unapplied(&editing, unapplied) }
+                        { lists::old_names(&editing, &drawn.old_names) }
+                    </div>
                     if let Some(draft) = &drawn.draft { { lists::hidden(&editing, draft) } }
                 </div>
                 <div class="figure-outputs">
+                    { lists::reminder(&editing, to_review) }
                     { outputs.for_figure() }
                     if is_touched() && laid_out.is_some() { { outputs.image() } }
                 </div>

@@ -71,8 +71,10 @@ fn button(parts: &Parts, id: String, (name, message): (Text, Option<Message>), t
     let has_menu = tool.is_some_and(|tool| !matches!(tool, Tool::Button(_)));
     // A long value takes both lines, and says itself what it is of.
     let is_long = value.as_ref().is_some_and(|value| value.len() > VALUE_BYTES_MAX);
+    // A user's name for a node may need more than the usual width.
+    let has_new_name = parts.app.state.bench.run.topology.renamed.iter().any(|(_, it)| name.en.contains(&*it.en));
     html! {
-        <button class={classes!("button", tool.map(|_| "own"), is_long.then_some("long"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
+        <button class={classes!("button", tool.map(|_| "own"), is_long.then_some("long"), has_new_name.then_some("renamed"))} {id} title={value.clone()} aria-haspopup={has_menu.then_some("dialog")}
             aria-disabled={message.is_none().then_some("true")} onclick={parts.on_click(message.clone())}>
             <span>{ parts.app.text(&name) }</span>
             if let Some(value) = value { <b>{ value }</b> }

@@ -131,7 +131,10 @@ impl Format {
     pub fn description(self) -> Text {
         match self {
             Format::Link => Text::new("The link reproduces exactly this run.", "打开链接即可完整复现本次运行。"),
-            Format::Markdown => Text::new("An image that links to the run.", "带链接的图片，点击即可查看本次运行。"),
+            Format::Markdown => Text::new(
+                "An image that links to the run. If you have changed the run or its figure, save the SVG image beside your document.",
+                "带链接的图片，点击即可查看本次运行。如果改动过运行或图，请把 SVG 图片保存到文档旁边。",
+            ),
             Format::Embed => Text::new(
                 "Readers can play the run and inject faults. Host the image with your post.",
                 "读者可以播放并注入故障。请将图片与文章放在一起。",

@@ -127,7 +127,9 @@ impl Settings {
         let mut link = address::to_share(state, self.from_here && self.format.has(Setting::FromHere));
         link.play = (range != Range::default()).then_some(range);
         link.theme = self.theme;
-        link.language = self.language;
+        // The author's words are in one language, and the rest of an embed must match them.
+        let is_worded = self.format.is_embedded() && link.scenario.values.figure_edits().is_some();
+        link.language = self.language.or(is_worded.then_some(state.language));
         if self.format.is_embedded() {
             link.view = self.view.iter().map(|section| section.key().to_owned()).collect();
             link.view.extend(reveals.then(|| link::REVEAL.to_owned()));
@@ -257,7 +259,8 @@ fn name(state: &State) -> String {
     let is_own = spec.and_then(|spec| address::CATALOGUE.scenario_of(spec)) == Some(player.run.scenario.clone());
     // One post may contain two runs of the same scenario.
     let own = if is_own { String::new() } else { format!("-{:08x}", player.run.digest.short()) };
-    format!("faultline-{id}{own}")
+    let pair = if state.chosen_diagram() == Diagram::Pair { "-pair" } else { "" };
+    format!("faultline-{id}{own}{pair}")
 }
 
 /// The static page of a link's scenario, if it has one.

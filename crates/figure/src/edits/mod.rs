@@ -3,7 +3,8 @@
 pub mod text;
 
 use faultline_protocol::annotation::{Annotation, Figure, Name};
-use faultline_scenario::figure_edits::single;
+use faultline_scenario::figure_edits::{VERDICT, single, verdicts_digest};
+use faultline_scenario::run::Run;
 use std::mem::discriminant;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -25,13 +26,26 @@ pub fn changed(figure: Option<&Figure>, changes: &[Change]) -> Figure {
         }
     }
 
-    // A digest goes with its note.
-    let notes: Vec<Name> = edits
-        .iter()
-        .filter_map(|it| if let Annotation::Note(row, _) = it { Some(row.clone()) } else { None })
-        .collect();
+    // A digest goes with its text.
+    let notes: Vec<Name> = edits.iter().filter_map(row_described).collect();
     edits.retain(|edit| !matches!(edit, Annotation::RowDigest(row, _) if !notes.contains(row)));
     edits.into_iter().collect()
+}
+
+/// The row that a note or a caption describes, which may change under it.
+pub fn row_described(edit: &Annotation) -> Option<Name> {
+    match edit {
+        Annotation::Note(row, _) => Some(row.clone()),
+        Annotation::Caption(_) => Some(VERDICT.into()),
+        _ => None,
+    }
+}
+
+/// Sets an edit. A caption remembers the verdict that it was written for, unless that is for a sandbox's user to decide.
+pub fn written(edit: Annotation, run: &Run) -> Vec<Change> {
+    let has_digest = matches!(edit, Annotation::Caption(_)) && !run.scenario.values.is_sandbox();
+    let digest = has_digest.then(|| Annotation::RowDigest(VERDICT.into(), verdicts_digest(run)));
+    [edit].into_iter().chain(digest).map(Change::Set).collect()
 }
 
 fn is_about_the_same(one: &Annotation, other: &Annotation) -> bool {

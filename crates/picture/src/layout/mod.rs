@@ -8,6 +8,7 @@ mod slide;
 mod steps;
 
 pub use animation::{Animation, Patch};
+pub use parts::footer;
 pub use slide::Slide;
 pub use steps::Step;
 

@@ -3,6 +3,7 @@
 use super::{Contents, EDITED, Frame, Part, Role, Target};
 use crate::flow::Area;
 use crate::panel::{Subject, Topic};
+use crate::source::{self, Source};
 use crate::steps::pair::{self, PairPicture};
 use crate::steps::stage::subject_strip;
 use crate::steps::{Steps, Strip, lifelines, spoken, strip, verdict};
@@ -43,6 +44,27 @@ pub(super) fn closing_text(contents: &Contents, frame: &Frame) -> Part {
     }
     strip.height += MARGIN_PX / 2.0;
     Part::of(Role::Text, strip)
+}
+
+/// For Live and the timeline, which lay out their own titles: what their author has added, above the source.
+/// Like [`source::footer`], it has its own background and a height of whole pixels.
+pub fn footer(run: &Run, source: Option<&Source>, width: f64, language: Language) -> Strip {
+    let mut words = Strip::default();
+    if run.figure_edits().is_some() {
+        for text in run.edited_caption().into_iter().chain([&EDITED]) {
+            write_paragraph(&mut words, text.in_language(language), CAPTION, width);
+        }
+        words.height += MARGIN_PX / 2.0;
+    }
+
+    let mut strip = Strip::default();
+    if words.height > 0.0 {
+        svg::rect(&mut strip.svg, "ground", Area { x: 0.0, y: 0.0, width, height: words.height }, 0.0);
+    }
+    for part in [words, source::footer(source, width, language)].iter().filter(|part| part.height > 0.0) {
+        strip.add(part, (0.0, strip.height));
+    }
+    strip
 }
 
 fn write_paragraph(strip: &mut Strip, words: &str, (style, leading): (Style, f64), width: f64) {

@@ -22,6 +22,15 @@ use std::sync::{Arc, OnceLock};
 /// Begins the name of a row of the other run in a pair.
 pub const BESIDE: &str = "beside: ";
 
+/// The name of the verdict's row. A caption is written about it, as a note is about its own row.
+pub const VERDICT: &str = "verdict";
+
+/// A hash of which properties hold. It is stored in links, so it must not change.
+pub fn verdicts_digest(run: &Run) -> u16 {
+    let letters = run.verdicts.iter().flat_map(|result| result.verdict.word().bytes());
+    letters.fold(0, |hash: u16, letter| hash.wrapping_mul(31).wrapping_add(letter.into()))
+}
+
 /// What an edited run has besides the run itself.
 pub(crate) struct Edited {
     pub unedited: Arc<Run>,

@@ -3,15 +3,13 @@
 use super::Source;
 use super::order::{Item, Part, is_late};
 use crate::event_name::numbered;
+use crate::figure_edits::VERDICT;
 use crate::mentions;
 use crate::run::Run;
 use faultline_protocol::annotation::{Annotation, Figure, Name, Show};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Text;
 use std::mem::discriminant;
-
-/// The name of the closing row.
-pub(super) const VERDICT: &str = "verdict";
 
 /// Texts by the row that they belong to. A later one replaces an earlier one. An author's have unexpanded [`mentions`].
 #[derive(Clone, Debug, Default)]

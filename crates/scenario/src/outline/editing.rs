@@ -3,12 +3,12 @@
 //! Their names are resolved like any other [annotations](super::annotations). But whereas a scenario's choose all its rows,
 //! a user's change only what they name: the rows are arranged first, and reworded or hidden afterwards.
 
-use super::annotations::{Annotations, VERDICT};
+use super::annotations::Annotations;
 use super::arrangement::Plan;
 use super::exchanges::Traffic;
 use super::order::Item;
 use super::{Column, Lifeline, Row, RowKind, Source, selection};
-use crate::figure_edits::{BESIDE, describe, single};
+use crate::figure_edits::{BESIDE, VERDICT, describe, single, verdicts_digest};
 use crate::naming::Naming;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_sim::trace::EventIndex;
@@ -32,7 +32,7 @@ pub enum Reason {
     NoRow,
     /// It would reword or hide a fault or the verdict.
     Protected,
-    /// The note is shown, but its row has changed since it was written. This is the row's digest now.
+    /// A note's row, or the verdict under a caption, has changed since the text was written. This is its digest now.
     Changed(u16),
     /// It is about the other run of a pair, which is not shown.
     Unpaired,
@@ -46,6 +46,9 @@ impl Unapplied {
             Reason::NoRow => Text::new("the figure has no row for that event", "图中没有该事件对应的行"),
             Reason::Protected => {
                 Text::new("faults and the verdict cannot be edited or hidden", "故障和结论不能编辑或隐藏")
+            }
+            Reason::Changed(_) if matches!(self.edit, Annotation::Caption(_)) => {
+                Text::new("the verdict has changed since it was written", "写下说明之后，结论已有变化")
             }
             Reason::Changed(_) => {
                 Text::new("that row has changed since the note was written", "写下注释之后，这一行已有变化")
@@ -274,6 +277,9 @@ impl<'a> Layer<'a> {
     fn unapplied(&self, source: Source, resolved: &Resolved, rows: &[Row]) -> Option<Unapplied> {
         let edit = &resolved.edit;
         let reason = match (resolved.item, edit) {
+            (_, Annotation::Caption(caption)) if *caption != Text::NONE => {
+                self.change(VERDICT, verdicts_digest(source.run))?
+            }
             (_, Annotation::RowDigest(..)) | (Ok(None), _) => return None,
             (Err(reason), _) => reason,
             // What has no row is hidden already.
@@ -284,14 +290,18 @@ impl<'a> Layer<'a> {
             },
             (Ok(Some(item)), _) if position(rows, item).is_none() => Reason::NoRow,
             (Ok(Some(item)), Annotation::Note(row, note)) if *note != Text::NONE => {
-                let now = source.digest_of(item);
-                let is_outdated =
-                    |it: &Annotation| matches!(it, Annotation::RowDigest(own, then) if own == row && *then != now);
-                self.figure.annotations().iter().any(is_outdated).then_some(Reason::Changed(now))?
+                self.change(row, source.digest_of(item))?
             }
             _ => return None,
         };
         Some(Unapplied { edit: edit.clone(), reason })
+    }
+
+    /// Whether a row had another digest when the user wrote about it.
+    fn change(&self, row: &str, now: u16) -> Option<Reason> {
+        let is_outdated =
+            |it: &Annotation| matches!(it, Annotation::RowDigest(own, then) if own == row && *then != now);
+        self.figure.annotations().iter().any(is_outdated).then_some(Reason::Changed(now))
     }
 }
 
