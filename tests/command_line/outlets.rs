@@ -311,10 +311,10 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     for (format, image) in images {
         let text = visible(&image);
         shown.assert_written(&text, &format!("{kind}: {format}"));
-        let notice = run.figure_edits().map(|_| &*EDITED.en);
-        let caption = run.edited_caption().map(|caption| &*caption.en);
-        for words in [shown.title.as_str()].into_iter().chain(notice).chain(caption) {
-            assert!(unbroken(&text).contains(&unbroken(words)), "{kind}: {format} lacks {words}");
+        let notice = run.figure_edits().map(|_| EDITED.to_string());
+        let caption = run.edited_caption().map(ToString::to_string);
+        for words in [shown.title.clone()].into_iter().chain(notice).chain(caption) {
+            assert!(unbroken(&text).contains(&unbroken(&words)), "{kind}: {format} lacks {words}");
         }
     }
 
@@ -352,8 +352,8 @@ fn assert_sql() {
     let mut statements = 0;
     for line in run.lines() {
         let step: serde_json::Value = serde_json::from_str(line).unwrap();
-        // An image leaves out the statements that only begin a transaction.
-        if step["sql"] == "BEGIN" {
+        // The image of a deadlock has neither end of its transactions.
+        if ["BEGIN", "COMMIT", "ROLLBACK"].iter().any(|end| step["sql"] == *end) {
             continue;
         }
         for words in [&step["session"], &step["sql"]].into_iter().filter_map(serde_json::Value::as_str) {
