@@ -29,7 +29,7 @@ mod table;
 mod value;
 
 pub use assignment::Assignment;
-pub use compound::{Block, Compound, JoinOrder, Rows, Source, Subquery, SubqueryKind};
+pub use compound::{Block, Compound, JoinOrder, OrderDoubt, Rows, Source, Subquery, SubqueryKind};
 pub use database::{Change, Database, Deadlock, Effects, Event, IndexEntry, Session};
 pub use encoding::Encoding;
 pub use error::{Cause, Error};

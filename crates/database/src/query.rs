@@ -259,9 +259,16 @@ fn check_type((column, operator, value): (&Column, Operator, &Datum), row: &Row)
     let own = column.of(row);
     let symbol = operator.symbol();
     if operator.is_ordering() && !own.is_null() && own.rank().0 != value.rank().0 {
+        let fix = match (own, value) {
+            (Datum::Int(number), Datum::Time(_) | Datum::Duration(_))
+            | (Datum::Time(_) | Datum::Duration(_), Datum::Int(number)) => {
+                say!("Write the number as seconds({number})", "请把数字写成 seconds({number})")
+            }
+            _ => say!("Convert the value", "请先转换类型"),
+        };
         return Err(Error::invalid(say!(
-            "“{column} {symbol} {value}” compares different types: one row has {own} there. Convert the value.",
-            "“{column} {symbol} {value}”比较的是不同的类型：有一行的值是 {own}。请先转换类型。"
+            "“{column} {symbol} {value}” compares different types: one row has {own} there. {fix}.",
+            "“{column} {symbol} {value}”比较的是不同的类型：有一行的值是 {own}。{fix:#}。"
         )));
     }
     Ok(())

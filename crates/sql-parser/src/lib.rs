@@ -9,6 +9,7 @@ mod engines;
 mod limits;
 mod log;
 mod notes;
+mod reading;
 mod refusal;
 mod replay;
 mod resolve;
@@ -26,7 +27,6 @@ use std::{panic, thread};
 use faultline_database::Engine;
 use faultline_sql::workload::{Assertion, Session};
 use faultline_sql::{Answer, Budget, Error, Options, Progress, SOURCE_BYTES_MAX, Watch, Workload};
-use faultline_text::say;
 
 use block::Block;
 use document::{Document, Section};
@@ -54,19 +54,8 @@ pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch
     };
     match log::find(source).map_err(|error| vec![error])? {
         Some(found) => Ok(log::answer(found, options, budget, &mut watch)),
-        None => engines::answer(source, options, budget, &mut watch).map(|answer| with_assumption(answer, source)),
+        None => engines::answer(source, options, budget, &mut watch).map(|answer| reading::added(answer, source)),
     }
-}
-
-fn with_assumption(mut answer: Answer, source: &str) -> Answer {
-    if script::layout::assumes_transactions(script::lines(source)) {
-        let scope = &answer.scope;
-        answer.scope = say!(
-            "The table has no BEGIN, so each column is taken as one transaction. {scope}",
-            "表格中没有 BEGIN，因此把每一列视为一个事务。{scope:#}"
-        );
-    }
-    answer
 }
 
 fn check_size(source: &str) -> Result<(), Error> {

@@ -23,6 +23,10 @@ pub struct Answer {
     /// One for each statement that searches a table.
     pub plans: Vec<Plan>,
     pub notes: Vec<Note>,
+    /// How a log or a layout was read: each statement with its session, and the lines that were skipped. It is empty if
+    /// comments name the sessions of typed statements.
+    #[serde(default)]
+    pub reading: Vec<Note>,
     /// What the verdicts cover, and the limit if a search reached it.
     pub scope: Text,
     /// The states visited at this isolation level.
@@ -36,6 +40,9 @@ pub struct Answer {
     /// What the other engine does, if neither the text nor an option chooses one.
     pub other_engine: Option<Text>,
 }
+
+/// The title of [`Answer::reading`].
+pub const READING: Text = Text::new("How the text was read", "文本的解析结果");
 
 /// Whether the model has the deadlock of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

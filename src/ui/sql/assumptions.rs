@@ -3,7 +3,7 @@
 use super::run;
 use super::select::{Select, option};
 use super::workspace::{Shown, View};
-use faultline_sql::answer::{Note, Plan};
+use faultline_sql::answer::{Note, Plan, READING};
 use faultline_text::Text;
 use faultline_text::say;
 use yew::prelude::*;
@@ -39,6 +39,12 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
                     </label>
                 </details>
             }
+            if !answer.reading.is_empty() {
+                <details class="sql-reading">
+                    <summary>{ view.app.text(&READING) }</summary>
+                    <ul class="sql-plans">{ for answer.reading.iter().map(|it| read_line(view, it)) }</ul>
+                </details>
+            }
             { run::tables(view, shown) }
             if is_embedded {
                 <details>
@@ -47,6 +53,13 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
                 </details>
             }
         </div>
+    }
+}
+
+fn read_line(view: &View, Note { line, text, .. }: &Note) -> Html {
+    match line {
+        Some(line) => html! { <li><code><b>{ line }</b>{ view.app.text(text) }</code></li> },
+        None => html! { <li>{ view.app.text(text) }</li> },
     }
 }
 

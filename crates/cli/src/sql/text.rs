@@ -8,7 +8,7 @@ use crate::verdicts::Printing;
 use crate::{Failure, verdicts};
 use faultline_picture::sql::engine_name;
 use faultline_search::Verdicts;
-use faultline_sql::answer::{Finding, Level, Lock, Plan, Record, Run, Status, Step};
+use faultline_sql::answer::{Finding, Level, Lock, Note, Plan, READING, Record, Run, Status, Step};
 use faultline_sql::{Answer, Verdict, level_title, level_word};
 use faultline_text::{Text, counted, say};
 use std::fmt::Alignment;
@@ -223,6 +223,16 @@ fn write_levels(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn write_scope(design: &Design, answer: &Answer, verdicts: &Verdicts, out: &mut dyn Write) -> Result<(), Failure> {
+    if !answer.reading.is_empty() {
+        writeln!(out, "\n{READING}:")?;
+    }
+    for Note { line, text, .. } in &answer.reading {
+        match line {
+            Some(line) => writeln!(out, "    line {} {text}", design.origin.line(*line))?,
+            None => writeln!(out, "    {text}")?,
+        }
+    }
+
     if !answer.plans.is_empty() {
         writeln!(out, "\nAssumed query plans (compare them with EXPLAIN):")?;
     }

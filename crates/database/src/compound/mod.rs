@@ -3,11 +3,13 @@
 //! Every column of every source has a *slot*, as has every subquery and every item of a select list. Expressions refer to
 //! slots, and a query on one table gets the current values of the others' slots as constants.
 
+mod doubt;
 mod insert;
 mod journal;
 mod loops;
 mod plan;
 
+pub use doubt::OrderDoubt;
 pub(crate) use journal::{Execution, Journal};
 
 use crate::assignment::Assignment;
@@ -49,6 +51,8 @@ pub struct Block {
     pub projection: Option<Projection>,
     /// Those of the projection's items.
     pub results: Range<usize>,
+    /// Whether it is the query of `WITH`. If that locks rows, PostgreSQL runs it only once.
+    pub is_with_query: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -207,11 +211,14 @@ impl Block {
     }
 
     fn inner_blocks(&self) -> impl Iterator<Item = &Block> {
-        let derived = self.sources.iter().filter_map(|source| match &source.rows {
+        self.derived_blocks().chain(self.subqueries.iter().map(|subquery| &subquery.block))
+    }
+
+    fn derived_blocks(&self) -> impl Iterator<Item = &Block> {
+        self.sources.iter().filter_map(|source| match &source.rows {
             Rows::Derived(block) => Some(block),
             Rows::Table(_) => None,
-        });
-        derived.chain(self.subqueries.iter().map(|subquery| &subquery.block))
+        })
     }
 
     /// Without those of the blocks within it.

@@ -117,7 +117,7 @@ impl Block {
         query
     }
 
-    fn sample(&self, schema: &Schema, source: &Source, later: Option<&Source>) -> Query {
+    pub(super) fn sample(&self, schema: &Schema, source: &Source, later: Option<&Source>) -> Query {
         let is_whole = self.sources.len() == 1 && self.subqueries.iter().all(|it| self.timing(it) == Timing::First);
         let mut query = match source.table() {
             Some(table) if !is_whole => localised(self.search(source, table, later), schema, source, &[]),

@@ -44,6 +44,8 @@ pub(crate) struct Resolver<'a> {
     engine: Engine,
     place: Place,
     lockings: &'a [LockingClause],
+    /// The position of the `SELECT` of `WITH`.
+    with_query: Option<usize>,
     /// Those in scope, the innermost last.
     relations: Vec<Relation>,
     /// The number of blocks around the current expression, and of subqueries so far.
@@ -90,6 +92,7 @@ impl<'a> Resolver<'a> {
             engine: catalog.schema.engine,
             place,
             lockings: &[],
+            with_query: None,
             relations: Vec::new(),
             depth: 0,
             blocks: 0,
@@ -105,6 +108,7 @@ impl<'a> Resolver<'a> {
 
     pub fn statement(mut self, tree: &ast::Statement, extensions: &'a Extensions) -> Result<Resolved> {
         self.lockings = &extensions.lockings;
+        self.with_query = extensions.with_query();
         if let Some(call) = self.advisory_statement(tree)? {
             return Ok(Resolved { statement: Statement::Advisory(call), name: None, labels: self.labels });
         }

@@ -205,6 +205,7 @@ impl Resolver<'_> {
             }
             self.lock(&mut block, clause)?;
         }
+        block.is_with_query = self.with_query == Some(core.position);
         block.projection = Some(projection);
         self.add_results(&mut block);
         Ok(block)

@@ -5,7 +5,7 @@
 use faultline_text::HAN;
 
 use super::marker::{self, Marker, bare_label};
-use super::{Line, begins_any, transcript};
+use super::{Line, begins_any, is_in_word, transcript};
 use crate::refusal::{At, Result, invalid};
 
 /// A cell that starts with none of these, and has no `=` or `;`, is a remark such as "blocks".
@@ -42,13 +42,6 @@ pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
         return Ok(lines);
     }
 
-    let says_begin = |line: &Line| {
-        let text = line.text.to_ascii_uppercase();
-        ["BEGIN", "START TRANSACTION", "AUTOCOMMIT"]
-            .into_iter()
-            .chain(TRANSLATIONS[0].0.split('|'))
-            .any(|it| text.contains(it))
-    };
     let start = if lines.iter().any(says_begin) { "" } else { ASSUMED_BEGIN };
 
     let mut arranged = Vec::new();
@@ -65,6 +58,46 @@ pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
         }
     }
     with_trailing_labels(arranged)
+}
+
+/// Whether a line or one of its cells has a statement that begins a transaction. A name or a comment has none.
+pub(super) fn says_begin(line: &Line) -> bool {
+    let text = with_leading_label(line).text.replace("<br", "|<br");
+    for cell in text.split(['|', '│', '\t']).flat_map(|cell| cell.split("  ")) {
+        if is_column_definition(cell) {
+            continue;
+        }
+
+        let cell = cell.strip_prefix("<br").and_then(|it| it.split_once('>')).map_or(cell, |(_, rest)| rest);
+        let sql = sql_of(cell);
+        if sql.starts_with('#') || begins_any(&sql, "--|//") {
+            return false;
+        }
+        if sql.split([';', '；']).any(begins_transaction) {
+            return true;
+        }
+    }
+    false
+}
+
+/// A quoted name before a type looks like a code span before a remark.
+fn is_column_definition(cell: &str) -> bool {
+    let Some((_, rest)) = cell.trim().strip_prefix('`').and_then(|it| it.split_once("` ")) else { return false };
+    rest.starts_with(|letter: char| letter.is_ascii_alphabetic())
+}
+
+pub(super) fn begins_transaction(statement: &str) -> bool {
+    let sql = statement.trim().to_ascii_uppercase();
+    let words = sql.split(|letter| !is_in_word(letter)).filter(|word| word.is_ascii() && !word.is_empty());
+    match words.collect::<Vec<_>>()[..] {
+        ["START", "TRANSACTION", ..] | ["BEGIN", "WORK" | "TRANSACTION" | "ISOLATION" | "READ", ..] => true,
+        ["BEGIN", ..] => {
+            let rest = sql.trim_start_matches("BEGIN").trim_start();
+            rest.is_empty() || rest.starts_with(['(', '（', '#']) || begins_any(rest, "--|//|/*")
+        }
+        ["SET", "AUTOCOMMIT", ..] | ["SET", "SESSION" | "LOCAL", "AUTOCOMMIT", ..] => true,
+        _ => false,
+    }
 }
 
 /// `Session 1:`, `T2> UPDATE …`, `[A] COMMIT` or `/* T1 */ BEGIN`.

@@ -6,7 +6,7 @@ mod boundary;
 mod detect;
 pub(crate) mod layout;
 pub(crate) mod marker;
-mod orm;
+pub(crate) mod orm;
 mod scanner;
 pub(crate) mod transcript;
 

@@ -24,6 +24,8 @@ pub(crate) struct Extensions {
     pub hint: Option<(Name, Name)>,
     /// The variables that it sets.
     pub targets: Vec<(String, Source)>,
+    /// How many `SELECT`s precede the query of `WITH`, now that it stands where it is used.
+    selects_before_with: Option<usize>,
 }
 
 pub(crate) struct LockingClause {
@@ -36,8 +38,8 @@ pub(crate) struct LockingClause {
 
 impl Extensions {
     pub fn extract(lexemes: &[Lexeme], engine: Engine) -> Result<Extensions> {
-        let mut extensions = Extensions::default();
-        let mut lexemes = without_with(lexemes)?;
+        let (mut lexemes, selects_before_with) = without_with(lexemes)?;
+        let mut extensions = Extensions { selects_before_with, ..Extensions::default() };
         end_select_list(&mut lexemes, engine)?;
         if let Some(Lexeme { token: Token::Whitespace(Whitespace::MultiLineComment(hint)), line, .. }) = lexemes.get(1)
         {
@@ -66,6 +68,12 @@ impl Extensions {
             });
         }
         Ok(extensions)
+    }
+
+    /// The position of the `SELECT` of `WITH` in the rest of the statement.
+    pub fn with_query(&self) -> Option<usize> {
+        let mut selects = (0..self.standard.len()).filter(|position| self.standard[*position].is("SELECT"));
+        selects.nth(self.selects_before_with?)
     }
 
     fn scan(&mut self, lexemes: &[Lexeme], engine: Engine) -> Result<()> {
@@ -171,10 +179,10 @@ fn end_select_list(lexemes: &mut Vec<Lexeme>, engine: Engine) -> Result<()> {
     Ok(())
 }
 
-/// Puts the only query of `WITH` in the one place that names it. Both servers treat the two forms alike.
-fn without_with(lexemes: &[Lexeme]) -> Result<Vec<Lexeme>> {
+/// Puts the only query of `WITH` in the one place that names it. Also returns how many `SELECT`s precede that place.
+fn without_with(lexemes: &[Lexeme]) -> Result<(Vec<Lexeme>, Option<usize>)> {
     let Some(([_, name], rest)) = lexemes.split_first_chunk().filter(|_| lexemes.begin("WITH")) else {
-        return Ok(lexemes.to_vec());
+        return Ok((lexemes.to_vec(), None));
     };
 
     let open = rest.prefix("AS ( SELECT|AS MATERIALIZED ( SELECT").ok_or(Unsupported::Compound)? - 2;
@@ -193,7 +201,9 @@ fn without_with(lexemes: &[Lexeme]) -> Result<Vec<Lexeme>> {
         |next: &Lexeme| next.is("AS") || matches!(&next.token, Token::Word(it) if it.keyword == Keyword::NoKeyword);
     let after = at + usize::from(statement.get(at + 1).is_some_and(is_alias));
     let moved = query.iter().map(|lexeme| Lexeme { depth: lexeme.depth + statement[*at].depth, ..lexeme.clone() });
-    Ok(statement[..*at].iter().cloned().chain(moved).chain(statement[after..].iter().cloned()).collect())
+    let before = &statement[..*at];
+    let all = before.iter().cloned().chain(moved).chain(statement[after..].iter().cloned()).collect();
+    Ok((all, Some(before.iter().filter(|it| it.is("SELECT")).count())))
 }
 
 fn locking_clause(cursor: &mut Cursor, mode: Mode, select: usize, end: usize) -> Result<LockingClause> {

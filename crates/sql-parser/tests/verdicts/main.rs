@@ -7,6 +7,7 @@ mod doubts;
 mod layouts;
 mod links;
 mod logs;
+mod orm_logs;
 mod recordings;
 mod reduction;
 

@@ -35,11 +35,14 @@ impl<'d> Caveats<'d> {
     /// `alone` has a run of each session by itself.
     pub fn of(design: &'d Design, alone: &[Trace]) -> Caveats<'d> {
         let reports = alone.iter().flat_map(Trace::reports);
+        let mut values = doubts::results(design);
+        values.extend(doubts::collation(design, alone));
+        values.extend(design.workload.doubts.clone());
         Caveats {
             design,
             ineffective: reports.filter_map(|(_, report)| Ineffective::of(design, report)).collect(),
             plans: doubts::plans(design, alone),
-            values: doubts::collation(design, alone).into_iter().chain(design.workload.doubts.clone()).collect(),
+            values,
             split: split::warning(design),
         }
     }

@@ -1,13 +1,13 @@
-//! Where a server may differ from the model in a way that can change a verdict: its plans and its collations.
+//! Where a server may differ from the model in a way that can change a verdict: its plans, its row order and its collations.
 
 use super::assumptions::bound_statements;
 use super::words;
 use crate::answer::Note;
 use crate::run::{Design, Trace, index_name};
-use crate::workload::Command;
+use crate::workload::{Command, Source};
 use faultline_database::{
-    Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, PRIMARY, Plan, Query,
-    Statement, Table, Type,
+    Action, Collation, Column, Datum, Definition, Doubt, Engine, Expression, Isolation, OrderDoubt, PRIMARY, Plan,
+    Query, Statement, Table, Type,
 };
 use faultline_text::{Text, say};
 use std::cell::RefCell;
@@ -34,10 +34,50 @@ pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Note> {
         let index =
             searches.find_map(|query| Some(about_plan(Plan::doubt(schema, query)?, &schema.tables[query.table])));
         let has_doubtful_order = matches!(statement, Statement::Compound(it) if it.block().has_doubtful_order(schema));
-        index.or(has_doubtful_order.then_some(OTHER_ORDER))
+        let row_order = statement.order_doubt(schema).filter(|it| *it == OrderDoubt::Locks).map(about_order);
+        index.or(has_doubtful_order.then_some(OTHER_ORDER)).or(row_order)
     };
     let statements = bound_statements(design, alone);
     statements.iter().filter_map(|(line, statement)| Some(Note::new(Some(*line), doubt(statement)?))).collect()
+}
+
+/// A note for each statement whose result may depend on an order that PostgreSQL does not promise.
+pub(super) fn results(design: &Design) -> Vec<Note> {
+    let schema = design.schema();
+    let asserted = design.workload.assertions.iter().map(|assertion| &assertion.command);
+
+    let mut notes = Vec::new();
+    for Command { line, statement, captures, .. } in design.commands().chain(asserted) {
+        let keeps_last_row = captures.iter().any(|it| matches!(it.source, Source::LastRow(_)));
+        let doubt = match statement.order_doubt(schema) {
+            _ if keeps_last_row && statement.returns_open_order(schema) => OrderDoubt::Subset,
+            None | Some(OrderDoubt::Locks) => continue,
+            Some(doubt) => doubt,
+        };
+        notes.push(Note::new(Some(*line), about_order(doubt)));
+    }
+    notes
+}
+
+fn about_order(doubt: OrderDoubt) -> Text {
+    match doubt {
+        OrderDoubt::Locks => Text::new(
+            "PostgreSQL may group or join these rows by hashing, and so lock them in any order. Add ORDER BY on a unique key, or first lock the rows with SELECT … ORDER BY … FOR UPDATE.",
+            "PostgreSQL 可能用哈希来分组或连接这些行，因此加锁顺序不确定。请按唯一键加上 ORDER BY，或先用 SELECT … ORDER BY … FOR UPDATE 锁住这些行。",
+        ),
+        OrderDoubt::Subset => Text::new(
+            "PostgreSQL may group or join these rows by hashing, and so keep other rows. Add ORDER BY on a unique key.",
+            "PostgreSQL 可能用哈希来分组或连接这些行，因此取到的行不确定。请按唯一键加上 ORDER BY。",
+        ),
+        OrderDoubt::Rescan => Text::new(
+            "PostgreSQL may run this locking subquery again for each row, and so take more rows than its LIMIT. Move it into WITH, which runs once.",
+            "PostgreSQL 可能对每一行重新执行这个加锁子查询，取到的行数会超过 LIMIT。请把它移到 WITH 中，这样只会执行一次。",
+        ),
+        OrderDoubt::Match => Text::new(
+            "If several rows join to one that is updated, PostgreSQL uses any one of them. Join on a unique key, or group the rows first.",
+            "如果被更新的一行连接到了多行，PostgreSQL 会任取其中一行。请按唯一键连接，或先对这些行分组。",
+        ),
+    }
 }
 
 fn about_plan(doubt: Doubt, table: &Table) -> Text {

@@ -61,6 +61,7 @@ pub(crate) fn answer(
         example,
         plans: assumptions::plans(design, &alone),
         notes,
+        reading: Vec::new(),
         scope: assumptions::scope(design, results),
         states: results.states,
         transitions: results.transitions,

@@ -34,6 +34,7 @@ impl Log {
             depth: 0,
             is_out_of_memory: false,
             reproduction: Some(reproduction),
+            reading: Vec::new(),
             other_engine: None,
         }
     }
