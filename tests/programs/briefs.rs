@@ -4,7 +4,6 @@ use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
 use faultline::search::brief::NextStep;
-use faultline::search::default_search::Report;
 
 const STEPS: &str = "30000";
 const LINES_MAX: usize = 5;
@@ -78,4 +77,35 @@ fn the_workload_of_a_proof_is_stated_only_beside_one() {
     let Report { verdicts, .. } = report("where-typo.py", "");
     assert_eq!(headline(&verdicts), Verdict::NotChecked);
     assert!(verdicts.notes.iter().all(|it| !it.en.starts_with("The proof is")), "{verdicts:#?}");
+}
+
+#[test]
+fn a_proof_names_the_exceptions_that_can_affect_its_program() {
+    let scope = |file, query| report(file, query).brief.scope[0].en.to_string();
+    assert!(scope("slow-drift.py", "").ends_with("except for timers that drift apart as latency adds up."));
+    assert!(scope("advisory-lock-lost.py", "assume.faults=0").ends_with("except for races inside SQL statements."));
+
+    // Its only client runs one statement at a time.
+    assert!(scope("paused-server.py", "assume.faults=0").ends_with("without faults."));
+}
+
+#[test]
+fn a_node_that_never_restarts_is_only_in_the_details() {
+    let request = Request { steps_max: 50_000, ..Request::of(&link_of(source_of("commit.py"), "")) };
+    let mut search = Search::new(&request, KNOWN).expect("a search");
+    let verdicts = search.run();
+    assert!(verdicts.beyond.iter().any(|it| it.sentence.en.contains("never restarts")), "{verdicts:#?}");
+    assert!(!search.report().brief.summary().en.contains("never"));
+}
+
+#[test]
+fn an_unfinished_search_names_what_rules_out_a_proof() {
+    let Report { brief, .. } = report("outbox-claim.py", "fix=on");
+    assert!(matches!(&brief.next, Some(NextStep::Change(it)) if it.en.contains("clock")), "{brief:#?}");
+}
+
+#[test]
+fn the_event_limit_comes_with_advice() {
+    let Report { brief, .. } = report("day-long-ttl.py", "");
+    assert!(matches!(&brief.next, Some(NextStep::Change(it)) if it.en.contains("Shorten that wait")), "{brief:#?}");
 }

@@ -3,7 +3,6 @@
 use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
-use faultline::search::default_search::Options;
 
 const STEPS: u64 = 100_000;
 
@@ -50,23 +49,12 @@ def stays_undone():
     )
 }
 
-/// The verdict of the timed model checker, without timed runs.
-fn checked(source: &str) -> Verdict {
-    let request = Request { steps_max: 1, ..Request::of(&link_of(source, "")) };
-    let mut options = Options { looks_beyond: false, ..Options::of(&request) };
-    options.checker.work_max = 1_000_000;
-
-    let verdicts = Search::with(&request, options, KNOWN).expect("a search").run();
-    assert_counterexamples_replay(&verdicts);
-    headline(&verdicts)
-}
-
 #[test]
 fn a_write_lands_after_its_undo_in_timed_runs_and_in_both_provers() {
     for component in COMPONENTS {
         let source = undoing(component);
         assert_eq!(headline(&verdicts_of(&source, "", STEPS)), Verdict::Violated, "{source}");
-        assert_eq!(checked(&source), Verdict::Violated, "{source}");
+        assert_eq!(checked(&source, ""), Verdict::Violated, "{source}");
         assert!(!super::abstraction::proves(&source, 1_000_000), "{source}");
     }
 }
@@ -101,7 +89,7 @@ def stays_undone():
     return not (client.is_undone and 'k' in redis.data)
 ";
     assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Violated);
-    assert_eq!(checked(source), Verdict::Violated);
+    assert_eq!(checked(source, ""), Verdict::Violated);
     assert!(!super::abstraction::proves(source, 1_000_000));
 }
 

@@ -6,11 +6,14 @@ mod assumptions;
 mod briefs;
 mod broken;
 mod command_line;
+mod connections;
 mod corpus;
 mod course;
 mod databases;
 mod documents;
+mod duplicates;
 mod examples;
+mod familiar_calls;
 mod folder;
 mod grades;
 mod late_requests;
@@ -25,6 +28,7 @@ mod readme;
 mod runs;
 mod sampling;
 mod searches;
+mod single_faults;
 mod soundness;
 mod specification;
 mod sql;
@@ -39,7 +43,7 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
 use faultline::scenario::program::{self, EXAMPLES};
 use faultline::scenario::run::Run;
-use faultline::search::default_search::{Request, Search};
+use faultline::search::default_search::{Options, Report, Request, Search};
 use faultline::search::{Search as _, Verdict, Verdicts};
 
 const KNOWN: Catalogue = Catalogue(CATALOGUE);
@@ -75,6 +79,28 @@ fn verdicts_of(source: &str, query: &str, steps_max: u64) -> Verdicts {
     let verdicts = Search::new(&request, KNOWN).expect("a search").run();
     assert_counterexamples_replay(&verdicts);
     verdicts
+}
+
+/// The verdict of the timed model checker, without timed runs.
+fn checked(source: &str, query: &str) -> Verdict {
+    let request = Request { steps_max: 1, ..Request::of(&link_of(source, query)) };
+    let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+    options.checker.work_max = 1_000_000;
+
+    let verdicts = Search::with(&request, options, KNOWN).expect("a search").run();
+    assert_counterexamples_replay(&verdicts);
+    headline(&verdicts)
+}
+
+/// The default search's report without the timed model checker and the proof for any number of faults.
+fn sampled(source: &str, query: &str, steps_max: u64) -> Report {
+    let request = Request { steps_max, ..Request::of(&link_of(source, query)) };
+    let mut options = Options { looks_beyond: false, ..Options::of(&request) };
+    options.checker.work_max = 0;
+
+    let mut search = Search::with(&request, options, KNOWN).expect("a search");
+    assert_counterexamples_replay(&search.run());
+    search.report()
 }
 
 fn assert_counterexamples_replay(verdicts: &Verdicts) {

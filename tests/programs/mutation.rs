@@ -28,7 +28,7 @@ fn the_safeguards_of_a_fixed_design_are_told_apart() {
 #[test]
 fn only_a_proof_shows_that_a_safeguard_makes_no_difference() {
     let request =
-        Request { steps_max: 40_000, ..Request::of(&link_of(&design("snowflake.py"), "fix=on&assume.faults=1")) };
+        Request { steps_max: 100_000, ..Request::of(&link_of(&design("snowflake.py"), "fix=on&assume.faults=1")) };
     let mut mutation = Mutation::new(&request, KNOWN).unwrap();
     while !mutation.advance(10_000) {}
 

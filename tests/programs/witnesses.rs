@@ -109,7 +109,7 @@ fn a_proof_for_loops_that_drift_apart_says_so() {
     };
 
     let source = design("staggered-loops.py");
-    assert_eq!(exceptions(&source), " (except for latency that adds up)");
+    assert_eq!(exceptions(&source), " (except for timers that drift apart as latency adds up)");
     assert_eq!(exceptions(&rewritten(&source, r#"redis.get("paused", timeout=seconds(30))"#, "pass")), "");
 }
 

@@ -20,7 +20,7 @@ pub(crate) enum Resource {
     Tasks(Symbol),
     /// The messages that this `Queue` holds.
     Messages(u8),
-    /// One client's requests that this component has not executed yet.
+    /// One client's queued requests that this node has not executed yet.
     Backlog(u8),
     /// The transactions that this database keeps open for a late statement.
     Stalled(u8),
@@ -66,6 +66,8 @@ pub struct Meter {
     current: Vec<(u8, Resource, u32)>,
     /// The requests on connections, each with its sender and its receiver.
     queued: Vec<(MessageIndex, NodeId, NodeId)>,
+    /// Whether the other requests are among them too, because none is duplicated.
+    pub(crate) counts_datagrams: bool,
 }
 
 impl Bounds {
@@ -213,7 +215,7 @@ impl Meter {
 impl Recorder for Meter {
     fn message(&mut self, index: MessageIndex, message: Message) {
         let is_request = Item::message(&*message.payload).is_some_and(|it| matches!(it.body, Body::Request { .. }));
-        if message.connected && is_request {
+        if (message.connected || self.counts_datagrams) && is_request {
             self.queued.push((index, message.name.from, message.name.to));
         }
     }

@@ -2,8 +2,9 @@
 
 use crate::bounds::{Bounds, Meter};
 use faultline_lang::{Component, PropertyKind, Symbol, System};
-use faultline_program::{Instance, ProgramNode};
+use faultline_program::{Connections, Instance, ProgramNode};
 use faultline_protocol::Assumptions;
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
@@ -22,7 +23,9 @@ pub struct Design {
     /// The names of the fields that invariants can read.
     pub(crate) observed: Vec<Symbol>,
     pub(crate) bounds: Bounds,
-    pub(crate) has_pools: bool,
+    pub(crate) connections: Connections,
+    /// Whether a request to a node of the program can arrive more than once.
+    pub(crate) has_duplicates: bool,
     /// One bit for each reduction.
     disabled: u16,
 }
@@ -80,14 +83,26 @@ impl Design {
         let observed = invariants.flat_map(|invariant| module.fields_read_by(invariant)).collect();
         let roles = (0..system.nodes.len() as u8).map(|node| Role::of(&instance, assumptions, node)).collect();
 
+        let has_duplicates = !assumptions.excluded.contains(&DUPLICATES);
         let mut meter = Meter::default();
+        meter.counts_datagrams = !has_duplicates;
         let limits = Limits { events_max: MEASURED_EVENTS, ..Limits::default() };
         let mut driver = Driver::new(topology, 0, &[], until, limits).without_digest();
         while driver.advance(&mut meter).is_none() {}
 
         let bounds = Bounds::above(meter, assumptions.faults, free_actions);
         let topology = topology.clone();
-        Some(Design { instance, system, topology, roles, observed, bounds, has_pools: first.has_pools(), disabled: 0 })
+        Some(Design {
+            instance,
+            system,
+            topology,
+            roles,
+            observed,
+            bounds,
+            connections: first.connections,
+            has_duplicates,
+            disabled: 0,
+        })
     }
 
     #[must_use]

@@ -5,7 +5,8 @@
 //! step, and nothing counts them. It therefore reaches every state of the simulator, and some that no timed run has.
 //!
 //! - A request to a component arrives at most once. With a pool it can arrive after later ones, and after its client's crash.
-//!   It can also outlast a crash of the component, because its sender may be paused.
+//!   It can also outlast a crash of the component, because its sender may be paused. On an ordered connection, the oldest
+//!   request can outlive the connection. If the design assumes no duplicates, every request arrives at most once.
 //! - When a call ends, its requests lose their call number and its responses vanish, so a retry returns to the same state.
 //! - Timeouts, sleeps and TTLs ignore `max_pause` and `max_delay`. Reliable nodes do not crash.
 //!

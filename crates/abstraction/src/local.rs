@@ -37,7 +37,7 @@ pub enum Input {
     Disconnect(u8),
     /// A request is lost with its connection.
     Lose(MessageId),
-    /// A transaction is kept open for a statement that will arrive late. The reaction sends that, bound to its session.
+    /// A request leaves its connection, and will arrive late. The reaction sends it again, bound to its transaction's session.
     Detach(MessageId),
     /// Another node has stopped waiting for these.
     Abandon(Calls),
@@ -156,11 +156,11 @@ impl Locals {
         let node = *node;
         let from = *from;
         let mut process = process.clone();
-        let bound = process.detach(&self.design.system, from, message);
+        let detached = process.detach(&self.design.system, from, message).unwrap_or_else(|| message.clone());
 
         let input = Input::Detach(statement);
         let local = self.intern(node, process, disk.clone(), Some((id, input)));
-        let sends = bound.into_iter().map(|bound| self.messages.intern(&self.design, from, node, bound)).collect();
+        let sends = SmallVec::from_slice(&[self.messages.intern_detached(&self.design, from, node, detached)]);
         self.reactions.entry((id, input)).or_insert(Reaction { local, ended: 0, sends }).clone()
     }
 

@@ -13,7 +13,7 @@ pub struct Envelope {
     pub from: u8,
     pub to: u8,
     pub message: Message,
-    /// Whether it is a request to a component. Those arrive at most once.
+    /// Whether it is a request that arrives at most once: one to a component, or any if the design assumes no duplicates.
     pub is_queued: bool,
     pub order: Order,
     /// Whether it is a read that nothing waits behind.
@@ -69,7 +69,16 @@ impl Envelope {
 }
 
 impl Table<Envelope> {
-    pub fn intern(&mut self, design: &Design, from: u8, to: u8, mut message: Message) -> MessageId {
+    pub fn intern(&mut self, design: &Design, from: u8, to: u8, message: Message) -> MessageId {
+        self.intern_as(design, from, to, message, false)
+    }
+
+    /// A request that has left its connection, so that no other waits for it.
+    pub fn intern_detached(&mut self, design: &Design, from: u8, to: u8, message: Message) -> MessageId {
+        self.intern_as(design, from, to, message, true)
+    }
+
+    fn intern_as(&mut self, design: &Design, from: u8, to: u8, mut message: Message, is_detached: bool) -> MessageId {
         if let Body::Failure { message: text, .. } = &mut message.body
             && design.is(to, Component::Queue)
             && design.uses(Reduction::Queues)
@@ -77,7 +86,7 @@ impl Table<Envelope> {
             *text = Packed::default();
         }
 
-        let mut encoding = Encoding(vec![from, to]);
+        let mut encoding = Encoding(vec![from, to, is_detached.into()]);
         message.identify(&mut encoding);
         if let Some(id) = self.find(&encoding) {
             return id;
@@ -85,10 +94,13 @@ impl Table<Envelope> {
 
         let is_request = matches!(message.body, Body::Request { .. });
         let is_awaited = is_request && message.call().is_some_and(|call| call.number != ABANDONED);
-        let abandoned = is_awaited.then(|| self.intern(design, from, to, message.clone().renumbered(ABANDONED)));
+        let abandoned =
+            is_awaited.then(|| self.intern_as(design, from, to, message.clone().renumbered(ABANDONED), is_detached));
         let system = &design.system;
-        let is_queued = is_request && system.component(to).is_some();
-        let order = match is_queued && design.has_pools && system.is_pooled(&message, from, to) {
+        let is_datagram = system.component(to).is_none();
+        let is_queued = is_request && !(is_datagram && design.has_duplicates);
+        let is_pooled = design.connections.has_pools && system.is_pooled(&message, from, to);
+        let order = match is_queued && (is_datagram || is_pooled || is_detached) {
             false => Order::Kept,
             true if system.is_in_transaction(&message, to) => Order::Statement,
             true if system.is_bound(&message, to) => Order::Bound,

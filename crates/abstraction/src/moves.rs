@@ -3,7 +3,7 @@
 use crate::bounds::{Resource, measure};
 use crate::clocks;
 use crate::design::{Design, Reduction};
-use crate::local::{Input, Local, LocalId};
+use crate::local::{Input, Local, LocalId, Locals};
 use crate::message::{Calls, MessageId, Order};
 use crate::obstacle::Obstacle;
 use crate::site::{Contents, SiteId, Sites};
@@ -195,7 +195,7 @@ impl Sites {
         for task in local.process.tasks().to_vec() {
             self.wake(contents, &task, &mut choices);
         }
-        if self.locals.design.system.component(node).is_some() {
+        if self.locals.design.system.component(node).is_some() || !self.locals.design.has_duplicates {
             self.locals.design.nodes().for_each(|client| self.serve(contents, client, &mut choices));
         }
         if can_crash {
@@ -259,9 +259,9 @@ impl Sites {
         choices.push(followed_by(Input::Fire(timer)));
     }
 
-    /// A component executes one of a client's next requests, or their connection breaks. Repeated breaks lose any prefix.
+    /// A node executes one of a client's next requests, or their connection breaks. Repeated breaks lose any prefix.
     fn serve(&self, contents: &Contents, client: u8, choices: &mut Vec<Inputs>) {
-        let messages = &self.locals.messages;
+        let Locals { design, messages, .. } = &self.locals;
         let database = self.locals.states[contents.local].process.database();
         let is_reset = contents.resets >> client & 1 == 1;
 
@@ -276,6 +276,14 @@ impl Sites {
                 Order::Kept | Order::Statement => {
                     choices.push(smallvec![Input::Lose(request), Input::Disconnect(client)])
                 }
+            }
+
+            // An ordered connection can close while the server still has its oldest request.
+            if envelope.order == Order::Kept
+                && design.connections.is_current
+                && design.system.outlives_connection(&envelope.message, client, envelope.to)
+            {
+                choices.push(smallvec![Input::Detach(request), Input::Disconnect(client)]);
             }
 
             if envelope.blocks() {

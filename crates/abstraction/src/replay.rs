@@ -9,7 +9,7 @@ use crate::message::{Calls, MessageId};
 use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
-use faultline_lang::Timer;
+use faultline_lang::{Body, Timer};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
@@ -142,8 +142,8 @@ impl Schedule<'_> {
         let wait = at.since(flight.arrives);
 
         // A request outlasts its receiver's crash only if its sender is paused before it leaves.
-        let is_unsent =
-            self.locals.messages[message].is_queued && flight.sent < self.nodes[flight.name.to.index()].crashed;
+        let is_request = !self.locals.messages[message].is_response();
+        let is_unsent = flight.is_connected && is_request && flight.sent < self.nodes[flight.name.to.index()].crashed;
         match flight.deliveries {
             0 if is_unsent => {
                 let place = InjectionPoint::Before(Anchor::Sends(flight.name));
@@ -268,7 +268,8 @@ impl Schedule<'_> {
             sent,
             arrives: sent + design.topology.base_latency,
             deliveries: 0,
-            is_connected: envelope.is_queued || (envelope.is_response() && design.system.component(from.0).is_some()),
+            is_connected: design.system.component(if envelope.is_response() { from.0 } else { to.0 }).is_some()
+                && !matches!(envelope.message.body, Body::SwitchMaster { .. }),
         });
     }
 }

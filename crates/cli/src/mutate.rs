@@ -55,6 +55,9 @@ pub(super) fn mutate(
         }
         write(report, out)?;
     }
+    if !original.has_violation() {
+        program::refuse_unmodelled(&link.scenario)?;
+    }
     let is_incomplete = !original.is_complete() || report.count("undecided") > 0;
     Ok(search_exit_code(original.has_violation(), is_incomplete && arguments.get_flag("require-complete")))
 }

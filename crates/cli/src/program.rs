@@ -4,7 +4,7 @@ use super::{FINE, Failure, help, input, options};
 use clap::Command;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, Location, Warning, code_of, link_of_source};
+use faultline_scenario::program::{Error, Location, Warning, code_of, link_of_source, unmodelled};
 use faultline_scenario::run::Run;
 use faultline_search::default_search::Coverage;
 use faultline_sim::show::Panel;
@@ -89,6 +89,14 @@ pub(super) fn write_warnings(warnings: &[Warning], scenario: &Scenario, out: &mu
         writeln!(out, "\nWarning on line {line}: {message}\n{code}")?;
     }
     Ok(())
+}
+
+/// Fails if a run of the program has used something that the components do not model.
+pub(super) fn refuse_unmodelled(scenario: &Scenario) -> Result<(), Failure> {
+    match unmodelled(scenario) {
+        Some(Warning { line, message, .. }) => Err(Failure::Input(format!("line {line}: {message}"))),
+        None => Ok(()),
+    }
 }
 
 /// What a user's program has printed, by event.

@@ -63,6 +63,9 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
         writeln!(err, "faultline: {mismatch}.")?;
         code = UNEXPECTED;
     }
+    if code == FINE {
+        program::refuse_unmodelled(&link.scenario)?;
+    }
     Ok(code)
 }
 

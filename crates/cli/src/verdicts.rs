@@ -49,6 +49,9 @@ impl Requirement {
     }
 
     pub fn exit_code(self, verdicts: &Verdicts, scenario: &Scenario) -> i32 {
+        if !verdicts.has_violation() && faultline_scenario::program::unmodelled(scenario).is_some() {
+            return super::BAD_INPUT;
+        }
         search_exit_code(verdicts.has_violation(), !self.is_met(verdicts, scenario))
     }
 }
@@ -82,6 +85,9 @@ impl Printing<'_> {
         out: &mut dyn Write,
     ) -> Result<(), Failure> {
         self.write_brief(&report.brief, out)?;
+        if let Some(path) = report.brief.path.as_ref().filter(|_| !self.is_verbose) {
+            writeln!(out, "\n{}", path.en.replace(". (", ".\n    (").replacen(": (", ":\n    (", 1))?;
+        }
         match self.is_verbose {
             true => write(&report.verdicts, scenario, catalogue, out),
             false => report.verdicts.rows.iter().try_for_each(|row| write_counterexample(row, catalogue, out)),

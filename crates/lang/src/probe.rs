@@ -2,9 +2,9 @@
 //!
 //! They produce warnings, and no run reads them, so they are no part of any state.
 
-use crate::bytecode::{Comparison, Module, Op, Property, PropertyKind, Symbol};
+use crate::bytecode::{Comparison, Function, Module, Op, Property, PropertyKind, Symbol};
 use crate::database::{self, probe::StatementProbe};
-use crate::error::Error;
+use crate::error::{Error, Location};
 use crate::limits;
 use crate::lint::{Lints, warning};
 use crate::runtime::heap::Heap;
@@ -20,6 +20,8 @@ pub struct Probes {
     pub comparisons: Vec<ComparisonProbe>,
     pub properties: Vec<PropertyProbe>,
     pub statements: StatementProbe,
+    /// The warning about the first positional option of a component that was not a boolean.
+    pub misplaced_option: OnceLock<Error>,
     /// Whether a property has ever depended on a clock reading.
     pub has_timed_property: AtomicBool,
 }
@@ -47,6 +49,7 @@ impl Probes {
             comparisons: module.comparisons.iter().map(|_| ComparisonProbe::default()).collect(),
             properties: module.properties.iter().map(|_| PropertyProbe::default()).collect(),
             statements: StatementProbe::default(),
+            misplaced_option: OnceLock::new(),
             has_timed_property: AtomicBool::new(false),
         }
     }
@@ -106,6 +109,35 @@ impl PropertyProbe {
 }
 
 impl System {
+    /// Notes a positional argument that lands on one of a component's switches. Real clients order their options differently:
+    /// the third argument of redis-py's `set` is a TTL.
+    pub(crate) fn observe_options(&self, heap: &Heap, function: &Function, positional: &[Value], line: u16) {
+        for ((option, default), value) in function.parameters.iter().skip(1).zip(positional) {
+            let is_switch = default.is_some_and(|it| matches!(self.globals[usize::from(it)], Value::Bool(_)));
+            if !is_switch || matches!(value, Value::Bool(_)) {
+                continue;
+            }
+
+            let method = self.module.name(function.name);
+            let option = self.module.name(*option);
+            let class = heap.type_name(*value);
+            let fix = match method {
+                "set" => Text::new("For a TTL, write ex= or px=", "要设置 TTL，请写 ex= 或 px="),
+                _ => Text::new("Pass options by name", "请用关键字参数传递选项"),
+            };
+            let message = say!(
+                "This passes a value of type {class} as the option “{option}” of {method}(), which is True or False. {fix}.",
+                "这里把 {class} 类型的值传给了 {method}() 的选项“{option}”，而它只能是 True 或 False。{fix:#}。"
+            );
+            self.probes.misplaced_option.get_or_init(|| warning(Location { line, column: 0, length: 0 }, message));
+        }
+    }
+
+    /// The warning about a positional option, if any run so far has had a wrong one.
+    pub fn misplaced_option(&self) -> Option<Error> {
+        self.probes.misplaced_option.get().cloned()
+    }
+
     /// Warnings about the `@sometimes` properties that are true before any node has started.
     pub fn initial_warnings(&self) -> Vec<Error> {
         let is_given = |(index, property): &(usize, &Property)| {

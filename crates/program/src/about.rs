@@ -25,8 +25,8 @@ const MODELLED: &[Text] = &[
         "持久化字段刷盘之后，节点才会继续发送消息。",
     ),
     Text::new(
-        "Database rolls back a client's transaction 30 s after a partition cuts it off. With its default settings, a real server keeps the locks for hours, until TCP keepalive or an idle timeout ends the session.",
-        "客户端被网络分区隔开 30 秒后，Database 会回滚它的事务。真实的数据库在默认配置下会持锁数小时，直到 TCP keepalive 或空闲超时结束会话。",
+        "Database rolls back a client's transaction 30 s after a partition cuts it off, even if it is idle. With its default settings, a real server keeps the locks for hours, until TCP keepalive or an idle timeout ends the session.",
+        "客户端被网络分区隔开 30 秒后，Database 会回滚它的事务，即使会话处于空闲状态。真实的数据库在默认配置下会持锁数小时，直到 TCP keepalive 或空闲超时结束会话。",
     ),
 ];
 
@@ -41,8 +41,8 @@ pub fn not_modelled(module: &Module) -> Vec<Text> {
             "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、语句内部的竞争与故障的组合，从库，以及连接池耗尽。被分区隔开的客户端只会持锁 30 秒，ROLLBACK 不会被后续请求超过。",
         ),
         Component::Redis => Text::new(
-            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again or resend a command by themselves, as Lettuce, Redisson and redis-py can.",
-            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址或自动重发命令（Lettuce、Redisson 和 redis-py 都可能重发）。",
+            "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again or resend a command by themselves. Lettuce, Redisson and redis-py resend by default, so an INCR may count twice.",
+            "Redis：内存淘汰、RDB 快照、Sentinel 自身的选举，以及客户端重新查询主库地址或自动重发命令。Lettuce、Redisson 和 redis-py 默认都会重发，因此一条 INCR 可能执行两次。",
         ),
         Component::Queue => Text::new(
             "Queue: partitions, consumer groups, batches, backoff, and producers that resend a message by themselves.",

@@ -7,16 +7,17 @@ use crate::description::Description;
 use crate::description::render::Presentation;
 use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{self, FSYNC, HAS_POOLS, LATENCY};
+use crate::parameters::{self, Connections, FSYNC, HAS_POOLS, LATENCY, MODEL};
 use crate::{about, encoding, picture, program, properties, warnings};
 use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Component, Error, Lints, Location, Module, System, excerpt, weakenings};
 use faultline_protocol::card::literal;
 use faultline_protocol::{CustomFault, Incident, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
+use faultline_sim::fault::Fault;
 use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
-use faultline_sim::topology::Topology;
+use faultline_sim::topology::{CONNECTION_TIMEOUT, Topology};
 use faultline_sim::trace::{Message, NodeId};
 use faultline_text::{Text, say};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -79,7 +80,9 @@ impl Compiled {
             // Comparisons run all their protocols on the same network.
             parameters.push(LATENCY_MODEL.parameter());
         }
-        parameters.extend(module.components().next().map(|_| HAS_POOLS.parameter()));
+        if module.components().next().is_some() {
+            parameters.extend([HAS_POOLS.parameter(), MODEL.parameter()]);
+        }
 
         Ok(Box::leak(Box::new(Compiled {
             source: source.leak(),
@@ -155,10 +158,37 @@ impl Source for Compiled {
         nodes.get(server.index()).is_some_and(|node| node.component.is_some())
     }
 
+    fn depends_on_connection_model(&self, values: &Values, faults: &[Fault]) -> bool {
+        let system = &self.valid_instance(values).system;
+        let mut partitioned = Span::ZERO;
+        let mut has_waiting_request = false;
+        let mut disturbs_connection = false;
+        for fault in faults {
+            match fault {
+                Fault::Partition { lasting, .. } => {
+                    partitioned = partitioned + lasting.unwrap_or(CONNECTION_TIMEOUT).min(CONNECTION_TIMEOUT)
+                }
+                Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::First { .. } => disturbs_connection = true,
+                Fault::Pause { node, .. } => {
+                    has_waiting_request |= system.nodes.get(node.index()).is_some_and(|it| it.component.is_some())
+                }
+                Fault::Delay { message, .. } => {
+                    has_waiting_request |=
+                        self.is_on_connection(values, message) && !self.ordered_connections(values).is_empty()
+                }
+                _ => {}
+            }
+        }
+
+        let times_out = partitioned >= CONNECTION_TIMEOUT;
+        (times_out && self.has_database) || (has_waiting_request && (times_out || disturbs_connection))
+    }
+
     fn ordered_connections(&self, values: &Values) -> Vec<NodeId> {
         let system = &self.valid_instance(values).system;
         let components = (0..system.nodes.len() as u8).filter(|node| system.component(*node).is_some());
-        let nodes = if parameters::has_pools(values) { system.assumed.ordered.clone() } else { components.collect() };
+        let nodes =
+            if Connections::of(values).has_pools { system.assumed.ordered.clone() } else { components.collect() };
         nodes.into_iter().map(NodeId).collect()
     }
 
@@ -176,8 +206,10 @@ impl Source for Compiled {
         let Some(system) = ProgramNode::of(&*topology.nodes[0].node).map(ProgramNode::system) else {
             return Vec::new();
         };
+        // These runs also show a misplaced option, unless only a fault leads to its call.
+        let dying_tasks = warnings::dying_tasks(topology, until);
         let known = self.lints().warnings.iter().cloned().chain(system.initial_warnings());
-        known.map(|it| warnings::of(&system.module, it)).chain(warnings::dying_tasks(topology, until)).collect()
+        known.chain(system.misplaced_option()).map(|it| warnings::of(&system.module, it)).chain(dying_tasks).collect()
     }
 
     fn observed_warnings(&self, values: &Values) -> Vec<Warning> {
@@ -209,6 +241,11 @@ impl Source for Compiled {
 
     fn limit(&self, values: &Values) -> Option<Text> {
         self.valid_instance(values).first_limit.get().cloned()
+    }
+
+    fn unmodelled(&self, values: &Values) -> Option<Warning> {
+        let instance = self.valid_instance(values);
+        Some(warnings::of(&instance.system.module, instance.first_unmodelled.get()?.clone()))
     }
 
     fn unreached_lines(&self, values: &Values) -> Vec<(u16, String)> {
@@ -253,5 +290,13 @@ fn instantiate(
         description.map_or_else(OnceLock::new, |description| Some(Presentation::new(description)).into());
     let kinds = Kinds::of(&system.module);
     let observed = system.module.observed_fields();
-    Ok(Instance { kinds, observed, actions, presentation, system, first_limit: OnceLock::new() })
+    Ok(Instance {
+        kinds,
+        observed,
+        actions,
+        presentation,
+        system,
+        first_limit: OnceLock::new(),
+        first_unmodelled: OnceLock::new(),
+    })
 }

@@ -5,12 +5,14 @@
 
 use crate::description::render::Presentation;
 use crate::names::Kinds;
+use crate::parameters::Connections;
 use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
 use crate::preemption::PREEMPT;
-use crate::properties::at_limit;
+use crate::properties::{at_limit, unmodelled};
 use faultline_lang::{
-    Call, Changes, Component, Event, Memory, Packed, Preemption, Process, Report, Snapshot, Symbol, System, Task, Wait,
+    Call, Changes, Component, Error, Event, Memory, Packed, Preemption, Process, Report, Snapshot, Symbol, System,
+    Task, Wait,
 };
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
@@ -39,6 +41,8 @@ pub struct Instance {
     pub presentation: OnceLock<Option<Presentation>>,
     /// The first limit of the interpreter that any run has reached, on any thread.
     pub first_limit: OnceLock<Text>,
+    /// The same for the features that the components do not model.
+    pub first_unmodelled: OnceLock<Error>,
 }
 
 impl Instance {
@@ -52,6 +56,7 @@ impl Instance {
             actions: self.actions.clone(),
             presentation: OnceLock::new(),
             first_limit: OnceLock::new(),
+            first_unmodelled: OnceLock::new(),
         }
     }
 
@@ -66,8 +71,7 @@ pub struct ProgramNode {
     pub instance: Arc<Instance>,
     pub me: u8,
     pub process: Process,
-    /// Whether the scenario lets clients use connection pools.
-    has_pools: bool,
+    pub connections: Connections,
     disk: Packed,
     unsynced: Vec<Packed>,
     /// The latest durable fields that a handler has produced.
@@ -88,14 +92,14 @@ pub struct ProgramNode {
 }
 
 impl ProgramNode {
-    pub fn new(instance: Arc<Instance>, me: u8, has_pools: bool) -> ProgramNode {
+    pub fn new(instance: Arc<Instance>, me: u8, connections: Connections) -> ProgramNode {
         let process = Process::new(&instance.system, me);
         let disk = instance.system.nodes[usize::from(me)].initial_disk.clone();
         ProgramNode {
             instance,
             me,
             process,
-            has_pools,
+            connections,
             written: disk.clone(),
             disk,
             unsynced: Vec::new(),
@@ -114,8 +118,9 @@ impl ProgramNode {
     pub fn moved_to(instance: &Arc<Instance>, topology: &Topology) -> Topology {
         let mut topology = topology.clone();
         for (spec, me) in topology.nodes.iter_mut().zip(0..) {
-            let has_pools = ProgramNode::of(&*spec.node).is_some_and(ProgramNode::has_pools);
-            spec.node = Arc::new(ProgramNode::new(instance.clone(), me, has_pools));
+            if let Some(old) = ProgramNode::of(&*spec.node) {
+                spec.node = Arc::new(ProgramNode::new(instance.clone(), me, old.connections));
+            }
         }
         topology
     }
@@ -126,10 +131,6 @@ impl ProgramNode {
 
     pub fn system(&self) -> &System {
         &self.instance.system
-    }
-
-    pub fn has_pools(&self) -> bool {
-        self.has_pools
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {
@@ -188,9 +189,13 @@ impl ProgramNode {
 
     fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
         let report = self.process.handle_memoised(&self.instance.system, event, now.wall.as_micros());
-        let Instance { system, kinds, first_limit, .. } = &*self.instance;
+        let Instance { system, kinds, first_limit, first_unmodelled, .. } = &*self.instance;
         if let Some(error) = self.process.error().filter(|_| self.process.is_at_limit()) {
-            let limit = at_limit(&system.names[usize::from(self.me)], error);
+            let name = &system.names[usize::from(self.me)];
+            let limit = if report.is_unmodelled { unmodelled(name, error) } else { at_limit(name, error) };
+            if report.is_unmodelled {
+                first_unmodelled.get_or_init(|| error.clone());
+            }
             first_limit.get_or_init(|| limit.clone());
             self.limit = Some(Arc::new(limit));
         }
@@ -336,11 +341,21 @@ impl Node for ProgramNode {
     }
 
     fn is_pooled(&self, to: NodeId, message: &dyn Payload) -> bool {
-        self.has_pools && Item::message(message).is_some_and(|it| self.system().is_pooled(it, self.me, to.0))
+        self.connections.has_pools
+            && Item::message(message).is_some_and(|it| self.system().is_pooled(it, self.me, to.0))
     }
 
     fn is_in_transaction(&self, to: NodeId, message: &dyn Payload) -> bool {
         Item::message(message).is_some_and(|it| self.system().is_in_transaction(it, to.0))
+    }
+
+    fn outlives_connection(&self, to: NodeId, message: &dyn Payload) -> bool {
+        self.connections.is_current
+            && Item::message(message).is_some_and(|it| self.system().outlives_connection(it, self.me, to.0))
+    }
+
+    fn has_session(&self, client: NodeId) -> bool {
+        self.connections.is_current && self.process.has_session(client.0)
     }
 
     fn detach(&mut self, from: NodeId, message: &dyn Payload) -> Option<Arc<dyn Payload>> {

@@ -4,7 +4,7 @@ use crate::names;
 use faultline_lang::{Argument, ParameterKind as Declared, excerpt};
 use faultline_protocol::card::literal;
 use faultline_protocol::parameter::Choice;
-use faultline_protocol::setting::{DURATION_MAX, Setting, off, on, time, unless, word};
+use faultline_protocol::setting::{DURATION_MAX, Setting, number, off, on, time, unless, word};
 use faultline_protocol::{Parameter, ParameterKind, Value, Values};
 use faultline_sim::time::{Span, TIME_MAX_MICROS};
 use faultline_text::say;
@@ -31,8 +31,30 @@ pub(crate) const HAS_POOLS: Setting<bool> = unless(
     "使用连接池时，发往组件的后续请求会超过被延迟的请求；使用单个连接时，它们会排队等待。",
 );
 
-pub fn has_pools(values: &Values) -> bool {
-    values.get(CONNECTIONS) != Some(Value::Choice(ORDERED))
+/// Which rules apply when a connection closes or its server pauses. Links of the first version keep their runs with it.
+pub const CONNECTION_MODEL: &str = "connection.model";
+pub const FIRST_MODEL: Value = Value::Number(1);
+pub const CURRENT_MODEL: Value = Value::Number(2);
+pub(crate) const MODEL: Setting<u8> = number(CONNECTION_MODEL, 1..=2, 2).named("Connection model", "连接模型").help(
+    "In model 1, an idle session survives a partition, a closed connection loses its requests, and a paused server keeps their order.",
+    "在模型 1 中，空闲会话不会因网络分区而结束，连接关闭时其中的请求全部丢失，服务端停顿后仍按原顺序处理请求。",
+);
+
+/// How a scenario's clients are connected to its components.
+#[derive(Clone, Copy)]
+pub struct Connections {
+    pub has_pools: bool,
+    /// False for the [first model](CONNECTION_MODEL).
+    pub is_current: bool,
+}
+
+impl Connections {
+    pub(crate) fn of(values: &Values) -> Connections {
+        Connections {
+            has_pools: values.get(CONNECTIONS) != Some(Value::Choice(ORDERED)),
+            is_current: values.get(CONNECTION_MODEL) != Some(FIRST_MODEL),
+        }
+    }
 }
 
 pub fn parameter(declared: &faultline_lang::Parameter) -> Parameter {

@@ -4,13 +4,14 @@ use crate::compiled::Compiled;
 use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{CONNECTIONS, FSYNC, LATENCY, has_pools};
+use crate::parameters::{CONNECTION_MODEL, CONNECTIONS, Connections, FSYNC, LATENCY};
 use crate::{about, database, names, narration, picture, properties, views};
 use faultline_check::Property;
 use faultline_check::measure::{Measure, measures};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
 use faultline_lang::{Error, normalize};
 use faultline_protocol::annotation::AnnotationTable;
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::card::{Card, MessageLabel};
 use faultline_protocol::{
     Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
@@ -170,9 +171,11 @@ impl Protocol for Program {
     }
 
     fn applies(&self, values: &Values, key: &str) -> bool {
-        // It exists for links that rely on one connection. A design states that with `assume`.
-        if key == CONNECTIONS {
-            return !has_pools(values);
+        // These two exist so that released links keep their runs. A design describes its connections with `assume`.
+        match key {
+            CONNECTIONS => return !Connections::of(values).has_pools,
+            CONNECTION_MODEL => return !Connections::of(values).is_current,
+            _ => {}
         }
         let Some(condition) = self.description().and_then(|it| find(it.parameters, key)?.applies) else { return true };
         let instance = self.compiled().valid_instance(values);
@@ -200,7 +203,7 @@ impl Protocol for Program {
             name: names::intern(name),
             title: view(me).map_or_else(|| Text::same(names::intern(name)), |view| view.title.clone()),
             position: Position::Service(me + 1),
-            node: Arc::new(ProgramNode::new(instance.clone(), me, has_pools(values))),
+            node: Arc::new(ProgramNode::new(instance.clone(), me, Connections::of(values))),
             fsync: Distribution::Fixed(FSYNC.of(values)),
         };
         let model = self.description().map_or(LatencyModel::Fixed, |_| LATENCY_MODEL.of(values));
@@ -229,6 +232,7 @@ impl Protocol for Program {
             pause_max: assumed.pause_max.map(Span::micros),
             delay_max: assumed.delay_max.map(Span::micros),
             clocks: if assumed.has_synchronized_clocks { Clocks::Synchronized } else { default.clocks },
+            excluded: assumed.excludes_duplicates.then_some(DUPLICATES).into_iter().collect(),
             ..default
         }
     }

@@ -154,6 +154,11 @@ pub fn at_limit(name: &str, error: &Error) -> Text {
     say!("{name} reaches a limit of the simulator on {error}", "{name} 达到模拟器的上限，{error:#}")
 }
 
+pub fn unmodelled(name: &str, error: &Error) -> Text {
+    let error = on_line(error);
+    say!("{name} uses something that is not modelled on {error}", "{name} 使用了未建模的功能，{error:#}")
+}
+
 /// An error with its line, and without a full stop.
 pub fn on_line(error: &Error) -> Text {
     let line = error.at.line;

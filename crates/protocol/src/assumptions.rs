@@ -9,6 +9,9 @@ use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
+/// Among [`Assumptions::excluded`]: duplicated messages. No custom fault's key has a dot.
+pub const DUPLICATES: &str = "message.duplicates";
+
 /// By default: any two faults, provided that crashed nodes restart and partitions heal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumptions {

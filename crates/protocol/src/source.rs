@@ -1,6 +1,7 @@
 //! The source of a protocol that is written in the playground's language.
 
 use crate::{Protocol, Values};
+use faultline_sim::fault::Fault;
 use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -54,6 +55,10 @@ pub trait Source {
     fn is_on_connection(&self, _values: &Values, _message: &MessageName) -> bool {
         false
     }
+    /// Whether a run with these faults can depend on what happens when a connection closes or a component pauses.
+    fn depends_on_connection_model(&self, _values: &Values, _faults: &[Fault]) -> bool {
+        false
+    }
     /// The clients and the components whose connections are assumed to keep their order.
     fn ordered_connections(&self, _values: &Values) -> Vec<NodeId> {
         Vec::new()
@@ -94,6 +99,10 @@ pub trait Source {
     }
     /// The first limit of the interpreter that any run with these parameters has reached so far.
     fn limit(&self, _values: &Values) -> Option<Text> {
+        None
+    }
+    /// The first feature that any run with these parameters has used so far, and that the components do not model.
+    fn unmodelled(&self, _values: &Values) -> Option<Warning> {
         None
     }
     /// The lines that no run with these parameters has reached so far, each with its text.

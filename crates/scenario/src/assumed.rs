@@ -2,6 +2,7 @@
 
 use crate::Scenario;
 use crate::parsing::{InputSlice, Read, listed};
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::{Assumptions, Clocks};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -78,7 +79,7 @@ impl Assumed {
         let count = || value.number(0, FAULTS_MAX.into()).map(|count| count as u8);
         let limit = || if value.text() == NONE { Ok(None) } else { value.time().map(Some) };
         let nodes: Vec<&str> = topology.nodes.iter().map(|node| node.name).collect();
-        let faults: Vec<&str> = scenario.protocol.interventions().iter().map(|fault| fault.key).collect();
+        let faults = excludable(scenario);
         Ok(match key.after(PREFIX.len()).text() {
             "faults" => Assumed::Faults(count()?),
             "stops" => Assumed::Stops(count()?),
@@ -104,7 +105,7 @@ impl Assumed {
             let names: Vec<&str> = names.iter().copied().filter(|name| exists(name)).collect();
             if names.is_empty() { NONE.to_owned() } else { names.join(",") }
         };
-        let is_fault = |key: &str| scenario.protocol.interventions().iter().any(|fault| fault.key == key);
+        let is_fault = |key: &str| excludable(scenario).contains(&key);
         let (key, value) = match self {
             Assumed::Faults(faults) => ("faults", faults.to_string()),
             Assumed::Stops(stops) => ("stops", stops.to_string()),
@@ -118,6 +119,12 @@ impl Assumed {
         };
         format!("{PREFIX}{key}={value}")
     }
+}
+
+/// The keys of the faults that a protocol's assumptions can exclude.
+fn excludable(scenario: &Scenario) -> Vec<&'static str> {
+    let own = scenario.protocol.interventions().iter().map(|fault| fault.key);
+    own.chain(scenario.protocol.source().map(|_| DUPLICATES)).collect()
 }
 
 fn position(value: InputSlice, words: &[&str]) -> Read<usize> {

@@ -3,6 +3,7 @@
 use crate::Scenario;
 use crate::assumed::in_force;
 use crate::words::{Words, span};
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::{Assumptions, Clocks};
 use faultline_sim::disk::STALL;
 use faultline_sim::fault::Fault;
@@ -38,6 +39,7 @@ pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
         }
         Fault::Pause { node, .. } if reliable.contains(&node) => Some(Breach::Pauses(node)),
         Fault::Pause { lasting, .. } => exceeded(pause_max, lasting).map(Breach::LongPause),
+        Fault::Duplicate { .. } if excluded.contains(&DUPLICATES) => Some(Breach::Excluded(DUPLICATES)),
         Fault::Delay { by: length, .. }
         | Fault::Duplicate { after: length, .. }
         | Fault::SlowLink { by: length, .. }
@@ -85,6 +87,7 @@ impl Breach {
                 let most = span(most);
                 say!("if a delay or partition exceeds {most}", "如果消息延迟或网络分区超过 {most}")
             }
+            Breach::Excluded(DUPLICATES) => Text::new("if a message is duplicated", "如果消息被重复投递"),
             Breach::Excluded(key) => {
                 let fault = Words::new(scenario.protocol, topology).custom_fault(key, &[]);
                 say!("with “{fault}”", "如果发生“{fault:#}”")

@@ -105,6 +105,9 @@ impl<'a> Words<'a> {
 
     /// A protocol-specific fault with its arguments: "An operator forces abort (transaction 1)".
     pub fn custom_fault(&self, key: &'static str, arguments: &[u32]) -> Text {
+        if key == faultline_protocol::assumptions::DUPLICATES {
+            return Text::new("Duplicated messages", "消息重复");
+        }
         let Some(declared) = self.protocol.custom_fault(key) else {
             return Text::same(key);
         };

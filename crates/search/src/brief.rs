@@ -14,6 +14,9 @@ pub struct Brief {
     pub next: Option<NextStep>,
     /// What only the full verdicts have, as nouns: "the bounds".
     pub omitted: Vec<Text>,
+    /// The steps of a violation that no timed run reproduces. They take the place of a counterexample's.
+    #[serde(default)]
+    pub path: Option<Text>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +30,7 @@ pub enum NextStep {
 
 impl Brief {
     pub fn new(verdict: Verdict, result: Text) -> Brief {
-        Brief { verdict, result, scope: Vec::new(), next: None, omitted: Vec::new() }
+        Brief { verdict, result, scope: Vec::new(), next: None, omitted: Vec::new(), path: None }
     }
 
     /// The lines after the result, except for those that name a button or an option.

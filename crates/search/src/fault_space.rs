@@ -2,6 +2,7 @@
 
 use crate::budget::{Allowance, Budget};
 use faultline_protocol::Assumptions;
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumed::in_force;
 use faultline_scenario::assumptions::{Breach, breach, free_actions};
@@ -9,6 +10,7 @@ use faultline_scenario::program::PREEMPT;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::name::Anchor;
+use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 
@@ -30,6 +32,12 @@ pub(crate) struct FaultSpace {
 /// Whether a fault only chooses the order of steps inside a `Database`.
 pub(crate) fn is_preemption(fault: &Fault) -> bool {
     matches!(fault, Fault::Intervention { key: PREEMPT, .. })
+}
+
+/// Whether a fault only chooses which message a node handles first when its pause ends.
+fn orders_inbox(fault: &Fault, faults: &[Fault]) -> bool {
+    let Fault::First { action: Scheduled::Arrives(message), .. } = fault else { return false };
+    faults.iter().any(|other| matches!(other, Fault::Pause { node, .. } if *node == message.to))
 }
 
 impl FaultSpace {
@@ -64,9 +72,8 @@ impl FaultSpace {
         let is_unnamed = |node: &_| faults.iter().all(|allowance| allowance.node != Some(*node));
         self.assumptions.clients.retain(is_unnamed);
         self.assumptions.reliable.retain(is_unnamed);
-        if names(FaultKind::Intervention) {
-            self.assumptions.excluded.clear();
-        }
+        let kind_of = |key| if key == DUPLICATES { FaultKind::Duplicate } else { FaultKind::Intervention };
+        self.assumptions.excluded.retain(|key| !names(kind_of(*key)));
 
         // A crash that is chosen without a restart may be permanent.
         if restarts.is_empty() && (names(FaultKind::Crash) || names(FaultKind::PowerLoss)) {
@@ -94,9 +101,12 @@ impl FaultSpace {
         self.assumptions.clients.contains(node)
     }
 
-    /// How many faults these are. Recoveries, postponements, preemptions and the first actions are free.
+    /// How many faults these are. Recoveries, postponements, preemptions, the order in which a paused node resumes and the
+    /// first actions are free.
     pub fn count(&self, faults: &[Fault]) -> u8 {
-        let is_free = |fault: &Fault| fault.is_recovery() || self.is_postponement(fault) || is_preemption(fault);
+        let is_free = |fault: &Fault| {
+            fault.is_recovery() || self.is_postponement(fault) || is_preemption(fault) || orders_inbox(fault, faults)
+        };
         let counted = faults.iter().filter(|fault| !is_free(fault)).count();
         let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));
         let free = faults.iter().filter(is_action).count().min(self.free_actions.into());

@@ -1,5 +1,5 @@
 //! Message delivery. A partition drops datagrams; connections are FIFO, buffer during a partition and break on a
-//! timeout. A delayed message of a connection pool leaves that order.
+//! timeout. A message of a connection pool leaves that order if it is delayed, or waits at a paused server.
 
 use super::enabled::StateView;
 use super::name::{CounterKey, MessageName};
@@ -38,6 +38,9 @@ impl World {
                 // It is counted already if an earlier pause put it into the inbox.
                 flight.arrived = flight.copies.min(flight.arrived + 1);
                 self.runtimes[to.index()].inbox.push((due, Action::Deliver(index)));
+                if self.waits_on_own_connection(index) {
+                    self.take_off_connection(index);
+                }
             }
             Delivery::Arrives if is_early => self.detach(index),
             Delivery::Arrives => {
@@ -57,16 +60,79 @@ impl World {
 
     /// Takes a delayed message off its connection, so that later ones overtake it. This records no step.
     fn detach(&mut self, index: MessageIndex) {
-        let Some(mut flight) = self.flights.get(&index).cloned() else { return };
+        let Some(flight) = self.flights.get_mut(&index) else { return };
         let Lateness::Until(until) = flight.lateness else { return };
-        self.remove_copy(index);
+        flight.arrived = 0;
+        self.event_queue.insert(Due::message(until, &flight.name, 0), Action::Deliver(index));
+        self.take_off_connection(index);
+    }
 
+    /// From now on nothing waits for the message, and only a crash of its receiver loses it.
+    fn take_off_connection(&mut self, index: MessageIndex) {
+        let Some(mut flight) = self.flights.get(&index).cloned() else { return };
         let MessageName { from, to, .. } = flight.name;
+        if let Some(channel) = self.network.channels.get_mut(&(from, to)) {
+            channel.queue.retain(|other| *other != index);
+        }
         if let Some(payload) = self.node_mut(to).detach(from, &*flight.payload) {
             flight.payload = payload;
         }
-        self.event_queue.insert(Due::message(until, &flight.name, 0), Action::Deliver(index));
-        self.flights.insert(index, Flight { connected: false, arrived: 0, lateness: Lateness::Detached, ..flight });
+        self.flights.insert(index, Flight { connected: false, lateness: Lateness::Detached, ..flight });
+    }
+
+    /// Whether a request in a paused server's inbox has come on a connection of its own. A server that resumes serves those
+    /// in any order.
+    fn waits_on_own_connection(&self, index: MessageIndex) -> bool {
+        let Some(Flight { name, payload, lateness: Lateness::None, .. }) = self.flights.get(&index) else {
+            return false;
+        };
+        let sender = &self.nodes[name.from.index()];
+        self.head_of(name.from, name.to) == Some(index)
+            && sender.outlives_connection(name.to, &**payload)
+            && sender.is_pooled(name.to, &**payload)
+    }
+
+    fn head_of(&self, from: NodeId, to: NodeId) -> Option<MessageIndex> {
+        self.network.channels.get(&(from, to))?.queue.front().copied()
+    }
+
+    /// Keeps the oldest request of an ordered connection that is closing, if it is late or waits at a paused server. It can
+    /// then land after the requests of the client's next connection.
+    fn keep_oldest_request(&mut self, client: NodeId, server: NodeId) {
+        let Some(index) = self.head_of(client, server).filter(|_| self.status(server) != Status::Down) else { return };
+        let Some(flight) = self.flights.get(&index) else { return };
+        let sender = &self.nodes[client.index()];
+        if !sender.outlives_connection(server, &*flight.payload) || sender.is_pooled(server, &*flight.payload) {
+            return;
+        }
+
+        if flight.arrived > 0 || self.has_late_request(client, server) {
+            self.take_off_connection(index);
+        }
+    }
+
+    /// Whether the oldest request of an ordered connection is still delayed.
+    fn has_late_request(&self, client: NodeId, server: NodeId) -> bool {
+        let Some(index) = self.head_of(client, server) else { return false };
+        self.flights.get(&index).is_some_and(|it| it.lateness == Lateness::InOrder && it.earliest > self.now)
+            && self.event_queue.values().any(|action| *action == Action::Deliver(index))
+    }
+
+    /// Starts the timeouts of the connections that a partition cuts while they are in use but silent: those with an open
+    /// transaction or a late request. Keepalive or an idle timeout ends them although nothing is sent.
+    pub(super) fn time_out_sessions(&mut self) {
+        let connections: Vec<(NodeId, NodeId)> = self.network.channels.keys().copied().collect();
+        for (client, server) in connections {
+            if !self.nodes[server.index()].has_session(client) && !self.has_late_request(client, server) {
+                continue;
+            }
+            for (from, to) in [(client, server), (server, client)] {
+                if self.network.is_cut(from, to) {
+                    self.network.channels.entry((from, to)).or_default();
+                    self.hold(from, to);
+                }
+            }
+        }
     }
 
     /// Drops the detached messages for a node that has crashed.
@@ -218,6 +284,8 @@ impl World {
 
     /// Closes a connection and drops its in-flight messages.
     fn close(&mut self, one: NodeId, other: NodeId, recorder: &mut dyn Recorder) {
+        self.keep_oldest_request(one, other);
+        self.keep_oldest_request(other, one);
         let lost = self.network.close(one, other);
         for &index in &lost {
             if let Some(flight) = self.flights.remove(&index) {

@@ -78,8 +78,10 @@ impl World {
                 let flight = &self.flights[index];
                 self.hash_message(flight, hasher);
                 hasher.number(u64::from(flight.arrived));
-                if let Lateness::Until(until) = flight.lateness {
-                    hasher.number(until.since(self.now).as_micros());
+                match flight.lateness {
+                    Lateness::Until(until) => drop(hasher.number(until.since(self.now).as_micros())),
+                    Lateness::InOrder => drop(hasher.text("in order")),
+                    Lateness::None | Lateness::Detached => {}
                 }
             }
         }

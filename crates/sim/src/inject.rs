@@ -35,6 +35,7 @@ impl World {
             }
             Fault::Partition { groups, one_way, .. } => {
                 self.network.cut(index, groups, *one_way);
+                self.time_out_sessions();
                 let first = groups.first().and_then(|group| group.first()).copied().unwrap_or(NodeId(0));
                 self.step(first, StepKind::Strike(index), recorder);
                 true

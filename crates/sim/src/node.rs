@@ -61,6 +61,14 @@ pub trait Node: Send + Sync {
     fn detach(&mut self, _from: NodeId, _message: &dyn Payload) -> Option<Arc<dyn Payload>> {
         None
     }
+    /// Whether its receiver can still execute a request that it sends, after their connection has closed.
+    fn outlives_connection(&self, _to: NodeId, _message: &dyn Payload) -> bool {
+        false
+    }
+    /// Whether it has a session for this client, which a partition ends even if nothing is sent.
+    fn has_session(&self, _client: NodeId) -> bool {
+        false
+    }
     /// What properties can see of it.
     fn visibility(&self) -> Visibility {
         Visibility::Steps

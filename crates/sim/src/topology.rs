@@ -34,7 +34,7 @@ pub struct NodeSpec {
 }
 
 /// The default for [`Topology::connection_timeout`].
-const CONNECTION_TIMEOUT: Span = Span::seconds(30);
+pub const CONNECTION_TIMEOUT: Span = Span::seconds(30);
 
 impl Topology {
     /// A topology in which all links have the same latency distribution.

@@ -195,9 +195,12 @@ impl World {
 
         let plain = self.now + self.network.latency(self.seed, &name, 0);
         let delayed = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
-        let is_late = connected && delayed > plain && self.nodes[from.index()].is_pooled(to, &*payload);
-        let lateness = if is_late { Lateness::Until(delayed) } else { Lateness::None };
-        let earliest = if is_late { plain } else { delayed };
+        let sender = &self.nodes[from.index()];
+        let (lateness, earliest) = match connected && delayed > plain {
+            true if sender.is_pooled(to, &*payload) => (Lateness::Until(delayed), plain),
+            true if sender.outlives_connection(to, &*payload) => (Lateness::InOrder, delayed),
+            _ => (Lateness::None, delayed),
+        };
         let (due, loss) = if connected {
             self.enqueue(from, to, index, earliest)
         } else if message_faults.dropped.is_some() {

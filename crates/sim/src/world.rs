@@ -78,12 +78,14 @@ pub(super) struct Flight {
     pub lateness: Lateness,
 }
 
-/// How a delay affects a [pooled](Node::is_pooled) message.
+/// How a delay affects a message on a connection.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Lateness {
-    /// It is not delayed, or not pooled.
+    /// It is not delayed, or it holds up later messages and is lost with them.
     None,
-    /// It keeps its place until it would arrive, and is then detached until this instant.
+    /// It holds up later messages, but [outlives](Node::outlives_connection) its connection.
+    InOrder,
+    /// It is [pooled](Node::is_pooled). It keeps its place until it would arrive, and is then detached until this instant.
     Until(Instant),
     /// Nothing waits for it, and only a crash of its receiver loses it.
     Detached,

@@ -6,6 +6,7 @@
 
 mod client;
 mod cluster;
+mod connections;
 mod examples;
 mod exports;
 mod late_requests;

@@ -9,7 +9,7 @@ use crate::{Failure, open_searchable, sql, steps};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, code_of, link_of_source, marks};
+use faultline_scenario::program::{Error, code_of, link_of_source, marks, unmodelled};
 use faultline_search::Verdicts;
 use faultline_search::brief::Brief;
 use faultline_search::verdicts::Row;
@@ -163,6 +163,11 @@ impl Compiled {
     fn search(&self, properties: &[&str], options: &Options, catalogue: Catalogue) -> Result<Findings, Failure> {
         let searched = Searched::of(&request(&self.link, properties, options)?, catalogue)?;
         let verdicts = &searched.report.verdicts;
+        if let Some(error) = unmodelled(&self.link.scenario).filter(|_| !verdicts.has_violation()) {
+            let line = self.shift + usize::from(error.line);
+            return Err(Failure::Lines(vec![(line, format!("line {line}: {}", error.message))]));
+        }
+
         let mut text = Vec::new();
         searched.write(options.is_verbose, catalogue, &mut text)?;
         if self.shift > 0 {

@@ -104,7 +104,7 @@ impl<'a> Request<'a> {
         let name = heap.owned(value)?;
         let position = tables(&spec.fields, &unset).position(|(field, _)| module.name(field.name) == name);
         position.ok_or_else(|| match unmodelled::table(&name) {
-            Some(message) => heap.limit(message),
+            Some(message) => heap.unmodelled(message),
             None => spec.unknown_field(module, &heap.shown(value)),
         })
     }

@@ -19,15 +19,15 @@ class Redis(Node):
         self._expire()
         return self.data.get(key)
 
-    def set(self, key, value, nx=False, px=None, ex=None):
+    def set(self, key, value, nx=False, px=None, ex=None, xx=False):
         key = self._spelling(key, self.data)
         self._check_writable()
-        if ex is not None and px is not None:
+        if (ex is not None and px is not None) or (nx and xx):
             raise Failed("ERR syntax error")
         px = self._milliseconds(px) if ex is None else self._seconds(ex)
         if px is not None and px <= ms(0):
             raise Failed("ERR invalid expire time in 'set' command")
-        if nx and key in self.data:
+        if nx if key in self.data else xx:
             return False
         self.data[key] = value
         self.expires.pop(key, None)
@@ -154,6 +154,10 @@ class Redis(Node):
     def zrangebyscore(self, key, low=None, high=None, limit=None):
         if limit is not None and limit < 0:
             limit = None
+        if low == "-inf":
+            low = None
+        if high in ("+inf", "inf"):
+            high = None
         pairs = self._ranked(key)
         return [own for score, own in pairs if (low is None or low <= score) and (high is None or score <= high)][:limit]
 

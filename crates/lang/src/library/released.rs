@@ -10,7 +10,7 @@ impl Component {
                                           advisory_lock shared session try_advisory_lock advisory_unlock \
                                           ex decr amount incrby decrby expire time ttl exists setnx setex sadd srem \
                                           sismember smembers scard pipeline transaction multi commands _apply command \
-                                          _seconds _milliseconds _pairs _members _member";
+                                          _seconds _milliseconds _pairs _members _member xx";
 
     /// The names that its released source declared. They get the first symbols, and the program's names the next.
     pub(crate) fn released_names(self) -> impl Iterator<Item = &'static str> {
@@ -39,6 +39,11 @@ impl Component {
             (Component::Database, "begin") | (Component::Queue, "publish") => Some(1),
             _ => None,
         }
+    }
+
+    /// The same for a command that a pipeline queues.
+    pub(crate) fn released_queued_parameters(method: &str) -> Option<usize> {
+        (method == "set").then_some(5)
     }
 
     /// How many durable fields it had. The later ones are packed only up to the last that is not empty.

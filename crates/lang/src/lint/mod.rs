@@ -3,6 +3,7 @@
 mod definitions;
 pub(crate) mod literals;
 mod properties;
+mod redis;
 mod statements;
 
 use crate::bytecode::Module;
@@ -30,6 +31,7 @@ impl Lints {
         let mut warnings = Vec::new();
         properties::check(&block, &mut warnings);
         statements::check(&block, &mut warnings);
+        redis::check(&block, &mut warnings);
         warnings.append(&mut unused);
         literals::check(&block, &mut warnings);
 

@@ -3,7 +3,7 @@
 use super::database::{self, Input};
 use super::turn::{Turn, between_tasks};
 use super::{Body, Call, Message, Quorum, TimerKind, Wait};
-use crate::bytecode::Symbol;
+use crate::bytecode::{Class, Symbol};
 use crate::database::unmodelled;
 use crate::error::{Location, Result};
 use crate::library::{Component, default_timeout};
@@ -71,14 +71,14 @@ impl Turn<'_> {
 
         // A call to the node itself gets here only with `wait=False`, and starts a background task.
         if receiver == Value::Node(me) {
-            let arguments = self.bind(heap, me, method, &arguments)?;
+            let arguments = self.bind(heap, me, method, &arguments, line)?;
             let sender = self.process.tasks[self.current].sender;
             return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
         }
 
         let call = (waits && callees != 0).then(|| self.process.next_call());
         for callee in members(callees) {
-            let arguments = heap.pack(&self.bind(heap, callee, method, &arguments)?, Destination::Message)?;
+            let arguments = heap.pack(&self.bind(heap, callee, method, &arguments, line)?, Destination::Message)?;
             self.send(heap, callee, Message { method, body: Body::Request { call, arguments, line } })?;
         }
 
@@ -117,23 +117,11 @@ impl Turn<'_> {
     }
 
     /// Binds at the caller, so that a mistake is reported on its line.
-    fn bind(&self, heap: &Heap, callee: u8, method: Symbol, arguments: &Arguments) -> Outcome<Values> {
+    fn bind(&self, heap: &Heap, callee: u8, method: Symbol, arguments: &Arguments, line: u16) -> Outcome<Values> {
         let module = &*self.system.module;
         let class = self.system.class(callee);
 
-        // A statement or a clause that `Database` lacks is a limit of the model, and no mistake of the design.
-        let is_database = class.component == Some(Component::Database);
-        let function = class
-            .find_method(module, method, Location::START)
-            .map_err(|error| if is_database { heap.limit(error.message) } else { Exception::fatal(error.message) })?;
-        let refusal = |mistake| {
-            let keywords: Vec<Symbol> = arguments.keywords.iter().map(|(keyword, _)| *keyword).collect();
-            let clause = is_database.then(|| unmodelled::clause(module, class, function, &keywords)).flatten();
-            clause.map_or(mistake, |message| heap.limit(message))
-        };
-        let mut values = Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() }
-            .bind(module, &module.functions[usize::from(function)])
-            .map_err(refusal)?;
+        let mut values = self.bind_in(heap, class, method, arguments, line)?;
 
         // Dropping omitted arguments keeps released digests. It loses nothing: the callee takes a missing one as
         // omitted.
@@ -142,6 +130,39 @@ impl Turn<'_> {
             values.pop();
         }
         Ok(values)
+    }
+
+    /// One value for each parameter of a class's method.
+    pub(super) fn bind_in(
+        &self,
+        heap: &Heap,
+        class: &Class,
+        method: Symbol,
+        arguments: &Arguments,
+        line: u16,
+    ) -> Outcome<Values> {
+        let module = &*self.system.module;
+        // A real client has more commands and options than a component, so a missing one is no mistake of the design.
+        let index = match class.find_method(module, method, Location::START) {
+            Ok(index) => index,
+            Err(error) if class.component.is_some() => return Err(heap.unmodelled(error.message)),
+            Err(error) => return Err(Exception::fatal(error.message)),
+        };
+        let function = &module.functions[usize::from(index)];
+        if class.component.is_some() {
+            self.system.observe_options(heap, function, &arguments.positional, line);
+        }
+
+        let given = Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() };
+        match given.bind(module, function) {
+            Err(Exception::Fatal(mismatch)) if class.component.is_some() => {
+                let keywords: Vec<Symbol> = arguments.keywords.iter().map(|(keyword, _)| *keyword).collect();
+                let is_database = class.component == Some(Component::Database);
+                let clause = is_database.then(|| unmodelled::clause(module, class, index, &keywords)).flatten();
+                Err(heap.unmodelled(clause.unwrap_or(*mismatch)))
+            }
+            bound => bound,
+        }
     }
 
     pub(super) fn transaction(&self, database: u8, number: u32) -> Outcome<Value> {

@@ -90,8 +90,7 @@ impl Turn<'_> {
             Input::Timer(session, TimerKind::Sleep) => database.advance(session, &mut effects),
             Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
             Input::Disconnected(client) => {
-                let is_closed = |it: &Session| database::client(*it) == client && !self.process.pool.awaits_commit(*it);
-                let sessions: Vec<Session> = database.transactions().filter(is_closed).collect();
+                let sessions: Vec<Session> = self.process.pool.sessions_of(&database, client).collect();
                 sessions.into_iter().for_each(|session| database.close(session, &mut effects));
             }
         }

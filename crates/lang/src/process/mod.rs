@@ -146,6 +146,8 @@ pub struct Report {
     pub printed: Vec<String>,
     /// Whether no task was waiting for this event.
     pub is_ignored: bool,
+    /// Whether the node has stopped at a feature that the components do not model.
+    pub is_unmodelled: bool,
     pub reads_clock: bool,
     pub used_time: Option<UsedTime>,
     /// The largest magnitude of an integer that it has used. A limit on retries is no larger.

@@ -3,14 +3,14 @@
 use super::turn::Turn;
 use super::{Body, Message};
 use crate::bytecode::Symbol;
-use crate::error::Location;
 use crate::library::Component;
 use crate::limits;
 use crate::runtime::arguments::Arguments;
-use crate::runtime::exception::{Exception, Outcome};
+use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use crate::system::System;
+use faultline_text::Text;
 
 const MULTI: &str = "multi";
 
@@ -36,10 +36,10 @@ impl Turn<'_> {
 
         let is_atomic = arguments.positional.first().copied().unwrap_or(arguments.take(module, "transaction"));
         if !matches!(is_atomic, Value::Unset | Value::Bool(true)) {
-            fatal!(
+            return Err(heap.unmodelled(Text::new(
                 "A pipeline is modelled only as MULTI. Write pipeline() without arguments, or send the commands one by one.",
-                "pipeline 只按 MULTI 建模。请写成不带参数的 pipeline()，或逐条发送命令。"
-            );
+                "pipeline 只按 MULTI 建模。请写成不带参数的 pipeline()，或逐条发送命令。",
+            )));
         }
         heap.object(Kind::Pipeline, vec![receiver]).map(Some)
     }
@@ -64,15 +64,17 @@ impl Turn<'_> {
                 arguments.positional.insert(0, heap.object(Kind::List, commands)?);
                 return self.request(heap, Value::Node(redis), multi, arguments, line);
             }
-            "watch" => fatal!(
+            "watch" => return Err(heap.unmodelled(Text::new(
                 "WATCH is not modelled. Use delete_if or expire_if, or write the script as a method of a node of your own.",
-                "WATCH 未建模。请使用 delete_if 或 expire_if，或把脚本写成自定义节点的方法。"
-            ),
+                "WATCH 未建模。请使用 delete_if 或 expire_if，或把脚本写成自定义节点的方法。",
+            ))),
             MULTI | "pipeline" => {}
             name => {
-                let function = self.system.class(redis).find_method(module, method, Location::START);
-                let function = function.map_err(|error| Exception::fatal(error.message))?;
-                let values = arguments.bind(module, &module.functions[usize::from(function)])?;
+                let mut values = self.bind_in(heap, self.system.class(redis), method, &arguments, line)?;
+                let released = Component::released_queued_parameters(name).unwrap_or(usize::MAX);
+                while values.len() > released && values.last() == Some(&Value::Unset) {
+                    values.pop();
+                }
                 let command = [heap.string(name)?].into_iter().chain(values).collect();
                 let command = heap.object(Kind::Tuple, command)?;
                 heap.items_mut(pipeline)?.push(command);

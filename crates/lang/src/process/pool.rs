@@ -56,6 +56,14 @@ impl System {
         self.component(server).is_some() && self.component(client).is_none() && !is_ordered
     }
 
+    /// Whether a component can still execute a client's request once their connection has closed.
+    pub fn outlives_connection(&self, message: &Message, from: u8, to: u8) -> bool {
+        let Body::Request { call, .. } = message.body else { return false };
+        self.component(to).is_some()
+            && self.component(from).is_none()
+            && (call.is_some() || !self.is_in_transaction(message, to))
+    }
+
     /// Whether a request is a statement of a transaction, and not yet bound to its session.
     pub fn is_in_transaction(&self, message: &Message, to: u8) -> bool {
         self.transaction_of(message, to).is_some_and(|number| number & BOUND == 0)
@@ -112,6 +120,11 @@ impl Process {
         self.pool.0.iter().filter(|it| !it.is_commit).count()
     }
 
+    /// Whether it is a `Database` with a transaction that ends if this client disconnects.
+    pub fn has_session(&self, client: u8) -> bool {
+        self.database().is_some_and(|database| self.pool.sessions_of(database, client).next().is_some())
+    }
+
     /// Keeps a transaction open for a statement that will arrive late. Returns that statement, bound to its session, or `None`
     /// for any other message.
     pub fn detach(&mut self, system: &System, from: u8, message: &Message) -> Option<Message> {
@@ -152,8 +165,13 @@ impl Pool {
         Route { session: session.unwrap_or(first), is_closed: false }
     }
 
+    /// The transactions that end if this client disconnects.
+    pub fn sessions_of(&self, database: &Database, client: u8) -> impl Iterator<Item = Session> {
+        database.transactions().filter(move |it| database::client(*it) == client && !self.awaits_commit(*it))
+    }
+
     /// Whether a session outlasts its client, because its `COMMIT` was sent before the connection closed.
-    pub fn awaits_commit(&self, session: Session) -> bool {
+    fn awaits_commit(&self, session: Session) -> bool {
         self.0.iter().any(|it| it.session == session && it.is_commit)
     }
 

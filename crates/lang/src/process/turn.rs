@@ -77,7 +77,8 @@ pub(super) fn take(system: &System, process: &mut Process, event: Event, now: i6
         }
 
         // A failed event sends nothing, writes nothing and sets no timer.
-        report = Report { lines: report.lines, printed: report.printed, ..Report::default() };
+        let is_unmodelled = machine.heap.is_unmodelled.get();
+        report = Report { lines: report.lines, printed: report.printed, is_unmodelled, ..Report::default() };
         process.error = Some(error.into());
         process.tasks = Vec::new();
         process.is_at_limit = machine.heap.has_reached_limit();

@@ -20,6 +20,8 @@ pub struct Heap<'a> {
     steps_left: Cell<u32>,
     steps_granted: u32,
     has_reached_limit: Cell<bool>,
+    /// Whether that limit is a feature which the components do not model.
+    pub is_unmodelled: Cell<bool>,
     /// Whether one of the program's tasks is running. Only then are too many steps or levels an endless loop or recursion.
     pub runs_own_task: bool,
     /// The distinct positive durations that have been computed, in microseconds.
@@ -52,6 +54,7 @@ impl<'a> Heap<'a> {
             steps_left: steps_granted.into(),
             steps_granted,
             has_reached_limit: Cell::new(false),
+            is_unmodelled: Cell::new(false),
             runs_own_task: false,
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
@@ -83,6 +86,12 @@ impl<'a> Heap<'a> {
     pub fn limit(&self, message: Text) -> Exception {
         self.has_reached_limit.set(true);
         Exception::fatal(message)
+    }
+
+    /// The error for something that the real product has and its model lacks. It is an input error, and no violation.
+    pub fn unmodelled(&self, message: Text) -> Exception {
+        self.is_unmodelled.set(true);
+        self.limit(message)
     }
 
     pub fn has_reached_limit(&self) -> bool {

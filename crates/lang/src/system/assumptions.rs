@@ -7,7 +7,8 @@ use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::Value;
 
-const OPTIONS: [&str; 8] = ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks", "ordered"];
+const OPTIONS: [&str; 9] =
+    ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks", "ordered", "duplicates"];
 
 /// The arguments of `assume`. Durations are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,11 +22,13 @@ pub struct Assumed {
     pub has_synchronized_clocks: bool,
     /// The clients that keep one connection to each component, and the components to which every client does.
     pub ordered: Vec<u8>,
+    /// Whether the network delivers each message at most once.
+    pub excludes_duplicates: bool,
 }
 
 impl Assumed {
     pub(super) fn read(module: &Module, heap: &mut Heap, mut arguments: Arguments) -> Outcome<Assumed> {
-        let [faults, actions, stops, reliable, pause_max, delay_max, clocks, ordered] =
+        let [faults, actions, stops, reliable, pause_max, delay_max, clocks, ordered, duplicates] =
             OPTIONS.map(|name| arguments.take(module, name));
         let options = OPTIONS.join(", ");
         if let Some((keyword, _)) = arguments.keywords.first() {
@@ -56,6 +59,14 @@ impl Assumed {
             stops: given(stops).map_or(Ok(0), |value| count(heap, value, "stops"))?,
             reliable,
             ordered,
+            excludes_duplicates: match given(duplicates) {
+                None => false,
+                Some(Value::Bool(allowed)) => !allowed,
+                Some(_) => fatal!(
+                    "“duplicates” is True or False, as in assume(duplicates=False).",
+                    "duplicates 只能是 True 或 False，如 assume(duplicates=False)。"
+                ),
+            },
             pause_max: given(pause_max).map(|value| heap.delay(value)).transpose()?,
             delay_max: given(delay_max).map(|value| heap.delay(value)).transpose()?,
             has_synchronized_clocks: given(clocks).map_or(Ok(false), |value| is_synchronized(heap, value))?,

@@ -196,10 +196,10 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
         for (key, value) in link.scenario.implied_values().into_iter().filter(|(key, _)| !seen.contains(key)) {
             link.scenario.values.set(key, value);
         }
-        if let Some(implied) =
-            program::implied_connections(&link.scenario).filter(|_| !seen.contains(&program::CONNECTIONS))
-        {
-            link.scenario.values.set(program::CONNECTIONS, implied);
+        for (key, implied) in program::IMPLIED {
+            if let Some(value) = implied(&link.scenario).filter(|_| !seen.contains(&key)) {
+                link.scenario.values.set(key, value);
+            }
         }
     } else if let Some(spec) = link.entry {
         link.scenario.faults = faults_of(spec, &notation);

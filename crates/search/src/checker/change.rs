@@ -301,6 +301,7 @@ impl<'a> Change<'a> {
             }
             Injection::Partition(cut) => {
                 self.hold(Hold::Partition(cut), self.model.space.faults.assumptions.delay_max);
+                self.time_out_sessions();
                 self.show(self.model.space.cut(cut).sides[0][0], StepKind::Strike(0), None);
             }
             Injection::Drop(message) => self.lose(message, Loss::Dropped),
@@ -326,6 +327,15 @@ impl<'a> Change<'a> {
             Injection::Drift(node) => self.state.drifting |= 1 << node.0,
         }
         Some(())
+    }
+
+    /// Starts the timeouts of the sessions that a partition separates from their clients.
+    fn time_out_sessions(&mut self) {
+        for (from, to) in self.state.session_links(self.model) {
+            if self.state.is_cut(&self.model.space, from, to) {
+                self.set(Key::Deadline(Deadline::Break { from, to }), self.model.space.topology.connection_timeout, 0);
+            }
+        }
     }
 
     fn hold(&mut self, hold: Hold, longest: Option<Span>) {
@@ -435,11 +445,21 @@ impl<'a> Change<'a> {
     fn close(&mut self, one: NodeId, other: NodeId) {
         let ends = (one.min(other), one.max(other));
         self.state.network.unmark(|state, node, peer| state == Connection::Open && (node, peer) == ends);
+        self.keep_oldest_request(one, other);
+        self.keep_oldest_request(other, one);
         while let Some((message, _)) = { self.state.network.in_flight().find(|(_, it)| it.is_between(one, other)) } {
             self.lose(message, Loss::ConnectionBroken);
         }
         self.remove(Key::Deadline(Deadline::Break { from: one, to: other }));
         self.remove(Key::Deadline(Deadline::Break { from: other, to: one }));
+    }
+
+    /// Keeps the oldest request of an ordered connection that is closing, if it is late or waits at a paused server.
+    fn keep_oldest_request(&mut self, client: NodeId, server: NodeId) {
+        let Some((message, flight)) = self.state.oldest_request(self.model, client, server) else { return };
+        if (flight.hold.is_some() || flight.has_arrived) && !self.state.is_down(server) {
+            self.detach(message);
+        }
     }
 
     fn lose_doomed(&mut self, message: InFlight) {
@@ -475,7 +495,7 @@ impl<'a> Change<'a> {
     /// Ends the delays of messages that are gone, and starts the timeouts of connections that a partition now blocks.
     fn settle(&mut self) {
         if !self.state.holds.is_empty() {
-            self.detach_delayed();
+            self.detach_pooled();
         }
 
         let mut is_partitioned = false;
@@ -509,17 +529,20 @@ impl<'a> Change<'a> {
         }
     }
 
-    /// Takes each delayed pooled message off its connection, once it would otherwise arrive.
-    fn detach_delayed(&mut self) {
-        let state = &mut *self.state;
+    /// Takes each pooled message off its connection, once it is late or waits at a paused server.
+    fn detach_pooled(&mut self) {
         while let Some(message) =
-            { state.network.in_flight().map(|(it, _)| it).find(|it| state.can_detach(&self.model.space, *it)) }
+            { self.state.network.in_flight().map(|(it, _)| it).find(|it| self.state.can_detach(self.model, *it)) }
         {
-            let flight = &mut state.network.flights[usize::from(message.index)];
-            let local = &mut state.locals[message.to.index()];
-            (*local, flight.message) = self.model.tables.after_detachment(*local, flight.message);
-            *flight = Flight { is_connected: false, order: Order::Detached, has_arrived: false, ..*flight };
+            self.detach(message);
         }
+    }
+
+    fn detach(&mut self, message: InFlight) {
+        let flight = &mut self.state.network.flights[usize::from(message.index)];
+        let local = &mut self.state.locals[message.to.index()];
+        (*local, flight.message) = self.model.tables.after_detachment(*local, flight.message);
+        *flight = Flight { is_connected: false, order: Order::Detached, has_arrived: false, ..*flight };
     }
 
     /// Only a crash makes it matter which connections are open. Only another fault, or one that affects its connection, makes

@@ -24,6 +24,7 @@ mod model;
 mod monitors;
 mod moves;
 mod network;
+mod path;
 mod proof;
 mod reduction;
 mod replay;
@@ -36,7 +37,7 @@ mod transitions;
 mod ttl;
 mod zone;
 
-pub(crate) use proof::Proof;
+pub(crate) use proof::{Exclusion, Proof};
 
 use crate::counterexample::Found;
 use crate::fault_space::FaultSpace;
@@ -119,6 +120,8 @@ pub(crate) struct Conclusion {
     pub is_reached: bool,
     /// Why it may be violated although there is no counterexample.
     pub doubt: Option<Text>,
+    /// The violating path that no timed run reproduces, in words.
+    pub path: Option<Text>,
     failed_replays: u8,
 }
 
@@ -558,18 +561,16 @@ impl Checker {
             return self.is_outdated;
         }
 
-        let mut has_folded = false;
-        let found = (path.len() <= PATH_MAX).then(|| {
-            let initial = self.model.initial(&self.properties, self.level.faults);
-            let moves = self.moves(initial.clone(), &path);
+        let initial = self.model.initial(&self.properties, self.level.faults);
+        let moves = self.moves(initial.clone(), &path[..path.len().min(PATH_MAX)]);
+        let had_folded = std::mem::take(&mut self.model.seen.has_folded_retries);
+        let script = replay::script(&mut self.model, initial, &moves);
+        let has_folded = self.model.seen.has_folded_retries;
+        self.model.seen.has_folded_retries |= had_folded;
 
-            let had_folded = std::mem::take(&mut self.model.seen.has_folded_retries);
-            let found = replay::counterexample(&mut self.model, initial, &moves, self.properties[index], ending);
-            has_folded = self.model.seen.has_folded_retries;
-            self.model.seen.has_folded_retries |= had_folded;
-            found
-        });
-        let found = found.flatten();
+        let whole = script.as_ref().filter(|_| path.len() <= PATH_MAX);
+        let found =
+            whole.and_then(|script| replay::counterexample(&self.model, script, self.properties[index], ending));
 
         // The path may only have lost a message that it took for a retry, or have an impossible expiry.
         if found.is_none() && ((has_folded && self.raise_retries()) || self.give_up_deadlines()) {
@@ -583,6 +584,11 @@ impl Checker {
             "the model checker found a violation that no timed run reproduces",
             "模型检查发现了违反，但未能在带时间的运行中复现",
         ));
+        // The first path is the shortest.
+        result.path = match found {
+            Some(_) => None,
+            None => result.path.take().or_else(|| Some(path::described(&script?, &self.model.space))),
+        };
         self.open[index] = found.is_none() && result.failed_replays < REPLAYS_MAX;
         result.counterexample = found;
         !self.open[index]

@@ -35,7 +35,7 @@ pub(super) enum Order {
     /// The same once its task has given up. It keeps its place unless it is delayed.
     Abandoned,
     Free,
-    /// A delay has taken it off its connection. Only a crash of its receiver loses it.
+    /// It has left its connection. Only a crash of its receiver loses it.
     Detached,
 }
 
@@ -105,7 +105,7 @@ impl Network {
     }
 
     /// The messages that were sent on its connection before it, in the same direction.
-    fn sent_before(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
+    pub fn sent_before(&self, message: InFlight) -> impl Iterator<Item = &Flight> {
         let end = if self.flight(message).is_connected { usize::from(message.index) } else { 0 };
         self.flights[..end].iter().filter(move |it| it.is_connected && (it.from, it.to) == (message.from, message.to))
     }

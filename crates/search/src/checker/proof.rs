@@ -38,12 +38,36 @@ impl Proof {
         }
     }
 
-    /// The runs inside the assumptions that it does not cover, as nouns.
+    /// The runs inside the assumptions that it does not cover.
+    pub fn excluded(&self) -> Vec<Exclusion> {
+        let slow_links = self.omits_slow_links.then_some(Exclusion::SlowLinks);
+        let disk_stalls = self.omits_disk_stalls.then_some(Exclusion::DiskStalls);
+        let drift = self.omits_drift.then_some(Exclusion::Drift);
+        [slow_links, disk_stalls, drift, self.retries_max.map(Exclusion::Retries)].into_iter().flatten().collect()
+    }
+
+    /// The same as nouns.
     pub fn exclusions(&self) -> Vec<Text> {
-        let slow_links = self.omits_slow_links.then(|| FaultKind::SlowLink.name(2));
-        let disk_stalls = self.omits_disk_stalls.then(|| FaultKind::DiskStall.name(2));
-        let retries = self.retries_max.map(|most| say!("over {most} queued retries", "超过 {most} 个重试同时排队"));
-        let drift = self.omits_drift.then_some(Text::new("latency that adds up", "累积的延迟"));
-        [slow_links, disk_stalls, drift, retries].into_iter().flatten().collect()
+        self.excluded().into_iter().map(Exclusion::noun).collect()
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Exclusion {
+    SlowLinks,
+    DiskStalls,
+    Drift,
+    /// With the most that may wait.
+    Retries(u8),
+}
+
+impl Exclusion {
+    pub fn noun(self) -> Text {
+        match self {
+            Exclusion::SlowLinks => FaultKind::SlowLink.name(2),
+            Exclusion::DiskStalls => FaultKind::DiskStall.name(2),
+            Exclusion::Drift => Text::new("timers that drift apart as latency adds up", "延迟累积导致的定时器错位"),
+            Exclusion::Retries(most) => say!("over {most} queued retries", "超过 {most} 个重试同时排队"),
+        }
     }
 }

@@ -98,25 +98,28 @@ pub(super) fn longest_burst(scenario: &Scenario) -> Span {
     longest
 }
 
-/// A shrunk timed run that violates the property as these moves do, if one is found.
-pub(super) fn counterexample(
-    model: &mut Model,
-    initial: State,
-    moves: &[Move],
-    property: &'static Property,
-    ending: Ending,
-) -> Option<Found> {
+/// Names the events and the faults of a path.
+pub(super) fn script(model: &mut Model, initial: State, moves: &[Move]) -> Option<Script> {
     model.ordinals = Some(Ordinals::default());
     let script = ScriptWriter::new(model, initial).write(moves);
     model.ordinals = None;
-    let script = script?;
+    script
+}
 
+/// A shrunk timed run that violates the property as the script does, if one is found.
+pub(super) fn counterexample(
+    model: &Model,
+    script: &Script,
+    property: &'static Property,
+    ending: Ending,
+) -> Option<Found> {
     let space = &model.space;
     let scenario = &model.space.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let aftermath = scenario.until + Durations::of(scenario).outlasting();
     let attempt = |script: &Script, is_strict: bool| {
-        let (mut faults, end) = steered(scenario, &topology, script, is_strict.then_some(space.usual_burst))?;
+        let lateness = is_strict.then_some(space.usual_burst);
+        let (mut faults, end) = steered(scenario, &topology, script, lateness, space.faults.assumptions.delay_max)?;
         faults.iter_mut().for_each(|fault| clamp(fault, &space.faults.assumptions));
         let until = plain((end.since(Instant::START) + aftermath).times(if ending == Ending::Cycle { 2 } else { 1 }));
         let to = Some(Instant::START + scenario.until);
@@ -134,7 +137,7 @@ pub(super) fn counterexample(
             *error_ppm = -*error_ppm;
         }
     }
-    let scripts = [Some(&script), Some(&slow).filter(|slow| slow.faults != script.faults)];
+    let scripts = [Some(script), Some(&slow).filter(|slow| slow.faults != script.faults)];
 
     // The faults alone often suffice, and give the simpler counterexample.
     [false, true]

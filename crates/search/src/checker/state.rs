@@ -2,7 +2,7 @@
 
 use super::model::{BudgetId, Model};
 use super::monitors::{Monitors, Properties};
-use super::moves::{Action, Hold, InFlight, Injection};
+use super::moves::{Action, Deadline, Hold, InFlight, Injection};
 use super::network::{Connection, Flight, Network, Order};
 use super::space::{Space, contains};
 use super::tables::LocalId;
@@ -195,25 +195,70 @@ impl State {
         transit.delivery()
     }
 
-    /// Whether a pooled message would be delivered now if it were not delayed.
-    pub fn can_detach(&self, space: &Space, message: InFlight) -> bool {
+    /// Whether a pooled message leaves its connection now: it would be delivered if it were not delayed, or it is the next
+    /// request for a paused server.
+    pub fn can_detach(&self, model: &Model, message: InFlight) -> bool {
+        let space = &model.space;
         let flight = self.network.flight(message);
-        let is_delayed = flight.is_connected && flight.order != Order::Kept && flight.hold.is_some();
-        is_delayed
-            && !contains(self.starting, flight.to)
-            && self.delivery(space, message, &Flight { hold: None, ..*flight }) == Some(Action::Deliver(message))
-            && self.is_running(flight.to)
+        if !flight.is_connected || flight.order == Order::Kept {
+            return false;
+        }
+
+        if flight.hold.is_some() {
+            return !contains(self.starting, flight.to)
+                && self.is_running(flight.to)
+                && self.delivery(space, message, &Flight { hold: None, ..*flight }) == Some(Action::Deliver(message));
+        }
+        self.is_paused(flight.to)
+            && (flight.has_arrived || !self.tracks_arrivals())
+            && self.network.sent_before(message).next().is_none()
+            && self.outlives_connection(model, flight)
+    }
+
+    fn outlives_connection(&self, Model { tables, .. }: &Model, flight: &Flight) -> bool {
+        let sender = &tables.local(self.locals[flight.from.index()]).local.node;
+        sender.outlives_connection(flight.to, &*tables.message(flight.message).payload)
+    }
+
+    /// Both directions of each connection that has a transaction or a late request, unless it is closed or already timing out.
+    pub fn session_links(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
+        let mut links = SmallVec::new();
+        for (server, local) in model.space.nodes().zip(&self.locals) {
+            let node = &model.tables.local(*local).local.node;
+            for client in model.space.nodes() {
+                let has_session = node.has_session(client)
+                    && !self.network.is(Connection::HalfOpen, server, client)
+                    && !self.network.is(Connection::Closing, server, client);
+                if has_session || self.oldest_request(model, client, server).is_some_and(|(_, it)| it.hold.is_some()) {
+                    links.extend([(client, server), (server, client)]);
+                }
+            }
+        }
+        links.retain(|&mut (from, to)| !self.timing.has(Deadline::Break { from, to }));
+        links
+    }
+
+    /// That of an ordered connection, if it can outlive the connection.
+    pub fn oldest_request(&self, model: &Model, client: NodeId, server: NodeId) -> Option<(InFlight, &Flight)> {
+        let oldest = self.network.in_flight().find(|(_, it)| it.is_connected && (it.from, it.to) == (client, server));
+        oldest.filter(|(_, flight)| flight.order == Order::Kept && self.outlives_connection(model, flight))
+    }
+
+    /// Only a partition or a later fault can tell whether a message has already reached a paused node.
+    fn tracks_arrivals(&self) -> bool {
+        self.faults_left > 0 || self.holds.iter().any(|hold| matches!(hold, Hold::Partition(_)))
     }
 
     fn delivery(&self, space: &Space, message: InFlight, flight: &Flight) -> Option<Action> {
-        let Flight { from, to, is_connected, has_arrived, hold, .. } = *flight;
+        let Flight { from, to, is_connected, order, has_arrived, hold, .. } = *flight;
         match self.fate(space, message) {
             _ if hold.is_some() => None,
             Delivery::Held => None,
             // A datagram is lost as late as possible, since the fault may yet end in this instant.
             Delivery::Lost(_) if !is_connected => None,
-            // Only a later fault can tell whether the message has already arrived.
-            _ if self.is_paused(to) => (self.faults_left > 0 && !has_arrived).then_some(Action::Arrive(message)),
+            _ if self.is_paused(to) => {
+                (self.tracks_arrivals() && !has_arrived && order != Order::Detached).then_some(Action::Arrive(message))
+            }
             // A node sees its old connection close before anything arrives on the next one.
             _ if is_connected && self.network.is(Connection::HalfOpen, to, from) => None,
             _ => Some(Action::Deliver(message)),

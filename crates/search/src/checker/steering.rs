@@ -29,6 +29,7 @@ pub(super) fn steered(
     topology: &Topology,
     script: &Script,
     lateness: Option<Span>,
+    delay_max: Option<Span>,
 ) -> Option<(Vec<Fault>, Instant)> {
     let mut plan =
         Plan { faults: script.faults.clone(), instants: vec![None; script.cues.len()], actions_left: ACTIONS_MAX };
@@ -43,8 +44,15 @@ pub(super) fn steered(
     while plan.faults.len() < FAULTS_MAX {
         let until = Instant::from_micros(TIME_MAX_MICROS - 1);
         let driver = Driver::new(topology, scenario.seed, &plan.faults, until, Limits::default()).without_digest();
-        let mut attempt =
-            Attempt { plan: &mut plan, script, lateness, driver, log: Log::default(), instant: Instant::START };
+        let mut attempt = Attempt {
+            plan: &mut plan,
+            script,
+            lateness,
+            delay_max,
+            driver,
+            log: Log::default(),
+            instant: Instant::START,
+        };
         match attempt.follow() {
             Ok(()) => {
                 let end = attempt.driver.now();
@@ -76,6 +84,8 @@ struct Attempt<'a> {
     plan: &'a mut Plan,
     script: &'a Script,
     lateness: Option<Span>,
+    /// The longest delay that the assumptions allow.
+    delay_max: Option<Span>,
     driver: Driver,
     log: Log,
     /// From which the next fault is timed.
@@ -212,7 +222,7 @@ impl Attempt<'_> {
         let Some(lateness) = self.lateness else { return Ok(()) };
         let fault = match (next.action, wanted) {
             (Scheduled::Arrives(name), _) if self.is_ignored(name, position) => return Ok(()),
-            (Scheduled::Arrives(message), _) => return self.hold(message),
+            (Scheduled::Arrives(message), _) if self.can_hold(message) => return self.hold(message),
             (_, Some(wanted)) if wanted.due.since(next.due) <= lateness.times(4) + Span::millis(10) => wanted.fault(),
             (_, Some(_)) => return Err(Stop::Failed),
             (_, None) => return Ok(()),
@@ -231,6 +241,13 @@ impl Attempt<'_> {
             .iter()
             .any(|cue| [Cue::Event(Scheduled::Arrives(name)), Cue::Blocked(name)].contains(cue));
         !is_cued && !self.script.undelivered.contains(&name)
+    }
+
+    /// Whether a delay that keeps a message until now is inside the assumptions. It may have waited at a paused node for longer.
+    fn can_hold(&self, name: MessageName) -> bool {
+        let sent = self.log.trace.messages.iter().find(|sent| sent.name == name);
+        let waited = sent.map_or(Span::ZERO, |sent| self.driver.now().since(sent.due + self.delay_of(name)));
+        self.delay_max.is_none_or(|longest| waited <= longest)
     }
 
     fn hold(&mut self, message: MessageName) -> Result<(), Stop> {

@@ -299,9 +299,11 @@ impl Tables {
         next
     }
 
-    /// A node and a message for it, after a delay has detached the message.
+    /// A node and a message for it, after the message has left its connection.
     pub fn after_detachment(&mut self, id: LocalId, message: MessageId) -> (LocalId, MessageId) {
-        let MessageEntry { from, to, order: Order::Awaited | Order::Abandoned, .. } = *self.message(message) else {
+        let MessageEntry { from, to, order: Order::Kept | Order::Awaited | Order::Abandoned, .. } =
+            *self.message(message)
+        else {
             return (id, message);
         };
         if let Some(known) = self.after_detachment.get(&(id, message)) {

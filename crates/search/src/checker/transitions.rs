@@ -161,6 +161,7 @@ impl Expansion<'_> {
         if state.faults_left > 0 {
             self.withhold();
             self.duplicate();
+            self.cut_off_sessions(&waits);
         }
 
         for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
@@ -325,6 +326,23 @@ impl Expansion<'_> {
                 |cut: &u16| state.network.peers(node).any(|it| self.model.space.cut(*cut).blocks(node, it));
             for cut in self.new_cuts().filter(withholds_reset).collect::<SmallVec<[u16; 64]>>() {
                 self.inject(before, Injection::Partition(cut), &[Move::Inject(Injection::Crash(node))]);
+            }
+        }
+    }
+
+    /// A partition that withholds nothing still matters if it lasts until a session times out.
+    fn cut_off_sessions(&mut self, waits: &[Move]) {
+        let space = &self.model.space;
+        let longest = space.faults.assumptions.delay_max.map(|it| it.times(self.state.faults_left.into()));
+        if waits.is_empty() || longest.is_some_and(|it| it < space.topology.connection_timeout) {
+            return;
+        }
+
+        let links = self.state.session_links(self.model);
+        let separates = |cut: &u16| links.iter().any(|(from, to)| space.cut(*cut).blocks(*from, *to));
+        for cut in self.new_cuts().filter(separates).collect::<SmallVec<[u16; 64]>>() {
+            for wait in waits.chunks(1) {
+                self.inject(wait, Injection::Partition(cut), &[]);
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The default search's verdicts in their short form.
 
+use super::execution::Setup;
 use super::report::{ExplainedCounterexample, Status};
 use super::request::LONGER_FACTOR;
 use super::search::Search;
@@ -7,8 +8,11 @@ use crate::brief::{Brief, NextStep};
 use crate::checker::End;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::PropertyKind;
-use faultline_scenario::program::unreached_lines;
-use faultline_scenario::words::instant;
+use faultline_program::ProgramNode;
+use faultline_scenario::assumptions::Breach;
+use faultline_scenario::program::{Warning, unmodelled, unreached_lines};
+use faultline_scenario::words::{instant, span};
+use faultline_sim::fault::Fault;
 use faultline_text::{Text, counted, grouped, say};
 
 /// More faults than this are counted, and not described.
@@ -16,6 +20,14 @@ const FAULTS_DESCRIBED_MAX: usize = 2;
 const TOO_LARGE: Text = Text::new(
     "No proof: this workload has too many states with the assumed faults.",
     "未能证明：在假设的故障下，当前负载的状态太多。",
+);
+const NEEDS_DUPLICATE: Text = Text::new(
+    "It needs a duplicate. If each call arrives at most once, as one HTTP request does, write assume(duplicates=False).",
+    "该反例需要消息重复。如果每次调用最多送达一次（例如单个 HTTP 请求），请写 assume(duplicates=False)。",
+);
+const HAS_PATH: Text = Text::new(
+    "It may be a real bug. Check whether your system can take the steps of that path.",
+    "这可能是真实的 bug。请对照详情中的路径，检查你的系统是否可能按该顺序执行。",
 );
 
 impl Search {
@@ -42,12 +54,28 @@ impl Search {
 
         let cause = (!is_own_run).then(|| self.cause(found));
         let scope = cause.into_iter().chain(self.other_properties(verdicts, &run.property)).collect();
-        Brief { scope, ..Brief::new(Verdict::Violated, result) }
+        let next = self.needs_duplicated_call(found).then_some(NextStep::Change(NEEDS_DUPLICATE));
+        Brief { scope, next, ..Brief::new(Verdict::Violated, result) }
     }
 
-    fn cause(&self, ExplainedCounterexample { faults, run, .. }: &ExplainedCounterexample) -> Text {
+    fn added_faults(&self, ExplainedCounterexample { run, .. }: &ExplainedCounterexample) -> &[Fault] {
         let mut all = self.findings.0.iter().filter_map(|finding| finding.counterexample.as_ref());
-        let added = all.find(|found| found.property.id == run.property).map_or(&[][..], |found| &found.added);
+        all.find(|found| found.property.id == run.property).map_or(&[], |found| &found.added)
+    }
+
+    /// A `Queue` does deliver twice, so only the calls of a user's own nodes count.
+    fn needs_duplicated_call(&self, found: &ExplainedCounterexample) -> bool {
+        let Setup { scenario, topology, .. } = &self.setup;
+        let mut senders = self.added_faults(found).iter().filter_map(|fault| match fault {
+            Fault::Duplicate { message, .. } => ProgramNode::of(&*topology.nodes[message.from.index()].node),
+            _ => None,
+        });
+        scenario.own_source().is_some() && senders.any(|node| node.system().component(node.me).is_none())
+    }
+
+    fn cause(&self, found: &ExplainedCounterexample) -> Text {
+        let ExplainedCounterexample { faults, run, .. } = found;
+        let added = self.added_faults(found);
         // Any more only choose the order of events.
         let count = self.setup.space.count(added).min(self.setup.space.budget.in_all());
         let described = faults.iter().cloned().reduce(|all, next| say!("{all}; {next}", "{all:#}；{next:#}"));
@@ -94,6 +122,12 @@ impl Search {
 
     fn negative_result(&self, verdicts: &Verdicts) -> Brief {
         let (verdict, _) = verdicts.headline(&self.setup.scenario);
+        if let Some(Warning { line, message, .. }) = unmodelled(&self.setup.scenario) {
+            let result =
+                say!("Input error: line {line} is not modelled.", "输入有误：第 {line} 行使用了未建模的功能。");
+            return Brief { next: Some(NextStep::Change(message)), ..Brief::new(Verdict::NotChecked, result) };
+        }
+
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
         let result = match (verdict, worst, &self.untriggered) {
             (Verdict::Violated, Some((title, _)), _) => {
@@ -122,16 +156,14 @@ impl Search {
             Verdict::NotChecked | Verdict::Violated => None,
         };
         let scope = extent.into_iter().chain(self.first_beyond()).collect();
-        Brief { scope, next: self.next_step(verdict, verdicts), ..Brief::new(verdict, result) }
+        let path = self.unreproduced_path().filter(|_| verdict == Verdict::NotChecked);
+        Brief { scope, next: self.next_step(verdict, verdicts), path, ..Brief::new(verdict, result) }
     }
 
     fn proof_scope(&self, verdicts: &Verdicts) -> Option<Text> {
         let weakest = verdicts.weakest_proof()?;
         let faults = proved_faults(weakest.any_faults, weakest.verified_faults?);
-        let limits = match verdicts.rows.iter().any(|row| row.exceptions != Text::NONE) {
-            true => Text::new(", with some exceptions", "，但有例外"),
-            false => Text::NONE,
-        };
+        let limits = self.main_exceptions(verdicts.rows.iter().position(|row| row.property == weakest.property)?);
         Some(say!(
             "The proof covers this workload {faults}{limits}.",
             "证明覆盖当前负载{faults:#}的情况{}。",
@@ -161,25 +193,33 @@ impl Search {
         let faults = proved_faults(false, self.setup.space.budget.in_all());
         let from = self.planner.scope.from.map(instant);
         let after = from.map_or(Text::NONE, |from| say!(" after {from}", "{from} 之后"));
+        let gap = match self.setup.is_program() && !self.planner.has_tried_single_faults() && self.lacks_proof(1) {
+            true => Text::new(", but not every single fault", "，但未试完所有单个故障"),
+            false => Text::NONE,
+        };
         say!(
-            "{proved}Tried {runs} {faults}{after}.",
-            "{}已尝试 {number} 次运行（{}{}）。",
+            "{proved}Tried {runs} {faults}{after}{gap}.",
+            "{}已尝试 {number} 次运行（{}{}）{}。",
             proved.zh,
             after.zh,
-            faults.zh
+            faults.zh,
+            gap.zh
         )
     }
 
+    /// Hardly any design makes progress through a fault that never ends, so only the details say that.
     fn first_beyond(&self) -> Option<Text> {
         let Search { setup, findings, .. } = self;
         let condition = findings.0.iter().find_map(|finding| match (&finding.beyond, &finding.with_more_faults) {
-            (Some((_, breach)), _) => Some(breach.condition(&setup.scenario, &setup.topology)),
-            (None, Some(found)) => {
+            (Some((_, breach)), _) if !matches!(breach, Breach::NeverRestarts(_) | Breach::NeverHeals) => {
+                Some(breach.condition(&setup.scenario, &setup.topology))
+            }
+            (_, Some(found)) => {
                 let count = setup.space.count(&found.added);
                 let faults = counted(count.into(), "fault");
                 Some(say!("with {faults}", "如果发生 {count} 个故障"))
             }
-            (None, None) => None,
+            (_, None) => None,
         })?;
         Some(say!("Beyond its assumptions, it fails {condition}.", "在假设之外：{condition:#}，就有性质不成立。"))
     }
@@ -191,11 +231,34 @@ impl Search {
 
         let longer = self.can_go_further().then_some(NextStep::SearchLonger);
         match verdict {
-            Verdict::NotChecked => self.suspect_run(verdicts).map(NextStep::Change),
-            Verdict::NoViolationFound if self.status != Status::Complete => longer,
+            Verdict::NotChecked => {
+                let path = self.unreproduced_path().map(|_| HAS_PATH);
+                path.or_else(|| self.suspect_run(verdicts)).or_else(|| self.event_limit_advice()).map(NextStep::Change)
+            }
+            Verdict::NoViolationFound if self.status != Status::Complete && self.needs_only_budget() => longer,
             Verdict::NoViolationFound => self.why_no_proof(longer),
             Verdict::Verified | Verdict::Violated => None,
         }
+    }
+
+    /// Whether a larger budget is the best advice for an unfinished search. It is not if a user's program has something that
+    /// rules out a proof, or if it would neither end in one nor finish the single faults.
+    fn needs_only_budget(&self) -> bool {
+        let Some(checker) = self.checker.as_ref().filter(|_| self.setup.scenario.own_source().is_some()) else {
+            return true;
+        };
+        checker.gap().is_none() && self.planner.may_finish_single_faults_with(LONGER_FACTOR)
+    }
+
+    /// A fault outlasts the longest wait, and so does every loop that polls meanwhile.
+    fn event_limit_advice(&self) -> Option<Text> {
+        self.setup.scenario.own_source()?;
+        self.truncated.as_ref().filter(|runs| runs.is_event_limit)?;
+        let longest = span(self.durations.longest());
+        Some(say!(
+            "A loop runs too often during the longest wait, {longest}. Shorten that wait, or sleep longer in the loop.",
+            "在最长的等待（{longest}）期间，有循环执行的次数过多。请缩短该等待，或加长循环中的 sleep。"
+        ))
     }
 
     /// Whether a larger budget may find a counterexample or a proof. The sampler never runs out of runs, but memory does.

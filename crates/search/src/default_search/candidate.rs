@@ -31,6 +31,8 @@ pub(super) struct Candidate {
     pub rank: u32,
     /// Whether it goes before the others of its rank, so that a small budget does not end before it.
     pub is_promising: bool,
+    /// Whether it is one of the other [lengths](super::lengths) of a single fault.
+    pub is_other_length: bool,
 }
 
 /// The sum of the backward clock jumps. A deadline on that clock comes so much later.
@@ -65,6 +67,7 @@ impl Candidate {
             is_intermediate: false,
             rank: 0,
             is_promising: false,
+            is_other_length: false,
         }
     }
 
@@ -82,11 +85,7 @@ impl Candidate {
     ///
     /// This is a heuristic: it misses a fault that must end between two repetitions of an event.
     pub fn endings(&self, sites: &[Site], breaks: Option<Instant>, thresholds: Option<&Durations>) -> Vec<Candidate> {
-        let is_permanent = self.faults.last().is_some_and(|last| {
-            matches!(last, Fault::Partition { lasting: None, .. })
-                || recovery(last, InjectionPoint::At(self.begins)).is_some()
-        });
-
+        let is_permanent = self.is_permanent();
         let events = sites.iter().filter(|site| site.is_event() && site.rank == 0).map(|site| site.step.at);
         let flips = thresholds.into_iter().flat_map(Durations::iter).map(|threshold| self.begins + threshold + MARGIN);
         let is_within = |at: &Instant| *at > self.begins && (is_permanent || *at < self.ends);
@@ -107,6 +106,14 @@ impl Candidate {
         ordered.filter_map(ended).collect()
     }
 
+    /// Whether its last fault never ends.
+    pub fn is_permanent(&self) -> bool {
+        self.faults.last().is_some_and(|last| {
+            matches!(last, Fault::Partition { lasting: None, .. })
+                || recovery(last, InjectionPoint::At(self.begins)).is_some()
+        })
+    }
+
     /// When the last message that its faults hold up can arrive. A slow link delays even what is sent just before it heals.
     pub fn last_effect(&self) -> Instant {
         let arrivals = self.faults.iter().filter_map(|fault| match fault {
@@ -121,7 +128,8 @@ impl Candidate {
         Some(Candidate { is_open: true, ..self.ended(self.begins + longest)? })
     }
 
-    fn ended(&self, at: Instant) -> Option<Candidate> {
+    /// The same with its last fault ending at this instant.
+    pub fn ended(&self, at: Instant) -> Option<Candidate> {
         let mut faults = self.faults.clone();
         let duration = at.since(self.begins);
         match faults.last_mut()? {

@@ -2,6 +2,7 @@
 
 use super::findings::Finding;
 use super::frontier::Queue;
+use super::planner::Planner;
 use super::report::Status;
 use super::search::Search;
 use crate::verdicts::{Verdict, Verdicts};
@@ -81,9 +82,14 @@ impl Search {
 
         let all = self.setup.properties.iter().zip(&self.findings.0);
         let left = |queue: &Queue| queue.waiting as u64 + queue.dropped;
-        let kinds = self.planner.singles.queues().iter().map(|(kind, queue)| {
+        let Planner { singles, lengths, actions, .. } = &self.planner;
+        let kinds = singles.queues().iter().enumerate().map(|(index, (kind, _))| {
             let (key, name) = kind.described(self.setup.scenario.protocol);
-            KindCoverage { key, name, tried: queue.tried, left: left(queue) }
+            let [first, other, action] = [singles, lengths, actions].map(|it| &it.queues()[index].1);
+            // A proof makes the other lengths unnecessary.
+            let lengths_left = if self.is_verified() { 0 } else { left(other) };
+            let tried = first.tried + other.tried + action.tried;
+            KindCoverage { key, name, tried, left: left(first) + lengths_left + left(action) }
         });
         let pairs = || self.planner.pairs.queues().iter().map(|(_, queue)| queue);
         let scope = self.planner.scope;

@@ -11,6 +11,7 @@ use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
 use faultline_check::Property;
 use faultline_check::PropertyKind;
+use faultline_program::ProgramNode;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
@@ -22,7 +23,7 @@ use faultline_sim::node::{Node, Visibility};
 use faultline_sim::recorder::Recorder;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, NodeId, StepKind, Trace};
+use faultline_sim::trace::{Ending, NodeId, Step, StepKind, Trace};
 use faultline_text::{Text, grouped, say};
 use std::sync::Arc;
 
@@ -48,8 +49,9 @@ pub(super) struct Execution {
     /// Those that a program has evaluated.
     pub durations: Durations,
     pub reads_clock: bool,
-    /// A hash of what a program's properties read at its end.
     data: u64,
+    /// For each event of a program, a hash of the lines that it ran.
+    lines: Vec<u32>,
 }
 
 /// What all runs of a search share.
@@ -64,6 +66,9 @@ pub(super) struct Setup {
     /// Whether a clock jump can matter: for a program, whether any run so far has read a clock.
     pub reads_clock: bool,
     pub looks_beyond: bool,
+    pub plans_single_faults: bool,
+    /// Whether the plan has the other [lengths](super::lengths) of single faults.
+    pub plans_all_lengths: bool,
     from: Instant,
 }
 
@@ -97,6 +102,8 @@ impl Setup {
             limits: Limits::default(),
             space,
             looks_beyond: options.looks_beyond,
+            plans_single_faults: true,
+            plans_all_lengths: protocol.source().is_some(),
             from: request.from.unwrap_or(Instant::START),
         }
     }
@@ -159,6 +166,7 @@ impl Setup {
         let mut cycles = CycleDetector::default();
         let mut cycle = None;
         let mut reads_clock = false;
+        let mut lines = Vec::new();
 
         let ending = loop {
             let events = driver.events();
@@ -175,6 +183,7 @@ impl Setup {
                 let event = record.trace().event(events);
                 durations.step(event, driver.nodes());
                 reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
+                lines.resize(driver.events() as usize, latest_lines(&*driver.nodes()[event.node.index()]));
                 history.iter_mut().for_each(|history| history.record(event, driver.nodes()));
             }
 
@@ -201,6 +210,7 @@ impl Setup {
             durations,
             reads_clock,
             data: observed_data(driver.nodes()),
+            lines,
         }
     }
 }
@@ -208,6 +218,11 @@ impl Setup {
 fn observed_data(nodes: &[Arc<dyn Node>]) -> u64 {
     let fields = |node: &Arc<dyn Node>| if let Visibility::Fields(hash) = node.visibility() { hash } else { 0 };
     nodes.iter().map(fields).fold(0, |hash, fields| mix(hash ^ fields))
+}
+
+fn latest_lines(node: &dyn Node) -> u32 {
+    let Some(report) = ProgramNode::of(node).and_then(|node| node.report.as_ref()) else { return 0 };
+    report.lines.iter().fold(0, |hash: u32, line| hash.wrapping_mul(1_009).wrapping_add((*line).into()))
 }
 
 /// The limit that has ended a run, as a clause.
@@ -226,6 +241,20 @@ impl Execution {
 
     pub fn steps(&self) -> u64 {
         self.record.steps() as u64
+    }
+
+    /// A program's events, each with a hash of its class and of the lines that it ran.
+    pub fn code(&self) -> impl Iterator<Item = (Step, u64)> {
+        let trace = self.trace();
+        (0..).zip(&self.lines).filter_map(|(index, lines)| {
+            let step = trace.event(index);
+            Some((step, class_of(trace, step)? ^ u64::from(*lines)))
+        })
+    }
+
+    /// A hash of what a program's properties read at its end.
+    pub fn data(&self) -> u64 {
+        self.data
     }
 
     /// Equal for runs in which the same classes of steps first occur in the same order, and about as often, and whose properties

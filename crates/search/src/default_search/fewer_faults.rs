@@ -1,7 +1,7 @@
 //! The timed runs of the searches that assume fewer faults, so that assuming more never finds less.
 //!
-//! A larger number spreads the same budget over many more runs. So each smaller number that has no proof gets the plan and
-//! the samples that it would get by itself.
+//! A larger number spreads the same budget over many more runs. So each smaller number that has no proof gets the samples
+//! that it would get by itself, and the plan too if the design has actions.
 
 use super::report::Status;
 use super::search::Search;
@@ -52,7 +52,8 @@ impl Search {
         self.fewer_faults.search = Some(search).filter(|search| search.status == Status::Searching);
     }
 
-    fn lacks_proof(&self, faults: u8) -> bool {
+    /// Whether an open property is not verified with this many faults.
+    pub(super) fn lacks_proof(&self, faults: u8) -> bool {
         let is_proved = |index| self.proof(index).is_some_and(|proof| proof.faults >= faults);
         (0..).zip(self.open()).any(|(index, is_open)| is_open && !is_proved(index))
     }

@@ -100,6 +100,13 @@ impl Frontier {
         })
     }
 
+    /// Forgets the waiting candidates of some kinds, which need not be tried.
+    pub fn clear(&mut self, is_needless: impl Fn(Source) -> bool) {
+        for (_, queue) in self.0.iter_mut().filter(|(kind, _)| is_needless(*kind)) {
+            *queue = Queue { tried: queue.tried, ..Queue::default() };
+        }
+    }
+
     pub fn is_empty(&self) -> bool {
         self.0.iter().all(|(_, queue)| queue.waiting == 0)
     }

@@ -5,6 +5,7 @@
 //!
 //! - The [plan](planner) injects single faults at the steps of the scenario's own run, and derives shorter durations and
 //!   pairs from the runs that behave in a new way. It finds most bugs in milliseconds, with the simplest faults.
+//! - A program's plan then tries the other [lengths] of every single fault, before any action or pair.
 //! - The [sampler] draws random faults, and so reaches what the plan prunes.
 //! - [Long runs](long_runs) follow what never repeats a state.
 //! - An [abstraction](any_faults) tries to verify a program's invariants for any number of faults.
@@ -17,11 +18,13 @@ mod any_faults;
 mod brief;
 mod candidate;
 mod coverage;
+mod exceptions;
 mod execution;
 mod fewer_faults;
 mod findings;
 mod frontier;
 mod lasso;
+mod lengths;
 mod long_runs;
 mod planner;
 mod races;

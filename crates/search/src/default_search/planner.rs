@@ -1,8 +1,9 @@
-//! Decides which list of faults runs next: single faults, then pairs, each derived from what earlier runs did.
+//! Decides which list of faults runs next: single faults, then actions and pairs, each derived from what earlier runs did.
 
 use super::candidate::Candidate;
 use super::execution::{Execution, Setup};
 use super::frontier::Frontier;
+use super::lengths;
 use super::sites::{Site, sites};
 use super::source::Source;
 use super::target::Target;
@@ -40,6 +41,10 @@ pub(super) struct Scope {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Section {
     Singles,
+    /// The other [lengths] of a program's single faults.
+    Lengths,
+    /// A program's actions, without a fault.
+    Actions,
     Pairs,
     /// Single faults and pairs that the assumptions exclude.
     Beyond,
@@ -49,6 +54,8 @@ pub(super) struct Planner {
     pub scope: Scope,
     kinds: Vec<Source>,
     pub singles: Frontier,
+    pub lengths: Frontier,
+    pub actions: Frontier,
     pub pairs: Frontier,
     beyond: Frontier,
     /// The classes of steps in the scenario's own run.
@@ -56,6 +63,12 @@ pub(super) struct Planner {
     /// A pair is tried once for each kind and target of the first fault, and kind and site of the second.
     /// The flag says whether the workload is postponed.
     paired: BTreeSet<(Section, Source, u64, u64, bool)>,
+    /// Hashes of a program's single faults, so that no length is tried twice.
+    planned: BTreeSet<u64>,
+    /// The [effects](lengths::effect) of the faults whose other lengths are planned.
+    varied: BTreeSet<u64>,
+    /// Whether the model checker has verified every open property with one fault.
+    has_single_fault_proof: bool,
 }
 
 impl Planner {
@@ -64,18 +77,30 @@ impl Planner {
         let mut planner = Planner {
             scope,
             singles: Frontier::new(&kinds),
+            lengths: Frontier::even(&kinds),
+            actions: Frontier::even(&kinds),
             pairs: Frontier::new(&kinds),
             beyond: Frontier::even(&kinds),
             kinds,
             usual: sites.iter().map(|site| site.class).collect(),
             paired: BTreeSet::new(),
+            planned: BTreeSet::new(),
+            varied: BTreeSet::new(),
+            has_single_fault_proof: false,
         };
+
+        if !setup.plans_single_faults {
+            return planner;
+        }
 
         let target = scope.target(setup, base, &sites);
         let mut singles: Vec<_> =
             planner.kinds.iter().flat_map(|kind| target.faults(*kind)).map(|(it, _)| it).collect();
         if can_finish(setup) {
             singles.extend(target.initial_partial_partitions());
+        }
+        if setup.plans_all_lengths && setup.has_database() {
+            singles.extend(target.idle_partitions().into_iter().map(|it| Candidate { is_other_length: true, ..it }));
         }
 
         for candidate in singles.into_iter().filter(|it| scope.from.is_none_or(|from| it.begins > from)) {
@@ -87,6 +112,8 @@ impl Planner {
     fn frontier(&mut self, section: Section) -> &mut Frontier {
         match section {
             Section::Singles => &mut self.singles,
+            Section::Lengths => &mut self.lengths,
+            Section::Actions => &mut self.actions,
             Section::Pairs => &mut self.pairs,
             Section::Beyond => &mut self.beyond,
         }
@@ -99,8 +126,11 @@ impl Planner {
         }
 
         let Some(breach) = setup.space.breach(&candidate.faults) else {
-            let section = if candidate.is_pair { Section::Pairs } else { Section::Singles };
-            return self.frontier(section).push(candidate);
+            let section = section_of(setup, &candidate);
+            if self.is_needed(setup, section, &candidate) {
+                self.frontier(section).push(candidate);
+            }
+            return;
         };
 
         // A fault that is only too long is also tried at the longest duration that the assumptions allow.
@@ -111,29 +141,63 @@ impl Planner {
             self.push(setup, shorter);
         }
 
-        if setup.looks_beyond {
+        if setup.looks_beyond && !candidate.is_other_length {
             self.beyond.push(candidate);
         }
     }
 
+    /// Remembers a single fault. Another length of one is needless if it is planned already, or if a proof covers it.
+    fn is_needed(&mut self, setup: &Setup, section: Section, candidate: &Candidate) -> bool {
+        if !setup.plans_all_lengths || !matches!(section, Section::Singles | Section::Lengths) {
+            return true;
+        }
+
+        let mut hasher = Hasher::fast();
+        hash_into(&(&candidate.faults, candidate.ends, candidate.is_open), &mut hasher);
+        let is_new = self.planned.insert(hasher.finish());
+        section == Section::Singles || (is_new && !(self.has_single_fault_proof && is_model_checked(candidate.kind)))
+    }
+
+    /// Leaves out the lengths that a proof for one fault covers.
+    pub fn note_single_fault_proof(&mut self) {
+        if !std::mem::replace(&mut self.has_single_fault_proof, true) {
+            self.lengths.clear(is_model_checked);
+        }
+    }
+
     pub fn has(&self, section: Section) -> bool {
-        ![&self.singles, &self.pairs, &self.beyond][section as usize].is_empty()
+        ![&self.singles, &self.lengths, &self.actions, &self.pairs, &self.beyond][section as usize].is_empty()
+    }
+
+    pub fn has_tried_single_faults(&self) -> bool {
+        self.singles.is_complete() && self.lengths.is_complete()
+    }
+
+    /// Whether single faults are left, and this many times the runs so far may be enough for them.
+    pub fn may_finish_single_faults_with(&self, factor: u64) -> bool {
+        let mut tried = 0;
+        let mut waiting = 0;
+        for (_, queue) in self.singles.queues().iter().chain(self.lengths.queues()) {
+            tried += queue.tried;
+            waiting += queue.waiting as u64;
+        }
+        waiting > 0 && tried + waiting <= tried.max(1) * factor
     }
 
     /// Whether every candidate inside the assumptions has been tried.
     ///
     /// The plan is pruned by heuristics, so a complete one proves nothing.
     pub fn is_complete(&self) -> bool {
-        self.singles.is_complete() && self.pairs.is_complete()
+        self.has_tried_single_faults() && self.actions.is_complete() && self.pairs.is_complete()
     }
 
     pub fn next(&mut self, section: Section) -> Option<Candidate> {
         self.frontier(section).pop()
     }
 
-    /// Derives further candidates from a run whose behaviour is new, and says whether it is.
+    /// Derives further candidates from a run, and says whether its behaviour is new.
     ///
-    /// This is a heuristic: what a run with a known behaviour leads to is left to the sampler.
+    /// Only a new behaviour leads to pairs. This is a heuristic: what a known one leads to is left to the sampler.
     pub fn learn(
         &mut self,
         setup: &Setup,
@@ -143,20 +207,30 @@ impl Planner {
         durations: &Durations,
     ) -> bool {
         let behaviour = execution.behaviour() ^ u64::from(candidate.resumes.is_some());
-        if !self.frontier(section).record(candidate.kind, execution.steps(), behaviour) {
-            return false;
+        let is_new = self.frontier(section).record(candidate.kind, execution.steps(), behaviour);
+        if is_new && section != Section::Lengths {
+            self.follow(setup, section, candidate, execution, durations);
         }
+        if setup.plans_all_lengths && matches!(section, Section::Singles | Section::Lengths) {
+            self.add_lengths(setup, candidate, execution, durations);
+        }
+        is_new
+    }
 
+    fn follow(
+        &mut self,
+        setup: &Setup,
+        section: Section,
+        candidate: &Candidate,
+        execution: &Execution,
+        durations: &Durations,
+    ) {
         let trace = execution.trace();
-        let sites = sites(trace, first_affected_step(setup, candidate, execution), trace.end());
+        let sites = affected_sites(setup, candidate, execution);
         if candidate.is_open {
-            let thresholds = Some(durations).filter(|_| execution.reads_clock);
-            let breaks = trace
-                .steps
-                .iter()
-                .find(|step| step.at > candidate.begins && matches!(step.kind, StepKind::Disconnected(_)));
-            let breaks = breaks.map(|step| step.at).filter(|_| can_finish(setup) && !candidate.is_pair);
-            candidate.endings(&sites, breaks, thresholds).into_iter().for_each(|ending| self.push(setup, ending));
+            for ending in endings(setup, candidate, execution, &sites, durations) {
+                self.push(setup, ending);
+            }
         }
         if candidate.is_open && !candidate.is_pair && section == Section::Singles {
             let postponed =
@@ -167,7 +241,19 @@ impl Planner {
         if !candidate.is_pair && self.scope.pairs && is_noticed(setup, candidate.kind) {
             self.add_pairs(setup, section, candidate, execution, sites);
         }
-        true
+    }
+
+    fn add_lengths(&mut self, setup: &Setup, candidate: &Candidate, execution: &Execution, durations: &Durations) {
+        let mut others = lengths::resumptions(candidate, execution.trace());
+        if candidate.is_open && self.varied.insert(lengths::effect(candidate, execution)) {
+            let sites = affected_sites(setup, candidate, execution);
+            others.extend(endings(setup, candidate, execution, &sites, durations));
+            others.extend(lengths::of(candidate, execution, durations, self.scope.to));
+        }
+
+        for other in others {
+            self.push(setup, Candidate { is_other_length: true, ..other });
+        }
     }
 
     /// A single fault that violates one property has often removed a safeguard of another, such as the second replica. So
@@ -180,7 +266,7 @@ impl Planner {
         let mut next = sites(trace, trace.steps.partition_point(|step| step.at < *at), trace.end());
         next.retain(Site::is_event);
         next.truncate(SITES_AFTER_VIOLATION);
-        let mut all = sites(trace, first_affected_step(setup, first, execution), trace.end());
+        let mut all = affected_sites(setup, first, execution);
         all.retain(|site| site.rank == 0);
 
         for source in self.kinds.clone() {
@@ -262,6 +348,40 @@ impl Scope {
 /// before its plan does, so there only the order of the candidates matters.
 fn can_finish(setup: &Setup) -> bool {
     setup.is_program()
+}
+
+fn section_of(setup: &Setup, candidate: &Candidate) -> Section {
+    match candidate.faults.last() {
+        _ if candidate.is_pair => Section::Pairs,
+        _ if candidate.is_other_length => Section::Lengths,
+        Some(Fault::Intervention { key, .. }) if can_finish(setup) && setup.space.is_action(key) => Section::Actions,
+        _ => Section::Singles,
+    }
+}
+
+/// Whether the timed model checker injects this kind of fault.
+fn is_model_checked(source: Source) -> bool {
+    !matches!(source.kind, FaultKind::SlowLink | FaultKind::DiskStall)
+}
+
+/// The shorter versions of an open candidate.
+fn endings(
+    setup: &Setup,
+    candidate: &Candidate,
+    execution: &Execution,
+    sites: &[Site],
+    durations: &Durations,
+) -> Vec<Candidate> {
+    let thresholds = Some(durations).filter(|_| execution.reads_clock);
+    let mut steps = execution.trace().steps.iter();
+    let breaks = steps.find(|step| step.at > candidate.begins && matches!(step.kind, StepKind::Disconnected(_)));
+    let breaks = breaks.map(|step| step.at).filter(|_| can_finish(setup) && !candidate.is_pair);
+    candidate.endings(sites, breaks, thresholds)
+}
+
+fn affected_sites(setup: &Setup, candidate: &Candidate, execution: &Execution) -> Vec<Site> {
+    let trace = execution.trace();
+    sites(trace, first_affected_step(setup, candidate, execution), trace.end())
 }
 
 /// A hash of the faulty node, of a message's receiver, or of the sides of a partial partition.

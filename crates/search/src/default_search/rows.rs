@@ -88,19 +88,36 @@ impl Search {
             return Row::reachable(&self.setup.scenario, property, finding.is_reached, is_finished);
         }
 
-        let space = &self.setup.space;
-        let row = match (obstacle, any_faults, proof) {
+        let row = match (obstacle, any_faults, self.whole_timed_proof(index)) {
             (Some(why), ..) => Row::not_checked(property, &why),
+            (.., Some(proof)) => Row::proved(property, self.exclusions(proof.exclusions()), proof.states),
             (_, Some(proof), _) if self.is_unlimited(proof) => {
                 Row::proved_for_any_faults(property, self.bounds(proof), proof.states)
-            }
-            (.., Some(proof)) if proof.faults == space.budget.in_all() && !space.is_restricted => {
-                Row::proved(property, self.exclusions(proof.exclusions()), proof.states)
             }
             (_, Some(proof), _) => Row::proved(property, self.bounds(proof), proof.states),
             _ => Row::no_violation(property, self.extent(property, proof), is_finished),
         };
         Row { verified_faults, ..row }
+    }
+
+    /// The model checker's proof for all assumed faults, unless there is one for any number.
+    pub(super) fn whole_timed_proof(&self, index: usize) -> Option<Proof> {
+        let space = &self.setup.space;
+        let is_superseded = self.any_faults_proof(index).is_some_and(|proof| self.is_unlimited(proof));
+        self.proof(index)
+            .filter(|proof| proof.faults == space.budget.in_all() && !space.is_restricted && !is_superseded)
+    }
+
+    /// The first violating path of the model checker that no timed run reproduces.
+    pub(super) fn unreproduced_path(&self) -> Option<Text> {
+        let conclusions = self.checker.as_ref()?.results().iter().zip(&self.findings.0);
+        for ((conclusion, finding), property) in conclusions.zip(&self.setup.properties) {
+            if let (Some(path), None) = (&conclusion.path, &finding.counterexample) {
+                let title = &property.title;
+                return Some(say!("The path that violates “{title}”:{path}", "违反“{title:#}”的路径：{}", path.zh));
+            }
+        }
+        None
     }
 
     /// Whether a proof is for any number of faults. Its bounds may count them. And if none are assumed, no run has tried
@@ -264,7 +281,14 @@ impl Search {
             say!("No proof for any number of faults: {reason}", "未能证明任意次故障下都成立：{}", reason.zh)
         });
         let gaps = [checker.gap(), self.checker_limit()].into_iter().flatten().filter(|_| !self.is_verified());
-        scope.chain(self.races_tried()).chain(reason).chain(gaps).chain(partition).collect()
+        self.unreproduced_path()
+            .into_iter()
+            .chain(scope)
+            .chain(self.races_tried())
+            .chain(reason)
+            .chain(gaps)
+            .chain(partition)
+            .collect()
     }
 
     /// Whether a row is about one of the design's own guarantees, or the only one.

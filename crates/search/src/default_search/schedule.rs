@@ -15,6 +15,8 @@ const RACES_SHARE: u64 = 32;
 #[derive(Default)]
 pub(super) struct Spent {
     pub singles: u64,
+    pub lengths: u64,
+    pub actions: u64,
     pub pairs: u64,
     pub beyond: u64,
     pub samples: u64,
@@ -40,15 +42,18 @@ pub(super) enum Work {
 impl Search {
     /// How many steps the timed runs have taken.
     pub fn steps(&self) -> u64 {
-        self.planned_steps() + self.spent.samples
+        let Spent { singles, lengths, actions, pairs, beyond, samples, .. } = self.spent;
+        singles + lengths + actions + pairs + beyond + samples
     }
 
     /// The stages come in the order of how soon they usually find a violation, and of how simple that is.
     pub(super) fn next_work(&self) -> Option<Work> {
-        let Spent { singles, pairs, samples, walks, .. } = self.spent;
+        let Spent { singles, lengths, actions, pairs, samples, walks, .. } = self.spent;
         let quarter = self.request.steps_max / 4;
         let has_singles = self.wants(Section::Singles);
         let has_pairs = self.wants(Section::Pairs);
+        let first_section =
+            [Section::Singles, Section::Lengths, Section::Actions].into_iter().find(|it| self.wants(*it));
         let has_samples = samples < self.samples_max();
         let has_walks = self.wants_walks();
 
@@ -69,8 +74,10 @@ impl Search {
             return Some(Work::Race);
         }
 
-        if has_singles && singles < quarter {
-            return Some(Work::Run(Section::Singles));
+        // The other lengths wait for a proof that may make them unnecessary, unless actions wait for them.
+        let is_early = has_singles || self.planner.has(Section::Actions);
+        if let Some(section) = first_section.filter(|_| is_early && singles + lengths + actions < quarter) {
+            return Some(Work::Run(section));
         }
         if samples >= self.samples_first() && self.any_faults.is_beginning() {
             return Some(Work::Prove);
@@ -86,8 +93,11 @@ impl Search {
             let is_due = self.any_faults.is_long() && self.spent.early_check.is_none();
             return Some(if is_due { Work::CheckEarly } else { Work::Prove });
         }
-        if self.wants_check() && !((has_singles || has_pairs) && self.checker_yields()) {
+        if self.wants_check() && !((first_section.is_some() || has_pairs) && self.checker_yields()) {
             return Some(Work::Check);
+        }
+        if let Some(section) = first_section.filter(|_| self.setup.is_program()) {
+            return Some(Work::Run(section));
         }
         if self.fewer_faults.is_pending() {
             return Some(Work::FewerFaults);
@@ -106,11 +116,16 @@ impl Search {
         wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work)
     }
 
-    /// A proof makes the pairs unnecessary. The sampler still tries what it leaves out.
+    /// A proof makes the pairs and the other lengths unnecessary. The sampler still tries what it leaves out.
+    ///
+    /// A program's single faults have a budget of their own, so that nothing else can crowd them out.
     fn wants(&self, section: Section) -> bool {
-        self.planner.has(section)
-            && self.planned_steps() < self.plan_max()
-            && !(section == Section::Pairs && self.is_verified())
+        let spent = match section {
+            Section::Singles | Section::Lengths if self.setup.is_program() => self.spent.singles + self.spent.lengths,
+            _ => self.planned_steps(),
+        };
+        let is_needless = matches!(section, Section::Lengths | Section::Pairs) && self.is_verified();
+        self.planner.has(section) && spent < self.plan_max() && !is_needless
     }
 
     fn wants_beyond(&self) -> bool {
@@ -153,8 +168,11 @@ impl Search {
         self.checker.as_ref().map_or(0, |checker| checker.work())
     }
 
+    /// Of a program's single faults, only the early ones count.
     fn planned_steps(&self) -> u64 {
-        self.spent.singles + self.spent.pairs + self.spent.beyond
+        let Spent { singles, actions, pairs, beyond, .. } = self.spent;
+        let singles = if self.setup.is_program() { singles.min(self.request.steps_max / 4) } else { singles };
+        singles + actions + pairs + beyond
     }
 
     /// A program's plan is small enough to finish, so it may take twice the budget.
@@ -193,8 +211,9 @@ impl Search {
         let plan = self.plan_max().saturating_mul(STEP_COST);
         let plan_and_proof = if self.is_checkable { plan.max(self.options.checker.work_max) } else { plan };
         let others = (self.request.steps_max / SAMPLES_SHARE).saturating_add(self.walks_max).saturating_mul(STEP_COST);
-        (self.work().saturating_mul(100)
-            / plan_and_proof.saturating_add(others).saturating_add(self.any_faults.work_max).max(1))
-        .min(100) as u8
+        let single_faults = if self.setup.is_program() { plan } else { 0 };
+        let all =
+            [others, single_faults, self.any_faults.work_max].into_iter().fold(plan_and_proof, u64::saturating_add);
+        (self.work().saturating_mul(100) / all.max(1)).min(100) as u8
     }
 }

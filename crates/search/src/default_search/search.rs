@@ -2,6 +2,7 @@
 
 use super::any_faults::AnyFaults;
 use super::candidate::{Candidate, setback};
+use super::exceptions::Exposure;
 use super::execution::{Execution, Setup};
 use super::fewer_faults::FewerFaults;
 use super::findings::{Finding, Findings};
@@ -18,11 +19,13 @@ use crate::fault_injection::{SearchStatus, timed};
 use crate::random_walk;
 use crate::teaching::{self, Recorded};
 use faultline_check::{Property, PropertyKind};
+use faultline_protocol::assumptions::DUPLICATES;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::parsing::Read;
+use faultline_scenario::program::with_current_connections;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::for_search;
@@ -73,6 +76,7 @@ pub struct Search {
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
     pub(super) races: Races,
+    pub(super) exposure: Exposure,
     pub(super) long_runs: LongRuns,
     pub(super) fewer_faults: FewerFaults,
     pub(super) walker: Walker,
@@ -86,7 +90,7 @@ pub struct Search {
     pub(super) longest_partition: Span,
     pub(super) longest_delay: Span,
     base: Execution,
-    durations: Durations,
+    pub(super) durations: Durations,
     replans: u8,
     pub(super) spent: Spent,
     pub(super) request: Request,
@@ -105,6 +109,15 @@ pub(super) struct Truncated {
     /// The fewest faults among them, and that run's limit.
     pub faults: u8,
     pub limit: Text,
+    pub is_event_limit: bool,
+}
+
+impl Truncated {
+    /// `None` unless a limit has cut this run short.
+    fn of(run: &Execution, faults: u8) -> Option<Truncated> {
+        let is_event_limit = run.ending == Ending::TooManyEvents;
+        Some(Truncated { runs: 1, faults, limit: run.limit.clone()?, is_event_limit })
+    }
 }
 
 impl Search {
@@ -113,14 +126,15 @@ impl Search {
     }
 
     pub fn with(request: &Request, options: Options, catalogue: Catalogue) -> Read<Search> {
-        let scenario = timed(&request.link, catalogue)?.scenario;
+        let scenario = with_current_connections(timed(&request.link, catalogue)?.scenario);
         let mut properties = request.checked(&scenario, catalogue)?;
         let checks_reachability = request.properties.is_empty() || options.checks_reachability;
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
 
         let recorded = teaching::recorded(&scenario, catalogue);
         let faults_max = if request.pairs { u8::MAX } else { 1 };
-        Ok(Search { recorded, ..Search::of(for_search(scenario), properties, request, options, faults_max) })
+        let setup = Setup::new(for_search(scenario), properties, request, &options, faults_max);
+        Ok(Search { recorded, ..Search::of(setup, request, options) })
     }
 
     /// The plan and the sampler of the same search with fewer faults.
@@ -128,26 +142,23 @@ impl Search {
         let Setup { scenario, properties, .. } = &self.setup;
         let mut options = Options { looks_beyond: false, ..self.options.clone() };
         options.checker.work_max = 0;
+        let mut setup = Setup::new(scenario.clone(), properties.clone(), &self.request, &options, faults);
+        setup.plans_all_lengths = false;
+        // This search has tried the single faults already. Only an action could make them lead to anything new.
+        setup.plans_single_faults = setup.space.free_actions > 0;
 
         Search {
             races: Races::default(),
             long_runs: LongRuns::default(),
             fewer_faults: FewerFaults::default(),
-            ..Search::of(scenario.clone(), properties.clone(), &self.request, options, faults)
+            ..Search::of(setup, &self.request, options)
         }
     }
 
     /// The search itself. It has no catalogue, so it cannot know the answer.
-    fn of(
-        scenario: Scenario,
-        properties: Vec<&'static Property>,
-        request: &Request,
-        options: Options,
-        faults_max: u8,
-    ) -> Search {
-        let is_initial = scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
-        let mut findings = Findings(properties.iter().map(|_| Finding::default()).collect());
-        let mut setup = Setup::new(scenario, properties, request, &options, faults_max);
+    fn of(mut setup: Setup, request: &Request, options: Options) -> Search {
+        let is_initial = setup.scenario.faults.is_empty() && request.from.is_none_or(|from| from == Instant::START);
+        let mut findings = Findings(setup.properties.iter().map(|_| Finding::default()).collect());
         let is_checkable = setup.is_program() || !setup.reads_clock;
 
         // The scenario's own run supplies the sites of the first faults, and the scale of the event limit.
@@ -170,11 +181,12 @@ impl Search {
         let races = has_races.then(|| Races::new(&setup, &base, request.from.unwrap_or(Instant::START)));
         let mut search = Search {
             races: races.unwrap_or_default(),
+            exposure: Exposure::of(&setup, &base),
             long_runs: LongRuns::new(&setup, &base, request.steps_max),
             fewer_faults: fewer_faults(&setup),
             any_faults: if is_provable { AnyFaults::new(&setup, request.steps_max) } else { AnyFaults::default() },
             untriggered: first_untriggered(&setup.scenario, &base),
-            truncated: base.limit.clone().map(|limit| Truncated { runs: 1, faults: 0, limit }),
+            truncated: Truncated::of(&base, 0),
             is_checkable,
             sampler: Sampler::new(&setup, &base, &sources, scope, setup.scenario.seed),
             planner: Planner::new(&setup, &base, sources, scope),
@@ -322,7 +334,7 @@ impl Search {
 
         let limits = &mut self.setup.limits;
         let is_cut_short = run.ending == Ending::TooManyEvents && run.unended.is_none();
-        if section == Section::Singles && is_cut_short && limits.events_max < EVENTS_MAX {
+        if section < Section::Pairs && is_cut_short && limits.events_max < EVENTS_MAX {
             limits.events_max = EVENTS_MAX.min(limits.events_max * EVENTS_FACTOR);
             self.spent.singles += run.steps();
             return self.try_candidate(section, candidate);
@@ -336,6 +348,8 @@ impl Search {
 
         let spent = match section {
             Section::Singles => &mut self.spent.singles,
+            Section::Lengths => &mut self.spent.lengths,
+            Section::Actions => &mut self.spent.actions,
             Section::Pairs => &mut self.spent.pairs,
             Section::Beyond => &mut self.spent.beyond,
         };
@@ -346,6 +360,7 @@ impl Search {
             self.note_pending(&candidate.faults, &run, is_new);
             self.note_limit(&run, &candidate.faults);
             self.note_lengths(&run, &candidate.faults);
+            self.exposure.learn(&self.setup, &run, is_new);
             self.learn_durations(&run.durations);
         }
         self.latest = candidate.faults;
@@ -371,6 +386,7 @@ impl Search {
         }
         self.setup.reads_clock |= run.reads_clock;
         self.note_lengths(&run, &candidate.faults);
+        self.exposure.learn(&self.setup, &run, is_new);
         self.learn_durations(&run.durations);
         self.latest = candidate.faults;
     }
@@ -436,11 +452,11 @@ impl Search {
 
     fn note_limit(&mut self, run: &Execution, faults: &[Fault]) {
         // A node that never restarts can be retried forever. The runs in which it does restart are tried as well.
-        let Some(limit) = run.limit.clone().filter(|_| run.unended.is_none()) else { return };
-        let runs = self.truncated.as_ref().map_or(0, |it| it.runs) + 1;
         let faults = self.setup.space.count(faults);
+        let Some(latest) = Truncated::of(run, faults).filter(|_| run.unended.is_none()) else { return };
+        let runs = self.truncated.as_ref().map_or(0, |it| it.runs) + 1;
         let fewest = self.truncated.take().filter(|it| it.faults <= faults);
-        self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(Truncated { runs, faults, limit }) });
+        self.truncated = Some(Truncated { runs, ..fewest.unwrap_or(latest) });
     }
 
     /// Code that only a fault reaches can wait for longer than anything seen so far.
@@ -509,6 +525,9 @@ impl Search {
             {
                 self.findings.accept(&self.setup, self.planner.scope, index, found.clone());
             }
+        }
+        if !self.lacks_proof(1) {
+            self.planner.note_single_fault_proof();
         }
     }
 
@@ -595,8 +614,9 @@ fn walks_max(setup: &Setup, request: &Request, base: &Execution) -> u64 {
     let is_untimed = |property: &&Property| protocol.holds_without_timing(values, property);
     let assumptions = &setup.space.assumptions;
     let is_asynchronous = assumptions.pause_max.is_none() && assumptions.delay_max.is_none() && !setup.reads_clock;
-    // A walk loses single requests and responses, which a connection does not.
-    let uses_datagrams = base.trace().messages.iter().all(|message| !message.connected);
+    // A walk loses and duplicates single requests and responses, which a connection does not.
+    let uses_datagrams =
+        base.trace().messages.iter().all(|message| !message.connected) && !assumptions.excluded.contains(&DUPLICATES);
 
     match setup.is_program() {
         _ if !request.pairs || request.only.is_some() || setup.space.is_restricted => 0,

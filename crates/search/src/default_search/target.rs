@@ -161,6 +161,29 @@ impl Target<'_> {
         candidates
     }
 
+    /// The partitions that begin when a connection falls silent. They end a session that has nothing to send.
+    pub fn idle_partitions(&self) -> Vec<Candidate> {
+        let magnitudes = Longest { target: self, own: None, subjects: BTreeSet::new() };
+        let mut candidates = Vec::new();
+        for (index, site) in self.sites.iter().enumerate().filter(|(_, site)| site.is_connected) {
+            let Anchor::Receives(message) = site.anchor else { continue };
+            let mut same_instant = self.sites[index..].iter().take_while(|later| later.step.at == site.step.at);
+            if same_instant.any(
+                |it| matches!(it.anchor, Anchor::Sends(next) if (next.from, next.to) == (message.to, message.from)),
+            ) {
+                continue;
+            }
+
+            for kind in [FaultKind::Partition, FaultKind::OneWayPartition] {
+                let faults = self.setup.injector.faults(kind, Point::Network(site.step.at + TICK), &magnitudes);
+                for fault in faults.into_iter().filter(|fault| affects(fault, site)) {
+                    candidates.push(self.candidate(kind.into(), fault, site, 0));
+                }
+            }
+        }
+        candidates
+    }
+
     fn candidate(&self, source: Source, fault: Fault, site: &Site, penalty: u32) -> Candidate {
         let kind = source.kind;
         let begins = match (fault.injection_point(), site.step.kind) {

@@ -1,0 +1,103 @@
+//! A path of the model checker in words, for a violation that has no timed run to show.
+
+use super::replay::{Cue, Script};
+use super::space::Space;
+use faultline_scenario::words::Words;
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::schedule::Scheduled;
+use faultline_text::{Text, say};
+
+/// Of a longer path, the middle is left out.
+const STEPS_MAX: usize = 60;
+
+/// Its numbered steps. A fault that interrupts a handler or affects a message has no step of its own, and comes first.
+pub(super) fn described(script: &Script, space: &Space) -> Text {
+    let words = Words::new(space.scenario.protocol, &space.topology);
+    let mut steps = Vec::new();
+    for (index, fault) in script.faults.iter().enumerate() {
+        if !script.cues.iter().any(|cue| matches!(cue, Cue::Begin(own, _) if *own == index)) {
+            steps.push(beginning(fault, &words, space));
+        }
+    }
+    for cue in &script.cues {
+        match *cue {
+            Cue::Event(event) => steps.push(happening(event, &words, space)),
+            Cue::Begin(index, _) => steps.push(beginning(&script.faults[index], &words, space)),
+            Cue::End(index, _) => steps.extend(ending(&script.faults[index], space)),
+            Cue::Start(_) | Cue::Blocked(_) | Cue::Instant => {}
+        }
+    }
+
+    let omitted = STEPS_MAX / 2..steps.len().saturating_sub(STEPS_MAX / 2);
+    let mut all = Text::NONE;
+    for (index, step) in steps.iter().enumerate() {
+        let number = index + 1;
+        if !omitted.contains(&index) {
+            all = say!("{all} ({number}) {step}.", "{}（{number}）{}。", all.zh, step.zh);
+        } else if index == omitted.start {
+            all = say!("{all} …", "{}……", all.zh);
+        }
+    }
+    all
+}
+
+fn happening(event: Scheduled, words: &Words, space: &Space) -> Text {
+    let name = |node| space.topology.display_name(node);
+    match event {
+        Scheduled::Arrives(message) => {
+            let message = words.message(&message);
+            say!("Delivery of {message}", "投递{message:#}")
+        }
+        Scheduled::Fires { node, kind, subject } => {
+            let node = name(node);
+            let timer = words.named(kind, subject);
+            say!("Timer {timer} fires at {node}", "{node:#}的定时器{timer:#}触发")
+        }
+        Scheduled::Syncs(node) => {
+            let node = name(node);
+            say!("An fsync completes at {node}", "{node:#}完成刷盘")
+        }
+        Scheduled::Disconnects { node, peer } => {
+            let [node, peer] = [node, peer].map(name);
+            say!("{node} notices that {peer} is disconnected", "{node:#}发现{peer:#}已断开")
+        }
+        Scheduled::Breaks { one, other } => {
+            let [one, other] = [one, other].map(name);
+            say!("The connection between {one} and {other} times out", "{one:#}与{other:#}的连接超时")
+        }
+    }
+}
+
+/// A path gives its faults an order, but no times or lengths.
+fn beginning(fault: &Fault, words: &Words, space: &Space) -> Text {
+    let what = match fault {
+        Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
+        _ => fault.kind().map_or(Text::NONE, |kind| kind.name(1)),
+    };
+    let target = match (fault, fault.message(), fault.node()) {
+        (Fault::Partition { groups, .. }, ..) => {
+            let sides = groups.iter().map(|side| Text::list(side.iter().map(|it| space.topology.display_name(*it))));
+            sides.reduce(|all, next| say!("{all} | {next}", "{} | {}", all.zh, next.zh)).unwrap_or(Text::NONE)
+        }
+        (_, Some(message), _) => words.message(&message),
+        (.., node) => node.map_or(Text::NONE, |node| space.topology.display_name(node)),
+    };
+    match fault.injection_point() {
+        None | Some(InjectionPoint::At(_)) => say!("Injected: {what} ({target})", "注入：{what:#}（{}）", target.zh),
+        Some(point) => {
+            let when = words.when(&point);
+            say!("Injected: {what} ({target}, {when})", "注入：{what:#}（{}，{}）", target.zh, when.zh)
+        }
+    }
+}
+
+/// `None` for a message's fault, which ends with its delivery.
+fn ending(fault: &Fault, space: &Space) -> Option<Text> {
+    let node = fault.node().map_or(Text::NONE, |node| space.topology.display_name(node));
+    match fault {
+        Fault::Crash { .. } | Fault::PowerLoss { .. } => Some(say!("{node} restarts", "{node:#}重启")),
+        Fault::Pause { .. } => Some(say!("{node} resumes", "{node:#}恢复运行")),
+        Fault::Partition { .. } => Some(Text::new("The partition heals", "网络分区恢复")),
+        _ => None,
+    }
+}

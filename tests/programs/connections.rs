@@ -1,0 +1,169 @@
+//! What happens when a connection closes or its server pauses, in timed runs and in both provers.
+
+use super::*;
+
+const STEPS: u64 = 100_000;
+const CURRENT: &str = "connection.model=2";
+
+fn assert_found_by_all(source: &str, query: &str) {
+    assert_eq!(headline(&sampled(source, query, STEPS).verdicts), Verdict::Violated, "timed runs: {query}");
+    assert_eq!(checked(source, query), Verdict::Violated, "the model checker: {query}");
+}
+
+#[test]
+fn a_partition_ends_an_idle_session_and_releases_its_locks() {
+    let source = design("advisory-lock-lost.py");
+    assert_found_by_all(&source, "assume.faults=1");
+    assert!(!super::abstraction::proves(&source, 1_000_000));
+
+    for cut in ["cut=worker1/db@1s+9min", "cut=worker1/db@1s+31s"] {
+        assert_eq!(violated(&run_of(&source, &format!("{cut}&until=11min&{CURRENT}"))), ["one-leader"]);
+    }
+    assert_eq!(violated(&run_of(&source, &format!("cut=worker1/db@1s+29s&until=11min&{CURRENT}"))), [""; 0]);
+}
+
+#[test]
+fn a_session_survives_the_partitions_that_are_shorter_than_its_timeout() {
+    let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&assume.max-delay=20s", STEPS);
+    assert_eq!(headline(&verdicts), Verdict::Verified);
+}
+
+#[test]
+fn an_ordered_connection_does_not_order_the_writes_of_a_crashed_process() {
+    let source = design("crashed-client.py");
+    for store in ["db", "redis"] {
+        assert_found_by_all(&source, &format!("ordered=on&store={store}"));
+    }
+    assert!(!super::abstraction::proves(
+        &rewritten(&source, "ORDERED = param(False)", "ORDERED = param(True)"),
+        1_000_000
+    ));
+}
+
+#[test]
+fn an_ordered_connection_does_not_order_a_write_from_before_a_reconnect() {
+    let source = "\
+class Client(Node):
+    is_undone = False
+    def main(self):
+        try:
+            redis.set('k', 1)
+        except Timeout:
+            while not self.is_undone:
+                try:
+                    redis.delete('k')
+                    self.is_undone = True
+                except Timeout:
+                    sleep(seconds(20))
+client, redis = Client(), Redis()
+assume(reliable=[client, redis], ordered=[client])
+@always
+def stays_undone():
+    return not (client.is_undone and 'k' in redis.data)
+";
+    let faults = format!("delay=client:set:redis+2min&cut=client/redis@500ms+40s&client.connections=pooled&{CURRENT}");
+    assert_eq!(violated(&run_of(source, &format!("{faults}&until=3min"))), ["stays-undone"]);
+    assert_eq!(checked(source, ""), Verdict::Violated);
+    assert!(!super::abstraction::proves(source, 1_000_000));
+    assert_eq!(headline(&verdicts_of(source, "assume.faults=1", STEPS)), Verdict::Verified);
+}
+
+#[test]
+fn a_server_that_resumes_serves_its_connections_in_any_order() {
+    let source = design("paused-server.py");
+    assert_found_by_all(&source, "");
+    assert!(!super::abstraction::proves(&source, 1_000_000));
+
+    let ordered = rewritten(&source, "faults=1", "faults=1, ordered=[booking]");
+    assert_eq!(headline(&verdicts_of(&ordered, "", STEPS)), Verdict::Verified);
+}
+
+#[test]
+fn a_commit_that_waits_at_a_paused_server_lands_after_a_later_read() {
+    let source = "\
+class Client(Node):
+    saw_nothing = False
+    def main(self):
+        try:
+            with db.transaction() as tx:
+                tx.put('t', 1, 1)
+        except Timeout:
+            self.saw_nothing = db.get('t', 1) is None
+client, db = Client(), Database(t={})
+assume(faults=1, reliable=[client], max_delay=seconds(2))
+@always
+def stays_absent():
+    return not (client.saw_nothing and db.t)
+";
+    assert_found_by_all(source, "");
+}
+
+#[test]
+fn a_request_that_waits_at_a_paused_server_outlives_its_client() {
+    let source = rewritten(&design("crashed-client.py"), "assume(", "assume(max_delay=ms(100), ");
+    for query in ["ordered=off", "ordered=on"] {
+        assert_ne!(checked(&source, query), Verdict::Verified, "{query}");
+    }
+}
+
+#[test]
+fn a_link_keeps_its_run_unless_it_names_the_current_model() {
+    for (file, faults) in [
+        ("advisory-lock-lost.py", "cut=worker1/db@1s+9min&until=11min"),
+        (
+            "crashed-client.py",
+            "ordered=on&delay=worker:put:db+6s&crash=worker@200ms&restart=worker@1s&client.connections=pooled",
+        ),
+    ] {
+        let source = design(file);
+        let released = link_of(&source, faults);
+        assert_eq!(violated(&Run::of(released.scenario.clone())), [""; 0], "{file}");
+        assert!(!released.to_string().contains("connection.model"), "{file}");
+
+        let current = link_of(&source, &format!("{faults}&{CURRENT}")).to_string();
+        assert_eq!(violated(&Run::of(Link::read(&current, KNOWN).expect("a link").scenario)).len(), 1, "{file}");
+    }
+}
+
+#[test]
+fn a_search_without_faults_of_its_own_ignores_the_first_model() {
+    let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&connection.model=1", STEPS);
+    assert_eq!(headline(&verdicts), Verdict::Violated);
+}
+
+/// The two requests wait behind a `ROLLBACK`, so no timed run can swap them.
+#[test]
+fn a_path_that_no_timed_run_reproduces_is_shown_and_not_checked() {
+    let source = "\
+class Booking(Node):
+    has_failed = False
+    def main(self):
+        has_read = False
+        try:
+            with db.transaction() as tx:
+                tx.get('seats', 1)
+                has_read = True
+        except Timeout:
+            if has_read:
+                return
+            try:
+                db.put('seats', 1, 'ann')
+            except Timeout:
+                db.delete('seats', 1)
+                self.has_failed = True
+booking, db = Booking(), Database(seats={})
+assume(faults=1, reliable=[booking], max_delay=seconds(2))
+@always
+def failed_booking_holds_no_seat():
+    return not (booking.has_failed and db.seats)
+";
+    let request = Request { steps_max: STEPS, ..Request::of(&link_of(source, "")) };
+    let mut search = Search::new(&request, KNOWN).expect("a search");
+    let verdicts = search.run();
+    assert_eq!(headline(&verdicts), Verdict::NotChecked);
+
+    let path = search.report().brief.path.expect("a path");
+    let position = |step: &str| path.en.rfind(step).unwrap_or_else(|| panic!("no {step} in {path}"));
+    assert!(position("db resumes") < position("“delete” from") && position("“delete” from") < position("“put” from"));
+    assert!(verdicts.notes.contains(&path));
+}
