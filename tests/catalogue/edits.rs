@@ -84,16 +84,15 @@ fn the_first_difference_is_marked_alone_and_in_the_pair() {
 fn a_phone_draws_the_common_beginning_once() {
     let edited = run(KEY_PER_ATTEMPT);
     let pair = pair(&edited);
-    let rows = |width| {
+    let bands = |width| -> Vec<[Option<usize>; 2]> {
         let bands = PairPicture::of(&pair, width, Language::English).bands;
-        bands
-            .iter()
-            .map(|it| if let Contents::Rows(rows) = it.contents { rows.iter().flatten().count() } else { 0 })
-            .sum::<usize>()
+        bands.iter().filter_map(|it| if let Contents::Rows(rows) = it.contents { Some(rows) } else { None }).collect()
     };
 
     let all = pair.sides[0].rows.len() + pair.sides[1].rows.len();
-    assert_eq!([rows(1366.0), rows(390.0)], [all, all - pair.first_difference.unwrap()]);
+    assert_eq!([1366.0, 390.0].map(|width| bands(width).iter().flatten().flatten().count()), [all, all]);
+    // A stacked band draws one row, which in the common beginning stands for both sides.
+    assert_eq!(bands(390.0).len(), all - pair.first_difference.unwrap());
 }
 
 #[test]
