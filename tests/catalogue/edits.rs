@@ -81,6 +81,15 @@ fn the_first_difference_is_marked_alone_and_in_the_pair() {
 }
 
 #[test]
+fn a_pass_in_a_pair_claims_only_its_own_run() {
+    let edited = run(KEY_PER_ATTEMPT);
+    let pair = pair(&edited);
+    let [passing, failing] = pair.sides.each_ref().map(|side| side.rows.last().unwrap());
+    assert!(passing.details[0].en == "In this run" && passing.sentence.en.starts_with("In this run: ✓"), "{passing:?}");
+    assert!(!failing.sentence.en.contains("In this run"), "{failing:?}");
+}
+
+#[test]
 fn a_phone_draws_the_common_beginning_once() {
     let edited = run(KEY_PER_ATTEMPT);
     let pair = pair(&edited);

@@ -4,9 +4,9 @@ use crate::names;
 use faultline_protocol::annotation::{Annotation, Extra};
 use faultline_scenario::edits::Edit;
 use faultline_scenario::outline::joint::{Joint, JointRows};
-use faultline_scenario::outline::{Column, Line, Outline, Row};
+use faultline_scenario::outline::{Column, Ending, Line, Outline, Row, RowKind};
 use faultline_scenario::run::{PropertyVerdict, Run};
-use faultline_text::Text;
+use faultline_text::{Text, say};
 use std::ptr;
 use std::sync::Arc;
 
@@ -93,6 +93,10 @@ impl<'a> Pair<'a> {
             }
         }
 
+        for row in sides.iter_mut().flat_map(|side| &mut side.rows) {
+            limit_to_one_run(row);
+        }
+
         let without_band = Annotation::Without(Extra::Band);
         let has_band = run.figure_edits().is_none_or(|figure| !figure.annotations().contains(&without_band));
         Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.values.figure_edits().cloned() }
@@ -124,6 +128,15 @@ impl<'a> Pair<'a> {
             return None;
         }
         Some(self.sides[side].run.with_figure_edits(Some(self.edits.clone()?)))
+    }
+}
+
+/// Beside a failure, a bare ✓ would read as the proof of a fix.
+fn limit_to_one_run(row: &mut Row) {
+    if row.kind == RowKind::Verdict(Ending::Holds) {
+        row.details.insert(0, Text::new("In this run", "仅就本次运行而言"));
+        let sentence = &row.sentence;
+        row.sentence = say!("In this run: {sentence}", "本次运行：{}", sentence.zh);
     }
 }
 

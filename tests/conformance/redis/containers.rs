@@ -62,6 +62,7 @@ fn random_call(choices: &mut Choices) -> (String, String, Returns) {
         (format!("exists('{other}')"), format!("EXISTS {other}"), Boolean),
         (format!("setnx('{other}', '{word}')"), format!("SETNX {other} {word}"), Boolean),
         (format!("set('{other}', '{word}', ex={time})"), format!("SET {other} {word} EX {time}"), Boolean),
+        (format!("set('{other}', '{word}', xx=True)"), format!("SET {other} {word} XX"), Boolean),
         (format!("setex('{other}', {time}, '{word}')"), format!("SETEX {other} {time} {word}"), Boolean),
         (format!("expire('{other}', {time})"), format!("EXPIRE {other} {time}"), Boolean),
         (format!("expire('{other}', {time}, nx=True)"), format!("EXPIRE {other} {time} NX"), Boolean),
@@ -111,6 +112,7 @@ fn containers_counters_and_expiries_agree_with_the_server() {
             let (call, result) = match (returns, &response) {
                 (Returns::Boolean, Response::Integer(count)) => (format!("redis.{call}"), boolean(*count == 1)),
                 (Returns::Boolean, Response::Simple(_)) => (format!("redis.{call}"), boolean(true)),
+                (Returns::Boolean, Response::Nil) => (format!("redis.{call}"), boolean(false)),
                 (Returns::Set, Response::Array(members)) => {
                     let mut members: Vec<String> = members.iter().map(literal).collect();
                     members.sort();
