@@ -350,18 +350,23 @@ fn assert_sql() {
     let image = unbroken(&visible(&command_line(&["export", link, "--as", "svg"])));
 
     let mut statements = 0;
+    let mut answers = 0;
     for line in run.lines() {
         let step: serde_json::Value = serde_json::from_str(line).unwrap();
         // The image of a deadlock has neither end of its transactions.
         if ["BEGIN", "COMMIT", "ROLLBACK"].iter().any(|end| step["sql"] == *end) {
             continue;
         }
-        for words in [&step["session"], &step["sql"]].into_iter().filter_map(serde_json::Value::as_str) {
+        for words in [&step["node"], &step["sql"]].into_iter().filter_map(serde_json::Value::as_str) {
             assert!(image.contains(&unbroken(words)), "the image lacks {words}: {image}");
         }
         statements += usize::from(step["sql"].is_string());
+        if let Some((question, answer)) = step["why"]["en"].as_str().and_then(|why| why.split_once("? ")) {
+            assert!([question, answer].iter().all(|words| image.contains(&unbroken(words))), "{step}\n{image}");
+            answers += 1;
+        }
     }
-    assert!(statements >= 4 && image.contains('✗') && image.contains("eadlock"), "{run}\n{image}");
+    assert!(statements >= 4 && answers == 1, "{run}\n{image}");
     assert_eq!(page(&format!("{link}&embed=1")).place.sql_query(), Some("example=gap-lock&embed=1"));
 }
 

@@ -97,7 +97,12 @@ fn an_unrelated_action_hides_no_bug_that_needs_one_fault() {
     assert_no_bug_is_hidden_by(UNRELATED_ACTION);
 }
 
-#[test]
-fn unrelated_nodes_hide_no_bug_that_needs_one_fault() {
-    assert_no_bug_is_hidden_by(UNRELATED_NODES);
+mod release {
+    use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn unrelated_nodes_hide_no_bug_that_needs_one_fault() {
+        assert_no_bug_is_hidden_by(UNRELATED_NODES);
+    }
 }

@@ -10,7 +10,8 @@ use crate::syntax::Cursor;
 const IRRELEVANT: &str = "names|character_set_client|character_set_results|collation_connection|client_encoding|\
     client_min_messages|application_name|search_path|check_function_bodies|xmloption|row_security|default_tablespace|\
     default_with_oids|escape_string_warning|sql_notes|sql_log_bin|gtid_purged|synchronous_commit|log_lock_waits|\
-    deadlock_timeout|innodb_lock_wait_timeout|innodb_print_all_deadlocks|innodb_status_output|innodb_status_output_locks";
+    deadlock_timeout|innodb_lock_wait_timeout|innodb_print_all_deadlocks|innodb_status_output|innodb_status_output_locks|\
+    extra_float_digits";
 
 /// Settings with the values that the model assumes.
 const ASSUMED: [(&str, &str); 5] = [

@@ -50,7 +50,7 @@ fn mistakes_in_the_examples() {
         (PAY.replace("db.get", "db.charge"), "16:15 Database has no method “charge”. Its methods are get, scan"),
         (
             LOCK.replace("px=LEASE", "ttl=LEASE"),
-            "9:25 Unexpected argument “ttl”. The signature is set(key, value, nx, px, ex).",
+            "9:25 Unexpected argument “ttl”. The signature is set(key, value, nx, px, ex, xx).",
         ),
     ]);
 }

@@ -1,6 +1,5 @@
 //! The default search's verdicts in their short form.
 
-use super::execution::Setup;
 use super::report::{ExplainedCounterexample, Status};
 use super::request::LONGER_FACTOR;
 use super::search::Search;
@@ -63,14 +62,14 @@ impl Search {
         all.find(|found| found.property.id == run.property).map_or(&[], |found| &found.added)
     }
 
-    /// A `Queue` does deliver twice, so only the calls of a user's own nodes count.
+    /// A `Queue` does deliver twice, so only the calls of a program's own nodes count.
     fn needs_duplicated_call(&self, found: &ExplainedCounterexample) -> bool {
-        let Setup { scenario, topology, .. } = &self.setup;
+        let topology = &self.setup.topology;
         let mut senders = self.added_faults(found).iter().filter_map(|fault| match fault {
             Fault::Duplicate { message, .. } => ProgramNode::of(&*topology.nodes[message.from.index()].node),
             _ => None,
         });
-        scenario.own_source().is_some() && senders.any(|node| node.system().component(node.me).is_none())
+        senders.any(|node| node.system().component(node.me).is_none())
     }
 
     fn cause(&self, found: &ExplainedCounterexample) -> Text {
@@ -241,10 +240,10 @@ impl Search {
         }
     }
 
-    /// Whether a larger budget is the best advice for an unfinished search. It is not if a user's program has something that
+    /// Whether a larger budget is the best advice for an unfinished search. It is not if a program has something that
     /// rules out a proof, or if it would neither end in one nor finish the single faults.
     fn needs_only_budget(&self) -> bool {
-        let Some(checker) = self.checker.as_ref().filter(|_| self.setup.scenario.own_source().is_some()) else {
+        let Some(checker) = self.checker.as_ref().filter(|_| self.setup.is_program()) else {
             return true;
         };
         checker.gap().is_none() && self.planner.may_finish_single_faults_with(LONGER_FACTOR)
@@ -252,8 +251,7 @@ impl Search {
 
     /// A fault outlasts the longest wait, and so does every loop that polls meanwhile.
     fn event_limit_advice(&self) -> Option<Text> {
-        self.setup.scenario.own_source()?;
-        self.truncated.as_ref().filter(|runs| runs.is_event_limit)?;
+        self.truncated.as_ref().filter(|runs| runs.is_event_limit && self.setup.is_program())?;
         let longest = span(self.durations.longest());
         Some(say!(
             "A loop runs too often during the longest wait, {longest}. Shorten that wait, or sleep longer in the loop.",

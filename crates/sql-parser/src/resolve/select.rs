@@ -12,6 +12,7 @@ use sqlparser::ast::{
 use super::expression::{has_aggregate, without_aggregate};
 use super::from::{FromItem, from_items};
 use super::function::Call;
+use super::literal::string;
 use super::relation::{Relation, reference};
 use super::{Place, Resolver, absent};
 use crate::limits;
@@ -337,8 +338,13 @@ impl Resolver<'_> {
 
     /// A number of rows. It is capped far above any table's size, so that it is the same on every platform.
     pub(super) fn count(&mut self, tree: &Expr) -> Result<usize> {
-        let count = self.integer(tree)?.min(i32::MAX.into());
-        count.try_into().map_err(|_| {
+        // PostgreSQL casts a quoted number, which is how its log and Prisma's write a bound value.
+        let quoted = string(tree).filter(|_| self.engine == Engine::Postgres).and_then(|text| text.parse().ok());
+        let count = match quoted {
+            Some(count) => count,
+            None => self.integer(tree)?,
+        };
+        count.min(i32::MAX.into()).try_into().map_err(|_| {
             invalid("A number of rows cannot be negative. Write 0 or more.", "行数不能为负。请写 0 或正整数。")
         })
     }
