@@ -166,7 +166,7 @@ impl Source for Compiled {
         for fault in faults {
             match fault {
                 Fault::Partition { lasting, .. } => {
-                    partitioned = partitioned + lasting.unwrap_or(CONNECTION_TIMEOUT).min(CONNECTION_TIMEOUT)
+                    partitioned += lasting.unwrap_or(CONNECTION_TIMEOUT).min(CONNECTION_TIMEOUT)
                 }
                 Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::First { .. } => disturbs_connection = true,
                 Fault::Pause { node, .. } => {
