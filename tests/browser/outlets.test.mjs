@@ -9,6 +9,7 @@ import { faultline } from "./lib/command.mjs";
 import { copy, editor, rename, row, rowsWith, write } from "./lib/figure.mjs";
 import { share, unfold } from "./lib/laboratory.mjs";
 import { browser } from "./lib/stage.mjs";
+import { idle } from "./lib/wait.mjs";
 
 const NAME = "checkout-service";
 const NOTE = "Our retry";
@@ -157,7 +158,11 @@ test("a click right after typing counts, and an input method's text is taken onl
     await editor(page);
     await row(page, page.locator(".figure-row").first());
     await page.locator("#figure-note").pressSequentially(NOTE);
-    await page.locator(".figure-form .cause").click({ delay: 400 });
+    // The typed text is applied while the button is held down.
+    await page.locator(".figure-form .cause").hover();
+    await page.mouse.down();
+    await idle(page);
+    await page.mouse.up();
     await page.getByRole("button", { name: "Unmark the cause" }).waitFor();
     await page.locator(".figure-sheet", { hasText: NOTE }).waitFor();
 
