@@ -92,13 +92,14 @@ fn assert_no_bug_is_hidden_by(addition: &str) {
     assert_eq!(hidden, [""; 0]);
 }
 
-#[test]
-fn an_unrelated_action_hides_no_bug_that_needs_one_fault() {
-    assert_no_bug_is_hidden_by(UNRELATED_ACTION);
-}
-
 mod release {
     use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn an_unrelated_action_hides_no_bug_that_needs_one_fault() {
+        assert_no_bug_is_hidden_by(UNRELATED_ACTION);
+    }
 
     #[test]
     #[ignore = "release"]
