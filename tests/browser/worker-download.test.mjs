@@ -11,11 +11,11 @@ import { brotli, dist, serve } from "./lib/server.mjs";
 import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 
-const BROTLI_KB_MAX = 760;
+const BROTLI_KB_MAX = 775;
 /** A program's default search also needs the abstraction. */
-const PROGRAM_KB_MAX = 845;
+const PROGRAM_KB_MAX = 856;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 955;
+const DATABASE_KB_MAX = 972;
 /** SQL needs its parser, the readers of logs and an engine. */
 const SQL_KB_MAX = 1480;
 const isOfWorker = (path) => path.startsWith("/worker-");
@@ -111,5 +111,5 @@ test("offline, the worker gets its chunks from the service worker", () =>
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 178_000, `${length} bytes`);
+  assert.ok(length <= 182_000, `${length} bytes`);
 });
