@@ -61,14 +61,17 @@ pub(crate) struct Record {
 impl Script {
     /// `engine` decides the dialect of a text that shows no preference.
     pub fn split(text: &str, engine: Option<Engine>) -> Result<Script> {
-        let arranged = layout::arranged(orm::filled(lines(text))?)?;
+        let written = lines(text);
+        let is_postgres_log = written.iter().any(|line| orm::is_from_postgres(&line.text));
+        let arranged = layout::arranged(orm::filled(written)?)?;
         let lines: Vec<&str> = arranged.iter().map(|line| &*line.text).collect();
         let has_markers = crate::has_sessions(text);
 
         let scan = |dialect| {
             let mut scanner = Scanner::new(dialect, has_markers);
             let outcome = scanner.scan(&arranged, &lines);
-            let evidence = detect::evidence(dialect, &scanner.items, &lines);
+            let is_logged = is_postgres_log && dialect == Engine::Postgres;
+            let evidence = detect::evidence(dialect, &scanner.items, &lines) + usize::from(is_logged);
             let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));
             (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, items: scanner.items }))
         };

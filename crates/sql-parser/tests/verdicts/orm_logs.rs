@@ -226,3 +226,11 @@ fn the_answer_says_which_session_each_line_went_to_and_which_were_skipped() {
         ]
     );
 }
+
+#[test]
+fn the_log_of_postgresql_is_checked_as_postgresql() {
+    let schema = "CREATE TABLE t (id INT PRIMARY KEY, v INT);\nINSERT INTO t VALUES (1, 0);\n";
+    let line = "2030-01-01 12:00:00.000 UTC [11] LOG:  statement: UPDATE t SET v = 1 WHERE id = 1\n";
+    let answer = answered(&format!("{schema}{line}{}", line.replace("[11]", "[12]")), "").unwrap();
+    assert_eq!(answer.engine, faultline_database::Engine::Postgres);
+}

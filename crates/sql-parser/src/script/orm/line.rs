@@ -107,6 +107,11 @@ pub(super) fn is_from_log(text: &str) -> bool {
     begins_any(sql, VERBS) || has_timestamp(text) || text.contains("LOG:  ") || text.contains("Hibernate:")
 }
 
+/// Whether it is a statement in the server's own log.
+pub(in crate::script) fn is_from_postgres(text: &str) -> bool {
+    text.contains("LOG:  ") && is_from_log(text)
+}
+
 /// The earliest one decides, because a statement or a value may contain any other.
 fn first_phrase(text: &str) -> Option<(usize, &'static str, Kind)> {
     let lists = [(STATEMENTS, Kind::Statement), (VALUES, Kind::Values), (NOISE, Kind::Noise)];

@@ -13,6 +13,7 @@ use faultline_sql::Error;
 use super::marker::{self, Marker};
 use super::{Line, begins_any, layout};
 use crate::refusal::{At, Result, invalid};
+pub(super) use line::is_from_postgres;
 use line::{Content, Event, LogLine};
 use values::Value;
 
@@ -320,8 +321,8 @@ impl<'a> Reader<'a> {
 
 fn no_session() -> Error {
     invalid(
-        "This line names no thread, unlike the others in the log, so its session is unknown. Delete it, or put `-- session NAME` before each session's lines.",
-        "日志的其他行都标明了线程，这一行却没有，因此无法确定它属于哪个会话。请删除它，或在每个会话的日志之前写 `-- session 名称`。",
+        "This line names no thread, unlike the others in the log, so its session is unknown. If it is not SQL, delete it. Otherwise, put `-- session NAME` before each session's lines.",
+        "日志的其他行都标明了线程，这一行却没有，因此无法确定它属于哪个会话。如果它不是 SQL，请删除；否则请在每个会话的日志之前写 `-- session 名称`。",
     )
 }
 
