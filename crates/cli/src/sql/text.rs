@@ -211,15 +211,20 @@ fn write_tables(run: &Run, out: &mut dyn Write) -> io::Result<()> {
 fn write_levels(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     let Some(first) = answer.findings.first().filter(|first| !first.other_levels.is_empty()) else { return Ok(()) };
     let names = first.other_levels.iter().map(|level| level_word(level.isolation).to_owned());
-    let cell = |level: &Level| format!("{} {}", verdict(level.verdict).sign(), level.verdict.title().en.to_lowercase());
-    let row = |finding: &Finding| {
-        [finding.property.clone()].into_iter().chain(finding.other_levels.iter().map(cell)).collect()
-    };
 
-    let mut lines = vec![["Other levels".to_owned()].into_iter().chain(names).collect()];
-    lines.extend(answer.findings.iter().map(row));
+    let mut lines: Vec<Vec<String>> = vec![["Other levels".to_owned()].into_iter().chain(names).collect()];
+    for finding in &answer.findings {
+        let cells = finding.other_levels.iter().map(|level| level_cell(level, finding));
+        lines.push([finding.property.clone()].into_iter().chain(cells).collect());
+    }
     writeln!(out)?;
     write_table(&lines, Alignment::Left, out)
+}
+
+/// A warning is about the text, so it holds at every level.
+fn level_cell(level: &Level, finding: &Finding) -> String {
+    let warning = if finding.has_warning && level.verdict == Verdict::Verified { ", with a warning" } else { "" };
+    format!("{} {}{warning}", verdict(level.verdict).sign(), level.verdict.title().en.to_lowercase())
 }
 
 fn write_scope(design: &Design, answer: &Answer, verdicts: &Verdicts, out: &mut dyn Write) -> Result<(), Failure> {
