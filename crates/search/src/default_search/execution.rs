@@ -183,7 +183,9 @@ impl Setup {
                 let event = record.trace().event(events);
                 durations.step(event, driver.nodes());
                 reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
-                lines.resize(driver.events() as usize, latest_lines(&*driver.nodes()[event.node.index()]));
+                if self.plans_all_lengths {
+                    lines.resize(driver.events() as usize, latest_lines(&*driver.nodes()[event.node.index()]));
+                }
                 history.iter_mut().for_each(|history| history.record(event, driver.nodes()));
             }
 
