@@ -106,7 +106,7 @@ impl From<Unsupported> for Error {
             ),
             Unsupported::TableLock => (
                 "Table locks are not modelled. Use `SELECT … FOR UPDATE` or an advisory lock.",
-                "未建模表锁。请使用 `SELECT … FOR UPDATE` 或咨询锁。",
+                "暂不支持表锁。请使用 `SELECT … FOR UPDATE` 或咨询锁。",
             ),
             Unsupported::SessionDdl => (
                 "DDL in a session is not modelled, because it takes metadata locks. Move it before the first `-- session` line.",

@@ -58,7 +58,10 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
 
 fn read_line(view: &View, Note { line, text, .. }: &Note) -> Html {
     match line {
-        Some(line) => html! { <li><code><b>{ line }</b>{ view.app.text(text) }</code></li> },
+        Some(line) => {
+            let place = say!("Line {line}", "第 {line} 行");
+            html! { <li><code><b>{ view.app.text(&place) }</b>{ view.app.text(text) }</code></li> }
+        }
         None => html! { <li>{ view.app.text(text) }</li> },
     }
 }

@@ -212,7 +212,11 @@ impl Writer<'_> {
 
         let [from, to] = self.ends(&messages).map(|nodes| source.names(&nodes));
         let arrow = self.arrow_of(messages, responses, leg);
-        let label = joined(self.begin(&arrow).into_iter().chain([source.arrow_label(self.traffic, &arrow)]), "; ");
+        let mut label = source.arrow_label(self.traffic, &arrow);
+        if let Some(begin) = self.begin(&arrow) {
+            // The semicolon belongs to the SQL, in either language.
+            label = say!("{begin}; {label}", "{}; {}", begin.zh, label.zh);
+        }
         (RowKind::Messages(arrow), label, say!("{from} to {to}", "{from:#}发给{to:#}"))
     }
 

@@ -56,9 +56,10 @@ impl<'d> Caveats<'d> {
         let is_concurrent = self.design.sessions.len() > 1;
         let (answer, doubt) = match property {
             Property::NoDeadlock | Property::Serializable if !is_concurrent => return None,
-            Property::NoDeadlock => {
-                (Text::new("Not in the model", "模型中不会"), self.plans.first().or(self.values.first()))
-            }
+            Property::NoDeadlock => (
+                Text::new("Not in the model, but possibly on a server", "模型中未发现死锁，但真实数据库上仍有可能"),
+                self.plans.first().or(self.values.first()),
+            ),
             Property::Assertion(_) | Property::Serializable => {
                 (Text::new("In the model, yes", "模型中是"), self.values.first())
             }
@@ -145,13 +146,18 @@ impl Ineffective {
 }
 
 fn autocommit(design: &Design) -> Option<Text> {
-    let session = design.sessions.iter().find(|session| {
+    let mut sessions = design.sessions.iter().filter(|session| {
         !session.has_begin() && session.commands.iter().filter(|command| command.locks()).count() > 1
-    })?;
-    let name = words::session_name(&session.name);
+    });
+    let name = words::session_name(&sessions.next()?.name);
+    let lack = if sessions.next().is_some() {
+        say!("{name} has no BEGIN, nor has another session", "{name:#}等会话没有 BEGIN")
+    } else {
+        say!("{name} has no BEGIN", "{name:#}没有 BEGIN")
+    };
     Some(say!(
-        "Not as written, but {name} has no BEGIN, so each statement releases its locks at once. Add BEGIN if they are one transaction.",
-        "按目前的写法不会，但{name:#}没有 BEGIN，每条语句执行完就释放锁。如果它们属于同一个事务，请加上 BEGIN。"
+        "Not as written, but {lack}, so each statement releases its locks at once. Add BEGIN if they are one transaction.",
+        "按目前的写法不会，但{lack:#}，每条语句执行完就释放锁。如果它们属于同一个事务，请加上 BEGIN。"
     ))
 }
 
