@@ -9,7 +9,9 @@ use faultline::state::breaking::offers::{read, suggested_at};
 use faultline::state::breaking::purpose::{Purpose, by_effect};
 use faultline::state::edit::edit;
 use faultline::state::verdict::fails;
+use faultline_protocol::card::BandKind;
 use faultline_scenario::edits::Edit;
+use faultline_sim::fault::Fault;
 use std::fmt;
 
 /// The properties that a fix may give up, because that is its lesson: the beginning of the scenario's ID, and the property.
@@ -97,6 +99,38 @@ fn the_fix_of_an_early_read_returns_the_committed_value() {
     );
 }
 
+#[test]
+fn the_holder_is_crashed_only_once_it_has_the_lock() {
+    let run = applied("zookeeper-lock-leader-dies", "Crash the holder");
+    assert!(has_role(&run, BandKind::Held, run.scenario.faults.len() - 1), "{:?}", run.scenario.faults);
+}
+
+/// The role that a suggestion names as the target of its fault.
+fn named_role(suggestion: &Suggestion) -> Option<BandKind> {
+    let (verb, object) = suggestion.name.en.split_once(" the ")?;
+    let role = match object.split(' ').next()? {
+        "holder" => BandKind::Held,
+        "leader" | "primary" => BandKind::Leader,
+        _ => return None,
+    };
+    (["Crash", "Pause", "Partition"].contains(&verb) && matches!(suggestion.change, Change::Fault(_))).then_some(role)
+}
+
+/// Whether the picture shows a fault's node, or one on the first side of a partition, in this role just before it.
+fn has_role(run: &Run, role: BandKind, fault: usize) -> bool {
+    let nodes = match &run.scenario.faults[fault] {
+        Fault::Partition { groups, .. } => groups[0].clone(),
+        other => other.node().into_iter().collect(),
+    };
+    let Some(step) = run.trace.struck[fault].first() else { return false };
+    let scene = run.scene(run.trace.event_of(*step) - 1);
+    nodes.iter().any(|node| {
+        let is_called_leader = role == BandKind::Leader
+            && scene.nodes[node.index()].face.as_ref().is_some_and(|it| it.word.en == "Leader");
+        is_called_leader || scene.cards[node.index()].band.as_ref().is_some_and(|band| band.kind == role)
+    })
+}
+
 /// The rules that a suggestion breaks.
 fn broken_rules(Edited { listed, suggestion, before, after }: &Edited) -> Vec<String> {
     let edit = Edit::between(before, after);
@@ -113,6 +147,10 @@ fn broken_rules(Edited { listed, suggestion, before, after }: &Edited) -> Vec<St
             require(has_all || line.contains("no longer applies"), "it says that a fault is gone");
             require(!has_untriggered || fails_question(after) || line.contains("no longer triggers"), "it says so");
         }
+    }
+
+    if let Some(role) = named_role(suggestion) {
+        require(has_role(after, role, after.scenario.faults.len() - 1), "it hits the node that it names");
     }
 
     let is_named_fix = suggestion.name.en == "Fix the mistake";

@@ -32,6 +32,7 @@ pub mod settings;
 pub mod side_by_side;
 pub mod sql;
 pub mod story;
+pub mod suggested;
 pub mod transcript;
 pub mod untriggered;
 mod variants;

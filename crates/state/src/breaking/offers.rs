@@ -7,6 +7,7 @@ use crate::{Change, PlayerState};
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::run::Run;
+use faultline_scenario::suggested;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::recorder::Status;
@@ -80,8 +81,7 @@ pub fn read(run: &Run, at: Instant, suggestion: &Suggestion) -> Option<Change> {
     let scenario = &run.scenario;
     Some(match suggestion.change {
         Suggested::Fault(text) => {
-            let notation = Notation::new(scenario.protocol, &run.topology).with_now(at);
-            let fault = notation.fault(text).ok()?;
+            let fault = suggested::fault(run, text, at)?;
             if scenario.faults.contains(&fault) {
                 return None;
             }

@@ -137,7 +137,8 @@ pub fn suggestions_are_valid(catalogue: Catalogue) {
                 Change::Fault(fault) => {
                     let topology = listed.protocol.topology(&scenario.values);
                     let notation = Notation::new(listed.protocol, &topology).with_now(Instant::START);
-                    notation.fault(fault).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
+                    let fault = faultline_scenario::suggested::with_node(fault, topology.nodes[0].name);
+                    notation.fault(&fault).unwrap_or_else(|bad| panic!("{id}: {}", bad.sentence()));
                 }
                 Change::Instead(faults) => {
                     let topology = listed.protocol.topology(&scenario.values);
