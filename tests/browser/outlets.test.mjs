@@ -180,11 +180,11 @@ test("a click right after typing counts, and an input method's text is taken onl
 test("the band of a pair can be removed", () =>
   visiting(`${chargedTwice}&picture=pair`, laptop, async (page) => {
     await editor(page);
-    const band = page.locator(".figure-sheet", { hasText: /first difference/i });
+    const band = page.locator(".figure-sheet", { hasText: /key difference/i });
     await band.waitFor();
     await page.locator("#figure-band").uncheck();
     await band.waitFor({ state: "detached" });
-    assert.doesNotMatch((await faultline("export", await copy(page, "#copy"), "--as", "svg")).output, /first difference/i);
+    assert.doesNotMatch((await faultline("export", await copy(page, "#copy"), "--as", "svg")).output, /key difference/i);
   }));
 
 test("a sentence that may use an old name is listed, and changes only on request", () =>

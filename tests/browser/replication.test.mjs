@@ -18,7 +18,7 @@ test("a finger slides R up to N, and the stale read is gone", async () => {
   await slider.tap({ position: { x: 0.41 * width, y: height / 2 } });
   await address(page, /[?&]r=3/);
   assert.equal(await page.locator("#parameter-r").inputValue(), "3");
-  await page.locator(".variation", { hasText: "→ 3. Verdict: " }).waitFor();
+  await page.locator(".variation", { hasText: /(3|three)[^:]*: / }).waitFor();
   visit.assertQuiet();
   await visit.close();
 });

@@ -5,10 +5,10 @@ import assert from "node:assert/strict";
 import { press, question, section } from "./lib/laboratory.mjs";
 import { visiting } from "./lib/search.mjs";
 
-test("a change says what it has mended, and what is still broken", () =>
+test("a change says what it has fixed, and what is still broken", () =>
   visiting("1/redis-lock-pause", async (page) => {
     await page.getByRole("button", { name: /fenc/i }).first().click();
-    await page.locator(".variation", { hasText: /^Changed: .+ off → on\. Verdict: .+ → / }).waitFor();
+    await page.locator(".variation", { hasText: /^Write with fencing tokens: .+ \(still failing: / }).waitFor();
     await page.locator(".verdict-line .holds").waitFor();
     await page.locator(".verdict-also .violated").waitFor();
   }));
@@ -33,11 +33,10 @@ test("the question and its answer stay when a setting changes", () =>
     const asked = await question(page).innerText();
     await page.locator("#parameter-depth").fill("4");
     await page.locator("#parameter-depth").press("Enter");
-    await page.locator(".variation", { hasText: "→ 4" }).waitFor();
+    await page.locator(".variation", { hasText: /4|four/ }).waitFor();
     assert.equal(await question(page).innerText(), asked);
     await page.locator(".verdict-line .violated").waitFor();
-    const original = page.locator(".answer-box details", { hasText: "Answer before the change" });
-    assert.equal(await original.evaluate((details) => details.open), false);
+    assert.match(await page.locator("#drawer .run-details").innerText(), /→ 4[^]*Answer before the change/);
   }));
 
 test("a setting without effect is disabled, and a choice that is refused or undone is reset", () =>

@@ -29,6 +29,10 @@ fn changed(run: &Run) -> String {
     Edit::of(run).and_then(|edit| edit.sentence()).unwrap().to_string()
 }
 
+fn listed(run: &Run) -> String {
+    Edit::of(run).unwrap().changes().iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
+}
+
 fn pair(run: &Run) -> Pair<'_> {
     Pair::of(run, run.outline(), run.counterpart().unwrap())
 }
@@ -39,7 +43,6 @@ fn a_seed_or_a_length_that_changes_nothing_visible_keeps_the_figure() {
     for edit in ["seed=2", "until=7s"] {
         let edited = run(&format!("1/2pc-coordinator-dies?{edit}"));
         assert_eq!(texts(&edited), texts(&original), "{edit}");
-        assert!(edited.outline().rows.iter().all(|row| !row.is_first_difference), "{edit}");
     }
 }
 
@@ -69,14 +72,13 @@ fn a_group_splits_only_for_the_node_that_differs() {
 }
 
 #[test]
-fn the_first_difference_is_marked_alone_and_in_the_pair() {
+fn only_a_pair_has_a_band() {
     let edited = run(KEY_PER_ATTEMPT);
-    let marked: Vec<&Row> = edited.outline().rows.iter().filter(|row| row.is_first_difference).collect();
-    assert!(matches!(marked[..], [row] if row.label.en.contains("key 2")), "{marked:?}");
+    assert!(edited.outline().rows.iter().all(|row| !row.is_first_difference));
 
     let pair = pair(&edited);
-    let first = pair.first_difference.unwrap();
-    assert!(first > 0 && pair.lines[..first].iter().all(|line| line.is_equal));
+    let marked: Vec<&Row> = pair.sides[1].rows.iter().filter(|row| row.is_first_difference).collect();
+    assert!(matches!(marked[..], [row] if row.label.en.contains("key 2")), "{marked:?}");
     assert!(pair.sides.iter().all(|side| side.rows.last().unwrap().is_verdict()));
 }
 
@@ -101,32 +103,30 @@ fn a_phone_draws_the_common_beginning_once() {
     let all = pair.sides[0].rows.len() + pair.sides[1].rows.len();
     assert_eq!([1366.0, 390.0].map(|width| bands(width).iter().flatten().flatten().count()), [all, all]);
     // A stacked band draws one row, which in the common beginning stands for both sides.
-    assert_eq!(bands(390.0).len(), all - pair.first_difference.unwrap());
+    assert_eq!(bands(390.0).len(), all - pair.beginning().len());
 }
 
 #[test]
 fn one_line_names_the_setting_and_its_effect() {
     let line = changed(&run(KEY_PER_ATTEMPT));
-    assert!(
-        line.contains("none → a new key for each attempt") && line.contains("→ “The customer was charged twice”"),
-        "{line}"
-    );
+    assert!(line.ends_with(": the customer was charged twice.") && !line.contains('→'), "{line}");
+    assert_eq!(listed(&run(KEY_PER_ATTEMPT)), "Mistake: none → a new key for each attempt");
 
     let line = changed(&run("1/notify-alipay-hour?schedule=wechat"));
-    assert!(line.contains("Alipay → WeChat Pay") && line.contains("at 1 h 24 min → at 34 min"), "{line}");
+    assert!(line.contains("WeChat") && line.contains("at 34 min instead of 1 h 24 min"), "{line}");
 
     let line = changed(&run("1/leader-follower-more-followers?followers=4"));
-    assert!(line.contains("“Replicas” 2 → 4. Throughput (requests/s): "), "{line}");
+    assert!(line.contains(": “Throughput (requests/s)” goes from "), "{line}");
     assert!(Edit::of(&run("1/notify-alipay-hour")).is_none());
 }
 
 #[test]
 fn other_sides_of_a_partition_are_a_change_but_a_new_node_on_one_is_not() {
-    let line = changed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s2/s1,s3,s4,s5@300ms+700ms"));
-    assert!(line.contains("added") && line.contains("removed"), "{line}");
+    let line = listed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s2/s1,s3,s4,s5@300ms+700ms"));
+    assert!(line.contains("Added") && line.contains("Removed"), "{line}");
 
-    let line = changed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s1,s4/s2,s3,s5@300ms+700ms"));
-    assert!(!line.contains("added") && !line.contains("removed"), "{line}");
+    let line = listed(&run("1/raft-leader-cut-off?servers=5&cut=c1,s1,s4/s2,s3,s5@300ms+700ms"));
+    assert!(!line.contains("Added") && !line.contains("Removed"), "{line}");
 }
 
 #[test]
@@ -135,8 +135,7 @@ fn an_exported_pair_has_both_verdicts_and_not_the_original_answer() {
     for (text, form) in [(format!("{KEY_PER_ATTEMPT}&picture=pair"), Form::Picture), (beside, Form::Small)] {
         let link = Link::read(&text, KNOWN).unwrap();
         let picture = Export::of(&Run::of(link.scenario.clone()), &link).unwrap().write(form).unwrap();
-        for phrase in [">Before: ", ">After: ", ">first difference<", "No order was charged twice", "The customer was"]
-        {
+        for phrase in [">Before<", ">After: ", ">key difference<", "No order was charged twice", "The customer was"] {
             assert!(picture.contains(phrase), "{text} lacks {phrase}");
         }
         assert!(!picture.contains(">No. "), "{text}");

@@ -16,6 +16,7 @@ mod lookup;
 mod names;
 mod narration;
 mod next_event;
+mod pairs;
 mod panels;
 mod playback;
 mod product_values;

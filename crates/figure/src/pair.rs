@@ -3,7 +3,7 @@
 use crate::names;
 use faultline_protocol::annotation::{Annotation, Extra};
 use faultline_scenario::edits::Edit;
-use faultline_scenario::outline::joint::{Joint, JointRows};
+use faultline_scenario::outline::joint::{self, Joint, JointRows};
 use faultline_scenario::outline::{Column, Ending, Line, Outline, Row, RowKind};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_text::{Text, say};
@@ -18,9 +18,9 @@ pub struct Pair<'a> {
     pub own: usize,
     /// Empty for runs of different protocols, which share no names.
     pub lines: Vec<Line>,
-    /// The index of a line.
+    /// The index of the line that leads to the other outcome. Lines above it may differ in their labels.
     pub first_difference: Option<usize>,
-    /// Whether a band marks the first difference.
+    /// Whether a band marks that line.
     pub has_band: bool,
     /// The user's edits, as in a link.
     edits: Option<Arc<str>>,
@@ -29,7 +29,7 @@ pub struct Pair<'a> {
 #[non_exhaustive]
 pub struct Side<'a> {
     pub run: &'a Run,
-    /// What only this run has: "Before: Lease = 30 s".
+    /// What only this run has: "After: Write with fencing tokens".
     pub title: Text,
     pub columns: Vec<Column>,
     pub rows: Vec<Row>,
@@ -76,8 +76,11 @@ impl<'a> Pair<'a> {
         let runs = placed(own, run.unedited(), other);
 
         let ([left, right], lines, first_difference) = match joint.map(|joint| joint.rows(outline)) {
-            Some(JointRows { sides, lines, first_difference, .. }) => (sides, lines, first_difference),
-            None => (placed(own, unmarked(outline), unmarked(other.outline())), Vec::new(), None),
+            Some(JointRows { sides, lines, difference, .. }) => (sides, lines, difference),
+            None => {
+                let outlines = joint::unrelated(placed(own, run, other), placed(own, outline, other.outline()));
+                (outlines.map(|outline| (outline.columns, outline.rows)), Vec::new(), None)
+            }
         };
         let [left_title, right_title] = titles;
         let mut sides = [
@@ -85,29 +88,40 @@ impl<'a> Pair<'a> {
             Side { run: runs[1], title: right_title, columns: right.0, rows: right.1 },
         ];
 
-        for line in lines.iter().filter(|line| line.is_equal) {
+        let without_band = Annotation::Without(Extra::Band);
+        let has_band = run.figure_edits().is_none_or(|figure| !figure.annotations().contains(&without_band));
+        for (index, line) in lines.iter().enumerate() {
             for (side, row) in sides.iter_mut().zip(line.rows) {
                 if let Some(row) = row {
-                    side.rows[row].is_quiet = true;
+                    side.rows[row].is_quiet = line.is_equal;
+                    side.rows[row].is_first_difference = has_band && first_difference == Some(index);
                 }
             }
         }
 
+        // Verdicts on different properties cannot be ranked.
+        let is_comparable = Edit::between(runs[0], runs[1]).property().is_some();
         for row in sides.iter_mut().flat_map(|side| &mut side.rows) {
+            row.is_neutral |= !is_comparable;
             limit_to_one_run(row);
         }
 
-        let without_band = Annotation::Without(Extra::Band);
-        let has_band = run.figure_edits().is_none_or(|figure| !figure.annotations().contains(&without_band));
         Pair { sides, own, lines, first_difference, has_band, edits: run.scenario.values.figure_edits().cloned() }
     }
 
-    /// The lines that are written only once if the sides are not level. They end at the first difference, or where
+    /// The lines that are written only once if the sides are not level. They end where the rows differ, or where
     /// each side has a note of its own.
     pub fn beginning(&self) -> &[Line] {
-        let common = &self.lines[..self.first_difference.unwrap_or(0)];
+        let end = self.lines.iter().position(|line| self.is_parting(line)).unwrap_or(0);
+        let common = &self.lines[..end.min(self.first_difference.unwrap_or(end))];
         let has_two_notes = |line: &Line| matches!(self.notes(line.rows), [Some(left), Some(right)] if left != right);
         &common[..common.iter().position(has_two_notes).unwrap_or(common.len())]
+    }
+
+    /// A fold only summarises, so two that differ do not part the runs. A verdict and its cause belong to one run.
+    fn is_parting(&self, line: &Line) -> bool {
+        let mut rows = self.sides.iter().zip(line.rows).filter_map(|(side, row)| side.rows.get(row?));
+        rows.any(|row| row.is_verdict() || row.is_culprit || (!line.is_equal && row.kind != RowKind::Fold))
     }
 
     /// Of two equal rows, the side and the index of the one that stands for both: the one with a note, or else the own.
@@ -138,13 +152,4 @@ fn limit_to_one_run(row: &mut Row) {
         let sentence = &row.sentence;
         row.sentence = say!("In this run: {sentence}", "本次运行：{}", sentence.zh);
     }
-}
-
-/// A run's own first difference is from its origin, which is not the run beside it.
-fn unmarked(outline: &Outline) -> (Vec<Column>, Vec<Row>) {
-    let mut rows = outline.rows.clone();
-    for row in &mut rows {
-        row.is_first_difference = false;
-    }
-    (outline.columns.clone(), rows)
 }

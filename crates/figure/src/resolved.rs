@@ -113,12 +113,15 @@ impl<'a> Resolved<'a> {
         }
     }
 
-    /// The text under the title: the user's, the answer, or else what was changed. It may be empty.
+    /// The text under the title: the user's, or else the answer. A pair says what its change did. It may be empty.
     pub fn caption(&self) -> Text {
         if let Some(caption) = self.run.edited_caption() {
             return caption.clone();
         }
-        self.answer().cloned().or_else(|| self.change()).unwrap_or(Text::NONE)
+        if self.picture == Diagram::Pair {
+            return self.change().unwrap_or(Text::NONE);
+        }
+        self.answer().cloned().unwrap_or(Text::NONE)
     }
 
     /// The scenario's answer, which applies only to the run that it was written for.
@@ -135,9 +138,10 @@ impl<'a> Resolved<'a> {
         Some(self.run.edited_caption().unwrap_or(&sandbox.spec.answer))
     }
 
-    /// What distinguishes the run from its origin, unless it is shown beside some other run.
+    /// One sentence about the change from the run's origin, unless the user has given it a title of its own, or it is shown
+    /// beside some other run.
     pub fn change(&self) -> Option<Text> {
-        let origin = self.run.origin()?;
+        let origin = self.run.origin().filter(|_| self.run.edited_title().is_none())?;
         if self.other().is_some_and(|other| other.scenario != origin.scenario) {
             return None;
         }

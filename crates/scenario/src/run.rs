@@ -176,6 +176,11 @@ impl Run {
         self.asked().filter(|asked| asked.fails())
     }
 
+    /// Whether it checks this property, and that is violated or still unmet at the end.
+    pub(crate) fn fails(&self, property: &faultline_check::Property) -> bool {
+        self.verdicts.iter().any(|result| result.property.id == property.id && result.fails())
+    }
+
     /// A property's status just after an event, as a sentence. It does not reveal later events.
     pub fn verdict_text(&self, result: &PropertyVerdict, event: EventIndex) -> &'static Text {
         let PropertyVerdict { property, turns, .. } = result;

@@ -40,7 +40,7 @@ fn without(editing: &Editing, extra: Extra) -> Html {
     let name = match extra {
         Extra::Times => Text::new("Times", "时间"),
         Extra::Tags => Text::new("State tags", "状态标签"),
-        Extra::Band => Text::new("Band at the first difference", "标出第一处不同"),
+        Extra::Band => Text::new("Band at the key difference", "标出关键差异"),
         _ => Text::new("Automatic notes", "自动生成的注释"),
     };
     let edit = Annotation::Without(extra);

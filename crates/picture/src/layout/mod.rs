@@ -87,7 +87,7 @@ pub struct Layout {
     pub steps: Vec<Step>,
     /// The side of a pair that is the link's own run; 0 for a single run.
     pub own: usize,
-    /// Whether a band marks a first difference.
+    /// Whether a band marks a pair's key difference.
     pub has_band: bool,
     language: Language,
     title: String,
@@ -152,10 +152,7 @@ impl Layout {
 
         let height = stack(&mut parts);
 
-        let has_band = match &contents.pair {
-            Some(pair) => pair.has_band && pair.first_difference.is_some(),
-            None => contents.has_steps && contents.run.outline().rows.iter().any(|row| row.is_first_difference),
-        };
+        let has_band = contents.pair.as_ref().is_some_and(|pair| pair.has_band && pair.first_difference.is_some());
         Layout {
             width: frame.width,
             height,

@@ -1,4 +1,4 @@
-//! The band that marks where two runs first differ.
+//! The band that marks the difference that leads to the other outcome.
 
 use super::Strip;
 use super::strip::{Block, LINE_PX, SMALL_STRONG};
@@ -9,7 +9,7 @@ use faultline_text::{Language, Text};
 /// The height that the band adds above its row.
 pub(super) const LABEL_PX: f64 = LINE_PX;
 const INSET_PX: f64 = 8.0;
-const LABEL: Text = Text::new("first difference", "第一处不同");
+const LABEL: Text = Text::new("key difference", "关键差异");
 
 /// Puts a strip on the band, below its label. `above` has the lifelines that pass the label.
 pub(super) fn mark(strip: &mut Strip, above: &str, (left, right): (f64, f64), language: Language) {

@@ -67,11 +67,6 @@ impl Grid {
         self.edges[column + 1] - self.edges[column]
     }
 
-    /// With the gutter and the margin.
-    pub fn width_in_all(&self) -> f64 {
-        self.right + MARGIN_PX
-    }
-
     pub fn room(&self) -> f64 {
         self.right - self.left
     }

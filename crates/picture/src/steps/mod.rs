@@ -47,7 +47,7 @@ impl Steps {
         Steps {
             width,
             header: header::draw(&grid, &outline.columns),
-            rows: row::draw_all(&grid, &outline.rows),
+            rows: row::draw_all(&grid, &outline.rows).into_iter().map(|row| row.strip).collect(),
             edges: grid.edges,
         }
     }

@@ -5,7 +5,7 @@ use super::row::{self, Drawn};
 use super::stage::subject_strip;
 use super::strip::{Block, PADDING_PX, STRONG};
 use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
-use crate::panel::Subject;
+use crate::panel::{Subject, Topic};
 use faultline_figure::pair::{Pair, Side};
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::Diagram;
@@ -54,7 +54,9 @@ pub enum Contents {
 impl PairPicture {
     pub fn of(pair: &Pair, width: f64, language: Language) -> PairPicture {
         let width = width.floor().max(WIDTH_PX_MIN);
-        let has_subjects = suited_to(pair.sides[pair.own].run) == Diagram::Subject;
+        let [left, right] = pair.sides.each_ref().map(|side| side.run);
+        let has_subjects =
+            suited_to(pair.sides[pair.own].run) == Diagram::Subject && Topic::of(left) == Topic::of(right);
         let columns =
             pair.sides.iter().map(|side| side.columns.len()).max().filter(|_| !has_subjects).unwrap_or(0) as f64;
         let useful = (GUTTER_PX + columns * PITCH_PX_MAX).max(SIDE_PX_USUAL);
@@ -129,12 +131,11 @@ impl Painter<'_> {
 
     fn steps(&self) -> (Vec<Band>, [Vec<f64>; 2]) {
         let pair = self.pair;
-        let first = self.marked().map_or([None, None], |line| pair.lines[line].rows);
         let columns = [0, 1].map(|index| {
             let side = &pair.sides[index];
             let grid = Grid::of(&side.columns, self.side_width, self.language);
             let header = header::draw(&grid, &side.columns);
-            let rows = row::draw_on_band(&grid, &side.rows, first[index]);
+            let rows = row::draw_all(&grid, &side.rows);
             Column { start: Drawn::start(side.columns.len()), header, rows, grid }
         });
 
@@ -180,7 +181,7 @@ impl Painter<'_> {
 
     /// The common beginning once, and then each ending.
     fn stacked(&self, columns: &[Column; 2]) -> Vec<Band> {
-        let Pair { lines, own, .. } = self.pair;
+        let own = &self.pair.own;
         let common = self.pair.beginning();
         let only = |side: usize, row: usize| [0, 1].map(|index| (index == side).then_some(row));
 
@@ -198,7 +199,7 @@ impl Painter<'_> {
             let first = common.iter().filter(|line| line.rows[side].is_some()).count();
             for (row, drawn) in column.rows.iter().enumerate().skip(first) {
                 let mut strip = drawn.strip.clone();
-                if self.marked().is_some_and(|line| lines[line].rows[side] == Some(row)) {
+                if self.pair.sides[side].rows[row].is_first_difference {
                     let above = column.above(row.checked_sub(1)).continued(&column.grid, (0.0, difference::LABEL_PX));
                     difference::mark(&mut strip, &above, (0.0, self.side_width), self.language);
                 }
@@ -247,12 +248,7 @@ impl Painter<'_> {
     fn titles(&self, sides: [bool; 2]) -> Strip {
         let mut strip = Strip::default();
         for (index, side) in self.pair.sides.iter().enumerate().filter(|(index, _)| sides[*index]) {
-            let tone = match verdict_of(side) {
-                Some((_, _, Ending::Violated)) => "culprit",
-                Some((_, _, Ending::Unmet)) => "waiting",
-                Some((_, _, Ending::Holds)) => "holds",
-                _ => "",
-            };
+            let (_, tone) = verdict_of(side).map_or(("", ""), |(_, row, ending)| verdict::classes(row, ending));
             let title = Block::of(side.title.in_language(self.language), STRONG, self.side_width - 2.0 * MARGIN_PX);
             strip.write(&title, tone, self.left(index) + self.side_width / 2.0, 2.0 * PADDING_PX);
             strip.height = strip.height.max(2.0 * PADDING_PX + title.height());
@@ -266,7 +262,7 @@ impl Painter<'_> {
         let renamed = [0, 1].map(|side| self.pair.renamed(side));
         let runs = [0, 1].map(|side| renamed[side].as_ref().unwrap_or(sides[side].run));
         let [mut left, mut right] = runs.map(|run| Subject::alone(run, self.side_width));
-        left.share_axes(&mut right);
+        left.match_with(&mut right);
         let subjects = [left, right];
 
         let groups = if self.is_beside { vec![[true, true]] } else { vec![[true, false], [false, true]] };

@@ -1,7 +1,7 @@
 //! One row of the diagram: its number and time, its label, its arrow, its effects and its note.
 
 use super::strip::{Block, INSET_PX, LABEL, LINE_PX, PADDING_PX, PROSE, SMALL, SMALL_STRONG, STRONG};
-use super::{Grid, Strip, arrow, difference, lifelines, moved, tags, verdict};
+use super::{Grid, Strip, arrow, lifelines, moved, tags, verdict};
 use crate::flow::Area;
 use crate::svg::{self, Style};
 use faultline_scenario::outline::{Arrow, Leg, Lifeline, Row, RowKind, titled};
@@ -45,19 +45,7 @@ impl Drawn {
     }
 }
 
-pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Strip> {
-    let first = rows.iter().position(|row| row.is_first_difference);
-    let mut all = draw_on_band(grid, rows, first);
-    if let Some(first) = first {
-        let start = Drawn::start(rows[first].lifelines.len());
-        let above = all[..first].last().unwrap_or(&start).continued(grid, (0.0, difference::LABEL_PX));
-        difference::mark(&mut all[first].strip, &above, (0.0, grid.width_in_all()), grid.language);
-    }
-    all.into_iter().map(|drawn| drawn.strip).collect()
-}
-
-/// The row at `first` is going to lie on the band of the first difference.
-pub(super) fn draw_on_band(grid: &Grid, rows: &[Row], first: Option<usize>) -> Vec<Drawn> {
+pub(super) fn draw_all(grid: &Grid, rows: &[Row]) -> Vec<Drawn> {
     let mut flights: Vec<(MessageIndex, f64)> = Vec::new();
     let mut all: Vec<Drawn> = Vec::new();
 
@@ -67,7 +55,7 @@ pub(super) fn draw_on_band(grid: &Grid, rows: &[Row], first: Option<usize>) -> V
         let wall = before.iter().zip(&row.lifelines).position(|(old, new)| old.has_wall != new.has_wall);
         let wall = wall.filter(|_| row.kind != RowKind::Fold).map(|column| grid.edges[column + 1]);
 
-        let ground = if first == Some(index) { "difference" } else { "ground" };
+        let ground = if row.is_first_difference { "difference" } else { "ground" };
         let mut drawing = Drawing { grid, row, time, wall, ground, strip: Strip::default() };
         let anchor = drawing.contents();
         drawing.effects(anchor);

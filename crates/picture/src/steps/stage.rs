@@ -95,16 +95,16 @@ pub(crate) fn subject_strip(
     }
 }
 
-/// The frame on which a run's page opens, in a picture of this size. It needs the page's style sheet.
+/// The frame on which a run's page opens: as much of its figure as fits into this size. It needs the page's style sheet.
 pub fn opening(run: &Run, language: Language, size: (f64, f64)) -> String {
     let [w, h] = [size.0, size.1].map(written);
-    let elements = frame(run, language, size, Scrolling::Exact);
+    let elements = frame(run, language, size, Scrolling::None);
     format!(
         "<svg class=\"paper\" aria-hidden=\"true\" width=\"{w}\" height=\"{h}\" viewBox=\"0 0 {w} {h}\">{elements}</svg>\n"
     )
 }
 
-/// Nearly the same as a standalone file, in the light theme.
+/// A standalone file in the light theme, which has the decisive event in view.
 pub fn preview(run: &Run, language: Language, size: (f64, f64)) -> String {
     let document = Document { size, language, title: "", address: "" };
     document.write(&frame(run, language, size, Scrolling::WholeRows), ColourScheme::Light, "")
@@ -112,12 +112,11 @@ pub fn preview(run: &Run, language: Language, size: (f64, f64)) -> String {
 
 #[derive(PartialEq)]
 enum Scrolling {
-    Exact,
-    /// No row is cut off.
+    None,
+    /// Just far enough to show the row at the decisive event. No row is cut off.
     WholeRows,
 }
 
-/// Like the page, it scrolls just far enough to show the row at the decisive event.
 fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: Scrolling) -> String {
     let outline = run.outline();
     let picture = suited_to(run);
@@ -133,9 +132,10 @@ fn frame(run: &Run, language: Language, (width, height): (f64, f64), scrolling: 
     let reached = outline.reached(decisive);
     let top = |row: usize| steps.rows[..row].iter().map(|row| row.height).sum::<f64>();
     let room = height - steps.header.height;
-    let mut scrolled = ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len())) - room).max(0.0);
+    let mut scrolled = 0.0;
     if scrolling == Scrolling::WholeRows {
-        scrolled = (0..reached).map(top).find(|top| *top >= scrolled).unwrap_or(scrolled);
+        let least = ((top(reached) + SCROLL_MARGIN_PX).min(top(steps.rows.len())) - room).max(0.0);
+        scrolled = (0..reached).map(top).find(|top| *top >= least).unwrap_or(least);
     }
 
     let mut text = String::new();

@@ -7,6 +7,17 @@ use crate::svg;
 use faultline_scenario::outline::{Ending, Row};
 use faultline_text::Language;
 
+/// Those of its box, and of its heading.
+pub(super) fn classes(row: &Row, ending: Ending) -> (&'static str, &'static str) {
+    match ending {
+        _ if row.is_neutral => ("idle", ""),
+        Ending::Violated => ("culprit", "culprit"),
+        Ending::Holds => ("holds", "holds"),
+        Ending::Unmet => ("timer", "waiting"),
+        _ => ("idle", ""),
+    }
+}
+
 /// Draws it between two edges, and returns the height of its middle.
 pub(crate) fn draw(
     strip: &mut Strip,
@@ -14,12 +25,7 @@ pub(crate) fn draw(
     (row, ending): (&Row, Ending),
     language: Language,
 ) -> f64 {
-    let (shape, tone) = match ending {
-        Ending::Violated => ("culprit", "culprit"),
-        Ending::Holds => ("holds", "holds"),
-        Ending::Unmet => ("timer", "waiting"),
-        _ => ("idle", ""),
-    };
+    let (shape, tone) = classes(row, ending);
     let room = right - left - 2.0 * INSET_PX;
     let heading = Block::of(ending.signed(&row.label).in_language(language), STRONG, room);
     let details = row.details.iter().map(|detail| (Block::label(detail.in_language(language), LABEL, room), ""));

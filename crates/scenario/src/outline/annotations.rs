@@ -35,8 +35,8 @@ pub struct Annotations {
     pub unknown: Vec<Name>,
     pub(super) subject_at: Option<EventIndex>,
     pub(super) kept: Vec<Item>,
-    /// The rows that it has only because the other run of a pair has them.
-    pub(super) paired: Vec<Item>,
+    /// The rows that it has only because the user has asked for them.
+    pub(super) added: Vec<Item>,
     pub(super) apart: Vec<MessageIndex>,
     pub(super) omitted: Vec<Item>,
     pub(super) culprit: Option<Item>,
@@ -119,6 +119,14 @@ impl Annotations {
     /// Whether the rows are chosen: by an author, or by the run that this one was edited from.
     pub fn has_rows(&self) -> bool {
         !self.kept.is_empty()
+    }
+
+    /// Takes these columns, in this order, unless there are none.
+    pub(super) fn set_columns(&mut self, groups: &[Vec<NodeId>]) {
+        if !groups.is_empty() {
+            self.columns = groups.concat();
+            self.groups = groups.to_vec();
+        }
     }
 
     /// The IDs of the properties and measures that answer the question.

@@ -12,7 +12,7 @@ pub(super) fn of(source: Source, parts: &[Part]) -> Option<usize> {
         return parts.iter().position(|part| part.items.contains(&item));
     }
 
-    let failed = source.run.failed()?;
+    let failed = source.run.failed().filter(|_| !source.is_neutral())?;
     let event = source.violation()?;
     let mistake = source.diagnosis.mistaken_event().and_then(|event| mistaken(source, parts, event));
     if let Some(position) = stale_request(source, parts, event).or(mistake) {

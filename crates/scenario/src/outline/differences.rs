@@ -2,6 +2,7 @@
 
 use super::annotations::Annotations;
 use super::exchanges::Traffic;
+use super::matching::Matching;
 use super::order::{Item, is_late};
 use super::weights::{Candidate, ESSENTIAL, NOTABLE, Weights};
 use super::{RowKind, Source, columns, selection};
@@ -20,8 +21,9 @@ const CANDIDATES_MAX: usize = 24;
 pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
     let outline = origin.outline();
     let before = outline.source(origin);
-    let traffic = Traffic::of(source);
-    let ranked = Weights::of(source, &traffic).ranked();
+    let matching = Matching::of([before, source]);
+    let traffic = &matching.traffic[1];
+    let ranked = Weights::of(source, traffic).ranked();
 
     let is_unknown = |item: &Item| source.is_unknown_to(*item, before);
     // A broadcast brings no columns for the receivers that the origin has left out.
@@ -33,9 +35,10 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
         name.is_none_or(|name| has_column(name.from) && has_column(name.to))
     };
     let differing = |&(weight, candidate): &(u32, Candidate)| {
-        let mut items = items_of(source, &traffic, candidate);
+        let mut items = items_of(source, traffic, candidate);
         let is_decisive = weight >= ESSENTIAL && origin.failed().is_some() && source.run.failed().is_none();
         items.retain(|it| is_decisive || is_unknown(it) || (weight >= NOTABLE && source.is_surplus_to(*it, before)));
+        items.retain(|it| is_decisive || !matching.is_merely_renamed(1, *it));
         if items.iter().any(has_columns) {
             items.retain(|item| has_columns(item) || item.message().is_some_and(|it| is_hit(source, it)));
         }
@@ -47,7 +50,7 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
     let first = first.min_by_key(|items| source.event_of(items[0]));
     let essential = candidates.iter().filter(|(weight, _)| *weight >= ESSENTIAL).map(|(_, items)| items);
     for items in first.into_iter().chain(essential) {
-        show(source, &traffic, inherited, items);
+        show(source, traffic, inherited, items);
     }
 
     let edit = Edit::between(origin, source.run);
@@ -55,19 +58,27 @@ pub(super) fn add(origin: &Run, source: Source, inherited: &mut Annotations) {
         if let Verdict::Violated { at, .. } = problem.verdict
             && at <= source.last
         {
-            show(source, &traffic, inherited, &[source.item_at(at).whole()]);
+            show(source, traffic, inherited, &[source.item_at(at).whole()]);
+        }
+    }
+
+    // Even a restart after the last row is what the user has asked for.
+    let run = source.run;
+    for (fault, steps) in run.scenario.faults.iter().zip(&run.trace.struck) {
+        if let Some(step) = steps.first().filter(|_| fault.is_recovery() && edit.added.contains(&fault)) {
+            show(source, traffic, inherited, &[Item::Local(run.trace.event_of(*step))]);
         }
     }
 
     let more = if edit.only_injects() { ARROWS_AFTER_FAULT } else { ARROWS_MORE };
     let arrows = outline.rows.iter().filter(|row| matches!(row.kind, RowKind::Messages(_))).count();
-    let mut size = size_of(source, &traffic, inherited);
+    let mut size = size_of(source, traffic, inherited);
     let most = Size { arrows: arrows + more, rows: outline.rows.len() + more, columns: outline.columns.len() + 1 };
     for (_, items) in candidates.iter().take(CANDIDATES_MAX) {
         let mut larger = inherited.clone();
-        show(source, &traffic, &mut larger, items);
+        show(source, traffic, &mut larger, items);
 
-        let grown = size_of(source, &traffic, &larger);
+        let grown = size_of(source, traffic, &larger);
         if grown.arrows <= most.arrows.max(size.arrows)
             && grown.rows <= most.rows.max(size.rows)
             && grown.columns <= most.columns.max(size.columns)

@@ -178,8 +178,13 @@ impl<'a> Layer<'a> {
         self.compose(source, &traffic, annotations, &plan)
     }
 
-    /// Gives a row to whatever the user has shown or written about.
-    pub fn plan(
+    /// Whatever the user has shown or written about.
+    pub fn kept(&self) -> &[Item] {
+        &self.annotations.kept
+    }
+
+    /// Gives each of those a row.
+    fn plan(
         &self,
         source: Source,
         traffic: &Traffic,
@@ -188,13 +193,13 @@ impl<'a> Layer<'a> {
     ) -> Plan {
         let plan = selection::plan(source.showing(annotations), traffic, opened);
         let has_row = |item: &Item| plan.parts.iter().flat_map(|part| &part.items).any(|it| it.whole() == item.whole());
-        let missing: Vec<Item> = self.annotations.kept.iter().copied().filter(|item| !has_row(item)).collect();
+        let missing: Vec<Item> = self.kept().iter().copied().filter(|item| !has_row(item)).collect();
         if missing.is_empty() {
             return plan;
         }
 
         annotations.omitted.retain(|omitted| missing.iter().all(|item| item.whole() != omitted.whole()));
-        annotations.paired.extend(missing);
+        annotations.added.extend(missing);
         selection::plan(source.showing(annotations), traffic, opened)
     }
 
@@ -338,6 +343,7 @@ fn fold_after(above: Option<&Row>, below: &Row, columns: usize) -> Row {
         fold: None,
         is_first_difference: false,
         is_quiet: false,
+        is_neutral: false,
         is_hidden: false,
         has_own_text: false,
         items: Vec::new(),

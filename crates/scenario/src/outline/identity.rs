@@ -5,6 +5,8 @@ use super::exchanges::Traffic;
 use super::order::{Item, is_late};
 use crate::notation::Notation;
 use crate::story::hash;
+use faultline_protocol::card::Band;
+use faultline_sim::payload::Tone;
 use faultline_sim::time::Instant;
 use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, StepKind};
 
@@ -12,19 +14,22 @@ use faultline_sim::trace::{EventIndex, FaultIndex, MessageIndex, StepKind};
 const NEAR_LATENCIES: u64 = 8;
 const NEAR_DIVISOR: u64 = 10;
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-struct Identity {
+/// Hashes of an item.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Identity {
     /// Of its name, such as `c1 sends set to m`.
-    name: u32,
+    pub name: u32,
     /// Of that, and of all that its row could show: its label, its fate, its response and the states that they cause.
-    content: u32,
+    pub content: u32,
+    /// Of the same without any name or label: its fate, and the kinds of state that it causes.
+    pub course: u32,
 }
 
 /// Those of a run's items: first the messages, by their index.
 #[derive(Debug)]
-pub(super) struct Identities(Vec<(Item, Identity)>);
+pub(super) struct Identities(pub Vec<(Item, Identity)>);
 
-fn mixed(seed: u32, words: &[&str]) -> u32 {
+pub(super) fn mixed(seed: u32, words: &[&str]) -> u32 {
     words.iter().fold(seed, |seed, word| hash(seed, &mut word.bytes()))
 }
 
@@ -35,16 +40,20 @@ impl Identities {
             let name = source.name_of_message(index);
             let exchange = [traffic.requests[index as usize], Some(index), traffic.response(index)];
             let content = exchange.into_iter().flatten().fold(name, |seed, it| source.content_of_message(seed, it));
-            (Item::Send(index), Identity { name, content })
+            let course = exchange.into_iter().flatten().fold(0, |seed, it| source.course_of_message(seed, it));
+            (Item::Send(index), Identity { name, content, course })
         };
         let local = |event: EventIndex| {
             let name = source.name_of_event(event);
-            (Item::Local(event), Identity { name, content: source.content_of_event(name, event) })
+            let receivers = source.sent_in(event..event + 1).map(|it| source.message(it).name.to);
+            let seed = receivers.take(1).fold(0, |seed, node| mixed(seed, &[source.run.topology.name(node)]));
+            let course = source.course_of_event(seed, event);
+            (Item::Local(event), Identity { name, content: source.content_of_event(name, event), course })
         };
         let expiry = |index: usize| {
             let expiry = &source.story.expiries[index];
             let name = mixed(0, &[source.run.topology.name(expiry.node), "expiry"]);
-            (Item::Expiry(index), Identity { name, content: mixed(name, &[&expiry.label.en]) })
+            (Item::Expiry(index), Identity { name, content: mixed(name, &[&expiry.label.en]), course: 0 })
         };
 
         let is_local = |event: &EventIndex| !matches!(source.kind(*event), StepKind::Deliver(_) | StepKind::Lose(..));
@@ -54,48 +63,27 @@ impl Identities {
         Identities(all)
     }
 
-    fn position(&self, item: Item) -> Option<usize> {
+    pub fn position(&self, item: Item) -> Option<usize> {
         match item.message() {
             Some(message) => Some(message as usize),
             None => self.0.iter().position(|(own, _)| *own == item),
         }
     }
 
-    fn get(&self, item: Item) -> Option<Identity> {
+    pub fn get(&self, item: Item) -> Option<Identity> {
         Some(self.0.get(self.position(item)?)?.1)
-    }
-
-    /// The item of another run that is the same occurrence of the same key: the third for the third.
-    fn matching(&self, item: Item, other: &Identities, key: fn(&Identity) -> u32) -> Option<(Item, Identity)> {
-        let position = self.position(item)?;
-        let wanted = key(&self.0.get(position)?.1);
-        let is_alike = |(_, identity): &&(Item, Identity)| key(identity) == wanted;
-        other.0.iter().filter(is_alike).nth(self.0[..position].iter().filter(is_alike).count()).copied()
     }
 }
 
 impl<'a> Source<'a> {
-    fn identities(self) -> &'a Identities {
+    pub fn identities(self) -> &'a Identities {
         self.identities.get_or_init(|| Identities::of(self.plain()))
-    }
-
-    /// The item of another run that has the same name. If that one goes differently and another goes alike, it is the
-    /// other: the attempt that succeeds need not have the same number.
-    pub fn counterpart(self, item: Item, other: Source) -> Option<Item> {
-        let [ours, theirs] = [self.identities(), other.identities()];
-        let own = ours.get(item)?;
-        let named = ours.matching(item, theirs, |identity| identity.name);
-        let alike = || ours.matching(item, theirs, |identity| identity.content);
-        let (found, _) = named.filter(|(_, identity)| *identity == own).or_else(alike).or(named)?;
-
-        let (Item::End(message, end), Item::Send(twin)) = (item, found) else { return Some(found) };
-        let delivery = self.ends(message).position(|own| own == end)?;
-        Some(other.ends(twin).nth(delivery).map_or(found, |end| Item::End(twin, end)))
     }
 
     /// Whether an item goes like one of another run.
     pub fn is_like(self, item: Item, other: Source, twin: Item) -> bool {
-        self.identities().get(item).is_some_and(|own| Some(own) == other.identities().get(twin))
+        let both = self.identities().get(item).zip(other.identities().get(twin));
+        both.is_some_and(|(own, twin)| own.content == twin.content)
     }
 
     /// A hash of all that an item's row shows.
@@ -103,19 +91,19 @@ impl<'a> Source<'a> {
         self.identities().get(item).map_or(0, |identity| (identity.content >> 16) as u16)
     }
 
-    pub fn shares_name(self, item: Item, other: Source, twin: Item) -> bool {
-        self.identities().get(item).zip(other.identities().get(twin)).is_some_and(|(own, twin)| own.name == twin.name)
-    }
-
     /// Whether nothing in another run goes like this item.
     pub fn is_unknown_to(self, item: Item, other: Source) -> bool {
         let own = self.identities().get(item);
-        own.is_some_and(|own| other.identities().0.iter().all(|(_, identity)| *identity != own))
+        own.is_some_and(|own| other.identities().0.iter().all(|(_, identity)| identity.content != own.content))
     }
 
     /// Whether this item goes as none does in another run, or does so once more than there.
     pub fn is_surplus_to(self, item: Item, other: Source) -> bool {
-        self.identities().matching(item, other.identities(), |identity| identity.content).is_none()
+        let [ours, theirs] = [self.identities(), other.identities()];
+        let Some((position, own)) = ours.position(item).zip(ours.get(item)) else { return true };
+        let [earlier, all] = [&ours.0[..position], &theirs.0]
+            .map(|items| items.iter().filter(|(_, identity)| identity.content == own.content).count());
+        all <= earlier
     }
 
     /// Whether a reader would take two times for the same.
@@ -172,16 +160,44 @@ impl<'a> Source<'a> {
     }
 
     fn content_of_message(self, seed: u32, index: MessageIndex) -> u32 {
+        let seed = self.fate(mixed(seed, &[&self.label(index).long.en]), index);
+        self.consequences(index).fold(seed, |seed, event| self.content_of_event(seed, event))
+    }
+
+    fn course_of_message(self, seed: u32, index: MessageIndex) -> u32 {
+        // A commit in place of an abort is more than another label.
+        let is_decision = matches!(self.message(index).payload.tone(), Tone::Decision(_));
+        let seed = if is_decision { mixed(seed, &[self.message(index).name.kind]) } else { seed };
+        self.consequences(index).fold(self.fate(seed, index), |seed, event| self.course_of_event(seed, event))
+    }
+
+    fn fate(self, seed: u32, index: MessageIndex) -> u32 {
         let fate =
             [u8::from(self.is_lost(index)), u8::from(is_late(self, index)), self.ends(index).count().max(1) as u8];
-        let seed = hash(mixed(seed, &[&self.label(index).long.en]), &mut fate.into_iter());
-        let events = self.ends(index).flat_map(|end| [Some(end), self.synced(end)]).flatten();
-        events.fold(seed, |seed, event| self.content_of_event(seed, event))
+        hash(seed, &mut fate.into_iter())
+    }
+
+    /// The events that handle a message, and their fsyncs.
+    fn consequences(self, index: MessageIndex) -> impl Iterator<Item = EventIndex> {
+        self.ends(index).flat_map(move |end| [Some(end), self.synced(end)]).flatten()
+    }
+
+    fn course_of_event(self, seed: u32, event: EventIndex) -> u32 {
+        if self.is_own_program() {
+            return self.content_of_event(seed, event);
+        }
+        self.bands_begun(event).fold(seed, |seed, band| hash(seed, &mut [band.kind as u8].into_iter()))
+    }
+
+    fn bands_begun(self, event: EventIndex) -> impl Iterator<Item = &'a Band> {
+        let node = self.run.trace.event(event).node;
+        let bands = &self.story.bands[self.story.bands.partition_point(|span| span.event < event)..];
+        let own = bands.iter().take_while(move |span| span.event == event);
+        own.filter(move |span| span.node == node && span.from == self.at(event)).map(|span| &span.band)
     }
 
     /// Adds the fault that an event injects, and what it changes at its node: a program's fields, or else the band.
     fn content_of_event(self, seed: u32, event: EventIndex) -> u32 {
-        let node = self.run.trace.event(event).node;
         let fault = self.is_fault(event).then(|| self.term_of(event)).flatten();
         let seed = fault.map_or(seed, |label| mixed(seed, &[&label.en]));
         if self.is_own_program() {
@@ -190,9 +206,6 @@ impl<'a> Source<'a> {
                 .flat_map(|change| self.changed_fields(change))
                 .fold(seed, |seed, field| mixed(seed, &[field]));
         }
-
-        let bands = &self.story.bands[self.story.bands.partition_point(|span| span.event < event)..];
-        let own = bands.iter().take_while(|span| span.event == event).filter(|span| span.node == node);
-        own.filter(|span| span.from == self.at(event)).fold(seed, |seed, span| mixed(seed, &[&span.band.label.en]))
+        self.bands_begun(event).fold(seed, |seed, band| mixed(seed, &[&band.label.en]))
     }
 }

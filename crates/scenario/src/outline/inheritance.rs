@@ -3,7 +3,7 @@
 //! | From the origin | When |
 //! | --- | --- |
 //! | The picture, the columns, the hidden tags and the measures | always |
-//! | A kept, hidden or folded row | if its event has a counterpart |
+//! | A kept, hidden or folded row | if its event has a [twin](super::matching) |
 //! | A label or a fold's text | if both runs are the same up to its row, and it does not mention a changed setting |
 //! | A note | the same, if the edit changes no setting and no verdict, and removes no fault |
 //! | The reason and the red row | only if the edit changes nothing that the figure shows |
@@ -11,8 +11,9 @@
 //! The [`differences`](super::differences) then get rows of their own.
 
 use super::annotations::{Annotations, Texts};
+use super::matching::Matching;
 use super::order::Item;
-use super::{Outline, Row, RowKind, Source};
+use super::{Outline, Row, Source};
 use crate::edits::{Edit, Setting};
 use crate::figures::LOAD_EVENTS_MIN;
 use crate::mentions::are_known;
@@ -33,6 +34,7 @@ pub(super) struct Inheritance<'a> {
     origin: Source<'a>,
     outline: &'a Outline,
     heir: Source<'a>,
+    matching: Matching<'a>,
     edit: Edit<'a>,
     /// How many of the origin's events the edited run has too.
     common: EventIndex,
@@ -45,8 +47,9 @@ impl<'a> Inheritance<'a> {
         let outline = origin.outline();
         let source = outline.source(origin);
         let edit = Edit::between(origin, heir.run);
-        let inheritance =
-            Inheritance { origin: source, outline, heir, edit, common: source.common_events(heir), drift: None };
+        let matching = Matching::of([source, heir]);
+        let common = source.common_events(heir);
+        let inheritance = Inheritance { origin: source, outline, heir, matching, edit, common, drift: None };
         Inheritance { drift: inheritance.drift(), ..inheritance }
     }
 
@@ -85,7 +88,6 @@ impl<'a> Inheritance<'a> {
         let groups = self.outline.columns.iter().map(|column| self.nodes(&column.nodes));
         let groups: Vec<Vec<NodeId>> = groups.filter(|nodes| !nodes.is_empty()).collect();
         let apart = written.apart.iter().filter_map(|message| self.item(Item::Send(*message))?.message());
-        let folded = self.outline.rows.windows(2).filter(|rows| rows[0].kind == RowKind::Fold);
         let mut omitted = items(&written.omitted);
         omitted.retain(|item| self.heir.is_omissible(*item));
 
@@ -104,7 +106,7 @@ impl<'a> Inheritance<'a> {
             culprit: written.culprit.filter(|_| is_invisible).and_then(|item| self.item(item)),
             notes: self.texts(&written.notes, &|item, text| keeps_notes && is_true(item, text)),
             folds: self.texts(&written.folds, &|item, text| is_true(item, text) && self.folds_as_many(item)),
-            plain_folds: folded.filter_map(|rows| self.item(*rows[1].items.first()?)).collect(),
+            plain_folds: self.outline.items_below_folds().filter_map(|item| self.item(item)).collect(),
             labels: self.texts(&written.labels, &is_true),
             details: self.texts(&written.details, &is_true),
             heading: conclusion(&written.heading),
@@ -118,7 +120,7 @@ impl<'a> Inheritance<'a> {
     }
 
     fn item(&self, item: Item) -> Option<Item> {
-        self.origin.counterpart(item, self.heir)
+        self.matching.twin(0, item)
     }
 
     fn nodes(&self, nodes: &[NodeId]) -> Vec<NodeId> {
@@ -134,7 +136,13 @@ impl<'a> Inheritance<'a> {
         };
         let items =
             self.outline.rows.iter().flat_map(Row::named_items).chain(self.origin.annotations.kept.iter().copied());
-        items.filter_map(|item| self.item(item).filter(|twin| is_in_time(item, *twin))).collect()
+
+        let mut rows = Vec::new();
+        for item in items {
+            let twins = [self.item(item), self.matching.retry(0, item)].into_iter().flatten();
+            rows.extend(twins.filter(|twin| is_in_time(item, *twin)));
+        }
+        rows
     }
 
     /// A node without a column in the origin follows the last one of its role.

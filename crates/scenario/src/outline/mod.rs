@@ -8,12 +8,12 @@
 //! 3. [`arrangement`] and [`order`] merge what is kept into as few rows as they can without misstating the order of events at any node.
 //! 4. [`rows`] words those rows, and folds the rest. [`notes`] explains a few of them, and [`playhead`] gives each its event.
 //!
-//! A user's [`program`] has further rules in each stage. [`joint`] draws two runs with the same rows, in [`alignment`].
+//! A user's [`program`] has further rules in each stage. [`joint`] chooses the rows of two runs at once, by their [`matching`].
 //! A user's edits are a last layer, which [`editing`] applies. Their names for nodes reach only the [`wording`].
 
-mod alignment;
 mod annotations;
 mod arrangement;
+mod closing;
 mod columns;
 mod culprit;
 mod differences;
@@ -27,6 +27,7 @@ mod inheritance;
 pub mod joint;
 mod labels;
 mod lifelines;
+mod matching;
 mod names;
 mod notes;
 mod novelty;
@@ -42,15 +43,18 @@ mod verdict;
 mod weights;
 mod wording;
 
-pub use alignment::Line;
 pub use annotations::Annotations;
 pub use editing::{Reason, Unapplied};
+pub use joint::Line;
 pub use labels::titled;
 pub(crate) use names::name_in_steps;
 
+use crate::edits::Edit;
 use crate::link::Diagram;
 use crate::run::Run;
 use crate::story::{EVENTS_MAX, Story};
+use closing::Closing;
+use faultline_check::Property;
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_sim::driver::Limits;
@@ -61,6 +65,7 @@ use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::{Text, say};
 use identity::Identities;
 use inheritance::Inheritance;
+use matching::Matching;
 use order::Item;
 use program::Diagnosis;
 use relevance::Relevance;
@@ -85,6 +90,10 @@ pub struct Outline {
     is_lesson: bool,
     /// The narrated fsyncs and timers of a lesson that no other row would show.
     singled_out: Vec<EventIndex>,
+    /// The columns that it shares with another run, if any.
+    groups: Vec<Vec<NodeId>>,
+    /// Beside another run, it replaces the basis's.
+    closing: Option<Closing>,
     basis: Arc<Basis>,
 }
 
@@ -100,8 +109,8 @@ struct Basis {
     diagnosis: Diagnosis,
     annotations: Annotations,
     identities: OnceLock<Identities>,
-    /// Whether the annotations come from another run, and the edit shows in them.
-    is_inherited: bool,
+    /// Present if the run fixes its origin.
+    closing: Option<Closing>,
 }
 
 /// One node, or several that take the same part in every row.
@@ -148,10 +157,12 @@ pub struct Row {
     pub effects: Vec<Effect>,
     /// The messages that it stands for without showing each, or that follow it and have no row.
     pub fold: Option<Fold>,
-    /// Whether the run first differs from its origin here.
+    /// In a pair: whether it is the difference that leads to the other outcome.
     pub is_first_difference: bool,
     /// In a pair: whether the other run does the same.
     pub is_quiet: bool,
+    /// For a verdict: whether it is drawn without red or green, because it is no better or worse than the other run's.
+    pub is_neutral: bool,
     /// Whether the user has hidden it. Only a [`sheet`] has such rows.
     pub is_hidden: bool,
     /// In an edited figure: whether it has a note or is a fold without the user's doing.
@@ -306,6 +317,7 @@ struct Source<'a> {
     diagnosis: &'a Diagnosis,
     annotations: &'a Annotations,
     identities: &'a OnceLock<Identities>,
+    closing: Option<&'a Closing>,
     narrated: &'a [EventIndex],
     /// Whether every response has a row of its own.
     is_lesson: bool,
@@ -315,9 +327,13 @@ struct Source<'a> {
 impl<'a> Source<'a> {
     /// The same with other annotations, whose rows may end later.
     fn showing(self, annotations: &'a Annotations) -> Source<'a> {
-        let paired = annotations.paired.iter().map(|item| self.end_of(*item));
-        let last = if annotations.has_rows() { paired.fold(self.last, EventIndex::max) } else { self.last };
+        let ends = annotations.kept.iter().chain(&annotations.added).map(|item| self.end_of(*item));
+        let last = if annotations.has_rows() { ends.fold(self.last, EventIndex::max) } else { self.last };
         Source { annotations, last, ..self }
+    }
+
+    fn is_neutral(self) -> bool {
+        self.closing.is_some_and(|closing| closing.is_neutral)
     }
 }
 
@@ -384,18 +400,19 @@ impl Basis {
     fn inherit(&mut self, run: &Run, origin: &Run, own: &[Annotation]) {
         let inheritance = Inheritance::of(origin, self.source(run, &[]));
         let mut annotations = inheritance.annotations();
-        self.is_inherited = !inheritance.is_invisible();
+        let is_visible = !inheritance.is_invisible();
 
         let explains = |annotation: &&Annotation| {
             use Annotation::{Culprit, Detail, Label, Note, Reason, Results, SubjectAt};
             matches!(annotation, Note(..) | Label(..) | Detail(..) | Reason(_) | Culprit(_) | Results(_) | SubjectAt(_))
         };
         annotations.apply(self.source(run, &[]), own.iter().filter(explains));
-        if self.is_inherited || run.scenario.own_source().is_some() {
+        if is_visible || run.scenario.own_source().is_some() {
             self.analyse(run);
             differences::add(origin, self.source(run, &[]), &mut annotations);
         }
         self.annotations = annotations;
+        self.closing = Closing::of_fix(&Edit::between(origin, run));
     }
 
     fn source<'a>(&'a self, run: &'a Run, narrated: &'a [EventIndex]) -> Source<'a> {
@@ -412,6 +429,7 @@ impl Basis {
             diagnosis,
             annotations,
             identities,
+            closing: self.closing.as_ref(),
             narrated,
             is_lesson: false,
             singled_out: &[],
@@ -458,6 +476,7 @@ impl Outline {
         Source {
             is_lesson: self.is_lesson,
             singled_out: &self.singled_out,
+            closing: self.closing.as_ref().or(self.basis.closing.as_ref()),
             ..self.basis.source(run.unedited(), &self.narrated)
         }
     }
@@ -500,9 +519,11 @@ impl Outline {
 
     /// With the rows and the columns that its other fields call for.
     fn redrawn(self, run: &Run) -> Outline {
-        let Outline { opened, narrated, basis, .. } = &self;
-        let source = self.source(run);
-        let (columns, mut rows, unapplied) = match run.figure_edits() {
+        let opened = &self.opened;
+        let mut annotations = self.annotations().clone();
+        annotations.set_columns(&self.groups);
+        let source = Source { annotations: &annotations, ..self.source(run) };
+        let (columns, rows, unapplied) = match run.figure_edits() {
             Some(figure) => editing::Layer::own(source, figure).draw(source, opened).shown(),
             None => {
                 let traffic = exchanges::Traffic::of(source);
@@ -510,14 +531,6 @@ impl Outline {
                 (columns, rows, Vec::new())
             }
         };
-
-        // A host page tells its own story, in which the origin has no part, and so does the author of an edited figure.
-        let is_marked = basis.is_inherited && narrated.is_empty() && !self.is_lesson && run.figure_edits().is_none();
-        if let Some(origin) = run.origin().filter(|_| is_marked) {
-            let before = origin.outline();
-            let first = alignment::first_different_row((before.source(origin), &before.rows), (source, &rows));
-            first.into_iter().for_each(|row| rows[row].is_first_difference = true);
-        }
 
         let mut steps: Vec<EventIndex> =
             rows.iter().filter(|row| row.kind != RowKind::Fold).map(|row| row.event).collect();
@@ -549,15 +562,16 @@ impl Outline {
         self.annotations().subject_at.unwrap_or_else(|| self.resting_event(run))
     }
 
-    /// The label of the last step, and its time in both runs, if another run ends with the same step much earlier or later.
+    /// The label of the last step, and its time in both runs, if another run has the same step much earlier or later.
     pub(crate) fn last_step_in(&self, run: &Run, other: &Run) -> Option<(Text, [Instant; 2])> {
-        let [own, twin] = [self, other.outline()].map(|outline| outline.rows.iter().rfind(|row| row.number.is_some()));
-        let (own, twin) = own.zip(twin).filter(|_| self.annotations().has_rows())?;
+        let row = self.rows.iter().rfind(|row| row.number.is_some()).filter(|_| self.annotations().has_rows())?;
+        let item = *row.items.first()?;
+        let matching = Matching::of([self.source(run), other.outline().source(other)]);
+        let twin = matching.twin(0, item).filter(|_| !matching.goes_differently(0, item))?;
 
-        let source = self.source(run);
-        let is_same = source.shares_name(*own.items.first()?, other.outline().source(other), *twin.items.first()?);
-        let times = [own.at?, twin.at?];
-        (is_same && own.label == twin.label && !source.is_near(times[0], times[1])).then(|| (twin.label.clone(), times))
+        let [own, theirs] = matching.sources;
+        let times = [row.at?, theirs.at(theirs.event_of(twin))];
+        (!own.is_near(times[0], times[1])).then(|| (row.label.clone(), times))
     }
 
     /// The line of a program that calls a built-in component, if a row shows that request or its response.
@@ -567,6 +581,23 @@ impl Outline {
         let request = source.message(source.request_of(message).unwrap_or(message));
         source.component(request.name.to).filter(|_| source.component(request.name.from).is_none())?;
         faultline_explanation::components::line(request)
+    }
+
+    /// Whether the closing row states a property's verdict.
+    pub fn states(&self, run: &Run, property: &Property) -> bool {
+        match &self.basis.closing {
+            Some(closing) => closing.names(property),
+            None => {
+                run.failed().is_some_and(|failed| failed.property.id == property.id)
+                    || self.annotations().result_ids().any(|id| id == property.id)
+            }
+        }
+    }
+
+    /// The first item of each row that follows a fold.
+    fn items_below_folds(&self) -> impl Iterator<Item = Item> {
+        let pairs = self.rows.windows(2).filter(|rows| rows[0].kind == RowKind::Fold);
+        pairs.filter_map(|rows| rows[1].items.first().copied())
     }
 
     pub fn verdict(&self) -> Option<&Row> {

@@ -190,7 +190,7 @@ impl Writer<'_> {
         let sentence = details.iter().chain(&fix).fold(ending.signed(&label), append);
 
         let row = self.row(RowKind::Verdict(ending), event, label, Text::NONE, (lifelines, Vec::new()));
-        self.rows.push(Row { details, sentence, fix, ..row });
+        self.rows.push(Row { details, sentence, fix, is_neutral: self.source.is_neutral(), ..row });
     }
 
     /// With its label, and the names of its senders and receivers.
@@ -335,6 +335,7 @@ impl Writer<'_> {
             fold: None,
             is_first_difference: false,
             is_quiet: false,
+            is_neutral: false,
             is_hidden: false,
             has_own_text: false,
             items: Vec::new(),

@@ -33,7 +33,7 @@ pub(super) fn plan(source: Source, traffic: &Traffic, opened: &[Range<EventIndex
 pub(super) fn by_name(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) -> Plan {
     let mut named = Vec::new();
     let mut others = Vec::new();
-    for item in source.annotations.kept.iter().chain(&source.annotations.paired).copied().chain(required(source)) {
+    for item in source.annotations.kept.iter().chain(&source.annotations.added).copied().chain(required(source)) {
         match item {
             Item::Send(message) | Item::End(message, _) => named.push(message),
             _ if others.contains(&item) => {}
@@ -129,11 +129,11 @@ fn by_weight(source: Source, traffic: &Traffic, opened: &[Range<EventIndex>]) ->
         }
     }
 
-    // Narrated events and the rows of a pair come last, so that they never displace a row.
+    // Narrated events and the user's rows come last, so that they never displace a row.
     let candidate = |item: &Item| {
         item.message().map_or(Candidate::Other(*item), |it| Candidate::Wave(traffic.wave_of[it as usize]))
     };
-    kept.extend(source.annotations.paired.iter().map(candidate));
+    kept.extend(source.annotations.added.iter().map(candidate));
     kept.extend(source.narrated.iter().flat_map(|event| planner.showing(*event)));
     kept.extend(source.singled_out.iter().map(|event| Candidate::Other(Item::Local(*event))));
     Planner { source, ..planner }.plan(&kept, opened)

@@ -17,22 +17,38 @@ pub(super) struct Summary {
 }
 
 impl Summary {
-    /// An author's heading goes above the computed one, which is never hidden.
     pub fn of(source: Source) -> Option<Summary> {
-        let mut summary = Summary::computed(source)?;
-        if let Some(heading) = &source.annotations.heading {
-            summary.details.insert(0, std::mem::replace(&mut summary.label, source.expand(heading)));
+        match source.closing {
+            Some(closing) => closing.summary(source).or_else(|| Summary::inconclusive(source)),
+            None => Some(Summary::computed(source)?.under_heading(source)),
         }
-        Some(summary)
+    }
+
+    /// The headline property with its reason, and nothing else.
+    pub fn of_failure(source: Source) -> Option<Summary> {
+        Some(Summary::of_headline(source)?.under_heading(source))
+    }
+
+    /// An author's heading goes above the computed one, which is never hidden.
+    fn under_heading(mut self, source: Source) -> Summary {
+        if let Some(heading) = &source.annotations.heading {
+            self.details.insert(0, std::mem::replace(&mut self.label, source.expand(heading)));
+        }
+        self
+    }
+
+    fn of_headline(source: Source) -> Option<Summary> {
+        let mut details =
+            source.annotations.reason.as_ref().map_or_else(|| source.reason(), |written| vec![source.expand(written)]);
+        details.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
+        Some(Summary { ending: source.ending()?, label: source.verdict_label(), details })
     }
 
     fn computed(source: Source) -> Option<Summary> {
         let run = source.run;
-        let Some(ending) = source.ending() else { return Summary::inconclusive(source) };
-        let label = source.verdict_label();
-        let mut reason =
-            source.annotations.reason.as_ref().map_or_else(|| source.reason(), |written| vec![source.expand(written)]);
-        reason.extend(source.violation().into_iter().flat_map(|event| source.overdue_timers(event)));
+        let Some(Summary { ending, label, details: reason }) = Summary::of_headline(source) else {
+            return Summary::inconclusive(source);
+        };
 
         let Some(ids) = &source.annotations.results else {
             // A short failure has its reason, to which counters add nothing.
@@ -96,7 +112,7 @@ impl Source<'_> {
     }
 
     /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
-    fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
+    pub fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
         match result.verdict {
             Verdict::Violated { .. } => Some(Ending::Violated),
             Verdict::NotYet { .. } => Some(Ending::Unmet),

@@ -180,7 +180,7 @@ impl Story {
     }
 }
 
-fn capitalised(mut text: Text) -> Text {
+pub(crate) fn capitalised(mut text: Text) -> Text {
     if let Some(initial) = text.en.to_mut().get_mut(..1) {
         initial.make_ascii_uppercase();
     }

@@ -5,7 +5,6 @@ use super::offers::{read, suggested_at};
 use crate::edit::edit;
 use crate::verdict::{PropertyStatus, at_end, changes, fails};
 use crate::{PlayerState, ScenarioHandle, partial_run, playhead, words};
-use faultline_protocol::Value;
 use faultline_protocol::entry::{Change as Suggested, Suggestion};
 use faultline_scenario::Scenario;
 use faultline_scenario::edits::Edit;
@@ -121,22 +120,14 @@ pub fn by_effect(before: &Run, after: &Run) -> Purpose {
     let is_about_data =
         |result: &PropertyVerdict| !after.scenario.protocol.service_properties().contains(&result.property.id);
     if changes(before, after).iter().any(is_fixed) && has_same_faults(before, after) {
-        let is_trade_off =
-            Edit::between(before, after).new_problems().any(is_about_data) || adds_mistake(before, after);
+        let edit = Edit::between(before, after);
+        let is_trade_off = edit.new_problems().any(is_about_data) || edit.adds_mistake();
         if is_trade_off { Purpose::WhatIf } else { Purpose::Fix }
     } else if harms {
         Purpose::Break
     } else {
         Purpose::WhatIf
     }
-}
-
-/// One mistake may hide another.
-fn adds_mistake(before: &Run, after: &Run) -> bool {
-    after.scenario.protocol.parameters().iter().any(|parameter| {
-        let [old, new] = [before, after].map(|run| run.scenario.values.get(parameter.key));
-        old != new && parameter.mistakes().any(|mistake| new == Some(Value::Choice(mistake.key)))
-    })
 }
 
 /// Whether an edited run is complete and was hit by every fault of the original.

@@ -181,10 +181,16 @@ impl Subject {
         Subject { width: subject.width + NOTES_PX, notes, notes_place: NotesPlace::Beside, ..subject }
     }
 
-    /// Gives the charts of two subjects the same axes.
-    pub(crate) fn share_axes(&mut self, other: &mut Subject) {
+    /// Gives the charts of two subjects the same axes, and their rings the same form.
+    pub(crate) fn match_with(&mut self, other: &mut Subject) {
         self.axes.widen(&other.axes);
         other.axes.widen(&self.axes);
+
+        // The table can show any placement.
+        if self.ring_form != other.ring_form {
+            self.ring_form = Some(Form::Table);
+            other.ring_form = Some(Form::Table);
+        }
     }
 
     /// The same with a ring that fits into this height, as far as it stays legible. Other subjects scroll.

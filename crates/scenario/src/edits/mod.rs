@@ -1,0 +1,134 @@
+//! What distinguishes two runs. [`outcome`] compares how they end, and [`wording`] puts both into words.
+
+mod outcome;
+mod wording;
+
+pub(crate) use outcome::FinalState;
+pub use outcome::Impact;
+
+use crate::node_map::NodeMap;
+use crate::run::Run;
+use crate::words::span;
+use faultline_protocol::card::literal;
+use faultline_protocol::{Parameter, Value};
+use faultline_sim::fault::{Fault, InjectionPoint};
+use faultline_sim::topology::Topology;
+use faultline_sim::trace::StepKind;
+use faultline_text::Text;
+
+/// The step from one run to another.
+pub struct Edit<'a> {
+    pub(crate) before: &'a Run,
+    pub(crate) after: &'a Run,
+    pub(crate) settings: Vec<Setting>,
+    /// The faults that only the first run has, and those that only the second has.
+    pub(crate) removed: Vec<&'a Fault>,
+    pub(crate) added: Vec<&'a Fault>,
+}
+
+pub(crate) struct Setting {
+    parameter: &'static Parameter,
+    pub old: Value,
+    new: Value,
+}
+
+impl Setting {
+    /// Its name, its old value and its new value.
+    pub fn words(&self) -> [Text; 3] {
+        let named = |value| match value {
+            Value::Time(time) => literal(span(time)),
+            value => self.parameter.named(value),
+        };
+        [self.parameter.name.clone(), named(self.old), named(self.new)]
+    }
+
+    fn is_mistake(&self, value: Value) -> bool {
+        self.parameter.mistakes().any(|mistake| value == Value::Choice(mistake.key))
+    }
+}
+
+impl<'a> Edit<'a> {
+    pub fn between(before: &'a Run, after: &'a Run) -> Edit<'a> {
+        let mut edit = Edit { before, after, settings: Vec::new(), removed: Vec::new(), added: Vec::new() };
+        let [was, is] = [&before.scenario, &after.scenario];
+        if !was.shares_names_with(is) {
+            return edit;
+        }
+
+        let setting = |parameter: &'static Parameter| {
+            let setting =
+                Setting { parameter, old: was.values.get(parameter.key)?, new: is.values.get(parameter.key)? };
+            (setting.old != setting.new).then_some(setting)
+        };
+        edit.settings = is.protocol.parameters().iter().filter_map(setting).collect();
+
+        let map = NodeMap { protocol: is.protocol, from: &before.topology, to: &after.topology };
+        edit.added = is.faults.iter().collect();
+        for (index, fault) in was.faults.iter().enumerate() {
+            let moved = map.fault(fault).or_else(|| reanchored(before, index, map));
+            let is_kept = |own: &&Fault| moved.as_ref().is_some_and(|moved| is_same(own, moved, map));
+            match edit.added.iter().position(is_kept) {
+                Some(kept) => drop(edit.added.remove(kept)),
+                None => edit.removed.push(fault),
+            }
+        }
+        edit
+    }
+
+    /// Of a run from its origin.
+    pub fn of(run: &'a Run) -> Option<Edit<'a>> {
+        Some(Edit::between(run.origin()?, run))
+    }
+
+    /// Whether it adds a fault, and changes no setting.
+    pub(crate) fn only_injects(&self) -> bool {
+        !self.added.is_empty() && self.settings.is_empty()
+    }
+
+    pub(crate) fn keeps_faults_exactly(&self) -> bool {
+        self.removed.is_empty() && self.added.is_empty()
+    }
+
+    /// Whether it turns a deliberate mistake on. That may hide another one.
+    pub fn adds_mistake(&self) -> bool {
+        self.settings.iter().any(|setting| setting.is_mistake(setting.new))
+    }
+
+    /// The removed faults whose nodes no longer exist.
+    fn orphaned(&self) -> impl Iterator<Item = &'a Fault> {
+        let map =
+            NodeMap { protocol: self.after.scenario.protocol, from: &self.before.topology, to: &self.after.topology };
+        self.removed.iter().copied().filter(move |fault| map.fault(fault).is_none())
+    }
+}
+
+/// The faults of a run in another topology. One that waits for a message of a removed node is injected a little earlier.
+pub fn carried_faults(run: &Run, to: &Topology) -> Vec<Fault> {
+    let map = NodeMap { protocol: run.scenario.protocol, from: &run.topology, to };
+    let carried = |(index, fault)| map.fault(fault).or_else(|| reanchored(run, index, map));
+    run.scenario.faults.iter().enumerate().filter_map(carried).collect()
+}
+
+/// The same fault, after the last message that its node has received from one that still exists.
+fn reanchored(run: &Run, index: usize, map: NodeMap) -> Option<Fault> {
+    let mut fault = run.scenario.faults.get(index)?.clone();
+    let node = fault.node()?;
+    let earlier = &run.trace.steps[..*run.trace.struck.get(index)?.first()? as usize];
+    let received = earlier.iter().rev().filter(|step| step.node == node && matches!(step.kind, StepKind::Deliver(_)));
+    received.filter_map(|step| run.trace.anchor(step.kind)).find_map(|anchor| {
+        *fault.target_mut()?.1 = InjectionPoint::After(anchor);
+        map.fault(&fault)
+    })
+}
+
+/// Whether a fault is the `moved` one. An edit gives new nodes a side of a partition, but a link may give them another, or none.
+fn is_same(fault: &Fault, moved: &Fault, map: NodeMap) -> bool {
+    let without_new_nodes = |fault: &Fault| {
+        let mut fault = fault.clone();
+        if let Fault::Partition { groups, .. } = &mut fault {
+            groups.iter_mut().for_each(|side| side.retain(|node| map.from.named(map.to.name(*node)).is_some()));
+        }
+        fault
+    };
+    without_new_nodes(fault) == without_new_nodes(moved)
+}
