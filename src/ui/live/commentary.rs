@@ -7,6 +7,7 @@ use faultline_scenario::words::instant;
 use faultline_state::Action;
 use faultline_state::live::{Command, words};
 use faultline_state::verdict::PropertyStatus;
+use faultline_text::say;
 use yew::prelude::*;
 
 pub(super) fn status(parts: &Parts) -> Html {
@@ -21,10 +22,19 @@ pub(super) fn status(parts: &Parts) -> Html {
         _ => ("", PropertyStatus::Holds, None),
     };
 
+    // A fix leads with what it has saved, and gives what still fails second.
+    let (class, sign, text, caveat) = match parts.playback.restored() {
+        Some(it) => ("is-held", PropertyStatus::Holds, it.says.held.clone(), offer.is_some().then(|| status.text())),
+        None => (class, sign, status.text(), None),
+    };
+
     html! {
         <div class={classes!("live-status", class)}>
             { glyph(sign) }
-            <span role="status">{ app.text(&status.text()) }</span>
+            <span role="status">
+                { app.text(&text) }
+                if let Some(caveat) = caveat { <small>{ app.text(&say!("Still: {caveat}", "仍然存在：{}", caveat.zh)) }</small> }
+            </span>
             if let Some((name, command)) = offer {
                 <button class="button" id="explain" onclick={parts.on_click(Some(Message::Dispatch(Action::Live(command))))}>
                     { app.text(&name) }

@@ -3,13 +3,15 @@
 use super::controls::{Choice, operation};
 use super::input::{Input, NOW};
 use super::pace::{Pace, idle_at};
+use super::status::violations;
 use crate::Scenario;
 use crate::run::Run;
 use crate::words::span;
+use faultline_check::{Property, PropertyKind};
 use faultline_protocol::sandbox::{Command, Control, Deed, Sandbox, Try, Wait};
 use faultline_sim::fault::Fault;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{Message, MessageIndex};
+use faultline_sim::trace::{EventIndex, Message, MessageIndex};
 use faultline_text::{Text, say};
 
 /// A try in progress.
@@ -78,6 +80,17 @@ impl Guide {
         let applied = stop.choice.as_ref().and_then(|choice| Some(choice.input.as_ref()?.apply(run, stop.at)));
         let (scenario, since) = applied.map_or((self.scenario.clone(), stop.at), |it| (it.scenario, it.at));
         Guide { done: self.done + 1, since, scenario, ..*self }
+    }
+
+    /// The property that the previous try has broken, if this one changes a setting and keeps it to this event.
+    pub fn restored(&self, run: &Run, event: EventIndex) -> Option<&'static Property> {
+        let previous =
+            self.sandbox.tries.get(self.index.checked_sub(1)?).filter(|_| !self.script.settings.is_empty())?;
+        let about = run.scenario.about.as_ref()?.property;
+        let result = run.verdicts.iter().find(|it| it.property.id == about && previous.fails.contains(&about))?;
+        let is_kept = result.property.kind == PropertyKind::Always
+            && violations(run).all(|(at, it)| it.id != about || at > event);
+        is_kept.then_some(result.property)
     }
 
     /// The next such message that no fault has hit, and when it is halfway.

@@ -3,6 +3,7 @@
 use super::Command;
 use crate::shared::Shared;
 use crate::{Action, PlayerState};
+use faultline_check::Property;
 use faultline_scenario::live::{
     Choice, Controls, Guide, Input, Moment, Observer, Pace, Status, Stop, Tool, last_fault,
 };
@@ -224,6 +225,12 @@ impl Playback {
 
     pub fn status(&self) -> Status {
         Status::of(&self.run, &self.pace, self.event)
+    }
+
+    /// At the result of a try that is a fix: the property that it has restored.
+    pub fn restored(&self) -> Option<&'static Property> {
+        self.waiting_at().filter(|stop| stop.choice.is_none())?;
+        self.guide.as_ref()?.restored(&self.run, self.event)
     }
 
     fn is_at_end(&self, player: &PlayerState) -> bool {
