@@ -90,7 +90,10 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   await drawn(page, "cure");
   assert.match(await here(page, "cure"), /rejects the write/);
   await frame(page, "cure").getByText(/token 2/).filter({ visible: true }).first().waitFor();
-  await frame(page, "cure").locator(".pair li", { hasText: /Before: .*✗[^]*After: .*✓/ }).waitFor();
+  const columns = () => frame(page, "cure").locator(".sequence-header text").allTextContents();
+  const fixedColumns = await columns();
+  assert.equal(await frame(page, "cure").locator(".pair").count(), 0);
+  assert.match(await page.getByRole("link", { name: "Compare both runs side by side" }).getAttribute("href"), /picture=pair/);
   await page.locator("#cure [data-next]").click();
   assert.match(await here(page, "cure"), /data is intact/);
   await drawn(page, "cure");
@@ -98,6 +101,7 @@ test("steps lead the run, the run decides the guess, and the cure mends the tear
   assert.match(await here(page, "cure"), /overwrites Client 2's data/);
   await drawn(page, "cure");
   await tears(page, "cure").waitFor();
+  assert.deepEqual(await columns(), fixedColumns);
   await page.getByRole("button", { name: "With tokens" }).click();
   assert.match(await here(page, "cure"), /rejects the write/);
   await drawn(page, "cure");

@@ -173,6 +173,7 @@ test("a talk presents an edited figure as its steps", () =>
     await editor(page);
     await rename(page, 0, "Checkout");
     await page.locator("#close-sharing").click();
+    await page.locator("#break-it").click();
     await page.locator("#full-screen").click();
     await page.locator(".presenting .slide", { hasText: "Checkout" }).waitFor();
     await page.keyboard.press("ArrowRight");

@@ -135,7 +135,7 @@ for (const [path, [width, height]] of places.flatMap(([path, sizes]) => sizes.ma
     const caption = path ? ".narration" : ".live-status span";
     const both = { question: "h1.question", sentence: caption, flow: path ? ".flow" : ".live-picture" };
     if (!path) Object.assign(both, { asks: ".live h2", captions: ".live-captions", tools: ".live-tools button", way: ".pitch .first", path: ".path", search: ".find", group: ".family h3", last: ".family:last-child h3" });
-    else Object.assign(both, { answer: ".answer", verdict: ".verdict-line" });
+    else Object.assign(both, { answer: ".answer", play: ".transport .first" });
     const places = async () => {
       const found = {};
       for (const [what, selector] of Object.entries(both)) found[what] = await place(selector);

@@ -144,28 +144,28 @@ test("a locked gap, a shard's rows and a log's entries are large, and a ring fit
 
 test("the next timer and the source are one click away", () =>
   visiting("1/2pc-coordinator-dies", async (page) => {
-    const answer = page.locator(".answer-box");
-    assert.doesNotMatch(await answer.innerText(), /Next:/);
-    await answer.getByText("Simulated time").click();
-    assert.match(await answer.innerText(), /Next:/);
+    assert.doesNotMatch(await page.locator(".opening").innerText(), /Next:/);
+    await page.locator("#line-settings").click();
+    await page.locator("#drawer .run-details", { hasText: /Simulated time[^]*Next:/ }).waitFor();
 
-    await follow(page, "1/database-gap-locks-deadlock");
+    await follow(page, "1/database-gap-locks-deadlock?picture=timeline");
     await page.locator("#source").waitFor();
     await page.locator("#show-source").click();
     assert.ok((await page.locator("#source").boundingBox()).y < page.viewportSize().height / 2);
   }));
 
 for (const [name, options] of Object.entries({ laptop: {}, phone: { ...phone, locale: "en" } })) {
-  test(`on a ${name}, a fix marks its first difference, and one click shows the whole pair`, () =>
+  test(`on a ${name}, a fix has one sentence and no band, and one click shows the whole pair`, () =>
     visiting(
       "1/redis-lock-pause",
       async (page) => {
         await page.locator(".fixes-run").first().click();
-        await page.locator(".variation", { hasText: /^Changed: .+ → .+ Verdict: / }).waitFor();
-        await page.locator(".sequence li", { hasText: "first difference" }).waitFor({ state: "attached" });
+        await page.locator(".variation", { hasText: /^Write with fencing tokens: newer data was never overwritten/ }).waitFor();
+        await row(page, "Still: ✗ Two lock holders").waitFor({ state: "attached" });
+        assert.equal(await page.locator(".sequence .difference").count(), 0);
 
-        await page.locator("#before-and-after").click();
-        const pair = page.locator("#flow .pair", { hasText: /Before: [^]*After: / });
+        await page.locator("#show-pair").click();
+        const pair = page.locator("#flow .pair", { hasText: /Before: [^]*key difference/ });
         await pair.waitFor();
         await address(page, /picture=pair/);
         assert.ok((await pair.boundingBox()).y < page.viewportSize().height / 2);
@@ -175,9 +175,9 @@ for (const [name, options] of Object.entries({ laptop: {}, phone: { ...phone, lo
     ));
 }
 
-test("a figure that opens past its beginning says how many steps are above", () =>
+test("an embed that opens past its beginning says how many steps are above", () =>
   visiting(
-    "1/3pc-ready-decides-alone",
+    "1/3pc-ready-decides-alone?embed=1&picture=steps",
     async (page) => {
       const earlier = page.locator("#earlier-steps", { hasText: /\d earlier steps?/ });
       await earlier.click();
@@ -205,13 +205,12 @@ test("Share copies the figure as an image, and its Markdown has the same figure"
     { permissions: ["clipboard-read", "clipboard-write"] },
   ));
 
-test("a phone's one button leads through all four pictures", () =>
+test("each picture is one tap away on a phone", () =>
   visiting(
     "1/raft-stale-read",
     async (page) => {
-      for (const picture of ["live", "subject", "timeline", "steps"]) {
-        await page.locator(`#show-${picture}`).waitFor();
-        await page.locator(".picture-switch button:visible").tap();
+      for (const picture of ["subject", "steps", "timeline", "steps", "live"]) {
+        await page.locator(`#show-${picture}`).tap();
         await address(page, new RegExp(`picture=${picture}`));
       }
     },

@@ -66,6 +66,7 @@ pub const AREAS: &[Area] = &[
         name: "player",
         tests: Tests::Browser(&[
             "access",
+            "document",
             "fault-menu",
             "hidden",
             "live-controls",

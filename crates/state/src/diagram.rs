@@ -41,7 +41,26 @@ impl State {
 
     /// Whether the steps after the playhead are left out, because they would give the ending away.
     pub fn hides_future(&self) -> bool {
-        (self.frame.only.is_some() && !self.frame.is_lesson) || self.frame.reveals || self.stage.is_some()
+        let is_narrated = self.frame.only.is_some() && !self.frame.is_lesson && !self.is_one_of_two();
+        is_narrated || self.frame.reveals || self.stage.is_some()
+    }
+
+    /// Whether a host switches between this run and another. The ending is then the point, and no secret.
+    pub fn is_one_of_two(&self) -> bool {
+        self.frame.only.is_some() && self.picture == Some(Diagram::Steps) && self.bench.compared.is_some()
+    }
+
+    /// Whether the figure is as tall as it needs, and the page scrolls. Frames, slides and a search's result fix its height.
+    pub fn is_figure_whole(&self) -> bool {
+        let is_boxed = self.frame.embedded || self.stage.is_some() || self.default_search().is_some();
+        !is_boxed && matches!(self.diagram(), Diagram::Steps | Diagram::Pair | Diagram::Subject)
+    }
+
+    /// Whether the page is laid out for reading: a whole figure, with its title and a few actions beside it.
+    pub fn is_document(&self) -> bool {
+        let player = &self.bench;
+        let is_workspace = player.run.scenario.own_source().is_some() || player.is_sandbox() || player.beside.is_some();
+        self.is_figure_whole() && !is_workspace
     }
 
     /// Sets the picture for runs whose links name none.

@@ -59,6 +59,13 @@ impl Headline<'_> {
     }
 }
 
+/// A sentence about a failure that is worse than the figure's closing row, if that row omits it.
+pub fn unstated(run: &Run) -> Option<Text> {
+    let also = Headline::of(run)?.also.filter(|also| !run.outline().states(run, also.judged.property))?;
+    let says = also.says;
+    Some(say!("Also in this run: {says}.", "本次运行中还出现：{}。", says.zh))
+}
+
 /// The label for [`Headline::more`].
 pub fn further_failures(more: usize) -> Text {
     say!("+{more} not met", "另有 {more} 条不成立")

@@ -6,16 +6,23 @@ use super::edit::setting;
 use super::resolved;
 use faultline_figure::question::is_varied;
 use faultline_protocol::ScenarioSpec;
+use faultline_scenario::edits::Edit;
 use faultline_scenario::run::Run;
 use faultline_text::{Text, say};
 
-/// The question above a run, and the line that says what was changed. The question stays as long as its faults do.
+/// The question above a run, and the sentence about its change. The question stays as long as its faults do.
 pub fn heading(player: &PlayerState) -> (Text, Option<Text>) {
     if let Some(saved) = &player.beside {
         return saved.heading.clone();
     }
     let figure = resolved::with_picture(player, player.picture);
-    (figure.title(), figure.change())
+    (figure.title(), figure.change().filter(|_| is_worth_telling(player)))
+}
+
+/// A link may have other settings only to draw better, which its reader has no reason to know.
+fn is_worth_telling(player: &PlayerState) -> bool {
+    let Some(edit) = Edit::of(&player.run) else { return false };
+    player.history.is_edited() || edit.is_suggested() || !edit.has_same_ending()
 }
 
 /// The catalogue scenario that the run repeats under other settings, and those settings.

@@ -5,8 +5,10 @@ use crate::ui::environment;
 use crate::ui::icon::{self, icon};
 use faultline_header::{Entry, HISTORY, MENU, PLAYGROUND, SQL, Target};
 use faultline_state::{Action, Route, Theme, address, words};
-use faultline_text::Language;
+use faultline_text::{Language, Text};
 use yew::prelude::*;
+
+const MENU_NAME: Text = Text::new("Menu", "菜单");
 
 pub fn bar(app: &AppContext) -> Html {
     let state = &app.state;
@@ -16,26 +18,24 @@ pub fn bar(app: &AppContext) -> Html {
         event.prevent_default();
         environment::focus(crate::ui::faults::targets::FLOW_ID);
     });
-    let help = app.dispatcher.on(|_: MouseEvent| Action::Help(true));
+    // A document's first screen belongs to its figure.
+    let is_brief = state.place == Route::Scenario && state.is_document();
     html! {
         <>
             <header class="bar">
                 if has_run {
                     <a class="skip button" href="#flow" onclick={skip}>{ app.text(&words::SKIP) }</a>
                 }
-                <a class="mark" href={contents.clone()}>{ app.text(&words::FAULTLINE) }</a>
-                { menu(app) }
-                <a class="quiet write" href={href(PLAYGROUND.target, app.language())} title={app.text(&PLAYGROUND.name)}>
-                    { icon(icon::CODE) }<span>{ app.text(&PLAYGROUND.name) }</span>
-                </a>
-                <a class="quiet" href={contents} onclick={search_click(app)}
-                    aria-label={app.text(&words::SEARCH_SCENARIOS)} title={app.text(&words::SEARCH_SCENARIOS)}>
-                    { icon(icon::SEARCH) }
-                </a>
+                <a class="mark" href={contents}>{ app.text(&words::FAULTLINE) }</a>
+                if is_brief {
+                    { folded_menu(app) }
+                } else {
+                    { menu(app) }
+                    { playground(app) }
+                    { search(app, Html::default()) }
+                }
                 { language_button(app) }
-                { theme_button(app) }
-                <button class="quiet wide" aria-label={app.text(&words::HELP)} title={app.text(&words::HELP)}
-                    onclick={help}>{ "?" }</button>
+                if !is_brief { { theme_button(app, Html::default()) }{ help(app, html! { "?" }) } }
                 if state.place == Route::Scenario { { edit_figure(app) } }
                 if has_run { { share(app) } }
             </header>
@@ -65,6 +65,46 @@ fn menu(app: &AppContext) -> Html {
         })
     };
     html! { <nav class="sections">{ for MENU.iter().filter_map(link) }</nav> }
+}
+
+/// The site's pages and the preferences, behind one button.
+fn folded_menu(app: &AppContext) -> Html {
+    let name = |text: &Text| html! { <span>{ app.text(text) }</span> };
+    html! {
+        <details class="site-menu">
+            <summary class="quiet">{ app.text(&MENU_NAME) }</summary>
+            <div>
+                { menu(app) }
+                { playground(app) }
+                { search(app, name(&words::SEARCH_SCENARIOS)) }
+                { theme_button(app, name(&next_theme(app).0)) }
+                { help(app, name(&words::HELP)) }
+            </div>
+        </details>
+    }
+}
+
+fn playground(app: &AppContext) -> Html {
+    html! {
+        <a class="quiet write" href={href(PLAYGROUND.target, app.language())} title={app.text(&PLAYGROUND.name)}>
+            { icon(icon::CODE) }<span>{ app.text(&PLAYGROUND.name) }</span>
+        </a>
+    }
+}
+
+fn search(app: &AppContext, label: Html) -> Html {
+    let name = app.text(&words::SEARCH_SCENARIOS);
+    html! {
+        <a class="quiet" href={format!("#{}", address::FRONT)} onclick={search_click(app)} aria-label={name.clone()} title={name}>
+            { icon(icon::SEARCH) }{ label }
+        </a>
+    }
+}
+
+fn help(app: &AppContext, label: Html) -> Html {
+    let name = app.text(&words::HELP);
+    let onclick = app.dispatcher.on(|_: MouseEvent| Action::Help(true));
+    html! { <button class="quiet wide" aria-label={name.clone()} title={name} {onclick}>{ label }</button> }
 }
 
 /// Focuses the search field in the table of contents.
@@ -98,13 +138,18 @@ fn language_button(app: &AppContext) -> Html {
     }
 }
 
-/// Cycles through the system, light and dark themes.
-fn theme_button(app: &AppContext) -> Html {
-    let (name, next) = match app.state.theme {
+/// The name of the current theme, and the one that follows it.
+fn next_theme(app: &AppContext) -> (Text, Theme) {
+    match app.state.theme {
         Theme::Auto => (words::THEME_AUTO, Theme::Light),
         Theme::Light => (words::THEME_LIGHT, Theme::Dark),
         Theme::Dark => (words::THEME_DARK, Theme::Auto),
-    };
+    }
+}
+
+/// Cycles through the system, light and dark themes.
+fn theme_button(app: &AppContext, label: Html) -> Html {
+    let (name, next) = next_theme(app);
     let language = app.language();
     let name = app.text(&name);
     let onclick = app.dispatcher.on(move |_: MouseEvent| {
@@ -112,7 +157,7 @@ fn theme_button(app: &AppContext) -> Html {
         Action::Theme(next)
     });
     html! {
-        <button class="quiet" id="theme" aria-label={name.clone()} title={name} {onclick}>{ icon(icon::THEME) }</button>
+        <button class="quiet" id="theme" aria-label={name.clone()} title={name} {onclick}>{ icon(icon::THEME) }{ label }</button>
     }
 }
 

@@ -24,7 +24,7 @@ use faultline_state::shared::Shared;
 use faultline_state::{Action, Pointing};
 use faultline_text::Text;
 use faultline_text::say;
-use scrolling::{EarlierSteps, scroll_to_playhead};
+use scrolling::{EarlierSteps, scroll_past_playhead, scroll_to_playhead, use_page_following};
 use std::ops::Range;
 use subject::SubjectView;
 use web_sys::Element;
@@ -50,6 +50,8 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
     let (width, height) = size.unzip();
+    let height = height.filter(|_| !app.state.is_figure_whole());
+    use_page_following(app);
 
     let key = (player.run.clone(), player.unfolded.clone(), width, app.language());
     let drawn = use_memo(key, |(run, _, width, language)| {
@@ -67,7 +69,8 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
     let header_px = (*drawn).as_ref().map(|drawn| drawn.stage.steps.header.height);
     use_effect_with((player.run.clone(), player.cursor, size, header_px), {
         let container = container.clone();
-        move |_| scroll_to_playhead(&container, header_px)
+        let scroll = if app.state.is_one_of_two() { scroll_past_playhead } else { scroll_to_playhead };
+        move |_| scroll(&container, header_px)
     });
 
     let contents = (*drawn).as_ref().map(|drawn| {

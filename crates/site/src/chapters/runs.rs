@@ -36,13 +36,16 @@ impl Staged {
         Staged { id, link, run }
     }
 
-    /// As a pair, if it has steps that the other run's can be level with.
-    fn beside(mut self, other: &Staged) -> Staged {
-        if self.link.picture == Some(Diagram::Steps) && self.link.scenario.shares_names_with(&other.link.scenario) {
-            self.link.picture = Some(Diagram::Pair);
-            self.link.beside = Some(other.link.scenario.clone());
-        }
-        self
+    /// Its frame, with the columns of another run that the reader can switch to.
+    pub fn alternating_with(&self, other: &Staged) -> Link {
+        let has_steps = self.link.picture == Some(Diagram::Steps);
+        let is_related = has_steps && self.link.scenario.shares_names_with(&other.link.scenario);
+        Link { beside: is_related.then(|| other.link.scenario.clone()), ..self.bare() }
+    }
+
+    /// The link that shows it as a pair with the run before it.
+    pub fn after(&self, other: &Staged) -> Link {
+        Link { picture: Some(Diagram::Pair), beside: Some(other.link.scenario.clone()), ..self.link.clone() }
     }
 
     /// The link for a frame without controls or narration, which the chapter provides.
@@ -73,7 +76,7 @@ impl Runs {
         let guess = Staged::of("guess", asking(guess.story.run, property, catalogue)?);
         Ok(Runs {
             calm: Staged::lesson(Link::read(calm.run, catalogue)?),
-            fix: Staged::of("cure", asking(fix.run, property, catalogue)?).beside(&guess),
+            fix: Staged::of("cure", asking(fix.run, property, catalogue)?),
             guess,
             task: Staged::of("task", asking(task.search.run, task.search.property, catalogue)?),
             attempts: task.attempts.iter().map(|attempt| task.attempted(attempt, catalogue)).collect::<Read<_>>()?,

@@ -2,7 +2,6 @@
 
 use super::options::shown_options;
 use super::page::{Page, StageText};
-use super::runs::Staged;
 use faultline_chapters::Step;
 use faultline_check::Verdict;
 use faultline_scenario::link::Link;
@@ -109,8 +108,9 @@ impl Page<'_> {
     pub(super) fn fix(&self) -> Markup {
         let fix = &self.chapter.cure;
         let fixed = &self.runs.fix;
-        let variant = |staged: &Staged, words: &Text, is_fixed: bool| {
-            let link = Link { only: fixed.bare().only, ..staged.bare() };
+        let guess = &self.runs.guess;
+        let variant = |link: Link, words: &Text, is_fixed: bool| {
+            let link = Link { only: fixed.bare().only, ..link };
             html! {
                 li {
                     button.button.held[is_fixed && !fix.is_trade_off].broken[!is_fixed && !fix.is_trade_off]
@@ -119,7 +119,10 @@ impl Page<'_> {
             }
         };
         let telling = html! {
-            ul.options { (variant(&self.runs.guess, &fix.without, false)) (variant(fixed, &fix.with, true)) }
+            ul.options {
+                (variant(guess.alternating_with(fixed), &fix.without, false))
+                (variant(fixed.alternating_with(guess), &fix.with, true))
+            }
             div.variant-steps {
                 ol.steps.scripted data-opens=(self.deciding_step()) inert {
                     (self.captions(self.chapter.guess.story.steps, &html! {}))
@@ -131,12 +134,17 @@ impl Page<'_> {
         let summary = html! {
             p.summary { (self.words(&fix.words)) }
             p {
+                a.onward.small href=(self.document.address(&fixed.after(guess).unframed().to_string())) {
+                    (self.say("Compare both runs side by side", "并排对比两次运行"))
+                }
+            }
+            p {
                 a.onward.small href=(self.document.address(&fixed.link.clone().unframed().to_string())) {
                     (self.say("Open this run in the simulator", "在模拟器中打开这次运行"))
                 }
             }
         };
         let text = StageText { title: self.words(&fix.title), telling, afterword: Some(summary) };
-        self.stage(fixed, &text, &fixed.bare(), fix.steps[0].event)
+        self.stage(fixed, &text, &fixed.alternating_with(guess), fix.steps[0].event)
     }
 }

@@ -8,12 +8,11 @@ use crate::first_frame::{Sizes, caption, flow};
 use faultline_check::Verdict;
 use faultline_index::subjects::subject_of;
 use faultline_picture::steps::stage;
+use faultline_scenario::link::Diagram;
 use faultline_scenario::run::{PropertyVerdict, Run};
-use faultline_scenario::settings::non_default;
-use faultline_scenario::window::left_open;
 use faultline_sim::trace::EventIndex;
 use faultline_state::figures::answering;
-use faultline_state::headline::{Headline, Line, further_failures};
+use faultline_state::headline::{Headline, Line, further_failures, unstated};
 use faultline_state::verdict::decided_at;
 use faultline_state::words;
 use faultline_text::Text;
@@ -21,8 +20,8 @@ use maud::{Markup, html};
 
 /// These follow from static/run.css, for a question and an answer of typical length.
 const SIZES: Sizes = Sizes {
-    phone: (376.0, 480.0),
-    desktop: (1390.0, 598.0),
+    phone: (376.0, 600.0),
+    desktop: (1014.0, 780.0),
     draw: |run, language, _, size| stage::opening(run, language, size),
 };
 
@@ -35,18 +34,19 @@ pub(super) fn frame(page: &Page, run: &Run) -> Markup {
         div.app.first-frame {
             (header.html(&html! {}))
             main.page {
-                div.screen {
-                    div.opening { (lead(page, run)) (chips(run, edition)) }
+                div.screen.whole-figure.document {
+                    div.opening { (lead(page, run)) (outcome(run, edition)) }
                     div.stage {
-                        div.transport {
-                            span.quiet {}
-                            button.button.first data-for="play" { (edition.words(&words::PLAY)) }
-                            span.quiet {}
+                        div.stage-bar.is-resting {
+                            div.transport {
+                                span.quiet {}
+                                button.button.first data-for="play" { (edition.words(&words::PLAY)) }
+                                span.quiet {}
+                            }
+                            div.step-bar.brief {}
+                            (caption(run, opening_event(run), edition.language))
                         }
-                        (caption(run, opening_event(run), edition.language))
-                        div.step-bar.brief {}
                         div.stage-body { (flow(run, edition.language, &SIZES)) }
-                        div.time { div.rails { div.scrubber {} } }
                     }
                     div.actions {}
                 }
@@ -63,22 +63,28 @@ fn opening_event(run: &Run) -> EventIndex {
     run.outline().opening_event(run, stage::suited_to(run))
 }
 
+/// Whether the figure's closing row is the page's one outcome.
+fn ends_in_outcome(run: &Run) -> bool {
+    stage::suited_to(run) != Diagram::Subject && run.outline().verdict().is_some()
+}
+
+fn outcome(run: &Run, edition: Edition) -> Markup {
+    if !ends_in_outcome(run) {
+        return chips(run, edition);
+    }
+    html! { @if let Some(also) = unstated(run) { p.also-fails { (edition.words(&also)) } } }
+}
+
 /// The question and its answer.
 fn lead(page: &Page, run: &Run) -> Markup {
     let edition = page.edition;
-    let figures = answering(run);
+    let figures = if ends_in_outcome(run) { Vec::new() } else { answering(run) };
     let chapter = subject_of(page.listed.entry.id).and_then(|(_, subject)| subject.chapter());
     html! {
         div.lead {
             h1.question { (page.question) }
             div.answer-box {
                 p.answer { b { (edition.words(&words::ANSWER)) } " " (page.answer) }
-                @if let Some(settings) = non_default(&run.scenario) {
-                    details.small.settings { summary { (edition.words(&words::SETTINGS_USED)) } (edition.words(&settings)) }
-                }
-                @if let Some(window) = left_open(run) {
-                    details.small.settings { summary { (edition.words(&words::SIMULATED_TIME)) } (edition.words(&window)) }
-                }
                 @if !figures.is_empty() { ul.figures-asked { @for figure in &figures { li { (edition.words(figure)) } } } }
                 @if let Some(id) = chapter {
                     a.topic-link href={ (edition.up()) (CHAPTERS_FOLDER) "/" (id) "/" (edition.under) } {

@@ -331,6 +331,9 @@ fn open(state: &mut State, mut link: Link) {
     }
     state.bench = player;
     state.place = Route::Scenario;
+    if let Some(other) = state.bench.compared.as_ref().filter(|_| state.is_one_of_two()) {
+        state.bench.unfolded = Some(Shared::new(state.bench.outline().with_columns_of(&state.bench.run, other)));
+    }
     state.follow_picture();
     match link.at {
         _ if state.frame.reveals => {

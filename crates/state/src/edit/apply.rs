@@ -2,6 +2,7 @@
 
 use super::{Edited, edit};
 use crate::{Change, Route, State, partial_run, playhead, words};
+use faultline_scenario::link::Diagram;
 use faultline_text::{Text, say};
 
 /// Continues playback, or jumps to the outcome under reduced motion. A finished run replays from where the edit
@@ -65,6 +66,12 @@ pub(crate) fn undo_or_redo(state: &mut State, forward: bool) {
     };
     let run = partial_run::begin(past.scenario);
     state.bench.install(run, |new, _| playhead::at_event(new, past.event, past.at));
+    // Without its change, a pair would show some other comparison.
+    if state.picture == Some(Diagram::Pair) && !state.bench.has_pair() {
+        state.picture = None;
+        state.follow_picture();
+    }
+
     let edit = past.edit;
     state.say(match forward {
         true => say!("Redone: {edit}", "已重做：{}", edit.zh),

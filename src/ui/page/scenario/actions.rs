@@ -1,4 +1,4 @@
-//! The row under the stage: the run's faults, suggestions, the search, and the buttons that open a drawer.
+//! The actions on a run: the run's faults, suggestions, the search, and the buttons that open a drawer.
 
 use super::drawer::Drawer;
 use super::suggestions::Suggestions;
@@ -26,13 +26,14 @@ const HINT: Text = Text::new("Click any node or arrow to add a fault", "点击�
 
 pub fn actions(app: &AppContext) -> Html {
     let may_edit = !app.state.frame.read_only;
+    let is_document = app.state.is_document();
     let is_counterexample = app.state.bench.beside.is_some();
     html! {
         <div class="actions">
             if is_counterexample {
                 <CounterexampleActions app={app.clone()} />
             } else {
-                { fault_chips(app) }
+                if !is_document { { fault_chips(app) } }
                 if may_edit { <Suggestions app={app.clone()} /> }
             }
             if app.state.default_search().is_some() {
@@ -41,8 +42,13 @@ pub fn actions(app: &AppContext) -> Html {
                 // A search places faults in time, which an interleaving does not have.
                 { default_search(app) }
             }
-            { source_button(app) }
-            { for [Drawer::Actions, Drawer::Settings, Drawer::Legend].map(|drawer| drawer.button(app)) }
+            if !is_document { { source_button(app) } }
+            { for [Drawer::Actions, Drawer::Settings].map(|drawer| drawer.button(app)) }
+            if !is_document {
+                { Drawer::Legend.button(app) }
+            } else if may_edit && app.state.diagram() == Diagram::Steps {
+                <small class="hint">{ app.text(&HINT) }</small>
+            }
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The drawer: it opens beside the picture, or under it on a phone, so that the effect of an edit stays in view.
 
+use super::details::Details;
 use super::sections::content;
 use super::suggestions::ActionList;
 use crate::ui::context::{AppContext, Dispatcher};
@@ -14,6 +15,7 @@ use faultline_text::Text;
 use yew::prelude::*;
 
 const DRAWER_ID: &str = "drawer";
+const FAULTS_AND_SETTINGS: Text = Text::new("Faults and settings", "故障和参数");
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Drawer {
@@ -47,17 +49,21 @@ impl Drawer {
     }
 
     /// Opens or closes it. The focus goes into it, or back to its button.
-    fn toggle(self, dispatcher: &Dispatcher, open: bool) {
+    pub fn toggle(self, dispatcher: &Dispatcher, open: bool) {
         dispatcher.emit(match self {
             Drawer::Actions | Drawer::NextEvents => Action::Sheet(open),
             Drawer::Settings => Action::Open(open.then_some(Section::Parameters)),
             Drawer::Legend => Action::Legend(open),
         });
-        environment::focus_when_rendered(if open { DRAWER_ID } else { self.label().0 });
+
+        // A document opens the legend from its list of actions.
+        let opener = if self == Drawer::Legend && dispatcher.state().is_document() { Drawer::Actions } else { self };
+        environment::focus_when_rendered(if open { DRAWER_ID } else { opener.label().0 });
     }
 
     pub fn button(self, app: &AppContext) -> Html {
         let (id, sign, title) = self.label();
+        let title = if self == Drawer::Settings && app.state.is_document() { FAULTS_AND_SETTINGS } else { title };
         let name = app.text(&title);
         let dispatcher = app.dispatcher.clone();
         let is_open = Drawer::open(app) == Some(self);
@@ -105,5 +111,5 @@ fn settings(app: &AppContext) -> Html {
     let parameters = content(app, Section::Parameters);
     let is_about_faults = app.state.bench.section == Some(Section::Faults);
     let sections = if is_about_faults { [faults, parameters] } else { [parameters, faults] };
-    html! { <>{ for sections }{ pace(app) }</> }
+    html! { <>{ for sections }<Details app={app.clone()} />{ pace(app) }</> }
 }

@@ -1,6 +1,6 @@
 //! The top of a scenario's page: the question, its answer and the verdicts of the whole run.
 
-use super::summary::{figures, folded, summary, untriggered_faults};
+use super::summary::{figures, summary, untriggered_faults};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::exploring::counterexample::Cause;
@@ -11,19 +11,18 @@ use crate::ui::views::verdicts::headline;
 use faultline_index::subjects::subject_of;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::run::Run;
-use faultline_scenario::settings::non_default;
-use faultline_scenario::window::left_open;
+use faultline_scenario::window::told;
 use faultline_scenario::words::span;
 use faultline_sim::time::Span;
+use faultline_state::headline::unstated;
 use faultline_state::shared::Shared;
-use faultline_state::variation::{heading, variation};
+use faultline_state::variation::heading;
 use faultline_state::{Action, PlayerState, partial_run, words};
 use faultline_text::Text;
 use faultline_text::say;
 use yew::prelude::*;
 
 const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改动前后");
-const ORIGINAL_ANSWER: Text = Text::new("Answer before the change", "改动前的答案");
 
 /// An embed has only the question and the verdicts: the post around it gives the answer. A subject alone tells no story,
 /// so it has the answer as its caption.
@@ -31,6 +30,7 @@ pub fn header(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let caption = player.run.edited_caption().filter(|caption| **caption != Text::NONE);
     let is_subject_alone = app.state.diagram() == Diagram::Subject && player.run.edited_caption().is_none();
+    let ends_in_outcome = ends_in_outcome(app);
     html! {
         <div class="opening">
             <div class="lead">
@@ -44,11 +44,27 @@ pub fn header(app: &AppContext) -> Html {
                 }
                 if !app.state.frame.embedded { { figure_notice(app) } }
             </div>
+            if ends_in_outcome {
+                { unstated_failure(app) }
             // Live has the verdict at its playhead, and so have steps that are revealed.
-            if !player.is_live() && !app.state.frame.reveals { { headline(&app.view_context()) } }
+            } else if !player.is_live() && !app.state.frame.reveals {
+                { headline(&app.view_context()) }
+            }
             if player.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
+}
+
+/// Whether the figure's closing row is the page's one outcome.
+fn ends_in_outcome(app: &AppContext) -> bool {
+    app.state.is_document() && app.state.diagram() != Diagram::Subject && app.state.bench.outline().verdict().is_some()
+}
+
+/// A tick in the figure must not hide that another property fails.
+fn unstated_failure(app: &AppContext) -> Option<Html> {
+    let run = &app.state.bench.run;
+    let also = unstated(run).filter(|_| app.state.diagram() != Diagram::Pair)?;
+    Some(html! { <p class="also-fails">{ app.text(&also) }</p> })
 }
 
 /// An embed has it in its footer. The condition keeps it out of the initial load.
@@ -63,9 +79,9 @@ pub fn figure_notice(app: &AppContext) -> Html {
 fn Question(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let (title, changed) = &*use_memo((player.run.clone(), player.beside.clone()), |_| heading(player));
-    // As in an image, an author's caption takes its place in an embed.
-    let is_replaced = app.state.frame.embedded && player.run.edited_caption().is_some();
-    let is_shown = player.beside.is_none() && !app.state.frame.reveals && !is_replaced;
+    // As in an image, an embed has it only above a pair, and an author's caption takes its place.
+    let is_caption = app.state.diagram() == Diagram::Pair && player.run.edited_caption().is_none();
+    let is_shown = player.beside.is_none() && !app.state.frame.reveals && (is_caption || !app.state.frame.embedded);
     html! {
         <>
             <h1 class="question">{ app.text(title) }</h1>
@@ -83,7 +99,7 @@ fn answer_box(app: &AppContext) -> Html {
     html! {
         <div class="answer-box">
             { answer(app) }
-            { figures(app) }
+            if !ends_in_outcome(app) { { figures(app) } }
             if let Some(href) = topic { <a class="topic-link" {href}>{ app.text(&words::READ_TOPIC) }</a> }
         </div>
     }
@@ -93,18 +109,12 @@ fn answer_box(app: &AppContext) -> Html {
 fn answer(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let Some(spec) = player.written() else {
-        let original = variation(player).map(|(spec, _)| spec).or(player.asks().map(|spec| spec.0));
-        let original = original.map(|spec| folded(&ORIGINAL_ANSWER, &spec.answer, app.language()));
-        return html! { <>{ compare_button(app) }{ summary(app) }{ original }</> };
+        return html! { <>{ compare_button(app) }if !ends_in_outcome(app) { { summary(app) } }</> };
     };
     html! {
-        <>
-            if player.run.edited_caption().is_none() {
-                <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
-            }
-            { non_default(&player.run.scenario).map(|settings| folded(&words::SETTINGS_USED, &settings, app.language())) }
-            { left_open(&player.run).map(|window| folded(&words::SIMULATED_TIME, &window, app.language())) }
-        </>
+        if player.run.edited_caption().is_none() {
+            <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
+        }
     }
 }
 
@@ -115,6 +125,8 @@ fn compare_button(app: &AppContext) -> Option<Html> {
     let action = match player.before.clone().filter(is_switched) {
         _ if app.state.diagram() == Diagram::Pair || player.is_live() => return None,
         Some(before) => Action::CompareEarlier(before),
+        // A document has the switch between its pictures in view.
+        None if app.state.is_document() => return None,
         None => player.run.origin().map(|_| Action::Picture(Diagram::Pair))?,
     };
 
@@ -129,10 +141,12 @@ fn compare_button(app: &AppContext) -> Option<Html> {
 /// Warnings that qualify the verdicts.
 fn caveats(app: &AppContext) -> Html {
     let player = &app.state.bench;
+    let limit = player.run.ending.is_limit().then(|| told(&player.run)).flatten();
     html! {
         <>
             if let Some(warning) = &player.warning { <p class="warning" role="status">{ app.text(warning) }</p> }
             { untriggered_faults(app) }
+            if let Some(limit) = limit { <p class="muted small">{ app.text(&limit) }</p> }
             if player.run.scenario.schedule.is_some() { <p class="muted small">{ app.text(&words::ORDER_ONLY_HINT) }</p> }
             if let Some(status) = progress(player) { <p class="muted small making" role="status">{ app.text(&status) }</p> }
         </>

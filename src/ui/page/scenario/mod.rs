@@ -1,7 +1,9 @@
-//! A scenario's page. One screen has the question with its answer and verdicts, the stage, and the actions; details are folded
-//! below it.
+//! A scenario's page: the question with its answer, the stage, and the actions. Details are in the drawer, or folded below.
+//!
+//! With a figure it is a document, which scrolls. The timeline, Live and a search's result fill one screen instead.
 
 mod actions;
+mod details;
 mod drawer;
 mod header;
 mod sandbox;
@@ -19,6 +21,7 @@ use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::live::Live;
 use crate::ui::player::caption::caption;
 use crate::ui::player::keys;
+use crate::ui::player::picture_switch::picture_switch;
 use crate::ui::player::step_bar::step_bar;
 use crate::ui::player::transport::{Timeline, embed_tools, transport};
 use crate::ui::playground::Playground;
@@ -79,8 +82,10 @@ pub fn screen(app: &AppContext, class: Classes, panes: Html) -> Html {
     let search = app.state.default_search();
     let result = search.map(|search| if search.is_in_front { "with-result result-in-front" } else { "with-result" });
     let panel = |app: &AppContext| html! { <ResultPanel app={app.clone()} /> };
+    let layout =
+        classes!(app.state.is_figure_whole().then_some("whole-figure"), app.state.is_document().then_some("document"));
     html! {
-        <div class={classes!("screen", drawer.map(|_| "with-drawer"), result, class)}>
+        <div class={classes!("screen", layout, drawer.map(|_| "with-drawer"), result, class)}>
             <Deferred content={Content::Full(app.clone(), header)} />
             { panes }
             { stage(app) }
@@ -118,6 +123,22 @@ fn stage(app: &AppContext) -> Html {
     // The scrubber's marks would give the ending away.
     if app.state.frame.reveals {
         return html! { <Reveal key={app.state.bench.run.digest.0} app={app.clone()} /> };
+    }
+
+    if app.state.is_document() {
+        // At rest, the figure has said it all.
+        let is_resting = !app.state.bench.touched && !app.state.bench.playing || app.state.bench.is_played();
+        return html! {
+            <div class="stage">
+                <div class={classes!("stage-bar", is_resting.then_some("is-resting"))}>
+                    <Deferred content={Content::Static(app.clone(), transport)} />
+                    <Deferred content={Content::Full(app.clone(), step_bar)} />
+                    { caption(app) }
+                    <Deferred content={Content::Static(app.clone(), picture_switch)} />
+                </div>
+                { picture(app) }
+            </div>
+        };
     }
 
     let is_embedded = app.state.frame.embedded;

@@ -17,7 +17,7 @@ pub(super) fn screen(app: &AppContext) -> Html {
     let is_compact = player.is_live() && !app.state.frame.embedded && !app.state.frame.read_only && !has_notice;
 
     html! {
-        <div class={classes!("screen", "sandbox", is_compact.then_some("compact"))}>
+        <div class={classes!("screen", "sandbox", app.state.is_figure_whole().then_some("whole-figure"), is_compact.then_some("compact"))}>
             <Deferred content={Content::Static(app.clone(), header)} />
             { stage(app) }
             if app.state.frame.embedded { { figure_notice(app) } }

@@ -1,9 +1,11 @@
 //! The actions on a run: the scenario's top suggestions as buttons, and the full list grouped by purpose. An applied
 //! suggestion keeps its row, with Undo next to it.
 
+use super::drawer::Drawer;
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::faults::targets;
 use crate::ui::icon::{self, icon};
+use crate::ui::presenting::present;
 use crate::ui::scheduler::{Cost, Priority};
 use crate::ui::{environment, scheduler};
 use faultline_state::breaking::offers::{Offer, offers};
@@ -17,6 +19,8 @@ use yew::prelude::*;
 
 /// How many suggestions have a button under the picture; the style sheet hides those without room.
 const BUTTONS_MAX: usize = 3;
+/// The search is a document's third.
+const DOCUMENT_BUTTONS_MAX: usize = 2;
 
 /// Undo, then the scenario's own suggestions, fixes first. The box keeps its size while they are evaluated.
 #[component]
@@ -28,9 +32,11 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
     let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
     // The icon waits until the suggestion has been tried on this run. Green is kept for a fix that survives the search.
     let is_tried = purpose::is_current(player);
-    let buttons = fixes.into_iter().chain(others).filter_map(|offer| {
+    let is_document = app.state.is_document();
+    let open = fixes.into_iter().chain(others).filter(|offer| offer.change.is_some());
+    let buttons = open.enumerate().filter_map(|(index, offer)| {
         let is_fix = is_tried && offer.purpose == Purpose::Fix;
-        let class = if is_fix { "button fixes-run" } else { "button" };
+        let class = classes!("button", is_fix.then_some("fixes-run"), (is_document && index == 0).then_some("first"));
         offer_button(app, offer, class, is_fix.then(|| icon(icon::FIX)))
     });
     let undo = player.history.next_undo().map(|edit| {
@@ -38,7 +44,8 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
         let onclick = app.dispatcher.on(|_: MouseEvent| Action::Undo);
         html! { <button class="button" id="undo" {title} {onclick}>{ icon(icon::UNDO) }<span>{ app.text(&words::UNDO) }</span></button> }
     });
-    html! { <div class="suggestions">{ for undo.into_iter().chain(buttons).take(BUTTONS_MAX) }</div> }
+    let most = if is_document { DOCUMENT_BUTTONS_MAX } else { BUTTONS_MAX };
+    html! { <div class="suggestions">{ for undo.into_iter().chain(buttons).take(most) }</div> }
 }
 
 /// The full list of actions.
@@ -65,7 +72,32 @@ pub fn ActionList(AppProps { app }: &AppProps) -> Html {
             </section>
         }
     };
-    html! { <div class="choices" role="group" aria-label={app.text(&words::CHOICES)}>{ for Purpose::ALL.map(group) }</div> }
+    html! {
+        <div class="choices" role="group" aria-label={app.text(&words::CHOICES)}>
+            { for Purpose::ALL.map(group) }
+            if app.state.is_document() { { viewing(app) } }
+        </div>
+    }
+}
+
+/// What the other layouts have as buttons around the picture.
+fn viewing(app: &AppContext) -> Html {
+    let dispatcher = app.dispatcher.clone();
+    let open_legend = Callback::from(move |_: MouseEvent| Drawer::Legend.toggle(&dispatcher, true));
+    let dispatcher = app.dispatcher.clone();
+    let fill_screen = Callback::from(move |_: MouseEvent| {
+        dispatcher.emit(Action::Sheet(false));
+        present(&dispatcher, false);
+    });
+    html! {
+        <section class="group">
+            <h3>{ app.text(&Text::new("View", "查看")) }</h3>
+            <ul>
+                <li><button class="row muted" id="open-legend" onclick={open_legend}><span>{ app.text(&words::LEGEND) }</span></button></li>
+                <li><button class="row muted" id="full-screen" onclick={fill_screen}><span>{ app.text(&words::FULL_SCREEN) }</span></button></li>
+            </ul>
+        </section>
+    }
 }
 
 fn class(purpose: Purpose) -> &'static str {
@@ -119,7 +151,7 @@ fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
 
 /// A suggestion's row. If it has been applied and was the last edit, it offers Undo.
 fn suggestion_row(app: &AppContext, offer: &Offer, last: Option<&Text>) -> Html {
-    offer_button(app, offer, "row", None).unwrap_or_else(|| {
+    offer_button(app, offer, classes!("row"), None).unwrap_or_else(|| {
         let undo = app.dispatcher.on(|_: MouseEvent| Action::Undo);
         html! {
             <span class="row done">
@@ -133,7 +165,7 @@ fn suggestion_row(app: &AppContext, offer: &Offer, last: Option<&Text>) -> Html 
 }
 
 /// Applies a suggestion, and previews it on hover or focus. `None` if it is already applied.
-fn offer_button(app: &AppContext, offer: &Offer, class: &'static str, sign: Option<Html>) -> Option<Html> {
+fn offer_button(app: &AppContext, offer: &Offer, class: Classes, sign: Option<Html>) -> Option<Html> {
     let change = offer.change.clone()?;
     let name = app.text(&offer.name);
     let tried = change.clone();

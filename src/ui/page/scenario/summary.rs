@@ -1,19 +1,15 @@
-//! The generated summary of a run that has no written answer: the cause of its verdict, untriggered faults, and the
-//! simulated duration.
+//! The generated summary of a run that has no written answer: the cause of its verdict, and untriggered faults.
 
 use crate::ui::context::AppContext;
 use faultline_check::Verdict;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
-use faultline_scenario::window::{comes_round, told};
 use faultline_scenario::words::instant;
 use faultline_state::figures::answering;
 use faultline_state::partial_run::is_begun;
 use faultline_state::shared::Shared;
-use faultline_state::words;
 use faultline_text::say;
 use faultline_text::{Language, Text};
-use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 pub fn summary(app: &AppContext) -> Html {
@@ -26,23 +22,8 @@ fn reason(run: &Run) -> Option<&Text> {
     run.outline().verdict()?.details.first()
 }
 
-/// The delay before simulating past the end of an edited run, so that it renders first.
-const WAIT_MS: u32 = 120;
-
 #[component]
 fn Summary(RunProps { run, language }: &RunProps) -> Html {
-    let told = use_memo(run.clone(), |run| told(run));
-    let cycle = use_state(|| None);
-    {
-        let cycle = cycle.clone();
-        use_effect_with(run.clone(), move |run| {
-            cycle.set(None);
-            let run = run.clone();
-            let waiting = Timeout::new(WAIT_MS, move || cycle.set(comes_round(&run)));
-            move || drop(waiting)
-        });
-    }
-    let window = (*cycle).as_ref().or((*told).as_ref());
     let line = |text: &Text| html! { <p>{ text.in_language(*language).to_owned() }</p> };
     let is_settled =
         !run.ending.is_limit() && !run.verdicts.iter().any(|it| matches!(it.verdict, Verdict::NotYet { .. }));
@@ -64,17 +45,8 @@ fn Summary(RunProps { run, language }: &RunProps) -> Html {
     html! {
         <div class="standing">
             { for cause.iter().map(line) }
-            if let Some(window) = window {
-                { if run.ending.is_limit() { line(window) } else { folded(&words::SIMULATED_TIME, window, *language) } }
-            }
         </div>
     }
-}
-
-/// A detail that a click on its title reveals.
-pub fn folded(title: &Text, detail: &Text, language: Language) -> Html {
-    let [title, detail] = [title, detail].map(|text| text.in_language(language).to_owned());
-    html! { <details class="small settings"><summary>{ title }</summary>{ detail }</details> }
 }
 
 /// The measures that answer the run's question, if any.

@@ -1,6 +1,6 @@
-//! The pair: the run beside another, with their first difference marked.
+//! The pair: the run beside another, with their key difference marked.
 
-use super::scrolling::{EarlierSteps, scroll_to_playhead};
+use super::scrolling::{EarlierSteps, scroll_to_playhead, use_page_following};
 use super::{CURRENT_ID, svg, use_size};
 use crate::ui::context::{AppContext, AppProps};
 use faultline_figure::pair::Pair;
@@ -32,6 +32,7 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let container = use_node_ref();
     let size = use_size(&container);
+    use_page_following(app);
 
     // The figure's editor covers this view, and must not wait for it after each edit.
     let runs = (player.run.clone(), player.compared.clone(), player.beside.clone(), player.unfolded.clone());

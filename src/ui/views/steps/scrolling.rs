@@ -1,6 +1,7 @@
-//! A list of steps that is taller than its box follows the playhead, and says how many steps are above.
+//! The page follows the playhead. So does a list of steps that is taller than its box, which also says how many are above.
 
 use super::CURRENT_ID;
+use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use faultline_picture::steps::stage::SCROLL_MARGIN_PX;
@@ -13,6 +14,9 @@ use yew::prelude::*;
 
 /// A row has this much blank space above its label.
 const BLANK_PX: i32 = 6;
+/// What may cover the page: the controls and the columns' names, and on a phone the caption and the actions.
+const ABOVE_PX: f64 = 120.0;
+const BELOW_PX: f64 = 120.0;
 
 /// Scrolls only the list, and no further than needed. `scrollIntoView` would scroll the page too, or an embed's host.
 pub fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
@@ -25,6 +29,36 @@ pub fn scroll_to_playhead(container: &NodeRef, header_px: Option<f64>) {
     let least = row.offset_top() + row.offset_height() + SCROLL_MARGIN_PX as i32 + docked - container.client_height();
     let most = row.offset_top() - header_px as i32;
     container.set_scroll_top(container.scroll_top().max(least).min(most));
+}
+
+/// Scrolls the list on, as far as the row at the playhead stays in view, so that what follows it is seen too.
+pub fn scroll_past_playhead(container: &NodeRef, header_px: Option<f64>) {
+    container.cast::<Element>().inspect(|list| list.set_scroll_top(list.scroll_height()));
+    scroll_to_playhead(container, header_px);
+}
+
+/// Keeps the current row of a whole figure in the window. A new run starts at its first step, wherever its playhead is.
+#[hook]
+pub fn use_page_following(app: &AppContext) {
+    let player = &app.state.bench;
+    let may_scroll = app.state.is_figure_whole() && player.popover.is_none();
+    let previous = use_mut_ref(|| player.run.clone());
+    let is_mounted = use_mut_ref(|| false);
+    use_effect_with((player.run.clone(), player.cursor), move |(run, _)| {
+        let is_same_run = previous.replace(run.clone()) == *run;
+        if is_mounted.replace(true) && is_same_run && may_scroll {
+            reveal_current_row();
+        }
+    });
+}
+
+fn reveal_current_row() -> Option<()> {
+    let row = environment::element(CURRENT_ID)?.get_bounding_client_rect();
+    let window = environment::window();
+    let height = window.inner_height().ok()?.as_f64()?;
+    let distance = (row.bottom() + BELOW_PX - height).max(0.0).min(row.top() - ABOVE_PX);
+    window.scroll_by_with_x_and_y(0.0, distance);
+    Some(())
 }
 
 #[derive(PartialEq, Properties)]

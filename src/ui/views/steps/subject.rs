@@ -42,7 +42,8 @@ pub fn SubjectView(SubjectProps { app, subject, room, docks_up_to }: &SubjectPro
 pub fn SubjectAlone(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let container = use_node_ref();
-    let (width, room) = use_size(&container).unzip();
+    let (width, height) = use_size(&container).unzip();
+    let room = height.filter(|_| !app.state.is_figure_whole());
     let subject = use_memo((player.run.clone(), width), |(run, width)| {
         width.map(|width| Shared::new(Subject::alone(run, width.into())))
     });
