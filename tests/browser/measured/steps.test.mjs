@@ -22,7 +22,7 @@ for (const id of ["zookeeper-lock-herd", "raft-figure-8", "service-chain-outage-
         for (let step = 0; step < (isBenchmark ? 60 : 6); step += 1) {
           await page.keyboard.press(step % 10 < 5 ? "Shift+ArrowRight" : "Shift+ArrowLeft");
           await frames(page, 3);
-          positions.add(await page.locator("#scrubber").getAttribute("aria-valuetext"));
+          positions.add(await page.locator("#scrubber, .sequence").evaluate((it) => it.ariaValueText ?? it.dataset.event));
         }
       });
       assert.ok(positions.size >= 4, `the playhead had ${positions.size} positions`);
