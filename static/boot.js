@@ -241,6 +241,11 @@
     if (!frame || document.getElementById("flow")) return undefined;
     const isFrame = /embed=1/.test(address);
     frame.classList.toggle("embedded", isFrame);
+    if (isFrame) {
+      // An embed is no document: its sentence is below the picture.
+      frame.querySelector(".screen")?.classList.remove("document", "whole-figure");
+      frame.querySelector(".stage-bar")?.replaceWith(frame.querySelector(".caption"));
+    }
     // Its links lead on from another folder.
     const needless = isFrame ? ".bar, .opening, .flow, .transport, .actions, .source-pane, noscript" : ".bar a, noscript";
     frame.querySelectorAll(needless).forEach((element) => element.remove());
