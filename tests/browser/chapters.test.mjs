@@ -194,7 +194,7 @@ test("the run judges a task, the search solves it, and the solution is a link", 
   await page.getByRole("link", { name: "Share your solution" }).click();
   await page.getByText("Link copied").waitFor();
   const friend = await open(browser, await page.evaluate(() => navigator.clipboard.readText()));
-  await friend.page.locator(".verdict-line .violated").waitFor();
+  await friend.page.locator(".sequence li", { hasText: "✗" }).waitFor();
   visit.assertQuiet();
   await Promise.all([visit.close(), friend.close()]);
 });

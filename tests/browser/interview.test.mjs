@@ -61,7 +61,7 @@ test("a stop has a figure and counts as read, and its chapter leads on to the ne
 test("a row of the schemes' table opens its run", async () => {
   await studying("interview/#which-scheme", async (page) => {
     await page.locator("#which-scheme tr", { hasText: "Local message table" }).getByRole("link").tap();
-    await page.locator("#scrubber").waitFor();
+    await page.locator("#flow").waitFor();
     assert.match(page.url(), /#1\/outbox.*crash=b@0/);
   }, phone);
 });

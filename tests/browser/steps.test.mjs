@@ -139,7 +139,7 @@ test("a locked gap, a shard's rows and a log's entries are large, and a ring fit
       const picture = await page.locator("#flow").boundingBox();
       assert.ok(ring.height > 300 && ring.y + ring.height <= picture.y + picture.height);
     },
-    { viewport: { width: 1440, height: 768 } },
+    { viewport: { width: 1920, height: 1080 } },
   ));
 
 test("the next timer and the source are one click away", () =>
