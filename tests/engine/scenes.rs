@@ -7,28 +7,20 @@ use faultline::scenario::Scenario;
 use faultline::scenario::run::Run;
 use faultline::sim::clock::Clock;
 use faultline::sim::driver::{Driver, Limits};
-use faultline::sim::node::Node;
-use faultline::sim::recorder::{Recording, Status, Watcher};
+use faultline::sim::recorder::{Recording, Status};
 use faultline::sim::show::{Condition, NodeStatus};
 use faultline::sim::time::{Instant, Span};
-use faultline::sim::trace::{NodeId, Step, StepKind, StretchKind, Trace};
-use std::sync::Arc;
+use faultline::sim::trace::{NodeId, Step, StepKind, StretchKind};
 
 /// A node's state as observed during the run.
 type Seen = (Option<NodeStatus>, Status, Vec<Condition>, Clock);
-
-struct NoWatcher;
-
-impl Watcher for NoWatcher {
-    fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
-}
 
 /// Every node's state after each event, captured during the run.
 fn noted(scenario: &Scenario) -> Vec<Vec<Seen>> {
     let topology = scenario.protocol.topology(&scenario.values);
     let until = Instant::START + scenario.until;
     let mut driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, Limits::default());
-    let mut recording = Recording::new(topology.nodes.len(), scenario.faults.len(), NoWatcher);
+    let mut recording = Recording::new(topology.nodes.len(), scenario.faults.len(), ());
     let mut noted: Vec<Vec<Seen>> = Vec::new();
     let mut steps = 0;
     while driver.advance(&mut recording).is_none() {

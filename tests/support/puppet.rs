@@ -4,10 +4,10 @@ use faultline::sim::clock::{LocalTime, WallTime};
 use faultline::sim::driver::{Driver, Limits};
 use faultline::sim::fault::{Fault, InjectionPoint};
 use faultline::sim::name::{Anchor, LocalName, MessageName};
-use faultline::sim::node::{Node, look, process};
+use faultline::sim::node::{look, process};
 use faultline::sim::payload::{Named, Subject};
 use faultline::sim::random::Distribution;
-use faultline::sim::recorder::{Recording, Watcher};
+use faultline::sim::recorder::Recording;
 use faultline::sim::role::{Durable, Role, Turn};
 use faultline::sim::show::{NodeStatus, StatusKind};
 use faultline::sim::time::{Instant, Span};
@@ -222,7 +222,7 @@ impl Stage {
 
     pub fn run(&self) -> Played {
         let mut driver = self.driver();
-        let mut recording = Recording::new(self.topology.nodes.len(), self.faults.len(), NoWatcher);
+        let mut recording = Recording::new(self.topology.nodes.len(), self.faults.len(), ());
         let ending = loop {
             if let Some(ending) = driver.advance(&mut recording) {
                 break ending;
@@ -230,12 +230,6 @@ impl Stage {
         };
         Played { trace: recording.trace, ending, driver }
     }
-}
-
-struct NoWatcher;
-
-impl Watcher for NoWatcher {
-    fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
 }
 
 /// A run of puppets.

@@ -64,6 +64,11 @@ pub trait Watcher {
     }
 }
 
+/// No watcher.
+impl Watcher for () {
+    fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
+}
+
 /// A recorder that builds the trace and passes each step to a watcher.
 pub struct Recording<W: Watcher> {
     pub trace: Trace,

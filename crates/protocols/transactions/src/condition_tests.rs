@@ -6,20 +6,12 @@ use faultline_protocol::prelude::*;
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
 use faultline_sim::driver::{Driver, Limits};
-use faultline_sim::node::Node;
-use faultline_sim::recorder::{Recorder, Recording, Status, Watcher};
-use faultline_sim::trace::{EventIndex, Step, Stretch, Trace};
+use faultline_sim::recorder::{Recorder, Recording, Status};
+use faultline_sim::trace::{EventIndex, Stretch};
 use proptest::prelude::*;
-use std::sync::Arc;
-
-struct NoWatcher;
-
-impl Watcher for NoWatcher {
-    fn observe(&mut self, _step: Step, _trace: &Trace, _nodes: &[Arc<dyn Node>]) {}
-}
 
 /// Records intervals from all of a node's conditions.
-struct Scanner(Recording<NoWatcher>);
+struct Scanner(Recording<()>);
 
 impl Recorder for Scanner {
     fn settled(&mut self, event: EventIndex, node: NodeId, status: Status, conditions: &dyn Fn() -> Vec<Condition>) {
@@ -31,7 +23,7 @@ fn scanned(scenario: &Scenario) -> Vec<Stretch> {
     let topology = scenario.protocol.topology(&scenario.values);
     let until = Instant::START + scenario.until;
     let mut driver = Driver::new(&topology, scenario.seed, &scenario.faults, until, Limits::default());
-    let mut scanner = Scanner(Recording::new(topology.nodes.len(), scenario.faults.len(), NoWatcher));
+    let mut scanner = Scanner(Recording::new(topology.nodes.len(), scenario.faults.len(), ()));
 
     while driver.advance(&mut scanner).is_none() {}
     scanner.0.trace.stretches
