@@ -6,7 +6,6 @@ use crate::source::{self, Source};
 use crate::svg::{ColourScheme, Document, Style, moved, rect, words};
 use crate::text_metrics::{BOLD, wrapped};
 use faultline_sql::answer::{Finding, Status, Step};
-use faultline_sql::log::STAND_IN;
 use faultline_sql::{Answer, Verdict, level_title};
 use faultline_text::{Language, Text, say};
 
@@ -65,7 +64,7 @@ fn reproduction(answer: &Answer, finding: &Finding) -> Option<Text> {
 
     let engine = engine_name(answer.engine);
     let level = level_title(answer.isolation);
-    let guesses = if answer.run(finding).steps.iter().any(|step| step.sql.ends_with(STAND_IN)) {
+    let guesses = if answer.run(finding).steps.iter().any(|step| step.is_stand_in) {
         Text::new(
             " A stand-in is a guess for a statement that the log lacks.",
             "标有 stand-in 的语句是推测的，日志中没有。",

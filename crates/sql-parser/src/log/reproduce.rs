@@ -115,6 +115,7 @@ impl Attempt {
         for step in steps(answer) {
             if step.line.is_some_and(|line| marked.contains(&line)) {
                 step.sql = format!("{} {STAND_IN}", step.sql);
+                step.is_stand_in = true;
             }
         }
         // The real statements may have another cause, and need another fix.

@@ -70,6 +70,7 @@ fn purge(design: &Design, session: usize, entries: &[IndexEntry], after: &Databa
         sql: Step::PURGE.to_owned(),
         is_continued: false,
         is_minor: false,
+        is_stand_in: false,
         status: Status::Done,
         result: say!(
             "InnoDB removes deleted records, and their locks pass to the gaps: {records}",
@@ -139,6 +140,7 @@ impl Stretch<'_> {
             sql: command.map_or("ROLLBACK", |it| &it.sql).to_owned(),
             is_continued: self.is_continued,
             is_minor: command.is_some_and(|it| it.is_independent()),
+            is_stand_in: false,
             status: match self.report.outcome {
                 Outcome::Waits(_) => Status::Waiting,
                 Outcome::Interrupted => Status::Interrupted,

@@ -101,6 +101,7 @@ impl Log {
                 sql: sql.unwrap_or_else(|| "…".to_owned()),
                 is_continued: false,
                 is_minor: false,
+                is_stand_in: false,
                 status: if wait.is_victim { Status::Failed } else { Status::Waiting },
                 result: wait.outcome(),
                 lock_summary: words::held(&party.holds),
