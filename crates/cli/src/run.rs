@@ -76,8 +76,8 @@ fn unmodified(link: &Link) -> Option<Listed> {
 }
 
 fn write_json(run: &Run, link: &Link, original: Option<Listed>, out: &mut dyn Write) -> Result<(), Failure> {
-    for scene in run.scenes_in_words() {
-        writeln!(out, "{}", json::event(run, &scene))?;
+    for (event, narration) in (0..).zip(run.narration()) {
+        writeln!(out, "{}", json::narrated_event(run, event, &narration))?;
     }
     for result in &run.verdicts {
         let expected = original.and_then(|listed| listed.expected(result.property.id));

@@ -7,7 +7,7 @@ use faultline_scenario::notation::Notation;
 use faultline_scenario::run::{PropertyVerdict, Run, Scene};
 use faultline_scenario::transcript::{ending_word, loss_word};
 use faultline_sim::name::{LocalName, MessageName};
-use faultline_sim::trace::{FaultIndex, Step, StepKind};
+use faultline_sim::trace::{EventIndex, FaultIndex, Step, StepKind};
 use faultline_text::Text;
 use serde_json::{Map, Value, json};
 
@@ -18,10 +18,13 @@ pub(super) fn write(export: &Export) -> String {
         text.push_str(&value.to_string());
         text.push('\n');
     };
-    for scene in run.scenes_in_words().skip(part.first as usize).take_while(|scene| part.contains(scene.event)) {
-        line(event(run, &scene));
+    let events = (0..).zip(run.narration()).skip(part.first as usize);
+    for (event, narration) in events.take_while(|(event, _)| part.contains(*event)) {
+        line(narrated_event(run, event, &narration));
     }
-    run.verdicts.iter().for_each(|result| line(verdict(result, None)));
+    for result in &run.verdicts {
+        line(verdict(result, None));
+    }
     line(ending(run, link));
     text
 }
@@ -44,16 +47,21 @@ pub fn text(text: &Text) -> Value {
     json!({ "en": text.en, "zh": text.zh })
 }
 
-/// One event with its effects.
+/// A scene's event with its effects.
 pub fn event(run: &Run, scene: &Scene) -> Value {
-    let steps = run.trace.steps_of(scene.event);
+    narrated_event(run, scene.event, &scene.narration)
+}
+
+/// One event with its effects, and its sentence from [`Run::narration`].
+pub fn narrated_event(run: &Run, event: EventIndex, narration: &Text) -> Value {
+    let steps = run.trace.steps_of(event);
     let mut object = step(run, steps[0]);
-    object.insert("event".to_owned(), scene.event.into());
-    object.insert("at_us".to_owned(), scene.at.as_micros().into());
+    object.insert("event".to_owned(), event.into());
+    object.insert("at_us".to_owned(), steps[0].at.as_micros().into());
     object.insert("node".to_owned(), run.topology.name(steps[0].node).into());
     let effects: Vec<Value> = steps[1..].iter().map(|effect| Value::Object(step(run, *effect))).collect();
     object.insert("effects".to_owned(), effects.into());
-    object.insert("narration".to_owned(), text(&scene.narration));
+    object.insert("narration".to_owned(), text(narration));
     Value::Object(object)
 }
 

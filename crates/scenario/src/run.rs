@@ -278,17 +278,34 @@ impl Run {
             .map_while(move |event| Some(self.build_scene(event, driver.as_mut()?, &|_, _| Default::default())))
     }
 
+    /// Each event's sentence, without the rest of its scene. Empty if the run was made in the worker.
+    pub fn narration(&self) -> impl Iterator<Item = Text> {
+        self.map_events(|context| super::narration::narrate(self, context))
+    }
+
     /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
     pub(crate) fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
-        let mut driver = self.replay();
-        (0..self.len()).map_while(move |event| {
-            let driver = driver.as_mut()?;
-            let before = driver.nodes().to_vec();
-            driver.replay_to(self.end_of(event));
+        self.map_events(|context| self.scenario.protocol.narrate(context))
+    }
 
-            let Run { trace, topology, scenario, .. } = self;
-            let context = protocols::EventContext { trace, event, before: &before, after: driver.nodes(), topology };
-            Some(scenario.protocol.narrate(&context))
+    /// Calls `describe` for each event, with the nodes before and after it.
+    fn map_events<T>(&self, describe: impl Fn(&protocols::EventContext) -> T) -> impl Iterator<Item = T> {
+        // Two replays, one event apart. Keeping the earlier state of a single one would copy a whole node per event.
+        let mut replays = self.replay().zip(self.replay());
+        (0..self.len()).map_while(move |event| {
+            let (before, after) = replays.as_mut()?;
+            after.replay_to(self.end_of(event));
+
+            let Run { trace, topology, .. } = self;
+            let description = describe(&protocols::EventContext {
+                trace,
+                event,
+                before: before.nodes(),
+                after: after.nodes(),
+                topology,
+            });
+            before.replay_to(self.end_of(event));
+            Some(description)
         })
     }
 

@@ -37,13 +37,35 @@ pub fn write_transcript(run: &Run, entry: Option<&'static ScenarioSpec>, out: &m
 
     // Not from scenes, which list every condition of every node.
     let Some(mut driver) = run.replay() else { return write_verdicts(run, out) };
+    let mut statuses = vec![String::new(); awaits_start.len()];
     for event in 0..run.len() {
         driver.replay_to(run.end_of(event));
         let Step { node, kind, .. } = run.trace.event(event);
         awaits_start[node.index()] &= !starts_or_crashes(run, kind);
-        writeln!(out, "{}", transcriber.line(event, driver.world(), &awaits_start))?;
+
+        // A status can take a scan of the node's state, and only a fault changes other nodes than the event's.
+        let steps = run.trace.steps_of(event);
+        let has_fault = steps.iter().any(|step| matches!(step.kind, StepKind::Strike(_) | StepKind::Heal(_)));
+        for (index, status) in statuses.iter_mut().enumerate() {
+            if awaits_start[index] {
+                "-".clone_into(status);
+            } else if has_fault || index == node.index() {
+                *status = node_status(driver.world(), NodeId(index as u8));
+            }
+        }
+        writeln!(out, "{}", transcriber.line(event, &statuses))?;
     }
     write_verdicts(run, out)
+}
+
+/// The word in a node's column.
+fn node_status(world: &World, node: NodeId) -> String {
+    let status = match (world.status(node), world.nodes()[node.index()].face()) {
+        (Status::Down, _) | (_, None) => "(down)".to_owned(),
+        (Status::Paused, Some(status)) => format!("({})", status.word),
+        (Status::Running, Some(status)) => status.word.to_string(),
+    };
+    status.chars().take(COLUMN_WIDTH - 2).collect()
 }
 
 /// What happened in an event and what the node did, in link notation and without display text.
@@ -118,18 +140,11 @@ impl Transcriber<'_> {
     }
 
     /// One event: `>` marks the node at which it happens, and `-` one that has not started yet.
-    fn line(&self, event: EventIndex, world: &World, awaits_start: &[bool]) -> String {
+    fn line(&self, event: EventIndex, statuses: &[String]) -> String {
         let Step { at, node, .. } = self.run.trace.event(event);
         let mut line = format!("{event:>6} {:>12}  ", at.to_string());
-        for (index, (process, awaits_start)) in world.nodes().iter().zip(awaits_start).enumerate() {
+        for (index, status) in statuses.iter().enumerate() {
             let mark = if index == node.index() { '>' } else { ' ' };
-            let status = match (world.status(NodeId(index as u8)), process.face()) {
-                _ if *awaits_start => "-".to_owned(),
-                (Status::Down, _) | (_, None) => "(down)".to_owned(),
-                (Status::Paused, Some(status)) => format!("({})", status.word),
-                (Status::Running, Some(status)) => status.word.to_string(),
-            };
-            let status: String = status.chars().take(COLUMN_WIDTH - 2).collect();
             let _ = write!(line, "{mark}{status:<0$}", COLUMN_WIDTH - 1);
         }
         line.push_str(&self.describe(event));

@@ -286,7 +286,7 @@ impl Role for Branch {
     }
 
     fn face(&self, disk: &Table) -> NodeStatus {
-        let confirming = self.table.reserved().any(|transaction| self.failing.contains(&transaction));
+        let confirming = self.failing.iter().any(|transaction| self.table.has_reserved(*transaction));
         if confirming {
             NodeStatus { word: Text::new("failing", "业务故障"), mood: StatusKind::Waiting }
         } else if self.table.books.posted() != disk.books.posted() {

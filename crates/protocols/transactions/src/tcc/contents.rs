@@ -21,7 +21,7 @@ pub(super) fn of(world: &World, settings: &Settings) -> Panel {
         let mark = |is_open| if is_open { Mark::Pending } else { Mark::Value };
         match settings.guard {
             Guard::Seata => {
-                let is_open = |order| table.reserved().any(|reserved| reserved == order);
+                let is_open = |order| table.has_reserved(order);
                 let rows = table.fences().map(|(order, it)| row(order, Text::same(it.word()), mark(is_open(order))));
                 sections.push(Section::table(node, Text::new("fence", "事务控制表"), rows.collect()));
             }

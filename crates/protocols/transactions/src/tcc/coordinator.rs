@@ -436,8 +436,8 @@ impl Role for Coordinator {
 
     fn face(&self, disk: &Log) -> NodeStatus {
         let deciding = self.log.all_open().any(|(transaction, entry)| {
-            let durable = disk.outcome(transaction) == entry.decided;
-            entry.decided.is_some() && !self.is_persisted(transaction, DECIDED, durable)
+            entry.decided.is_some()
+                && !self.is_persisted(transaction, DECIDED, disk.outcome(transaction) == entry.decided)
         });
         let second_phase = self.second_phase.first().map(|(_, second_phase)| second_phase.outcome);
         let undecided = self.log.all_open().any(|(_, entry)| entry.decided.is_none());

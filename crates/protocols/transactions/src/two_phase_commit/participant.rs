@@ -333,9 +333,8 @@ impl Role for Participant {
     }
 
     fn face(&self, disk: &Stored) -> NodeStatus {
-        let open = || self.database.open();
-        let any = |wanted: fn(TransactionState) -> bool| open().any(|(_, state)| wanted(state));
-        if open().any(|(transaction, _)| self.database.in_doubt(disk, transaction)) {
+        let any = |wanted: fn(TransactionState) -> bool| self.database.open().any(|(_, state)| wanted(state));
+        if self.database.first_in_doubt(disk).is_some() {
             NodeStatus { word: Text::new("prepared", "已准备"), mood: StatusKind::Holding }
         } else if any(|state| matches!(state, TransactionState::Deciding(Outcome::Commit))) {
             NodeStatus { word: Text::new("committing", "提交中"), mood: StatusKind::Busy }

@@ -96,9 +96,7 @@ pub trait Probe: 'static {
     /// A transaction that a running participant has voted for and not decided. By default, a prepared one.
     fn in_doubt(view: &View, node: NodeId) -> Option<Transaction> {
         let (database, stored) = Self::site(view, node)?;
-        let database = database?;
-        // Few are prepared at once, because each holds a row's lock, while any number can be open and wait.
-        stored.prepared().find(|transaction| database.in_doubt(stored, *transaction))
+        database?.first_in_doubt(stored)
     }
     /// The client's first order without a result, if any. The outer `None` is for other nodes.
     fn unanswered(view: &View, node: NodeId) -> Option<Option<Transaction>>;

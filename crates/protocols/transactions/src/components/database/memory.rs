@@ -127,6 +127,12 @@ impl Database {
         self.state_of(transaction) == Some(TransactionState::Prepared) && stored.is_prepared(transaction)
     }
 
+    /// The lowest-numbered transaction that is in doubt.
+    pub(crate) fn first_in_doubt(&self, stored: &Stored) -> Option<Transaction> {
+        // Few are prepared at once, because each holds a row's lock, while any number can be open and wait.
+        stored.prepared().find(|transaction| self.in_doubt(stored, *transaction))
+    }
+
     /// Whether the transaction holds the lock of a row.
     pub fn holds(&self, transaction: Transaction) -> bool {
         self.open

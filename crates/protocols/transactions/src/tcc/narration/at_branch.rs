@@ -121,9 +121,9 @@ impl Event<'_> {
         let trace = self.context.trace;
         let now = trace.events[self.context.event as usize];
         let arrived = |end: &u32| *end < now && matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_));
-        trace.messages.iter().any(|message| {
+        trace.messages.iter().take_while(|message| message.sent < now).any(|message| {
             let name = &message.name;
-            (name.kind, name.to, name.subject) == ("cancel", self.node, transaction.subject())
+            (name.subject, name.to, name.kind) == (transaction.subject(), self.node, "cancel")
                 && message.ends.iter().any(arrived)
         })
     }

@@ -3,7 +3,7 @@
 use super::Event;
 use crate::components::atomic_commitment::participant_number;
 use crate::components::business::Business;
-use crate::components::database::{Record, Stored, Transaction, TransactionState};
+use crate::components::database::{Database, Record, Transaction, TransactionState};
 use crate::components::order_cards::order_name;
 use crate::two_phase_commit::participant::Participant;
 use faultline_protocol::prelude::*;
@@ -131,16 +131,29 @@ impl Event<'_> {
 
     /// A clause about the order that acquired a lock in this event, or an empty one.
     fn resumed(&self) -> Text {
-        let waits = |place: Option<(&Participant, &Stored)>| -> Vec<Transaction> {
-            place.map_or_else(Vec::new, |(role, _)| {
-                let open = role.database().open();
-                open.filter(|(_, state)| matches!(state, TransactionState::Waiting(_))).map(|(t, _)| t).collect()
-            })
-        };
-        let after = waits(self.context.runs::<Participant>());
-        match waits(self.context.ran::<Participant>()).into_iter().find(|transaction| !after.contains(transaction)) {
+        match self.first_resumed() {
             Some(next) => say!("; order {next:#} acquires the lock", "；等待中的订单 {next:#} 获得行锁"),
             None => Text::new("", ""),
         }
     }
+
+    /// The lowest-numbered transaction that waited for a lock before this event, and no longer does.
+    fn first_resumed(&self) -> Option<Transaction> {
+        let before = self.context.ran::<Participant>()?.0.database();
+        let Some((after, _)) = self.context.runs::<Participant>() else {
+            return before.open().map(|(transaction, _)| transaction).find(|it| is_waiting(before, *it));
+        };
+
+        // Thousands may wait, so only those that the event has changed are compared.
+        let after = after.database();
+        let changed: Vec<Transaction> = match after.touched_since(before.touches()) {
+            Some(touched) => touched.collect(),
+            None => before.open().map(|(transaction, _)| transaction).collect(),
+        };
+        changed.into_iter().filter(|it| is_waiting(before, *it) && !is_waiting(after, *it)).min()
+    }
+}
+
+fn is_waiting(database: &Database, transaction: Transaction) -> bool {
+    matches!(database.state_of(transaction), Some(TransactionState::Waiting(_)))
 }

@@ -73,8 +73,7 @@ impl Event<'_> {
         for index in 0..self.context.after.len() {
             let node = NodeId(index as u8);
             let Some((Some(role), disk)) = participant(self.context.after, node) else { continue };
-            let mut open = role.database().open().map(|(transaction, _)| transaction);
-            if let Some(transaction) = open.find(|transaction| role.database().in_doubt(disk, *transaction)) {
+            if let Some(transaction) = role.database().first_in_doubt(disk) {
                 nodes.push(node);
                 first = first.or(Some(transaction));
             }
