@@ -182,7 +182,6 @@ pub struct Step {
     /// Whether a compact view can omit it: a `BEGIN`, or what follows a deadlock.
     pub is_minor: bool,
     /// Whether it is a guess for a statement that a deadlock log lacks.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_stand_in: bool,
     pub status: Status,
     /// "returns no rows" or "waits for Alice → error 1213 (deadlock)".
