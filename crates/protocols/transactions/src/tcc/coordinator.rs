@@ -172,6 +172,23 @@ impl Coordinator {
         durable && !self.unreplicated.contains_key(&(transaction, index))
     }
 
+    /// Whether any decision has yet to take effect.
+    fn is_deciding(&self, disk: &Log) -> bool {
+        let is_pending = |transaction| {
+            let decided = self.log.open(transaction).and_then(|entry| entry.decided);
+            decided.is_some() && !self.is_persisted(transaction, DECIDED, disk.outcome(transaction) == decided)
+        };
+
+        // The disk gets the same records as the memory, only later, so a backlog of older decisions needs no scan.
+        match self.log.decisions.since(disk.decisions.count()) {
+            Some(unsynced) => {
+                let unreplicated = self.unreplicated.keys().map(|(transaction, _)| *transaction);
+                unsynced.map(|subject| Transaction(subject.0)).chain(unreplicated).any(is_pending)
+            }
+            None => self.log.all_open().map(|(transaction, _)| transaction).any(is_pending),
+        }
+    }
+
     /// Handles a commit or rollback request. A late one gets the existing decision.
     fn end(&mut self, transaction: Transaction, wants: Outcome, turn: &mut Turn<Self>) {
         if self.send_result(transaction, turn) || self.log.outcome(transaction).is_some() {
@@ -435,15 +452,12 @@ impl Role for Coordinator {
     }
 
     fn face(&self, disk: &Log) -> NodeStatus {
-        let deciding = self.log.all_open().any(|(transaction, entry)| {
-            entry.decided.is_some()
-                && !self.is_persisted(transaction, DECIDED, disk.outcome(transaction) == entry.decided)
-        });
         let second_phase = self.second_phase.first().map(|(_, second_phase)| second_phase.outcome);
-        let undecided = self.log.all_open().any(|(_, entry)| entry.decided.is_none());
         let stands_by = self.rank == Rank::StandBy && self.log.all_open().next().is_some();
         match (second_phase, self.last) {
-            _ if deciding => NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy },
+            _ if self.is_deciding(disk) => {
+                NodeStatus { word: Text::new("deciding", "记录事务决定"), mood: StatusKind::Busy }
+            }
             (Some(Outcome::Commit), _) => {
                 NodeStatus { word: Text::new("confirming", "确认中"), mood: StatusKind::Decided(Outcome::Commit) }
             }
@@ -451,7 +465,9 @@ impl Role for Coordinator {
                 NodeStatus { word: Text::new("cancelling", "取消中"), mood: StatusKind::Decided(Outcome::Abort) }
             }
             _ if stands_by => NodeStatus { word: Text::new("standby", "备用"), mood: StatusKind::Idle },
-            _ if undecided => NodeStatus { word: Text::new("open", "进行中"), mood: StatusKind::Waiting },
+            _ if self.log.all_open().any(|(_, entry)| entry.decided.is_none()) => {
+                NodeStatus { word: Text::new("open", "进行中"), mood: StatusKind::Waiting }
+            }
             (None, Some(outcome)) => {
                 NodeStatus { word: Text::new("done", "完成"), mood: StatusKind::Decided(outcome) }
             }

@@ -3,6 +3,7 @@
 use crate::components::business::Order;
 use crate::components::database::Transaction;
 use faultline_protocol::prelude::*;
+use faultline_sim::changes::ChangeLog;
 use faultline_sim::sorted::{SortedMap, SortedSet};
 
 /// A coordinator's log record.
@@ -53,11 +54,19 @@ pub struct Log {
     ended: SortedMap<Transaction, Outcome>,
     /// The initiator has the results of all lower transactions.
     answered_below: Transaction,
+    /// The transactions of the latest decisions.
+    #[serde(skip)]
+    pub(super) decisions: ChangeLog,
 }
 
 impl Default for Log {
     fn default() -> Log {
-        Log { open: SortedMap::new(), ended: SortedMap::new(), answered_below: Transaction(1) }
+        Log {
+            open: SortedMap::new(),
+            ended: SortedMap::new(),
+            answered_below: Transaction(1),
+            decisions: ChangeLog::default(),
+        }
     }
 }
 
@@ -104,6 +113,7 @@ impl Durable for Log {
                 }
             }
             Record::Decided { transaction, outcome } => {
+                self.decisions.push(transaction.subject());
                 if let Some(entry) = self.open.get_mut(transaction) {
                     entry.decided = Some(*outcome);
                 }
