@@ -13,10 +13,7 @@ import { fileURLToPath } from "node:url";
 import { repeated, varied } from "../lib/benchmark.mjs";
 import { faultline } from "../lib/command.mjs";
 
-/**
- * `steps` is a budget above the default one, and `bound` is what the proof is limited to.
- * @typedef {{ file: string, settings: string, macros: string[], steps?: number, bound?: string }} Design
- */
+/** @typedef {{ file: string, settings: string, macros: string[] }} Design */
 
 const FOLDER = fileURLToPath(new URL("../../../benches/spin/", import.meta.url));
 
@@ -25,13 +22,7 @@ const CORRECT = [
   { file: "paxos", settings: "rounds=1", macros: ["ROUNDS=1", "QUORUM=2"] },
   { file: "paxos", settings: "rounds=2", macros: ["ROUNDS=2", "QUORUM=2"] },
   { file: "commit", settings: "bug=off", macros: ["BUG=0"] },
-  {
-    file: "lease",
-    settings: "tries=2",
-    macros: ["STARTS=4", "FENCING=1"],
-    steps: 16_000_000,
-    bound: "with a backlog at only one node at a time",
-  },
+  { file: "lease", settings: "tries=2", macros: ["STARTS=4", "FENCING=1"] },
 ];
 
 /** @type {Design[]} */
@@ -53,10 +44,9 @@ const secondsSince = (begun) => (performance.now() - begun) / 1000;
 const median = (seconds) => `${[...seconds].sort((one, other) => one - other)[seconds.length >> 1].toFixed(2)} s`;
 
 /** @param {Design} design */
-async function explore({ file, settings, steps }) {
-  const budget = steps ? ["--steps", String(steps)] : [];
+async function explore({ file, settings }) {
   const begun = performance.now();
-  const { output } = await faultline("explore", `${FOLDER}${file}.py?${settings}`, ...budget, "--json");
+  const { output } = await faultline("explore", `${FOLDER}${file}.py?${settings}`, "--json");
   return { seconds: secondsSince(begun), row: JSON.parse(output).verdicts[0] };
 }
 
@@ -92,8 +82,7 @@ for (const design of varied(CORRECT)) {
       peers.forEach(({ optimisation, runs }) => runs.push(spin(design, optimisation)));
     }
 
-    const proof = `verified for any number of faults${design.bound ? ` (${design.bound})` : ""}`;
-    own.forEach(({ row }) => assert.equal(row.detail.en.split(": ")[0], proof));
+    own.forEach(({ row }) => assert.match(row.detail.en, /^verified for any number of faults: /));
     context.diagnostic(`Faultline: ${median(own.map((run) => run.seconds))}; ${own[0].row.detail.en}`);
 
     for (const { optimisation, runs } of peers) {
