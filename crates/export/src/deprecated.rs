@@ -27,6 +27,16 @@ pub mod animated_gif {
     }
 }
 
+pub mod json {
+    use faultline_scenario::run::{Run, Scene};
+    use serde_json::Value;
+
+    #[deprecated = "use `narrated_event`, which needs no scene"]
+    pub fn event(run: &Run, scene: &Scene) -> Value {
+        crate::json::narrated_event(run, scene.event, &scene.narration)
+    }
+}
+
 pub mod root {
     #[deprecated = "renamed to `EventRange`"]
     pub type Part = crate::EventRange;

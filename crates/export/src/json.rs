@@ -4,12 +4,15 @@ use super::Export;
 use faultline_check::Verdict;
 use faultline_scenario::link::Link;
 use faultline_scenario::notation::Notation;
-use faultline_scenario::run::{PropertyVerdict, Run, Scene};
+use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::transcript::{ending_word, loss_word};
 use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::trace::{EventIndex, FaultIndex, Step, StepKind};
 use faultline_text::Text;
 use serde_json::{Map, Value, json};
+
+#[doc(hidden)]
+pub use crate::deprecated::json::*;
 
 pub(super) fn write(export: &Export) -> String {
     let Export { run, link, part, .. } = export;
@@ -45,11 +48,6 @@ pub fn ending(run: &Run, link: &Link) -> Value {
 /// A text in both languages.
 pub fn text(text: &Text) -> Value {
     json!({ "en": text.en, "zh": text.zh })
-}
-
-/// A scene's event with its effects.
-pub fn event(run: &Run, scene: &Scene) -> Value {
-    narrated_event(run, scene.event, &scene.narration)
 }
 
 /// One event with its effects, and its sentence from [`Run::narration`].

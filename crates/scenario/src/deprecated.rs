@@ -44,7 +44,7 @@ pub mod next {
 }
 
 pub mod run {
-    use crate::run::{IncrementalRun, PropertyVerdict, Run};
+    use crate::run::{IncrementalRun, NodeScene, PropertyVerdict, Run};
     use faultline_protocol::annotation::{Annotation, Figure};
     use faultline_sim::trace::EventIndex;
     use faultline_text::Text;
@@ -72,6 +72,17 @@ pub mod run {
         #[doc(hidden)]
         pub fn is_elsewhere(&self) -> bool {
             self.is_remote()
+        }
+
+        #[deprecated = "use `scenes_in_words`, whose scenes have the nodes"]
+        #[doc(hidden)]
+        pub fn nodes_by_event(&self) -> impl Iterator<Item = (EventIndex, Vec<NodeScene>)> {
+            let mut driver = self.replay();
+            (0..self.len()).map_while(move |event| {
+                let driver = driver.as_mut()?;
+                driver.replay_to(self.end_of(event));
+                Some((event, self.node_scenes(driver.world())))
+            })
         }
     }
 

@@ -4,8 +4,10 @@
 use super::run::{Run, Scene};
 use faultline_protocol::EventContext;
 use faultline_sim::driver::Driver;
+use faultline_sim::node::Node;
 use faultline_sim::trace::{EventIndex, StepIndex};
 use faultline_sim::world::World;
+use std::sync::Arc;
 
 /// The cached replay state of one run; initially empty.
 #[derive(Default)]
@@ -51,15 +53,31 @@ impl Run {
         let target = *self.trace.events.get(event as usize)?;
         let mut driver = self.driver_near(replay, target)?;
         driver.replay_to(target);
-
-        let before = driver.nodes().to_vec();
-        driver.replay_to(self.end_of(event));
-
-        let Run { trace, topology, .. } = self;
-        let seen =
-            look(&EventContext { trace, event, before: &before, after: driver.nodes(), topology }, driver.world());
+        let seen = self.replay_event(&mut driver, event, look);
         replay.0 = Some(driver);
         Some(seen)
+    }
+
+    /// Advances `driver`, which is just before `event`, past it and looks at it.
+    pub(super) fn replay_event<T>(
+        &self,
+        driver: &mut Driver,
+        event: EventIndex,
+        look: impl FnOnce(&EventContext, &World) -> T,
+    ) -> T {
+        // Nodes are reference-counted, so only the one that the event changes is copied.
+        let before = driver.nodes().to_vec();
+        driver.replay_to(self.end_of(event));
+        look(&self.context(event, &before, driver.nodes()), driver.world())
+    }
+
+    pub(super) fn context<'a>(
+        &'a self,
+        event: EventIndex,
+        before: &'a [Arc<dyn Node>],
+        after: &'a [Arc<dyn Node>],
+    ) -> EventContext<'a> {
+        EventContext { trace: &self.trace, event, before, after, topology: &self.topology }
     }
 
     /// The cached state or the snapshot that is closest before a step.

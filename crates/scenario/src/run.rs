@@ -255,16 +255,6 @@ impl Run {
         (0..self.len()).map_while(move |event| Some(self.next_scene(event, driver.as_mut()?)))
     }
 
-    /// The nodes' states after every event, from a single replay. Empty if the run was made in the worker.
-    pub fn nodes_by_event(&self) -> impl Iterator<Item = (EventIndex, Vec<NodeScene>)> {
-        let mut driver = self.replay();
-        (0..self.len()).map_while(move |event| {
-            let driver = driver.as_mut()?;
-            driver.replay_to(self.end_of(event));
-            Some((event, self.node_scenes(driver.world())))
-        })
-    }
-
     /// A driver at the start of the run. `None` if the run was made in the worker.
     pub(crate) fn replay(&self) -> Option<Driver> {
         self.snapshots.first().cloned()
@@ -280,32 +270,24 @@ impl Run {
 
     /// Each event's sentence, without the rest of its scene. Empty if the run was made in the worker.
     pub fn narration(&self) -> impl Iterator<Item = Text> {
-        self.map_events(|context| super::narration::narrate(self, context))
-    }
-
-    /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
-    pub(crate) fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
-        self.map_events(|context| self.scenario.protocol.narrate(context))
-    }
-
-    /// Calls `describe` for each event, with the nodes before and after it.
-    fn map_events<T>(&self, describe: impl Fn(&protocols::EventContext) -> T) -> impl Iterator<Item = T> {
-        // Two replays, one event apart. Keeping the earlier state of a single one would copy a whole node per event.
+        // A transcript can be of any length, and `replay_event` copies a node for each event, with all its work in
+        // flight. A second replay, one event behind, costs the same however large the nodes are.
         let mut replays = self.replay().zip(self.replay());
         (0..self.len()).map_while(move |event| {
             let (before, after) = replays.as_mut()?;
             after.replay_to(self.end_of(event));
-
-            let Run { trace, topology, .. } = self;
-            let description = describe(&protocols::EventContext {
-                trace,
-                event,
-                before: before.nodes(),
-                after: after.nodes(),
-                topology,
-            });
+            let sentence = super::narration::narrate(self, &self.context(event, before.nodes(), after.nodes()));
             before.replay_to(self.end_of(event));
-            Some(description)
+            Some(sentence)
+        })
+    }
+
+    /// For each event, the protocol's own sentence, if it has one. Empty if the run was made in the worker.
+    pub(crate) fn own_narration(&self) -> impl Iterator<Item = Option<Text>> {
+        let protocol = self.scenario.protocol;
+        let mut driver = self.replay();
+        (0..self.len()).map_while(move |event| {
+            Some(self.replay_event(driver.as_mut()?, event, |context, _| protocol.narrate(context)))
         })
     }
 
@@ -318,25 +300,15 @@ impl Run {
     }
 
     fn build_scene(&self, event: EventIndex, driver: &mut Driver, state: &CardsAndPanels) -> Scene {
-        // Nodes are reference-counted, so this copy is cheap.
-        let before = driver.nodes().to_vec();
-        driver.replay_to(self.end_of(event));
-        let at = self.trace.event(event).at;
-        let protocol = self.scenario.protocol;
-        let context = protocols::EventContext {
-            trace: &self.trace,
-            event,
-            before: &before,
-            after: driver.nodes(),
-            topology: &self.topology,
-        };
-        let narration = super::narration::narrate(self, &context);
-        let mut nodes = self.node_scenes(driver.world());
-        for (node, condition) in protocol.witnessed(&context.view()) {
-            nodes[node.index()].conditions.push(condition);
-        }
-        let (cards, panels) = state(&context, driver.world());
-        Scene { event, at, nodes, cards, panels, narration }
+        self.replay_event(driver, event, |context, world| {
+            let narration = super::narration::narrate(self, context);
+            let mut nodes = self.node_scenes(world);
+            for (node, condition) in self.scenario.protocol.witnessed(&context.view()) {
+                nodes[node.index()].conditions.push(condition);
+            }
+            let (cards, panels) = state(context, world);
+            Scene { event, at: self.trace.event(event).at, nodes, cards, panels, narration }
+        })
     }
 
     /// The first step after an event and its effects.
@@ -344,7 +316,7 @@ impl Run {
         self.trace.events.get(event as usize + 1).map_or(self.trace.steps.len() as u32, |next| *next)
     }
 
-    fn node_scenes(&self, world: &World) -> Vec<NodeScene> {
+    pub(super) fn node_scenes(&self, world: &World) -> Vec<NodeScene> {
         (0..self.topology.nodes.len()).map(|index| node_scene(world, NodeId(index as u8))).collect()
     }
 }

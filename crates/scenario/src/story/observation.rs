@@ -77,24 +77,20 @@ impl Observation {
             return None;
         }
 
-        let mut driver = run.snapshots.first()?.clone();
+        let mut driver = run.replay()?;
         let Scenario { protocol, values, .. } = &run.scenario;
-        let trace = &run.trace;
-        let topology = &run.topology;
 
         let mut observation = Observation::default();
-        let mut nodes: Vec<Tracked> = topology.nodes.iter().map(|_| Tracked::default()).collect();
+        let mut nodes: Vec<Tracked> = run.topology.nodes.iter().map(|_| Tracked::default()).collect();
         for event in 0..run.len() {
-            let before = driver.nodes().to_vec();
-            driver.replay_to(run.end_of(event));
-            let context = EventContext { trace, event, before: &before, after: driver.nodes(), topology };
-
-            observation.scores.push(0);
-            observation.messages(run, &context, &mut nodes[context.step().node.index()]);
-            let mut cards = protocol.cards(&context, driver.world(), values).into_iter();
-            for (index, tracked) in nodes.iter_mut().enumerate() {
-                observation.node(&context, NodeId(index as u8), tracked, cards.next().unwrap_or_default());
-            }
+            run.replay_event(&mut driver, event, |context, world| {
+                observation.scores.push(0);
+                observation.messages(run, context, &mut nodes[context.step().node.index()]);
+                let mut cards = protocol.cards(context, world, values).into_iter();
+                for (index, tracked) in nodes.iter_mut().enumerate() {
+                    observation.node(context, NodeId(index as u8), tracked, cards.next().unwrap_or_default());
+                }
+            });
         }
         Some(observation)
     }

@@ -93,16 +93,16 @@ impl<'a> Comparison<'a> {
     /// From the first fault on, the first event of each kind that only the fixed run has. A lost message fixes nothing.
     fn novelties(&self) -> Vec<EventIndex> {
         let mut known = SortedSet::new();
-        for scene in self.unfixed.scenes_in_words() {
-            known.insert(category(0, &scene.narration.en));
+        for sentence in self.unfixed.narration() {
+            known.insert(category(0, &sentence.en));
         }
 
         let first_fault = fault_events(self.fixed).into_iter().min().unwrap_or(0);
         let mut novelties = Vec::new();
-        for scene in self.fixed.scenes_in_words() {
-            let is_new = known.insert(category(0, &scene.narration.en));
-            if is_new && scene.event >= first_fault && !matches!(self.kind(scene.event), StepKind::Lose(..)) {
-                novelties.push(scene.event);
+        for (event, sentence) in (0..).zip(self.fixed.narration()) {
+            let is_new = known.insert(category(0, &sentence.en));
+            if is_new && event >= first_fault && !matches!(self.kind(event), StepKind::Lose(..)) {
+                novelties.push(event);
             }
         }
         novelties
