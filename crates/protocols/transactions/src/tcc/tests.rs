@@ -1,13 +1,17 @@
 //! TCC tests: message counts, narration, retries and random faults.
 
 use super::TryConfirmCancel;
+use super::coordinator::Coordinator;
 use crate::components::atomic_commitment::CLIENT as INITIATOR;
 use crate::components::eventual::property;
 use crate::tests::{self as trial, count, verdict};
 use faultline_check::Verdict;
 use faultline_protocol::prelude::*;
+use faultline_protocol::protocol::running;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::run::Run;
+use faultline_sim::driver::{Driver, Limits};
+use faultline_sim::recorder::Silent;
 use faultline_sim::trace::Ending;
 use proptest::prelude::*;
 
@@ -198,5 +202,60 @@ proptest! {
             faults.push("restart=c2@10s");
         }
         trial::is_settled(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60)))?;
+    }
+
+    /// The coordinator looks only at its latest decisions, unless more of them await an fsync than it keeps.
+    #[test]
+    fn a_coordinator_is_deciding_whenever_a_scan_finds_a_pending_decision(
+        faults in prop::collection::vec(any_fault_with_standby(), 0..6),
+        orders in prop::sample::select(vec!["1", "4", "24"]),
+        stand_by in prop::sample::select(vec!["on", "off"]),
+        fsync in prop::sample::select(vec!["1ms", "30ms"]),
+    ) {
+        let mut parameters = vec![("orders", orders), ("at-once", orders), ("stand-by", stand_by), ("fsync", fsync)];
+        parameters.extend(SHORT_TIMEOUTS);
+        let faults: Vec<&str> =
+            faults.iter().map(String::as_str).filter(|fault| stand_by == "on" || !fault.contains("c2")).collect();
+        let scenario = trial::scenario_with(ONLY[0], &parameters, &faults, Span::seconds(4));
+        let topology = ONLY[0].topology(&scenario.values);
+        let limits = Limits { events_max: 3_000, ..Limits::default() };
+        let mut driver = Driver::new(&topology, 1, &scenario.faults, Instant::START + scenario.until, limits);
+
+        while driver.advance(&mut Silent).is_none() {
+            for (coordinator, disk) in driver.nodes().iter().filter_map(running::<Coordinator>) {
+                let has_pending = coordinator.log().all_open().any(|(transaction, entry)| {
+                    let is_durable = disk.outcome(transaction) == entry.decided;
+                    entry.decided.is_some() && (!is_durable || coordinator.awaits_stand_by(transaction))
+                });
+                prop_assert_eq!(coordinator.face(disk).word.en == "deciding", has_pending, "at {:?}", driver.now());
+            }
+        }
+    }
+
+    /// Without a guard, a Try reserves even after its order's Cancel.
+    #[test]
+    fn a_try_is_called_late_exactly_if_its_cancel_has_arrived(
+        faults in prop::collection::vec(any_fault_with_standby(), 0..4),
+        delay_ms in 1u32..200,
+    ) {
+        let mut parameters = vec![("orders", "3"), ("at-once", "2"), ("guard", "off"), ("stand-by", "on")];
+        parameters.extend(SHORT_TIMEOUTS);
+        let delay = format!("delay=cl:try.2:p2+{delay_ms}ms");
+        let faults: Vec<&str> = faults.iter().chain([&delay]).map(String::as_str).collect();
+        let run = trial::seeded(ONLY[0], 1, &parameters, &faults, Span::seconds(1));
+
+        let mut cancelled = Vec::new();
+        for (event, sentence) in (0..).zip(run.narration()) {
+            let StepKind::Deliver(message) = run.trace.event(event).kind else { continue };
+            let name = run.trace.message(message).name;
+            if name.kind == "cancel" {
+                cancelled.push((name.to, name.subject));
+            }
+
+            let is_late = sentence.en.starts_with("This Try is late");
+            if is_late || sentence.en.contains("checks the available amount") {
+                prop_assert_eq!(is_late, cancelled.contains(&(name.to, name.subject)), "event {}", event);
+            }
+        }
     }
 }

@@ -121,11 +121,19 @@ impl Event<'_> {
         let trace = self.context.trace;
         let now = trace.events[self.context.event as usize];
         let arrived = |end: &u32| *end < now && matches!(trace.steps[*end as usize].kind, StepKind::Deliver(_));
-        trace.messages.iter().take_while(|message| message.sent < now).any(|message| {
+        let earlier = &trace.messages[..trace.messages.partition_point(|message| message.sent < now)];
+
+        for message in earlier.iter().rev().filter(|message| message.name.subject == transaction.subject()) {
             let name = &message.name;
-            (name.subject, name.to, name.kind) == (transaction.subject(), self.node, "cancel")
-                && message.ends.iter().any(arrived)
-        })
+            if name.kind == "cancel" && name.to == self.node && message.ends.iter().any(arrived) {
+                return true;
+            }
+            // Only a registered branch is cancelled, so the rest of a long run need not be scanned for each Try.
+            if name.kind == "begin" && name.ordinal == 1 {
+                break;
+            }
+        }
+        false
     }
 
     /// Whether the order had a fence row before this event.
