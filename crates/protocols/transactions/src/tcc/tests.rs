@@ -203,6 +203,10 @@ proptest! {
         }
         trial::is_settled(&trial::seeded(ONLY[0], seed, &parameters, &faults, Span::seconds(60)))?;
     }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     /// The coordinator looks only at its latest decisions, unless more of them await an fsync than it keeps.
     #[test]
