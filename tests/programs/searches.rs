@@ -39,22 +39,31 @@ class Server(Node):
             return 'two'
 client, server = Client(), Server()
 ";
-    let link = link_of(source, "");
-    let faults = Task::SearchFaults(SearchRequest::of(&link));
-    let default = Task::DefaultSearch(Request { steps_max: 20_000, ..Request::of(&link) });
-    for (task, workers) in
-        [(&default, 1), (&faults, 1), (&faults, 3), (&Task::SearchOrders(CheckRequest::of(&link)), 1)]
-    {
+    // Searches of one source pool the lines that they reach while it stays cached, so each gets a copy of its own.
+    let links = [1, 2, 3, 4].map(|copy| link_of(&format!("{source}# copy {copy}\n"), ""));
+    // A topology keeps its program cached from one share to the next, whatever other tests compile meanwhile.
+    let _in_use = links.each_ref().map(|link| link.scenario.protocol.topology(&link.scenario.values));
+
+    let handler = (7, "pass".to_owned());
+    let branch = (11, "return 'two'".to_owned());
+    let default = Request { steps_max: 20_000, ..Request::of(&links[0]) };
+    for (task, workers, expected) in [
+        (Task::DefaultSearch(default), 1, vec![branch.clone()]),
+        (Task::SearchFaults(SearchRequest::of(&links[1])), 1, vec![branch.clone()]),
+        (Task::SearchFaults(SearchRequest::of(&links[2])), 3, vec![branch.clone()]),
+        // Without a fault, no call times out.
+        (Task::SearchOrders(CheckRequest::of(&links[3])), 1, vec![handler, branch]),
+    ] {
         let finish = |share| {
-            let mut work = Work::begin(task, share, KNOWN).expect("a task");
+            let mut work = Work::begin(&task, share, KNOWN).expect("a task");
             while !work.advance(u32::MAX) {}
             (work.answer(), true)
         };
         let parts: Vec<_> = Share::among(workers).map(finish).collect();
         let (result, _) = task.together(&parts.iter().map(Some).collect::<Vec<_>>(), KNOWN).expect("a result");
-        assert_eq!(result.unreached_lines(), [(11, "return 'two'".to_owned())], "{task:?}");
+        assert_eq!(result.unreached_lines(), expected, "{task:?}");
     }
-    assert!(link.scenario.protocol.source().and_then(|source| source.warning()).is_some());
+    assert!(links[0].scenario.protocol.source().and_then(|source| source.warning()).is_some());
 }
 
 #[test]
