@@ -155,7 +155,7 @@ impl Watcher for RunMonitors {
 pub(crate) fn reworded(run: &Run) -> Vec<PropertyVerdict> {
     let mut verdicts = run.verdicts.clone();
     let Some(last) = verdicts.iter().filter_map(|result| failing_event(run, result)).max() else { return verdicts };
-    let Some(mut driver) = run.snapshots.first().cloned() else { return verdicts };
+    let Some(mut driver) = run.replay() else { return verdicts };
 
     let monitors = RunMonitors { names: run.topology.renamed.clone(), ..RunMonitors::new(&run.scenario) };
     let mut recording = Recording::new(run.topology.nodes.len(), run.scenario.faults.len(), monitors);

@@ -5,7 +5,6 @@ use super::{BandSpan, Story, capitalised};
 use crate::Scenario;
 use crate::run::Run;
 use faultline_check::Verdict;
-use faultline_protocol::EventContext;
 use faultline_protocol::card::{Card, Expiry};
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 
@@ -27,31 +26,28 @@ impl Story {
     }
 
     fn replay(&mut self, named: &Run) {
-        let Some(mut driver) = named.snapshots.first().cloned() else { return };
-        let Run { trace, topology, .. } = named;
+        let Some(mut driver) = named.replay() else { return };
         let Scenario { protocol, values, .. } = &named.scenario;
 
         let mut previous: Vec<Card> = Vec::new();
         for event in 0..named.len() {
-            let before = driver.nodes().to_vec();
-            driver.replay_to(named.end_of(event));
-            let context = EventContext { trace, event, before: &before, after: driver.nodes(), topology };
-
-            for effect in context.effects() {
-                if let StepKind::Send(message) = effect.kind
-                    && let Some(arrow) = self.arrows.get_mut(message as usize)
-                {
-                    arrow.label = label_of(named, &context, message);
+            named.replay_event(&mut driver, event, |context, world| {
+                for effect in context.effects() {
+                    if let StepKind::Send(message) = effect.kind
+                        && let Some(arrow) = self.arrows.get_mut(message as usize)
+                    {
+                        arrow.label = label_of(named, context, message);
+                    }
                 }
-            }
 
-            // An expiry is announced by the card of the event before it.
-            if self.needs_cards(event) || self.needs_cards(event + 1) {
-                let cards = protocol.cards(&context, driver.world(), values);
-                self.reword_expiries(event, &previous);
-                self.reword_bands(event, &previous, &cards);
-                previous = cards;
-            }
+                // An expiry is announced by the card of the event before it.
+                if self.needs_cards(event) || self.needs_cards(event + 1) {
+                    let cards = protocol.cards(context, world, values);
+                    self.reword_expiries(event, &previous);
+                    self.reword_bands(event, &previous, &cards);
+                    previous = cards;
+                }
+            });
         }
     }
 
