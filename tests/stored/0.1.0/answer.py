@@ -1,0 +1,4 @@
+class Api(Node):
+    def pay(self, order, amount):
+        # 幂等键
+        bank.charge(order, amount)
