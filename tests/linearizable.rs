@@ -287,7 +287,7 @@ fn the_command_and_the_page_give_the_same_warnings() {
     let file = TempFile::of("warnings.edn", text.as_bytes());
     let (code, out, _) = streams(&["linearizable", file.path()]);
     let warnings: Vec<&str> = out.lines().filter_map(|line| line.strip_prefix("warning: ")).collect();
-    assert_eq!((code, warnings.len()), (FINE, 2), "{out}");
+    assert_eq!((code, warnings.len()), (UNEXPECTED, 2), "{out}");
 
     let (_, json, _) = streams(&["linearizable", "--json", file.path()]);
     assert_eq!(serde_json::from_str::<Value>(&json).unwrap()["warnings"], Value::from(warnings.clone()));

@@ -422,7 +422,8 @@ impl<'a> Builder<'a> {
         history.resolve_nil();
         history.set_initial(given);
         history.group();
-        history.warnings = lost_key::warning(&history, misses, self.text).into_iter().chain(changed_type).collect();
+        let lost_key = lost_key::read_as_nil(&mut history, misses, self.text);
+        history.warnings = lost_key.into_iter().chain(changed_type).collect();
         if history.has_unknown_start() {
             history.infer_starts();
         }

@@ -1,12 +1,12 @@
-//! The warning about an operation that failed for lack of a key that must have existed.
+//! An operation that failed for lack of a key that must have existed: a lost write.
 //!
-//! It is no violation, because Jepsen's `:fail` says only that an operation did not happen.
+//! Other operations that miss their keys stay failures, because stores differ in what a read of a missing key returns.
 
 use super::edn::Edn;
 use super::line_number;
 use super::names::folded;
 use super::outcome::Completion;
-use crate::{Action, History, Object, Operation, Value};
+use crate::{Action, History, Nil, Object, Operation, Value};
 use faultline_text::{Text, say};
 
 /// Maelstrom's code for `key-does-not-exist`.
@@ -22,9 +22,10 @@ pub(super) fn is_missing_key(error: &Edn) -> bool {
         || word.contains("key") && Completion::of(name) == Some(Completion::NotFound)
 }
 
-/// About the first of the `misses`, the operations that did not find their keys, that nothing explains.
-pub(super) fn warning(history: &History, mut misses: Vec<Operation>, text: &str) -> Option<Text> {
-    if misses.is_empty() || !history.reading.specification.is_register() {
+/// Finds the first of the `misses`, the operations that did not find their keys, that nothing explains. It becomes a read
+/// of nil, which the check then rejects. The sentence says so.
+pub(super) fn read_as_nil(history: &mut History, mut misses: Vec<Operation>, text: &str) -> Option<Text> {
+    if misses.is_empty() || !history.reading.specification.is_register() || history.reading.nil == Nil::Unknown {
         return None;
     }
 
@@ -36,12 +37,20 @@ pub(super) fn warning(history: &History, mut misses: Vec<Operation>, text: &str)
     });
     let loss = losses.min_by_key(|[miss, _]| miss.called)?;
 
+    let [miss, _] = loss;
+    for operations in [&mut history.operations, &mut history.failed] {
+        operations.retain(|operation| operation.invocation.start != miss.invocation.start);
+    }
+    history.operations.push(Operation { action: Action::Read(Value::NIL), version: Value::NIL, ..miss });
+    history.nil_reads += 1;
+    history.group();
+
     let [missed, existed] = loss.map(|operation| line_number(text, operation.response.start as usize));
     Some(say!(
-        "A write may have been lost: line {missed} failed because its key did not exist, but line {existed} shows that it \
-         did, and nothing deleted it. The verdict ignores this error; to check it, record it as a successful read of nil.",
-        "可能有写入丢失：第 {missed} 行因 key 不存在而失败，但第 {existed} 行表明该 key 已存在，且之后没有被删除。\
-         结论未考虑这个错误；如需检查，请把它记为一次读到 nil 的成功读操作。"
+        "A write was lost: line {missed} failed because its key did not exist, but line {existed} shows that it did, and \
+         nothing deleted it. The failure counts as a read of nil.",
+        "写入丢失：第 {missed} 行因 key 不存在而失败，但第 {existed} 行表明该 key 已存在，且之后没有被删除。\
+         这次失败按读到 nil 处理。"
     ))
 }
 

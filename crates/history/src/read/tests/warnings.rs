@@ -1,6 +1,7 @@
-//! Signs of a bug that do not change the verdict.
+//! Signs of a bug that get a sentence of their own.
 
-use super::read;
+use super::{holds, read, read_with, violation};
+use crate::{Nil, Options};
 
 fn warnings(text: &str) -> String {
     read(text).warnings().iter().map(ToString::to_string).collect()
@@ -41,6 +42,9 @@ fn only_an_error_about_the_key_is_a_lost_key() {
                 format!("0 :invoke :write [x 7]\n0 :ok :write [x 7]\n0 :invoke :{call}\n0 :fail :{call} {error}");
             let says = "line 4 failed because its key did not exist, but line 2";
             assert_eq!(warnings(&text).contains(says), is_reported, "{text}");
+
+            let observed = text + "\n0 :invoke :read [x nil]\n0 :ok :read [x 7]";
+            assert_eq!(violation(&read(&observed)), is_reported.then_some(4), "{observed}");
         }
     }
 }
@@ -59,5 +63,18 @@ fn a_key_is_lost_only_if_it_must_have_existed() {
     ] {
         let text = before.concat() + "2 :invoke :read [x nil]\n2 :fail :read [x nil] :not-found";
         assert_eq!(!warnings(&text).is_empty(), is_reported, "{text}");
+
+        let observed = text + "\n2 :invoke :read [z nil]\n2 :ok :read [z nil]";
+        assert_eq!(holds(&observed), !is_reported, "{observed}");
     }
+}
+
+#[test]
+fn a_lost_key_is_a_violation_in_a_table_and_in_its_link_unless_nil_is_unknown() {
+    let table = "client,op,key,expected,new,value,result,start,end\n\
+        1,write,x,,,7,ok,1,2\n1,cas,x,1,2,,NotFound,3,4\n1,read,x,,,,7,5,6";
+    let history = read(table);
+    assert_eq!(violation(&history), Some(3));
+    assert!(!holds(&history.written(&[])));
+    assert_eq!(violation(&read_with(table, &Options { nil: Nil::Unknown, ..Options::default() })), None);
 }
