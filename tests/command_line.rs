@@ -10,6 +10,8 @@ mod figures;
 mod lease;
 #[path = "command_line/outlets.rs"]
 mod outlets;
+#[path = "command_line/own_code.rs"]
+mod own_code;
 
 use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
 use faultline::protocols::{CATALOGUE, Protocol};

@@ -90,18 +90,30 @@ pub fn keep_query(query: &str) {
     drop(window().history().and_then(|history| history.replace_state(&state, "")));
 }
 
-/// The page's URL without its fragment.
-pub fn base_url() -> String {
+/// The page's URL without its query and its fragment.
+fn page_url() -> String {
     let href = window().location().href().unwrap_or_default();
-    href.split('#').next().unwrap_or_default().to_owned()
+    href.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// The URL to which a shared link is appended. The current page may have another run's preview, and its query is the
+/// visitor's.
+pub fn site_url() -> String {
+    let page = page_url();
+    // The single-file page has no root, and a host that was asked for the index by name may not serve the folder.
+    if module().is_none() || page == file("index.html") { page } else { file("") }
+}
+
+/// The relative URL of the app's module.
+fn module() -> Option<String> {
+    gloo::utils::document().query_selector("link[rel=modulepreload]").ok()??.get_attribute("href")
 }
 
 /// The URL of an asset. It is resolved against the app's module, because static pages are in subfolders.
 pub fn file(name: &str) -> String {
-    let module = gloo::utils::document().query_selector("link[rel=modulepreload]").ok().flatten();
-    let module = module.and_then(|link| link.get_attribute("href")).unwrap_or_default();
+    let module = module().unwrap_or_default();
     let folder = module.rfind('/').map_or("./", |slash| &module[..=slash]);
-    let parsed = Url::new_with_base(&format!("{folder}{name}"), &base_url());
+    let parsed = Url::new_with_base(&format!("{folder}{name}"), &page_url());
     parsed.map_or_else(|_| format!("{folder}{name}"), |address| address.href())
 }
 

@@ -68,15 +68,13 @@ fn a_search_exports_the_steps_of_the_counterexample_that_explore_finds() {
     let report: Value = serde_json::from_str(&report).unwrap();
     let found = report["properties"][0]["link"].as_str().unwrap();
 
-    let search = |format| exported(&[&program, "--search", "--property", "charged-once", "--as", format]);
-    // A table ends with its link.
-    let events = |table: &str| table.trim_end().rsplit_once('\n').unwrap().0.to_owned();
-    assert_eq!(events(&search("table")), events(&exported(&[found, "--as", "table"])));
+    let search = [&program, "--search", "--property", "charged-once", "--as"];
+    assert_eq!(exported(&[&search[..], &["table"]].concat()), exported(&[found, "--as", "table"]));
 
-    let svg = search("svg");
+    let svg = exported(&[&search[..], &["svg", "--include-code"]].concat());
     let link = link_in(&svg);
     assert!(link.contains("picture=steps") && link.contains("drop=bank:charge-reply:shop"), "{link}");
-    assert_eq!(exported(&[&link, "--as", "svg"]), svg);
+    assert_eq!(exported(&[&link, "--as", "svg", "--include-code"]), svg);
 }
 
 #[test]
@@ -85,7 +83,7 @@ fn the_figure_has_the_view_of_the_searched_link_and_the_edits() {
     let edits = file("names.toml", "names.bank = \"Stripe\"\n");
     let link = format!("{program}?picture=timeline&lang=zh&theme=dark");
 
-    let svg = exported(&[&link, "--search", "--steps", "20000", "--figure", &edits, "--as", "svg"]);
+    let svg = exported(&[&link, "--search", "--steps", "20000", "--figure", &edits, "--as", "svg", "--include-code"]);
     assert!(svg.contains(">Stripe<") && svg.contains("lang=\"zh-Hans\""), "{svg}");
     let carried = link_in(&svg);
     assert!(carried.contains("picture=timeline") && carried.contains("theme=dark"), "{carried}");

@@ -138,3 +138,12 @@ fn the_documented_example_draws_the_picture_of_both_readmes() {
         );
     }
 }
+
+#[test]
+fn an_export_says_if_its_link_was_made_for_another_run() {
+    for (link, notice) in [("1/2pc?model=1&digest=00000000", "no longer reproduces"), ("1/2pc?model=99", "version 99")]
+    {
+        let (code, svg, err) = streams(&["export", link, "--as", "svg"]);
+        assert!(code == FINE && svg.starts_with("<svg") && err.contains(notice), "{link}: {err}");
+    }
+}

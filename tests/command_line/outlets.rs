@@ -324,7 +324,7 @@ fn assert_files(case: &Case, shown: &Shown, link: &Link) {
     }
 
     let mut png = Vec::new();
-    let arguments = ["export", &link.to_string(), "--as", "png"].map(str::to_owned);
+    let arguments = ["export", &link.to_string(), "--as", "png", "--include-code"].map(str::to_owned);
     assert_eq!(faultline::command::main(CATALOGUE, &arguments, &mut png, &mut Vec::new()), FINE);
     let carried = carrier::read(&png, CATALOGUE).unwrap();
     assert_eq!(Shown::of(&resolved::of(&page(&carried.to_string()))), *shown, "{kind}: the link in a PNG");

@@ -5,10 +5,10 @@ use super::options::{self, Parsed};
 use super::{FINE, Failure, counterexample, help};
 use clap::{ArgMatches, Command};
 use faultline_export::framed::{Framed, ImageFrame, WIDTHS_PX};
-use faultline_export::{Export, Form};
+use faultline_export::{Export, Form, carrier};
 use faultline_picture::source::qr_refusal;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, mismatch};
 use faultline_scenario::live::horizon;
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
@@ -32,7 +32,8 @@ pub(super) fn command() -> Command {
         .arg(options::option("figure", "FILE", "A TOML file of edits: names, labels, notes and hidden rows"))
         .arg(options::number_option("width", (*WIDTHS_PX.start()).into(), (*WIDTHS_PX.end()).into(), "The width in pixels of the steps, a pair or Live"))
         .arg(options::flag("source-line", "Add a line with the image's source"))
-        .arg(options::flag("qr-code", "Add that line, and a QR code of the link").requires("base"))
+        .arg(options::flag("qr-code", "Add that line, and a QR code of the link, which contains your program or SQL").requires("base"))
+        .arg(options::flag("include-code", "Include your program or SQL, with its comments, so that the page can reopen the file"))
         .arg(options::base("The URL of a Faultline site, on which the link in the export then opens"))
         .args(counterexample::arguments())
         .after_help(help::notes(
@@ -83,9 +84,12 @@ pub(super) fn export(
     };
     let run = simulate(link);
     let mut export = Export::of(&run, link).map_err(failure)?;
-    export.address = address(&export.address, arguments);
-    let frame = image_frame(&export.address, arguments, err)?;
+    let (address, frame) = address_and_frame(&link.to_string(), link.has_code(), arguments, err)?;
+    export.address = address;
     let export = Framed::of(&export, frame);
+    if let Some(warning) = link.warning().or_else(|| mismatch(link.digest?, run.digest)) {
+        writeln!(err, "warning: {warning}.")?;
+    }
     for warning in super::figure::warnings(&export.figure, export.language) {
         writeln!(err, "warning: {warning}")?;
     }
@@ -99,20 +103,24 @@ pub(super) fn export(
     Ok(FINE)
 }
 
-/// A link, on the site of `--base` if that is given.
-pub(super) fn address(link: &str, arguments: &ArgMatches) -> String {
-    arguments.text("base").map_or_else(|| link.to_owned(), |base| format!("{base}#{link}"))
-}
-
-pub(super) fn image_frame(address: &str, arguments: &ArgMatches, err: &mut dyn Write) -> Result<ImageFrame, Failure> {
+/// What a file says of its link, which `has_code` if it contains the user's program or SQL.
+pub(super) fn address_and_frame(
+    link: &str,
+    has_code: bool,
+    arguments: &ArgMatches,
+    err: &mut dyn Write,
+) -> Result<(String, ImageFrame), Failure> {
+    let site = arguments.text("base").unwrap_or_default();
     let mut frame = ImageFrame::default();
     frame.width_px = arguments.number("width").and_then(|width| width.try_into().ok());
     frame.has_source = arguments.get_flag("source-line");
     frame.has_qr_code = arguments.get_flag("qr-code");
-    if let Some(why) = qr_refusal(address).filter(|_| frame.has_qr_code) {
+    if let Some(why) = qr_refusal(&format!("{site}#{link}")).filter(|_| frame.has_qr_code) {
         writeln!(err, "warning: the image has no QR code. {why}")?;
     }
-    Ok(frame)
+
+    let is_private = has_code && !arguments.get_flag("include-code");
+    Ok((carrier::address(site, link, is_private, frame), frame))
 }
 
 /// A sandbox keeps running, so its range can begin after its horizon.
@@ -133,7 +141,7 @@ fn failure(message: Text) -> Failure {
 /// The SVG picture at twice its size, with its link inside.
 pub(super) fn png(svg: &str, language: Language, address: &str, err: &mut dyn Write) -> Result<Vec<u8>, Failure> {
     let (width, height, pixels) = render(language, svg, 2.0, err)?;
-    let file = faultline_export::carrier::write(width, height, &pixels, address);
+    let file = carrier::write(width, height, &pixels, address);
     file.ok_or_else(|| {
         Failure::Input("The picture is too large for a PNG: export SVG, or choose a shorter range with `play=`".into())
     })

@@ -4,9 +4,11 @@
 //! The link is in a PNG's `tEXt` chunk `Faultline`, a GIF's comment, an SVG's `metadata`, the first line of Mermaid and
 //! ShiViz, and the last line of JSON and a table. It must be within the first or last 80 KB of the file.
 
+use super::framed::ImageFrame;
 use super::wire::BYTES_READ_MAX;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use faultline_picture::source::qr_refusal;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, VERSION};
 use faultline_text::Text;
@@ -19,6 +21,16 @@ const KEYWORD: &str = "Faultline";
 
 /// The maximum width and height, in pixels.
 const SIDE_PX_MAX: u32 = 32_000;
+
+/// The address that a file carries: `link` on `site`, which is empty if it is unknown.
+///
+/// A link is private if it has a user's program or SQL, and they have not asked to include that. The file then names only
+/// the site, unless its QR code shows the link anyway.
+pub fn address(site: &str, link: &str, is_private: bool, frame: ImageFrame) -> String {
+    let url = if site.is_empty() { link.to_owned() } else { format!("{site}#{link}") };
+    let shows_qr_code = frame.has_qr_code && qr_refusal(&url).is_none();
+    if is_private && !shows_qr_code { site.to_owned() } else { url }
+}
 
 /// Encodes RGBA pixels as an opaque PNG with `address` embedded. `None` if the pixels don't match the size.
 pub fn write(width: u32, height: u32, pixels: &[u8], address: &str) -> Option<Vec<u8>> {
@@ -68,8 +80,8 @@ fn first_link(addresses: &[String], catalogue: Catalogue) -> Result<Link, Text> 
     }
     Err(wrong.unwrap_or_else(|| {
         say!(
-            "This file contains no run. Use the original file exported from this page: sites that recompress images strip the embedded link",
-            "此文件不含运行信息：请使用从本页面导出的文件。某些网站重新压缩图片时会删除该信息"
+            "This file contains no run. A file has its author's program or SQL only if they included it, and sites that recompress images strip the run. Ask for the link or the original file",
+            "此文件不含运行信息：作者导出时可能没有附带程序或 SQL，某些网站重新压缩图片时也会删除该信息。请向作者索取链接或原文件"
         )
     }))
 }
@@ -94,7 +106,7 @@ fn addresses(file: &[u8]) -> Vec<String> {
 }
 
 /// Whether a token looks like a link, with or without the page's URL.
-fn is_address(word: &str) -> bool {
+pub(super) fn is_address(word: &str) -> bool {
     let link = word.split_once('#').map_or(word, |(_, link)| link);
     link.split_once('/').is_some_and(|(version, id)| version == VERSION && !id.is_empty())
 }

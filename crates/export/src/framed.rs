@@ -1,7 +1,7 @@
 //! An export with its link resolved, and with the frame of its images. Every format is written from this.
 
 use crate::live::Live;
-use crate::{Export, Form, animated, json, mermaid, picture, shiviz, sql, table};
+use crate::{Export, Form, animated, carrier, json, mermaid, picture, shiviz, sql, table};
 use faultline_figure::Resolved;
 use faultline_picture::layout::{self, Animation, Frame, Layout};
 use faultline_picture::source::Source;
@@ -30,7 +30,9 @@ pub struct ImageFrame {
 
 impl ImageFrame {
     pub fn source(self, address: &str) -> Option<Source> {
-        (self.has_source || self.has_qr_code).then(|| Source::new(address, self.has_qr_code))
+        // A code of the bare site would not lead to the run.
+        let has_qr_code = self.has_qr_code && carrier::is_address(address);
+        (self.has_source || self.has_qr_code).then(|| Source::new(address, has_qr_code))
     }
 }
 

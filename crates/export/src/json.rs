@@ -28,7 +28,12 @@ pub(super) fn write(export: &Export) -> String {
     for result in &run.verdicts {
         line(verdict(result, None));
     }
-    line(ending(run, link));
+
+    let mut summary = ending(run, link);
+    if export.carried_link().is_none() {
+        summary["link"] = Value::Null;
+    }
+    line(summary);
     text
 }
 

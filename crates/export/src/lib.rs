@@ -128,7 +128,8 @@ pub struct Export<'a> {
     pub run: &'a Run,
     /// The link that identifies the run.
     pub link: &'a Link,
-    /// The link to embed, with the page's URL if that is known.
+    /// The link to embed, with the page's URL if that is known. It is left out for a user's own program, whose source it
+    /// contains; set it to the link to include that.
     pub address: String,
     /// The range of events.
     #[doc(alias = "range")]
@@ -150,7 +151,13 @@ impl<'a> Export<'a> {
             Some(Theme::Light) => ColourScheme::Light,
             Some(Theme::Dark) => ColourScheme::Dark,
         };
-        Ok(Export { run, link, address: link.to_string(), part, language, inks: colour_scheme })
+        let address = carrier::address("", &link.to_string(), link.has_code(), ImageFrame::default());
+        Ok(Export { run, link, address, part, language, inks: colour_scheme })
+    }
+
+    /// The address, if it reopens the run.
+    fn carried_link(&self) -> Option<&str> {
+        Some(self.address.as_str()).filter(|address| carrier::is_address(address))
     }
 
     /// Writes the run in a format. Fails if the range is too long for it, or if the run has nothing that it describes.

@@ -168,7 +168,8 @@ fn write_arrow(text: &mut String, arrow: &Arrow, mut label: &str, ids: &[String]
 }
 
 fn opening(export: &Framed) -> String {
-    let mut text = format!("%% {}\nsequenceDiagram\n", export.address);
+    let mut text = export.carried_link().map_or_else(String::new, |link| format!("%% {link}\n"));
+    text += "sequenceDiagram\n";
     put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
     if export.run.edited_title().is_some() {
         put(&mut text, format_args!("title {}", escaped(&export.title())));

@@ -1,6 +1,6 @@
 //! ShiViz export, in its default log format (<https://bestchai.bitbucket.io/shiviz/>): a line with the event, then a
 //! line with its host and vector clock. An event and its immediate effects are one entry. Network faults belong to no
-//! host and are omitted. The first line is the run's link, which ShiViz ignores.
+//! host and are omitted. A first line with the run's link is ignored by ShiViz.
 
 use super::Export;
 use faultline_picture::table::Table;
@@ -18,7 +18,7 @@ pub(super) fn write(export: &Export) -> String {
     let mut clocks: Vec<Clock> = vec![Clock::new(); run.topology.nodes.len()];
     // The sender's clock for each message. Messages sent before the range have none.
     let mut sent: BTreeMap<MessageIndex, Clock> = BTreeMap::new();
-    let mut text = format!("{}\n", export.address);
+    let mut text = export.carried_link().map_or_else(String::new, |link| format!("{link}\n"));
     for event in export.part.events() {
         let Step { at, node, kind } = run.trace.event(event);
         if !is_host_event(export, kind) {

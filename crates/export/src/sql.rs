@@ -1,4 +1,4 @@
-//! SQL export: the schema, the rows and each connection's statements (`docs/reference/databases.md`). The first line is the run's link.
+//! SQL export: the schema, the rows and each connection's statements (`docs/reference/databases.md`).
 
 use super::framed::Framed;
 use faultline_scenario::program::PREEMPT;
@@ -25,7 +25,7 @@ pub(super) fn write(export: &Framed) -> Result<String, Text> {
     }
     let line = |text: &str| format!("-- {}\n", text.replace(char::is_control, " "));
     let comment = |text: &Text| line(text.in_language(export.language));
-    let mut text = line(&export.address) + &line(&export.title());
+    let mut text = export.carried_link().map_or_else(String::new, line) + &line(&export.title());
     if let Some(asked) = run.asked() {
         text += &comment(run.verdict_text(asked, export.part.last));
     }

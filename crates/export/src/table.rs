@@ -1,4 +1,4 @@
-//! TSV export of the event table, with a header row. The last row is the run's link.
+//! TSV export of the event table, with a header row.
 
 use super::Export;
 use faultline_picture::table::{Causes, Table};
@@ -6,8 +6,10 @@ use faultline_picture::table::{Causes, Table};
 pub(super) fn write(export: &Export) -> String {
     let mut rows =
         Table::of(export.run, export.language).tab_separated(export.part.events(), &Causes::of_run(export.run));
-    // Pad the link's row, so that all rows have the same number of columns.
-    let others = "\t".repeat(Table::header().len() - 1);
-    rows.push_str(&format!("{}{others}\n", export.address));
+    if let Some(link) = export.carried_link() {
+        // Pad the link's row, so that all rows have the same number of columns.
+        let others = "\t".repeat(Table::header().len() - 1);
+        rows.push_str(&format!("{link}{others}\n"));
+    }
     rows
 }

@@ -31,9 +31,9 @@ pub struct Order {
 pub enum Work {
     /// Export this link's run in the named format, with `address` embedded.
     Write { link: String, form: String, address: String },
-    /// Write the sprite sheet for a GIF of this link's run.
+    /// Write the sprite sheet for a GIF of this link's run, whose footer shows `address`.
     #[doc(alias = "SpriteSheet")]
-    Sheet { link: String },
+    Sheet { link: String, address: String },
     /// Encode the attached pixels as a PNG, with `address` embedded.
     Picture { width: u32, height: u32, address: String },
     /// Encode a GIF from the attached pixels of its sprite sheet.

@@ -44,12 +44,14 @@ impl Exporter {
         };
         let output = match work {
             Work::Write { link, form, address } => self.write(&link, &form, address, frame).map(String::into_bytes),
-            Work::Sheet { link } => self.gif_layout(&link, frame).map(|gif| gif.sprite_sheet().as_bytes().to_vec()),
+            Work::Sheet { link, address } => {
+                self.gif_layout(&link, address, frame).map(|gif| gif.sprite_sheet().as_bytes().to_vec())
+            }
             Work::Picture { width, height, address } => {
                 carrier::write(width, height, &attachment.to_vec(), &address).ok_or_else(render_error)
             }
             Work::Film { link, width, height, address, repeats } => {
-                let gif = self.gif_layout(&link, frame);
+                let gif = self.gif_layout(&link, address.clone(), frame);
                 match gif.and_then(|gif| gif.cut(width, height, &attachment.to_vec(), &address, repeats)) {
                     Ok(cut) => {
                         self.cut = Some((number, cut));
@@ -79,8 +81,8 @@ impl Exporter {
         }
     }
 
-    /// `text` is a link, or a URL that ends in one. The run is reused only for the very same text: equal scenarios may
-    /// still differ in their edits or their headline property.
+    /// The run is reused only for the very same link: equal scenarios may still differ in their edits or their headline
+    /// property.
     fn run_of(&mut self, text: &str) -> Result<(Link, &Run), Text> {
         let link = Link::read(text, Catalogue(CATALOGUE)).map_err(|bad| bad.sentence())?;
         let known = self.last_run.take().filter(|(last, _)| last == text);
@@ -94,10 +96,9 @@ impl Exporter {
         Framed::of(&Export { address, ..Export::of(run, &link)? }, frame).write(form)
     }
 
-    /// The footer shows `url`, which is the link with its site.
-    fn gif_layout(&mut self, url: &str, frame: ImageFrame) -> Result<GifLayout, Text> {
-        let (link, run) = self.run_of(url)?;
-        GifLayout::framed(&Export { address: url.to_owned(), ..Export::of(run, &link)? }, frame)
+    fn gif_layout(&mut self, link: &str, address: String, frame: ImageFrame) -> Result<GifLayout, Text> {
+        let (link, run) = self.run_of(link)?;
+        GifLayout::framed(&Export { address, ..Export::of(run, &link)? }, frame)
     }
 
     /// The next slice of an unfinished export.

@@ -179,7 +179,7 @@ fn section(results: TrialResults) -> Html {
 fn snippets(app: &AppContext, comparison: &Comparison) -> Html {
     let language = app.language();
     let tag = if language == Language::English { "en" } else { "zh" };
-    let link = format!("{}{}", environment::base_url(), address::of_comparison(comparison.id));
+    let link = format!("{}{}", environment::site_url(), address::of_comparison(comparison.id));
     let title = comparison.question.in_language(language);
     let frame = snippet::plain_frame(&format!("{link}?embed=1&lang={tag}"), title, FRAME_HEIGHT_PX);
     let lines = [(Text::new("Link", "链接"), link), (Text::new("Embed", "嵌入"), frame)];

@@ -122,14 +122,22 @@ fn copy_button(app: &AppContext) -> Html {
         });
         clipboard::copy(text, copied);
     });
-    html! { <button class="button" id="copy-verdicts" {onclick}>{ app.text(&Text::new("Copy as Markdown", "复制为 Markdown")) }</button> }
+    let has_code = app.state.bench.run.scenario.own_source().is_some();
+    html! {
+        <>
+            <button class="button" id="copy-verdicts" {onclick}>{ app.text(&Text::new("Copy as Markdown", "复制为 Markdown")) }</button>
+            if has_code {
+                <span class="small muted">{ app.text(&Text::new("Its links contain your whole program.", "其中的链接包含完整的程序源码。")) }</span>
+            }
+        </>
+    }
 }
 
 fn markdown(app: &AppContext) -> Option<String> {
     let inquiry = app.state.default_search()?;
     let (report, verdicts) = reported(inquiry)?;
     let SubmittedTask { scenario, entry, .. } = &inquiry.asked;
-    let url = |link: Link| environment::base_url() + &link.fragment();
+    let url = |link: Link| environment::site_url() + &link.fragment();
     let counterexample_url = |found: &Counterexample| {
         let run = inquiry.opening_of(found).map(|opening| opening.run());
         run.map_or_else(String::new, |run| url(Link::of(run.scenario.clone()).sharing(&run, None)))

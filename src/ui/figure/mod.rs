@@ -10,9 +10,9 @@ mod switches;
 
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::sharing::dialog::Modal;
-use crate::ui::sharing::options;
 use crate::ui::sharing::outputs::{is_touched, use_outputs};
 use crate::ui::sharing::settings::Settings;
+use crate::ui::sharing::{code, options};
 use crate::ui::style_sheet::style_sheet;
 use canvas::{Canvas, Selected};
 use editing::{Editing, use_editing};
@@ -140,6 +140,7 @@ pub fn Editor(AppProps { app }: &AppProps) -> Html {
                 <div class="figure-outputs">
                     { lists::reminder(&editing, to_review) }
                     { outputs.for_figure() }
+                    { code::notice(app, &settings) }
                     if is_touched() && laid_out.is_some() { { outputs.image() } }
                 </div>
             </div>

@@ -14,7 +14,8 @@ use faultline_text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-const COPIED: Text = Text::new("Link copied. It contains all keys and values.", "链接已复制，其中包含所有 key 和值。");
+const COPIED: Text = Text::new("Link copied.", "链接已复制。");
+const CONTENTS: Text = Text::new("The link contains all keys and values.", "链接中包含所有 key 和值。");
 const IN_ADDRESS: Text = Text::new("Copy the link from the address bar.", "链接已更新到地址栏，请手动复制。");
 const TOO_LONG: Text = Text::new(
     "Too long for a link: share the image or the file instead.",
@@ -35,7 +36,7 @@ pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: Strin
     let link = opened.link.as_ref().map(|packed| {
         let dispatcher = app.dispatcher.clone();
         let fragment = format!("#{HISTORY}{packed}");
-        let address = environment::file("") + &fragment;
+        let address = environment::site_url() + &fragment;
         let then = Callback::from(move |is_copied: bool| {
             if !is_copied {
                 drop(environment::window().location().set_hash(&fragment));
@@ -49,6 +50,7 @@ pub fn buttons(app: &AppContext, opened: &Opened, picture: Picture, title: Strin
             <button class="button" onclick={save}>{ app.text(&Text::new("Save image", "保存图片")) }</button>
             if let Some(onclick) = link {
                 <button class="button" {onclick}>{ app.text(&Text::new("Copy link", "复制链接")) }</button>
+                <span class="small muted">{ app.text(&CONTENTS) }</span>
             } else {
                 <span class="small muted">{ app.text(&TOO_LONG) }</span>
             }

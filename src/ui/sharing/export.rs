@@ -100,12 +100,11 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         _ => {}
     }
     let link = request.drawn.to_string();
-    let address = request.address();
+    let address = request.file_address();
     let framed = |work| Work::Framed { frame: request.settings.image, work: Box::new(work) };
-    // A GIF's footer shows the URL from which the worker reads its link.
     let work = match format.worker_format() {
-        Some(word) => Work::Write { link, form: word.to_owned(), address: address.clone() },
-        None => Work::Sheet { link: address.clone() },
+        Some(word) => Work::Write { link: link.clone(), form: word.to_owned(), address: address.clone() },
+        None => Work::Sheet { link: link.clone(), address: address.clone() },
     };
     let written = match submit(framed(work), None, on_progress.clone()).await? {
         Reply::Made(written) => written,
@@ -122,9 +121,7 @@ async fn render(request: &ExportRequest, language: Language, on_progress: Callba
         return Some(ExportStatus::Failed(RENDER_FAILED));
     };
     let work = match format {
-        Format::Gif => {
-            framed(Work::Film { link: address.clone(), width, height, address, repeats: request.settings.repeats })
-        }
+        Format::Gif => framed(Work::Film { link, width, height, address, repeats: request.settings.repeats }),
         _ => Work::Picture { width, height, address },
     };
     match submit(work, Some(&pixels), on_progress).await? {

@@ -151,8 +151,8 @@ impl Format {
                 "无需脚本，播放一次；读者开启“减少动态效果”时保持静止。",
             ),
             Format::Png => Text::new(
-                "The file embeds the run’s link: drop it on this page to reopen the run.",
-                "图片中含有链接：将其拖到本页面即可重新打开该运行。",
+                "Twice the size. Any chat app, email or document shows it.",
+                "两倍尺寸，聊天软件、邮件和文档都能显示。",
             ),
             Format::Gif => Text::new(
                 "For chat and slides. Pauses briefly at each key step.",

@@ -4,8 +4,8 @@
 use super::export::{Export, ExportStatus, download};
 use super::format::{FORMAT_GROUPS, Format, FormatGroup};
 use super::job::{ExportJob, use_export};
-use super::settings::Settings;
-use super::{COPIED, Copied, SettingsHandle, clipboard, copy_handler, copy_status, options, preview};
+use super::settings::{Settings, has_code};
+use super::{COPIED, Copied, SettingsHandle, clipboard, code, copy_handler, copy_status, options, preview};
 use crate::ui::context::AppContext;
 use faultline_state::shared::Shared;
 use faultline_text::Text;
@@ -120,8 +120,9 @@ impl FormatList {
             let state = app.state.clone();
             Callback::from(move |_: MouseEvent| {
                 let number = at.map_or(0, |at| at.number.wrapping_add(1));
-                let Settings { from_here, reveals, .. } = *handle;
-                handle.set(Settings { format: line.formats[0], from_here, reveals, ..Settings::new(&state) });
+                let Settings { from_here, reveals, includes_code, .. } = *handle;
+                let format = line.formats[0];
+                handle.set(Settings { format, from_here, reveals, includes_code, ..Settings::new(&state) });
                 at.set(intent.map(|intent| Click { line: index, intent, number }));
             })
         };
@@ -134,11 +135,13 @@ impl FormatList {
             _ => verb.clone(),
         };
         let key = line.formats[0].key();
+        let has_code = (line.formats[0].is_linked() || self.handle.includes_code) && has_code(&app.state);
         html! {
             <li key={key} class={classes!(is_open.then_some("open"))}>
                 <button class="opens" id={format!("open-{key}")} aria-expanded={is_open.to_string()}
                     onclick={go((!is_open).then_some(Intent::Open))}>
                     <span>{ name.clone() }</span><span class="muted small">{ app.text(&line.purpose) }</span>
+                    if has_code { <span class="has-code small">{ app.text(&code::CONTAINED) }</span> }
                 </button>
                 if !is_open {
                     <span role="status"><button class="hands" id={format!("hand-{key}")}

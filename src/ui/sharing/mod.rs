@@ -1,6 +1,7 @@
 //! The share dialog: the run's link with a preview image, the usual formats, and a collapsed list of the others.
 
 pub mod clipboard;
+pub mod code;
 pub mod dialog;
 pub mod export;
 pub mod exporter;
@@ -43,7 +44,8 @@ type Copied = UseStateHandle<Option<bool>>;
 #[component]
 pub fn Sharing(AppProps { app }: &AppProps) -> Html {
     let handle = use_state_eq(|| Settings::new(&app.state));
-    let plain = Settings { from_here: handle.from_here, ..Settings::new(&app.state) };
+    let plain =
+        Settings { from_here: handle.from_here, includes_code: handle.includes_code, ..Settings::new(&app.state) };
     let dispatcher = app.dispatcher.clone();
     let outputs = use_outputs(app, plain, Callback::from(move |()| dispatcher.state()));
 
@@ -54,6 +56,7 @@ pub fn Sharing(AppProps { app }: &AppProps) -> Html {
         // Enter copies the link.
         <Modal app={app.clone()} title={words::SHARE} focus={COPY_ID}>
             { outputs.for_link() }
+            { code::notice(app, &handle) }
             { from_here(app, &handle) }
             <ul class="formats">{ format_list.draw(app, 0..GROUPS_SHOWN) }</ul>
             { others(app, &format_list, talk) }

@@ -1,7 +1,7 @@
 //! The controls for a format's settings.
 
 use super::SettingsHandle;
-use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, remember_image_frame};
+use super::settings::{ExportRequest, HEIGHT_PX_MAX, HEIGHT_PX_MIN, Setting, Settings, has_code, remember_image_frame};
 use crate::ui::context::AppContext;
 use faultline_export::framed::WIDTH_PX;
 use faultline_picture::source::qr_refusal;
@@ -94,6 +94,11 @@ pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&E
         settings.image.has_qr_code ^= true;
         settings.image.has_source = true;
     });
+    let qr_code = if has_code(&app.state) {
+        Text::new("QR code (contains your whole program)", "二维码（包含完整的程序源码）")
+    } else {
+        Text::new("QR code", "二维码")
+    };
     html! {
         <>
             // A timeline is as wide as its range needs.
@@ -104,7 +109,7 @@ pub fn image_frame(app: &AppContext, handle: &SettingsHandle, request: Option<&E
             </label>
             <label>
                 <input type="checkbox" id="export-qr" checked={frame.has_qr_code} onchange={on_code} />
-                <span>{ app.text(&Text::new("QR code", "二维码")) }</span>
+                <span>{ app.text(&qr_code) }</span>
             </label>
             if let (Some(why), true) = (refusal, frame.has_qr_code) {
                 <p class="small warning" id="no-qr-code" role="status">{ app.text(&why) }</p>

@@ -195,7 +195,7 @@ impl Outputs {
 
         let label = Text::new("Copy link with all verdicts", "复制包含全部结论的链接");
         Some(self.copy_button("button", "copy-search", &label, |_, state| {
-            Some([&environment::base_url(), "#", &state.bench.beside.as_ref()?.address].concat())
+            Some([&environment::site_url(), "#", &state.bench.beside.as_ref()?.address].concat())
         }))
     }
 

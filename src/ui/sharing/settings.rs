@@ -5,6 +5,7 @@ use crate::ui::draft::time;
 use crate::ui::embedding::height;
 use crate::ui::environment;
 use crate::ui::views::Breakpoint;
+use faultline_export::carrier;
 use faultline_export::framed::{ImageFrame, SMALL_PX, WIDTH_PX};
 use faultline_figure::subject::suited_to;
 use faultline_scenario::link::{self, Diagram, Link, Range};
@@ -55,6 +56,8 @@ pub struct Settings {
     /// An SVG image follows its reader's theme instead.
     pub follows_reader: bool,
     pub image: ImageFrame,
+    /// A file has the user's program, so that it can be reopened.
+    pub includes_code: bool,
     pub read_only: bool,
     pub autoplay: bool,
     pub repeats: bool,
@@ -72,6 +75,9 @@ impl Settings {
         let PlaybackState { playing, at_start, at_end } = player.playback_state();
         let range = player.range;
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
+        let mut image = image_frame();
+        // A QR code that was chosen for another run would give this program away.
+        image.has_qr_code &= !has_code(state);
         Settings {
             format: Format::Link,
             from_here: player.touched && !playing && !at_start && !at_end && !player.is_live(),
@@ -81,7 +87,8 @@ impl Settings {
             language: None,
             theme: None,
             follows_reader: false,
-            image: image_frame(),
+            image,
+            includes_code: false,
             read_only: false,
             autoplay: false,
             repeats: false,
@@ -155,8 +162,7 @@ impl Settings {
             link = Link { scenario: lesson.scenario, digest: None, picture: None, ..link };
             link.view.extend(self.format.is_embedded().then(|| link::TRIES.to_owned()));
         }
-        let is_written = link.is_as_written(address::CATALOGUE) && link.scenario.values.figure_edits().is_none();
-        let page = scenario_page(&link, language).filter(|_| is_written);
+        let page = scenario_page(&link, language);
         let host = page.as_ref().filter(|_| self.format == Format::Markdown);
         let hosted_image = host.and_then(|page| hosted_image(page, &link, &state.bench.run));
         Ok(ExportRequest {
@@ -218,8 +224,7 @@ pub struct ExportRequest {
     pub link: Link,
     /// The link that the export worker renders.
     pub drawn: Link,
-    /// The scenario's static page, which has a link preview. `None` if the site has no such pages or the run has been
-    /// edited.
+    /// The scenario's static page, if the site has it and its preview is true of the link.
     page: Option<String>,
     /// The public URL of the image that Markdown refers to, if the site has it.
     pub hosted_image: Option<String>,
@@ -244,12 +249,18 @@ impl ExportRequest {
 
     /// The app's URL for the link.
     pub fn address(&self) -> String {
-        environment::base_url() + &self.link.fragment()
+        environment::site_url() + &self.link.fragment()
+    }
+
+    /// What a file says of its link.
+    pub fn file_address(&self) -> String {
+        let is_private = self.link.has_code() && !self.settings.includes_code;
+        carrier::address(&environment::site_url(), &self.link.to_string(), is_private, self.settings.image)
     }
 
     /// The URL to share: the scenario's static page if there is one, else the app's.
     pub fn share_url(&self) -> String {
-        self.page.clone().unwrap_or_else(environment::base_url) + &self.link.fragment()
+        self.page.clone().unwrap_or_else(environment::site_url) + &self.link.fragment()
     }
 
     /// The title in the export's language.
@@ -269,9 +280,21 @@ fn name(state: &State) -> String {
     format!("faultline-{id}{own}{pair}")
 }
 
-/// The static page of a link's scenario, if it has one.
+/// Whether the link of what is shown contains a user's program.
+pub fn has_code(state: &State) -> bool {
+    address::to_share(state, false).has_code()
+}
+
+/// The static page whose preview has the link's question, answer and run.
 fn scenario_page(link: &Link, language: Language) -> Option<String> {
-    environment::page_of(&format!("s/{}", link.entry?.id), language)
+    let entry = link.entry?;
+    let scenario = &link.scenario;
+    let is_same_question = scenario.about.as_ref().is_some_and(|about| about.property == entry.about);
+    let is_previewed = link.is_as_written(address::CATALOGUE)
+        && is_same_question
+        && scenario.values.figure_edits().is_none()
+        && link.diagram() != Some(Diagram::Pair);
+    if is_previewed { environment::page_of(&format!("s/{}", entry.id), language) } else { None }
 }
 
 /// The build renders two images of the whole run beside each scenario's page.

@@ -32,7 +32,7 @@ pub fn element(request: &ExportRequest, language: Language, (width, height): (u3
     let settings = &request.settings;
     // The element's attributes carry these settings, so the link omits them.
     let bare = Link { play: None, theme: None, language: None, view: Vec::new(), ..request.link.clone() };
-    let base = environment::base_url();
+    let base = environment::site_url();
     let address = escaped(&format!("{base}{}", bare.fragment()));
     let mut attributes = String::new();
     let mut attribute = |name: &str, value: &str| {
@@ -102,7 +102,7 @@ pub fn frame_address(request: &ExportRequest) -> String {
         repeats: request.settings.repeats,
         ..request.link.clone()
     };
-    environment::base_url() + &framed.fragment()
+    environment::site_url() + &framed.fragment()
 }
 
 /// Escapes text for a quoted HTML attribute.

@@ -1,7 +1,7 @@
 //! The talk editor: a sequence of runs that the user collects, reorders, presents or shares as one link.
 
 use super::outputs::length_warning;
-use super::{Copied, copy_handler, copy_status};
+use super::{Copied, code, copy_handler, copy_status};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
@@ -36,7 +36,7 @@ pub fn use_talk(app: &AppContext) -> Html {
         Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
     };
     let opened = || {
-        let address = environment::base_url() + "#" + &talk.to_string();
+        let address = environment::site_url() + "#" + &talk.to_string();
         let has_none = talk.scenes.is_empty();
         let copy = copy_handler(address.clone(), &copied);
         let start = {
@@ -88,6 +88,9 @@ pub fn use_talk(app: &AppContext) -> Html {
                     <button class="button" id="copy-talk" onclick={copy} disabled={has_none}>{ translate("Copy presentation link", "复制讲解链接") }</button>
                     <span class="muted small" role="status">{ copy_status(app, *copied) }</span>
                 </p>
+                if talk.scenes.iter().any(|scene| scene.link.as_ref().is_ok_and(|link| link.has_code())) {
+                    <p class="has-code small">{ app.text(&code::IN_LINKS) }</p>
+                }
                 { length_warning(app, &address) }
                 if *copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
                 <p class="muted small">

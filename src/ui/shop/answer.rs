@@ -24,7 +24,7 @@ pub fn short_answer(shop: Shop) -> Html {
 pub fn answer(shop: Shop) -> Html {
     let heads =
         [("Benefit", "收益"), ("Cost", "代价"), ("Failure mode", "故障场景")].map(|(en, zh)| shop.translate(en, zh));
-    let link = format!("{}#{}", environment::base_url(), **shop.design);
+    let link = format!("{}#{}", environment::site_url(), **shop.design);
     let is_last = shop.design.load == Load::Sale && shop.needs_scaling() == Some(false);
     html! {
         <section class="bought">

@@ -20,6 +20,10 @@ use yew::prelude::*;
 
 const FRAME_HEIGHT_PX: u32 = 760;
 const REPLAY: Text = Text::new("Replay on my server", "在我的数据库上复现");
+const INCLUDE_SQL: Text = Text::new(
+    "Include all your SQL in the SVG, so that it can be reopened here",
+    "SVG 中附带全部 SQL，拖回本页即可重新打开",
+);
 const NOT_COPIED: Text = Text::new("Could not copy. Select the text and copy it.", "复制失败，请选中文本后手动复制。");
 
 pub(super) fn actions(view: &View, shown: &Shown) -> Html {
@@ -47,7 +51,7 @@ pub(super) fn actions(view: &View, shown: &Shown) -> Html {
         let finding = answer.findings.iter().find(|finding| finding.property == property)?;
         let scheme = if theme_on_screen(theme) == Theme::Dark { ColourScheme::Dark } else { ColourScheme::Light };
         // The link has all the SQL, so the footer names only the site.
-        let source = image_frame().has_source.then(|| Source::new(&environment::base_url(), false));
+        let source = image_frame().has_source.then(|| Source::new(&environment::site_url(), false));
         Some(figure_with_source(answer, finding, language, scheme, &address, source.as_ref()))
     });
     let question = view.app.text(&Headline::of(shown.answer, shown.finding).question);
@@ -55,7 +59,7 @@ pub(super) fn actions(view: &View, shown: &Shown) -> Html {
 }
 
 fn address(link: &Link) -> String {
-    format!("{}#{link}", environment::file(""))
+    format!("{}#{link}", environment::site_url())
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,6 +82,7 @@ struct ActionsProps {
 fn Actions(props: &ActionsProps) -> Html {
     let app = &props.app;
     let open = use_state_eq(|| None::<Panel>);
+    let includes_sql = use_state_eq(|| false);
     use_effect_with(*open, |_| environment::focus("sql-panel"));
     let toggle = |panel: Panel, label: &Text| {
         let is_open = *open == Some(panel);
@@ -115,7 +120,7 @@ fn Actions(props: &ActionsProps) -> Html {
                 <div id="sql-panel" tabindex="-1">
                     { match panel {
                         Panel::Replay => copyable(app, Text::new("Script for a test database", "复现脚本（请使用测试库）"), props.script.clone()),
-                        Panel::Share => share(props),
+                        Panel::Share => share(props, &includes_sql),
                     } }
                 </div>
             }
@@ -123,7 +128,7 @@ fn Actions(props: &ActionsProps) -> Html {
     }
 }
 
-fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html {
+fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps, includes_sql: &UseStateHandle<bool>) -> Html {
     let address = address(link);
     let frame = snippet::plain_frame(&format!("{address}&embed=1"), question, FRAME_HEIGHT_PX);
     let [script, source, title] =
@@ -133,7 +138,7 @@ fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html 
     );
 
     let draw = draw.clone();
-    let embedded = address.clone();
+    let embedded = if **includes_sql { address.clone() } else { String::new() };
     let onclick = move |_| {
         if let Some(svg) = draw.emit(embedded.clone()) {
             save(&svg.as_bytes().into(), "image/svg+xml", "sessions.svg");
@@ -145,13 +150,21 @@ fn share(ActionsProps { app, link, question, draw, .. }: &ActionsProps) -> Html 
         frame.has_qr_code = false;
         remember_image_frame(frame);
     };
+    let on_include = {
+        let includes_sql = includes_sql.clone();
+        move |_: Event| includes_sql.set(!*includes_sql)
+    };
     html! {
         <>
             { length_warning(app, &address) }
-            { copyable(app, Text::new("Link (it contains all your SQL)", "链接（包含全部 SQL）"), address) }
-            { copyable(app, Text::new("Embed in a post", "嵌入文章"), element) }
-            { copyable(app, Text::new("Embed without a script", "嵌入文章（无需脚本）"), frame) }
+            { copyable(app, Text::new("Link (contains all your SQL)", "链接（包含全部 SQL）"), address) }
+            { copyable(app, Text::new("Embed in a post (contains all your SQL)", "嵌入文章（包含全部 SQL）"), element) }
+            { copyable(app, Text::new("Embed without a script (contains all your SQL)", "无脚本嵌入（包含全部 SQL）"), frame) }
             <button class="button" {onclick}>{ app.text(&Text::new("Save as SVG", "保存为 SVG")) }</button>
+            <label class="sql-source">
+                <input type="checkbox" id="include-code" checked={**includes_sql} onchange={on_include} />
+                <span>{ app.text(&INCLUDE_SQL) }</span>
+            </label>
             <label class="sql-source">
                 <input type="checkbox" id="export-source" checked={image_frame().has_source} onchange={on_source} />
                 <span>{ app.text(&Text::new("Source line in images", "在图片中注明来源")) }</span>

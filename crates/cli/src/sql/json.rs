@@ -116,8 +116,8 @@ fn reproduction(Reproduction { is_reproduced, text: sentence, draft }: &Reproduc
     json!({ "reproduced": is_reproduced, "sentence": text(sentence), "draft": draft.as_ref().map(|it| &it.en) })
 }
 
-/// JSON Lines: the steps of a run, its verdicts and a summary.
-pub(super) fn run_lines(design: &Design, answer: &Answer) -> String {
+/// JSON Lines: the steps of a run, its verdicts and a summary. The link contains all the SQL.
+pub(super) fn run_lines(design: &Design, answer: &Answer, has_link: bool) -> String {
     let run = shown_run(answer);
     let verdict = |finding: &Finding| {
         let found = finding.counterexample.as_ref();
@@ -136,7 +136,7 @@ pub(super) fn run_lines(design: &Design, answer: &Answer) -> String {
         "end_us": null,
         "digest": null,
         "did_not_apply": [],
-        "link": design.link_of(answer, run, &[]),
+        "link": has_link.then(|| design.link_of(answer, run, &[])),
     });
 
     let lines = events(design, answer).chain(answer.findings.iter().map(verdict)).chain([ending]);

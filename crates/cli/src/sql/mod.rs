@@ -125,7 +125,7 @@ pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Fa
     let answer = design.replay()?;
 
     if arguments.get_flag("json") {
-        write!(out, "{}", json::run_lines(&design, &answer))?;
+        write!(out, "{}", json::run_lines(&design, &answer, true))?;
     } else {
         text::write_replay(&design, &answer, out)?;
     }
@@ -170,15 +170,15 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         design.answer(&design.link.options, budget(None), &mut |_| None)?
     };
 
-    let address = export::address(&design.to_string(), arguments);
-    let source = export::image_frame(&address, arguments, err)?.source(&address);
+    let (address, frame) = export::address_and_frame(&design.to_string(), true, arguments, err)?;
+    let source = frame.source(&address);
     let figure = || figure(&design, &answer, &address, source.as_ref());
     let file = match format {
         Format::Png => export::png(&figure()?, design.language(), &address, err)?,
         Format::Text(Form::Sql) => script(&answer, design.language())?.into(),
         Format::Text(Form::Json) => {
             let run = design.with_option("order", &shown_run(&answer).order.to_string())?;
-            json::run_lines(&run, &run.replay()?).into_bytes()
+            json::run_lines(&run, &run.replay()?, arguments.get_flag("include-code")).into_bytes()
         }
         _ => figure()?.into_bytes(),
     };

@@ -194,6 +194,11 @@ impl Link {
         original.is_some_and(|original| Scenario { version: self.scenario.version, ..original } == self.scenario)
     }
 
+    /// Whether it carries a program that a user wrote, in either of its runs.
+    pub fn has_code(&self) -> bool {
+        self.scenario.own_source().is_some() || self.beside.as_ref().is_some_and(|other| other.own_source().is_some())
+    }
+
     /// The link to share. It carries the digest and the current model version, so that a different replay is detected.
     pub fn sharing(self, run: &Run, at: Option<Instant>) -> Link {
         let mut scenario = run.scenario.clone();
