@@ -16,8 +16,18 @@ use std::time::Instant;
 const PORT_PREFERRED: u16 = 8080;
 /// Each build replaces this folder of `target/`, so it must not have the name of a Cargo profile.
 const SITE_FOLDER: &str = "served-site";
-const WATCHED: [&str; 9] =
-    ["src", "crates", "static", "index.html", "Cargo.toml", "docs", "README.md", "README.zh-CN.md", "CONTRIBUTING.md"];
+const WATCHED: [&str; 10] = [
+    "src",
+    "crates",
+    "static",
+    "index.html",
+    "Cargo.toml",
+    "docs",
+    "README.md",
+    "README.zh-CN.md",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
+];
 
 pub fn serve(options: &[&str]) -> Outcome {
     let options = Options::parse(options)?;

@@ -1,5 +1,5 @@
-//! `manual <repository> <site> [<source URL>]` renders the README, `CONTRIBUTING.md` and `docs/` into `<site>/manual/`.
-//! It also writes the language's reference for programs to read: `llms.txt` and `faultline.pyi`.
+//! `manual <repository> <site> [<source URL>]` renders the README, the changelog, `CONTRIBUTING.md` and `docs/` into
+//! `<site>/manual/`. It also writes the language's reference for programs to read: `llms.txt` and `faultline.pyi`.
 //!
 //! The README is the manual's first page, and its tables of pages are the navigation. A scenario link in a code span,
 //! such as `1/2pc-all-yes`, opens the run.
@@ -28,7 +28,7 @@ type Outcome<T = ()> = Result<T, String>;
 
 const FOLDER: &str = "manual";
 /// The files and folders of the repository that make up the manual.
-const SOURCES: [&str; 4] = [links::README, links::README_CHINESE, "CONTRIBUTING.md", "docs"];
+const SOURCES: [&str; 5] = [links::README, links::README_CHINESE, "CHANGELOG.md", "CONTRIBUTING.md", "docs"];
 
 fn main() -> ExitCode {
     let outcome = match &env::args().skip(1).collect::<Vec<_>>()[..] {
