@@ -2,6 +2,7 @@
 //
 // The textarea is the source of truth and the fallback. The editor writes to it and dispatches `input`; the page writes
 // to it and dispatches `change`. Each line of `data-marks` is `<kind> <line> <column> <length> <label…>`.
+// As in a plain textarea, the `inputType` of an `input` says if a paste or a cut has replaced text.
 // A read-only textarea gives a viewer. With `data-first-line`, the text is the end of a program, and lines are numbered as there.
 // With `data-language="sql"`, the text is SQL.
 
@@ -147,6 +148,21 @@ function keyRow(view) {
   return row;
 }
 
+/** @param {{ transactions: readonly ReturnType<cm.EditorView["state"]["update"]>[] }} update */
+function inputTypeOf({ transactions }) {
+  let inputType = "";
+  for (const transaction of transactions) {
+    if (transaction.startState.selection.main.empty && !transaction.isUserEvent("delete.cut")) continue;
+    transaction.changes.iterChanges((from, to, _from, _to, inserted) => {
+      // A phone's keyboard pastes by typing.
+      const isPaste = transaction.isUserEvent("input.paste") || (transaction.isUserEvent("input") && inserted.lines > 1);
+      if (from < to && isPaste) inputType = "insertFromPaste";
+      if (from < to && transaction.isUserEvent("delete.cut")) inputType = "deleteByCut";
+    });
+  }
+  return inputType;
+}
+
 class Editor extends HTMLElement {
   static observedAttributes = ["data-marks", "data-label", "data-first-line"];
 
@@ -213,7 +229,7 @@ class Editor extends HTMLElement {
         wrapping,
         readOnly ? viewing : [editing, repairComposition()],
         naming.of([]),
-        cm.EditorView.updateListener.of((it) => it.docChanged && this.#store()),
+        cm.EditorView.updateListener.of((it) => it.docChanged && this.#store(inputTypeOf(it))),
       ],
       parent: root,
       root,
@@ -242,21 +258,24 @@ class Editor extends HTMLElement {
     return root;
   }
 
-  /** Copies the document to the textarea, once no IME composition is in progress. */
-  #store() {
+  /**
+   * Copies the document to the textarea, once no IME composition is in progress.
+   * @param {string} inputType
+   */
+  #store(inputType) {
     const [view, textarea] = [this.#view, this.#textarea];
     if (!view || !textarea) return;
     clearTimeout(this.#timer);
     if (view.compositionStarted) {
       // Polled, because on Android CodeMirror uses an EditContext and the DOM gets no `compositionend`.
-      this.#timer = setTimeout(() => this.#store(), COMPOSITION_POLL_MS);
+      this.#timer = setTimeout(() => this.#store(inputType), COMPOSITION_POLL_MS);
       return;
     }
     this.#timer = setTimeout(() => this.#mark({ scroll: false }), SETTLE_MS);
     const text = view.state.doc.toString();
     if (text === textarea.value) return;
     textarea.value = text;
-    textarea.dispatchEvent(new Event("input", { bubbles: true }));
+    textarea.dispatchEvent(new InputEvent("input", { bubbles: true, inputType }));
   }
 
   /** Takes the textarea's text as one undoable change. Only the part that differs is replaced, to keep the cursor. */

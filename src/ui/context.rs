@@ -59,8 +59,13 @@ impl Dispatcher {
     /// A click handler that opens a dialog.
     pub fn opening(&self, dialog: Dialog) -> Callback<MouseEvent> {
         let setter = self.dialog.clone();
+        let dispatcher = self.clone();
         self.on(move |_| {
             setter.set(dialog);
+            // New edits are added to those that the figure has.
+            if dialog == Dialog::FigureEditor {
+                dispatcher.emit(Action::HideEdits(false));
+            }
             Action::Share(true)
         })
     }

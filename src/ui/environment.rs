@@ -6,8 +6,8 @@
 //!
 //! - `faultline.theme`, `faultline.language`: the visitor's choice.
 //! - `faultline.picture`: `steps` or `timeline`, if the visitor has switched to it. Other runs then open with it too.
-//! - `faultline.draft.<creation time in ms>`: the `code` of the last version that compiled (for SQL, its link without
-//!   `code`), a newline, and the text.
+//! - `faultline.draft.<time of the last edit in ms>`: a program, SQL, a history or a talk. The first line is its link, after
+//!   `earlier ` for an earlier version, and the rest is its text. `faultline_state::drafts` defines both.
 //! - `faultline.opened`: the visited scenarios, comparisons and shop. It has `learn/<id>` for a chapter that was
 //!   opened, `read/<id>` once its answer was in view, and `stop/<id>` for a stop of the interview path.
 //! - `faultline.chapter.<id>`: the stage, the steps of `calm` and `guess`, and the guess. `learn/<id>/#continue`

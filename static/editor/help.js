@@ -17,14 +17,15 @@ async function referencePage() {
 }
 
 /**
- * Replaces the editor's text, as typing would.
+ * Replaces the editor's text, as pasting would.
  * @param {string} text
  */
 function open(text) {
   const area = document.querySelector("faultline-editor textarea");
   if (!(area instanceof HTMLTextAreaElement)) return;
   area.value = text;
-  for (const type of ["change", "input"]) area.dispatchEvent(new Event(type, { bubbles: true }));
+  area.dispatchEvent(new Event("change", { bubbles: true }));
+  area.dispatchEvent(new InputEvent("input", { bubbles: true, inputType: "insertFromPaste" }));
   // On a narrow screen, this panel covers the editor.
   const tab = document.getElementById("show-program");
   if (tab?.offsetParent) tab.click();

@@ -2,7 +2,7 @@
 // - `exercises`, `puzzles`, `cards`: as in progress.js.
 // - `read`: empty records. The ID is `stop/<id>` for a stop that was opened, or `read/<id>` for a chapter that was read.
 // - `guesses`: `option`, the index of the guess in the chapter's file, from 0.
-// - `drafts`: `text`, and `code`: the program's last version that compiled, as in a link, or a link with the SQL's options.
+// - `drafts`: the `text` of a program, SQL, a history or a talk, and `code`: the first line of its record (crates/state/src/drafts).
 
 import { readWords, restoreRead } from "../chapter/memory.js";
 import { withStorage } from "../chapter/page.js";
@@ -31,9 +31,9 @@ function addDraft(id, draft) {
   const own = new Map(drafts());
   if ([...own.values()].some(({ text }) => text === draft.text)) return true;
 
-  let created = Number(id);
-  while (own.has(`${created}`)) created += 1;
-  return withStorage((storage) => (storage.setItem(DRAFT_PREFIX + created, `${draft.code}\n${draft.text}`), true)) ?? false;
+  let edited = Number(id);
+  while (own.has(`${edited}`)) edited += 1;
+  return withStorage((storage) => (storage.setItem(DRAFT_PREFIX + edited, `${draft.code}\n${draft.text}`), true)) ?? false;
 }
 
 /**

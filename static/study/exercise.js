@@ -7,6 +7,7 @@ import { mark, textArea, write } from "./editors.js";
 import { grade, noteEdit } from "./grading.js";
 import { compute, find, workerLanguage } from "./page.js";
 import { recall, remember, replacing } from "./progress.js";
+import { followEdits } from "./versions.js";
 
 /**
  * `Shown` in crates/course/src/live.rs.
@@ -82,6 +83,9 @@ function offerHints({ key, hints }) {
 function keepAnswer({ key, title, starter, file }, link) {
   const fromLink = find("#from-link");
   const record = () => recall("exercises", key);
+  /** The editor's text before its latest edit. */
+  let shown = "";
+  let versionToKeep = followEdits(shown);
   /** @param {Partial<import("./progress.js").Records["exercises"]>} changes */
   function save(changes) {
     find("#unsaved").hidden = remember("exercises", key, { ...changes, ...(link && { title, link }) });
@@ -91,6 +95,8 @@ function keepAnswer({ key, title, starter, file }, link) {
   /** @param {string} text */
   function show(text) {
     write("answer-code", text);
+    shown = text;
+    versionToKeep = followEdits(text);
     noteEdit();
   }
   function leaveLink() {
@@ -102,8 +108,15 @@ function keepAnswer({ key, title, starter, file }, link) {
     show(record().answer ?? starter);
   }
 
-  answer.oninput = () => {
-    save(fromLink.hidden ? { answer: answer.value } : replacing(record(), answer.value));
+  answer.oninput = (event) => {
+    const stored = record();
+    const kept = versionToKeep(answer.value, event instanceof InputEvent ? event.inputType : "");
+    // The stored answer is another text if the editor shows a link's, or if another tab has changed it.
+    const other = stored.answer === shown ? undefined : stored.answer;
+    const own = fromLink.hidden && kept !== starter ? kept : undefined;
+    const earlier = [...stored.earlier, other ?? "", own ?? ""].filter((text) => text.trim());
+    save({ answer: answer.value, earlier: [...new Set(earlier.reverse())].reverse() });
+    shown = answer.value;
     leaveLink();
     noteEdit();
   };

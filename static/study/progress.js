@@ -7,8 +7,8 @@ import { requestPersistence } from "../editor/persistence.js";
 /**
  * @typedef {object} Records
  * @property {{ answer?: string, earlier: string[], passed: boolean, hints: number, title?: string, link?: string }} exercises
- *   `earlier` has the answers that a reset, a link or an import has replaced. Only an exercise from a link has the last two,
- *   and its ID is a hash of its file.
+ *   `earlier` has the answers that a reset, a link, an import, another tab or an edit (versions.js) has replaced.
+ *   Only an exercise from a link has the last two, and its ID is a hash of its file.
  * @property {{ faults?: number }} puzzles The fewest with which the reader has solved it.
  * @property {{ known?: boolean }} cards
  */

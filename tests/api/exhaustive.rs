@@ -120,19 +120,6 @@ structs! {
         before preview compared has_settings beside kept playing passes speed touched selection popover section sheet legend
         choosing range breaking history earlier warning took_micros expected
     }
-    [] state::State {
-        language theme frame picture preferred_picture place bench unfolded saying says_when_shown inquiry strip shares stage
-        talk help acts visits still framed
-    }
-}
-
-enums! {
-    [] state::Action {
-        Go(0) Drag(0) Reach(event rests) Move(0) Play Pause Speed(0) Select(0) Point(0) Swept(0 1) Leave Preview(0) Change(0)
-        Inject(0) Try(0 1) Undo Redo Arrived(whole took_micros) Shown(0) Explore(0) Choose(0) Rerun(0) Reopen(0) Compare(0)
-        CompareEarlier(0) Picture(0) Live(0) OpenFold(0) Scale(0) Open(0) Unfold(0) FrontScenario(0) Design(0) Sheet(0)
-        Legend(0) Break(0) Language(0) Theme(0) Help(0) Share(0) Present(0) Say(0) Visit(0) Obey(0) Restore
-    }
 }
 
 #[test]

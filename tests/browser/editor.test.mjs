@@ -86,7 +86,7 @@ test("another program typed over a draft becomes a draft of its own", async () =
     // The same if the old text is deleted first.
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.press("Delete");
-    await page.locator("#programs option", { hasText: "Other" }).waitFor({ state: "detached" });
+    await page.locator("#programs option", { hasText: "Empty draft" }).waitFor({ state: "attached" });
     await page.keyboard.type("# Third");
     await page.locator("#programs option", { hasText: "Third" }).waitFor({ state: "attached" });
     assert.equal(await page.locator("#programs option", { hasText: /Mine|Other/ }).count(), 2);

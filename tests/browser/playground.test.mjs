@@ -105,8 +105,8 @@ test("an example replaces a draft with an undo, and the bare address continues t
     await page.locator(".bar a", { hasText: "Check your own" }).click();
     await titled(page, "Second");
     await edit(page, () => "");
-    await page.locator("#programs option", { hasText: "Second" }).waitFor({ state: "detached" });
-    assert.equal((await drafts(page)).length, 1);
+    await page.locator("#programs option", { hasText: "Empty draft" }).waitFor({ state: "attached" });
+    assert.equal((await drafts(page)).length, 2);
   }, desk);
 });
 

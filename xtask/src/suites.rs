@@ -39,7 +39,7 @@ pub const SMOKE: &[&str] = &["development-server", "journeys"];
 
 /// The slow tier, on the development site: the digests and the main user journeys.
 pub const JOURNEYS: &[&str] =
-    &["course", "digests", "live", "playground", "rig", "sleeps", "sql", "steps", "stored", "verdicts"];
+    &["course", "digests", "drafts", "live", "playground", "rig", "sleeps", "sql", "steps", "stored", "verdicts"];
 
 /// The smoke tests, and what only the release site has: its chunks, its download limits and a fast worker.
 pub const SITE: &[&str] = &["journeys", "page", "whole-searches", "worker-download"];

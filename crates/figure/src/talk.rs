@@ -101,12 +101,17 @@ impl Talk {
 
     /// Parses a talk's link that [`without_additions()`] has cleaned.
     pub fn read(text: &str, catalogue: Catalogue) -> Read<Talk> {
-        let whole = InputSlice::of(text);
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1024;
             let fix = Text::new("Remove some scenes", "请减少场景数量");
-            return Err(whole.bad(say!("longer than {limit} KB", "长度超过 {limit} KB"), fix));
+            return Err(InputSlice::of(text).bad(say!("longer than {limit} KB", "长度超过 {limit} KB"), fix));
         }
+        Talk::read_draft(text, catalogue)
+    }
+
+    /// Parses the user's own talk, which may have grown too long for a link.
+    pub fn read_draft(text: &str, catalogue: Catalogue) -> Read<Talk> {
+        let whole = InputSlice::of(text);
         let mut talk = Talk::default();
         let query = whole.split('?').map(|(_, query)| query);
         for part in query.into_iter().flat_map(|query| query.split_all('&')).filter(|part| !part.text().is_empty()) {

@@ -101,6 +101,10 @@ pub enum Action {
     Share(bool),
     /// A presentation command.
     Present(presenting::Command),
+    /// Shows the unedited figure, or the edited one again.
+    HideEdits(bool),
+    /// Whether the playground's text has an error.
+    DraftError(bool),
     /// Announces a message in the live region and as a toast.
     Say(Text),
     /// The address changed: the text after the `#`.
@@ -114,8 +118,8 @@ pub enum Action {
 impl Action {
     /// Whether it brings its own edits of the figure. After any other action, they stay as they were.
     pub(crate) fn replaces_figure(&self) -> bool {
-        use Action::{FrontScenario, Obey, Present, Redo, Rerun, Restore, Undo, Visit};
-        matches!(self, Action::Change(ScenarioEdit::Figure(_)))
+        use Action::{FrontScenario, HideEdits, Obey, Present, Redo, Rerun, Restore, Undo, Visit};
+        matches!(self, Action::Change(ScenarioEdit::Figure(_)) | HideEdits(_))
             || matches!(self, Visit(_) | Obey(_) | Present(_) | FrontScenario(_) | Rerun(_) | Undo | Redo | Restore)
     }
 

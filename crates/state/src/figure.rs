@@ -51,9 +51,21 @@ pub(crate) fn replace(state: &mut State, encoded: Option<Arc<str>>) {
         state.inquiry = None;
     }
 
+    // After a reset, the browser's history is the only place that keeps the edits across a reload.
+    state.visits += u32::from(encoded.is_none());
     let past = state.past(words::EDIT_FIGURE);
     state.bench.history.edited(past);
     state.bench.redraw(encoded);
+}
+
+/// Shows the unedited figure, or the edited one again. Neither is an edit.
+pub(crate) fn hide_edits(state: &mut State, hides: bool) {
+    if hides {
+        state.hidden_edits = state.bench.run.scenario.values.figure_edits().cloned();
+        state.bench.redraw(None);
+    } else if let Some(edits) = state.hidden_edits.take() {
+        state.bench.redraw(Some(edits));
+    }
 }
 
 impl PlayerState {
@@ -105,6 +117,21 @@ mod tests {
             assert_eq!(state.after(Action::Change(change)).unwrap().bench.title(), Text::same("Ours"));
         }
         assert!(state.after(Action::Visit("1/2pc-all-yes".into())).unwrap().bench.run.figure_edits().is_none());
+    }
+
+    #[test]
+    fn the_address_keeps_the_edits_while_the_unedited_figure_is_shown() {
+        let hidden = titled("1/2pc-coordinator-dies").after(Action::HideEdits(true)).unwrap();
+        let changed = hidden.after(Action::Change(ScenarioEdit::Seed(9))).unwrap();
+        for state in [&hidden, &changed] {
+            assert!(state.bench.run.figure_edits().is_none());
+            assert_eq!(page(&address::of(state)).bench.title(), Text::same("Ours"));
+            assert_eq!(state.after(Action::HideEdits(false)).unwrap().bench.title(), Text::same("Ours"));
+        }
+        assert_eq!(changed.after(Action::Undo).unwrap().bench.title(), Text::same("Ours"));
+
+        let elsewhere = hidden.after(Action::Visit("1/2pc-all-yes".into())).unwrap();
+        assert!(!address::of(&elsewhere).contains("figure.edits"));
     }
 
     #[test]

@@ -14,6 +14,7 @@
 //! | [`breaking`], [`scheduling`] | injecting a fault, and choosing the next event |
 //! | [`exploring`] | searches, their progress and their counterexamples |
 //! | [`program`], [`figure`] | editing a program, and editing a run's figure |
+//! | [`drafts`] | which versions of the user's texts the browser keeps |
 //! | [`presenting`], [`embedding`] | presentation mode, and the commands of an embed's host page |
 //! | [`frames`] | the policy that spreads work over animation frames |
 
@@ -22,6 +23,7 @@ pub mod address;
 pub mod breaking;
 mod deprecated;
 mod diagram;
+pub mod drafts;
 pub mod edit;
 pub mod embedding;
 pub mod exploring;
@@ -69,6 +71,7 @@ use faultline_worker::work::Task;
 use presenting::Presented;
 use shared::Shared;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Which page is shown.
 #[derive(Clone, PartialEq)]
@@ -262,6 +265,13 @@ pub struct State {
     pub stage: Option<Presented>,
     /// The talk being assembled, or the one from the link.
     pub talk: Rc<Talk>,
+    /// The figure's edits, while the unedited figure is shown. The address keeps them.
+    pub hidden_edits: Option<Arc<str>>,
+    /// Whether the playground's text has an error, so that the run is its last good one. The address says so, because a
+    /// reload must reopen that text, whereas the run's own link opens the run's program.
+    pub has_draft_error: bool,
+    /// Incremented by every address that is opened, even if it names the run on the screen.
+    pub links_opened: u32,
     /// The help dialog is open.
     pub help: bool,
     /// Incremented by every action that does more than move the playhead.

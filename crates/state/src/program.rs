@@ -1,5 +1,6 @@
 //! Editing a program in the playground: reruns, the editor's marks, and one-press fixes.
 
+use crate::drafts::Draft;
 use crate::shared::Shared;
 use crate::{Action, PlayerState, Section, State};
 use faultline_protocol::Protocol;
@@ -30,6 +31,16 @@ pub fn edited(base: &Scenario, shown: &Scenario, protocol: &'static dyn Protocol
     let mut scenario = carried(base, protocol);
     scenario.values.set_figure_edits(shown.values.figure_edits().cloned());
     scenario
+}
+
+/// The text that the playground shows for a link that was just opened: the link's own, unless it is the address of a
+/// draft with an error.
+pub fn linked_text<'a>(state: &State, drafts: &'a [Draft]) -> &'a str {
+    let scenario = &state.bench.run.scenario;
+    let own = text_of(scenario);
+    let code = scenario.protocol.source().map_or("", |source| source.encoded());
+    let is_addressed = |draft: &&Draft| state.has_draft_error && draft.link.contains(code) && draft.text != own;
+    drafts.iter().find(is_addressed).map_or(own, |draft| &draft.text)
 }
 
 /// The text of a scenario's program; empty for a built-in protocol.
@@ -120,6 +131,20 @@ mod tests {
         assert!(text_of(&player.run.scenario).ends_with("# edited\n"));
         assert_eq!((player.run.scenario.seed, player.cursor), (7, player.run.story().decisive));
         assert!(inquiry.is_some_and(|it| it.asked.scenario == player.run.scenario) && !player.history.is_edited());
+    }
+
+    #[test]
+    fn a_link_opens_its_own_text_and_a_reload_the_text_with_an_error() {
+        let state = page(PATH);
+        let link = address::of(&state);
+        let drafts = [Draft { edited_ms: 1, link: link.clone(), text: "class (".to_owned(), is_earlier: false }];
+        let broken = state.after(Action::DraftError(true)).unwrap();
+        assert_eq!(linked_text(&page(&address::of(&broken)), &drafts), "class (");
+        assert_eq!(linked_text(&page(&address::of(&broken)), &[]), EXAMPLES[0].source);
+
+        for link in [link, address::to_share(&broken, false).to_string()] {
+            assert_eq!(linked_text(&broken.after(Action::Visit(link)).unwrap(), &drafts), EXAMPLES[0].source);
+        }
     }
 
     #[test]

@@ -32,6 +32,9 @@ impl State {
         }
         state.acts += 1;
         let keeps_figure = !action.replaces_figure();
+        if !keeps_figure && state.hidden_edits.is_some() {
+            figure::hide_edits(&mut state, false);
+        }
         // The conditions keep the code of searches out of the initial load.
         let has_counterexample = state.bench.beside.is_some() || !state.bench.kept.is_empty();
         let refuting = has_counterexample.then(|| design::prepare(&mut state, &action)).flatten();
@@ -67,7 +70,9 @@ impl State {
             Action::Present(Present::Leave) => self.stage.is_none(),
             Action::Arrived { .. } => !partial_run::is_begun(&player.run),
             Action::Shown(scene) => !player.behind || scene.event != player.cursor,
-            // The reader of a read-only link may see the unedited figure.
+            Action::HideEdits(hides) => self.hidden_edits.is_some() == *hides,
+            Action::DraftError(has_error) => self.has_draft_error == *has_error,
+            // A figure is not part of the run, so even a read-only link may change it.
             Action::Change(ScenarioEdit::Figure(encoded)) => {
                 encoded.as_ref() == player.run.scenario.values.figure_edits()
             }
@@ -231,6 +236,8 @@ impl State {
             Action::Help(open) => self.help = open,
             Action::Share(open) => self.shares = open,
             Action::Present(command) => presenting::act(self, &command),
+            Action::HideEdits(hides) => figure::hide_edits(self, hides),
+            Action::DraftError(has_error) => address::set_draft_error(self, has_error),
             Action::Say(text) => self.notify(text),
             Action::Visit(text) => *self = address::visit(self, &text),
             Action::Obey(order) => self.obey(&order),
@@ -318,8 +325,17 @@ impl State {
         });
     }
 
+    /// A scenario of the run on the screen, with the figure's edits even while they are hidden.
+    pub fn with_hidden_edits(&self, mut scenario: Scenario) -> Scenario {
+        if self.hidden_edits.is_some() {
+            scenario.values.set_figure_edits(self.hidden_edits.clone());
+        }
+        scenario
+    }
+
     pub(crate) fn past(&self, edit: Text) -> UndoEntry {
-        UndoEntry { scenario: self.bench.run.scenario.clone(), at: self.bench.at(), event: self.bench.cursor, edit }
+        let scenario = self.with_hidden_edits(self.bench.run.scenario.clone());
+        UndoEntry { scenario, at: self.bench.at(), event: self.bench.cursor, edit }
     }
 
     /// Restores the link's original run, as an undoable edit.

@@ -9,7 +9,7 @@ use faultline_text::{Text, counted};
 use yew::prelude::*;
 
 const UNEDITED: Text = Text::new("Show the unedited figure", "查看未编辑的图");
-const AUTHORS: Text = Text::new("Show the author's figure", "查看作者编辑的图");
+const SHOW_EDITED: Text = Text::new("Show the edited figure", "查看编辑后的图");
 
 pub(super) fn to_review(count: usize) -> Text {
     let edits = counted(count as u64, "edit");
@@ -28,14 +28,18 @@ pub fn Notice(AppProps { app }: &AppProps) -> Html {
     }
 
     let is_edited = run.figure_edits().is_some();
-    let other = if is_edited { None } else { player.author.values.figure_edits().cloned() };
-    let onclick = app.dispatcher.on(move |_: MouseEvent| Action::Change(ScenarioEdit::Figure(other.clone())));
+    let action = if is_edited || app.state.hidden_edits.is_some() {
+        Action::HideEdits(is_edited)
+    } else {
+        Action::Change(ScenarioEdit::Figure(player.author.values.figure_edits().cloned()))
+    };
+    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
     let words =
         if app.state.frame.embedded { Text::new("Edited by its author.", "此图经作者编辑。") } else { EDITED };
     html! {
         <div class="figure-notice small muted">
             if is_edited { { app.text(&words) }{ " " } }
-            <button class="topic-link" id="unedited-figure" {onclick}>{ app.text(&if is_edited { UNEDITED } else { AUTHORS }) }</button>
+            <button class="topic-link" id="unedited-figure" {onclick}>{ app.text(&if is_edited { UNEDITED } else { SHOW_EDITED }) }</button>
             { unapplied(app, &all) }
         </div>
     }

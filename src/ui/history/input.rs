@@ -1,10 +1,15 @@
-//! The ways to give the page a history: a file, pasted text, or an example.
+//! The ways to give the page a history: a file, pasted text, or an example. The text is stored as a draft.
 
 use super::QUESTION;
 use super::check::open_text;
 use crate::ui::context::AppContext;
 use crate::ui::environment::window;
 use crate::ui::history::file_chooser::file_chooser;
+use crate::ui::playground::drafts;
+use crate::ui::playground::editor::Edit;
+use crate::ui::playground::select::{Select, placeholder};
+use faultline_state::address::HISTORY;
+use faultline_state::drafts::{Document, Kind};
 use faultline_text::Text;
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -35,17 +40,51 @@ const EXAMPLES: [(Text, &str, &str); 3] = [
 pub struct InputProps {
     pub app: AppContext,
     pub file_name: Option<String>,
+    /// Whether the address has a history of its own.
+    pub has_link: bool,
 }
 
 #[component]
-pub fn Input(InputProps { app, file_name }: &InputProps) -> Html {
+pub fn Input(InputProps { app, file_name, has_link }: &InputProps) -> Html {
     let field = use_node_ref();
-    let open = use_callback(field.clone(), |(name, text): (&str, String), field| {
-        if let Some(field) = field.cast::<HtmlTextAreaElement>() {
-            field.set_value(if text.len() <= SHOWN_BYTES_MAX { &text } else { "" });
-        }
-        open_text(name, &text);
+    let redraw = use_force_update();
+    let document = use_mut_ref(|| {
+        let latest = drafts::latest(Kind::History).filter(|_| !has_link && file_name.is_none());
+        document_of(latest.map(|draft| draft.text).unwrap_or_default())
     });
+    let open = use_callback((), {
+        let document = document.clone();
+        let redraw = redraw.clone();
+        move |(name, text): (&str, String), ()| {
+            open_text(name, &text);
+            document.replace(document_of(if text.len() <= SHOWN_BYTES_MAX { text } else { String::new() }));
+            drafts::change(|drafts| document.borrow().save(drafts));
+            redraw.force_update();
+        }
+    });
+    let oninput = {
+        let document = document.clone();
+        let redraw = redraw.clone();
+        move |event: InputEvent| {
+            let Edit { text, input, .. } = Edit::of(&event.target_unchecked_into(), &event);
+            drafts::change(|drafts| document.borrow_mut().edit(drafts, text, input));
+            redraw.force_update();
+        }
+    };
+    let text = document.borrow().text().to_owned();
+    let choose = {
+        let app = app.clone();
+        let open = open.clone();
+        move |choice: String| {
+            let text = document.borrow().text().to_owned();
+            if let Some(draft) = drafts::chosen(Kind::History, &choice) {
+                open.emit(("", draft.text));
+            } else if choice == drafts::DELETE && drafts::delete(&app, Kind::History, &text) {
+                document.replace(document_of(String::new()));
+                redraw.force_update();
+            }
+        }
+    };
     use_effect_with(open.clone(), |open| {
         let open = open.clone();
         let listener = EventListener::new_with_options(
@@ -78,18 +117,41 @@ pub fn Input(InputProps { app, file_name }: &InputProps) -> Html {
             <p class="prose">{ app.text(&INVITATION) }</p>
             <div class="paste">
                 <textarea class="field" ref={field} rows="3" wrap="off" spellcheck="false" autocapitalize="off"
-                    aria-label={app.text(&PASTE)} placeholder={PLACEHOLDER} />
+                    aria-label={app.text(&PASTE)} placeholder={PLACEHOLDER} value={text.clone()} {oninput} />
             </div>
             <div class="controls">
                 { file_chooser(app.language(), "button first") }
                 <button class="button" onclick={check}>{ app.text(&Text::new("Check the text", "检查这段文本")) }</button>
+                { list(app, &text, choose.into()) }
                 <span class="muted">{ file_name.clone() }</span>
             </div>
+            { drafts::warning(app, "warning") }
             <div class="controls">
                 <span class="muted">{ app.text(&Text::new("Examples:", "示例：")) }</span>
                 { for EXAMPLES.iter().map(example) }
             </div>
         </header>
+    }
+}
+
+fn document_of(text: String) -> Document {
+    // A text area has only LF line endings.
+    let text = text.replace("\r\n", "\n");
+    let is_example = EXAMPLES.iter().any(|(.., example)| *example == text);
+    if is_example { Document::example(HISTORY.to_owned(), text) } else { Document::new(HISTORY.to_owned(), text) }
+}
+
+/// The drafts, once there is one.
+fn list(app: &AppContext, text: &str, onchange: Callback<String>) -> Html {
+    let stored = drafts::list(Kind::History);
+    let label = app.text(&Text::new("Drafts", "草稿"));
+    html! {
+        if !stored.is_empty() {
+            <Select label={label.clone()} value={drafts::choice(&stored, text).unwrap_or_default()} {onchange}>
+                { placeholder(label) }
+                { drafts::entries(app, &stored, text) }
+            </Select>
+        }
     }
 }
 

@@ -1,122 +1,128 @@
-//! The user's drafts in local storage, each under its own key, so that writing one cannot lose another.
+//! The user's drafts in local storage, and their entries in a drop-down list. `faultline_state::drafts` has the rules.
 
-use crate::ui::environment;
-use faultline_scenario::Scenario;
-use faultline_scenario::link::Link;
-use faultline_scenario::program::{CODE, PATH};
-use faultline_state::address::{CATALOGUE, SQL};
+use crate::ui::context::AppContext;
+use crate::ui::environment::{self, window};
+use faultline_state::drafts::{Draft, Drafts, Kind, Storage};
+use faultline_text::Text;
+use gloo::events::{EventListener, EventListenerOptions};
 use js_sys::Date;
-use std::cmp::Reverse;
+use std::cell::RefCell;
+use yew::prelude::*;
 
 const KEY_PREFIX: &str = "faultline.draft.";
 const TITLE_CHARACTERS_MAX: usize = 40;
+/// The value of the entry that deletes the open draft.
+pub const DELETE: &str = "delete";
 
-#[derive(Clone)]
-pub struct Draft {
-    /// The time of its creation in milliseconds, which identifies it.
-    pub created: u64,
-    /// Its last version that compiled, as a link carries it. For SQL, a link with only the options.
-    pub encoded: String,
-    pub text: String,
-    /// While the text is empty: the version before it was deleted.
-    deleted: Option<Box<Draft>>,
-}
+const UNSAVED: Text = Text::new(
+    "The browser could not store a draft, and will lose it when this tab is closed. Save or copy it, or delete other drafts.",
+    "浏览器未能保存草稿，关闭此标签页后它会丢失。请另存或复制一份，或者删除其他草稿。",
+);
 
-fn key(created: u64) -> String {
-    format!("{KEY_PREFIX}{created}")
-}
+#[derive(Default)]
+pub struct LocalStorage;
 
-/// The drafts of programs, the newest first.
-pub fn programs() -> Vec<Draft> {
-    stored(|draft| !draft.encoded.starts_with(SQL))
-}
-
-/// The drafts of the SQL page, the newest first.
-pub fn sql() -> Vec<Draft> {
-    stored(|draft| draft.encoded.starts_with(SQL))
-}
-
-fn stored(is_wanted: fn(&Draft) -> bool) -> Vec<Draft> {
-    let Some(storage) = environment::storage() else { return Vec::new() };
-    let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
-    let mut drafts: Vec<_> = keys.filter_map(|key| Draft::read(key.strip_prefix(KEY_PREFIX)?.parse().ok()?)).collect();
-    drafts.retain(is_wanted);
-    drafts.sort_unstable_by_key(|draft| Reverse(draft.created));
-    drafts
-}
-
-pub fn encoded(scenario: &Scenario) -> &'static str {
-    scenario.protocol.source().map_or("", |source| source.encoded())
-}
-
-/// The newest draft whose last good version is this scenario's program.
-pub fn of(scenario: &Scenario) -> Option<Draft> {
-    programs().into_iter().find(|draft| draft.encoded == encoded(scenario))
-}
-
-/// Whether one edit has replaced most of a text.
-pub fn is_replaced(old: &str, new: &str) -> bool {
-    let start = old.bytes().zip(new.bytes()).take_while(|(old, new)| old == new).count();
-    let end = old.bytes().rev().zip(new.bytes().rev()).take_while(|(old, new)| old == new).count();
-    start + end < old.len() / 4
-}
-
-/// Whether the old text should stay a draft of its own after an edit.
-pub fn is_another_text(old: &str, new: &str) -> bool {
-    is_replaced(old, new) && old.trim().lines().count() > 2 && !new.trim().is_empty()
-}
-
-impl Draft {
-    pub fn read(created: u64) -> Option<Draft> {
-        let value = environment::stored(&key(created))?;
-        let (encoded, text) = value.split_once('\n')?;
-        Some(Draft { created, encoded: encoded.to_owned(), text: text.to_owned(), deleted: None })
+impl Storage for LocalStorage {
+    fn records(&self) -> Vec<(u64, String)> {
+        let Some(storage) = environment::storage() else { return Vec::new() };
+        let keys = (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?);
+        keys.filter_map(|key| Some((key.strip_prefix(KEY_PREFIX)?.parse().ok()?, storage.get_item(&key).ok()??)))
+            .collect()
     }
 
-    /// Stores the next version of `previous`, or a new draft. An empty text deletes it, unless another text follows: then
-    /// the user was replacing the program, and both are kept.
-    pub fn write(previous: Option<&Draft>, encoded: &str, text: &str) -> Draft {
-        let is_empty = text.trim().is_empty();
-        let deleted = previous.and_then(|draft| draft.deleted.clone());
-        if let Some(replaced) = deleted.as_ref().filter(|deleted| !is_empty && deleted.text != text) {
-            replaced.store();
-            return Draft::write(None, encoded, text);
-        }
-        // If another tab has edited the draft meanwhile, both versions are kept.
-        let is_ours = |draft: &&Draft| Draft::read(draft.created).is_none_or(|stored| stored.text == draft.text);
-        let previous = previous.filter(is_ours);
-        let created = previous.map_or_else(|| Date::now() as u64, |draft| draft.created);
-        let deleted = deleted.or_else(|| previous.cloned().map(Box::new)).filter(|_| is_empty);
-        let draft = Draft { created, encoded: encoded.to_owned(), text: text.to_owned(), deleted };
-        draft.store();
-        draft
+    fn write(&mut self, time_ms: u64, record: &str) -> bool {
+        environment::storage().is_some_and(|storage| storage.set_item(&key(time_ms), record).is_ok())
     }
 
-    fn store(&self) {
-        let value = (!self.text.trim().is_empty()).then(|| format!("{}\n{}", self.encoded, self.text));
-        environment::store(&key(self.created), value.as_deref());
+    fn remove(&mut self, time_ms: u64) {
+        environment::store(&key(time_ms), None);
     }
 
-    /// Whether storage was full or blocked when this version was written.
-    pub fn is_lost(&self) -> bool {
-        !self.text.trim().is_empty() && Draft::read(self.created).is_none_or(|stored| stored.text != self.text)
+    fn now_ms(&self) -> u64 {
+        Date::now() as u64
     }
+}
 
-    /// The scenario of its last good version.
-    pub fn last_good(&self) -> Option<Scenario> {
-        Some(Link::read(&format!("{PATH}?{CODE}={}", self.encoded), CATALOGUE).ok()?.scenario)
-    }
+fn key(time_ms: u64) -> String {
+    format!("{KEY_PREFIX}{time_ms}")
+}
 
-    /// Its creation time and first line, which is usually the docstring.
-    pub fn label(&self) -> String {
-        let mut lines = self.text.lines().map(|line| line.trim_matches(['"', '\'', '#', '-', ' ']));
-        // A paste can begin with a rule or a code fence.
-        let first = lines.find(|line| line.contains(char::is_alphanumeric) && !line.starts_with("```"));
-        let title: String = first.unwrap_or("").chars().take(TITLE_CHARACTERS_MAX).collect();
-        let date = Date::new(&(self.created as f64).into());
-        let year = date.get_full_year();
-        let month = date.get_month() + 1;
-        let day = date.get_date();
-        format!("{title} ({year}-{month:02}-{day:02} {:02}:{:02})", date.get_hours(), date.get_minutes())
+thread_local! {
+    static DRAFTS: RefCell<Drafts<LocalStorage>> = RefCell::default();
+    /// While something is unsaved, this has the browser ask before it leaves the page.
+    static GUARD: RefCell<Option<EventListener>> = const { RefCell::new(None) };
+}
+
+pub fn change(change: impl FnOnce(&mut Drafts<LocalStorage>)) {
+    DRAFTS.with_borrow_mut(change);
+
+    // A frame never stores anything, and must not hold up its host.
+    let is_guarded = DRAFTS.with_borrow(Drafts::has_unsaved) && !environment::is_framed();
+    let options = EventListenerOptions::enable_prevent_default();
+    let guard = || EventListener::new_with_options(&window(), "beforeunload", options, Event::prevent_default);
+    GUARD.set(is_guarded.then(guard));
+}
+
+pub fn list(kind: Kind) -> Vec<Draft> {
+    DRAFTS.with_borrow(|drafts| drafts.list(kind))
+}
+
+pub fn find(kind: Kind, text: &str) -> Option<Draft> {
+    DRAFTS.with_borrow(|drafts| drafts.find(kind, text))
+}
+
+/// The draft that was edited last.
+pub fn latest(kind: Kind) -> Option<Draft> {
+    list(kind).into_iter().next()
+}
+
+/// The value of the entry for the draft that has this text.
+pub fn choice(drafts: &[Draft], text: &str) -> Option<String> {
+    drafts.iter().find(|draft| draft.text == text).map(|draft| draft.edited_ms.to_string())
+}
+
+/// The draft of an entry.
+pub fn chosen(kind: Kind, choice: &str) -> Option<Draft> {
+    list(kind).into_iter().find(|draft| choice.parse() == Ok(draft.edited_ms))
+}
+
+/// Deletes a draft if the user confirms it, and returns whether they did.
+pub fn delete(app: &AppContext, kind: Kind, text: &str) -> bool {
+    let question = Text::new("Delete this draft? This cannot be undone.", "删除这份草稿？删除后无法恢复。");
+    let is_confirmed = window().confirm_with_message(&app.text(&question)).unwrap_or(false);
+    if is_confirmed {
+        change(|drafts| drafts.delete(kind, text));
     }
+    is_confirmed
+}
+
+/// The entries for the drafts, for deleting the one with the open text, and for the earlier versions.
+pub fn entries(app: &AppContext, drafts: &[Draft], open_text: &str) -> Html {
+    let group = |label: Text, is_earlier: bool| {
+        let mut drafts = drafts.iter().filter(|draft| draft.is_earlier == is_earlier).peekable();
+        let entry = |draft: &Draft| html! { <option value={draft.edited_ms.to_string()}>{ label_of(draft) }</option> };
+        html! { if drafts.peek().is_some() { <optgroup label={app.text(&label)}>{ for drafts.map(entry) }</optgroup> } }
+    };
+    html! {
+        <>
+            { group(Text::new("Your drafts", "我的草稿"), false) }
+            if choice(drafts, open_text).is_some() {
+                <option value={DELETE}>{ app.text(&Text::new("Delete this draft…", "删除这份草稿…")) }</option>
+            }
+            { group(Text::new("Earlier versions", "历史版本"), true) }
+        </>
+    }
+}
+
+/// Says so if storage has refused a draft.
+pub fn warning(app: &AppContext, class: &'static str) -> Html {
+    html! { if DRAFTS.with_borrow(Drafts::has_unsaved) { <p {class} role="alert">{ app.text(&UNSAVED) }</p> } }
+}
+
+/// Its title, and when it was last edited.
+fn label_of(draft: &Draft) -> String {
+    let title: String = draft.title().chars().take(TITLE_CHARACTERS_MAX).collect();
+    let date = Date::new(&(draft.edited_ms as f64).into());
+    let day = format!("{}-{:02}-{:02}", date.get_full_year(), date.get_month() + 1, date.get_date());
+    format!("{title} ({day} {:02}:{:02}:{:02})", date.get_hours(), date.get_minutes(), date.get_seconds())
 }

@@ -1,6 +1,7 @@
 //! The page's side of `static/editor.js`. The text area holds the text, and is the editor if the script does not load.
 
 use crate::ui::environment;
+use faultline_state::drafts::Input;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{EventInit, HtmlTextAreaElement};
@@ -27,14 +28,32 @@ pub fn load() {
     drop(gloo::utils::head().append_child(&script));
 }
 
-/// Reports the text after each input, and whether an IME is still composing it.
-pub fn listen(area: &HtmlTextAreaElement, typed: &Callback<(String, bool)>) -> [EventListener; 2] {
+/// The text after an input.
+pub struct Edit {
+    pub text: String,
+    pub input: Input,
+    /// Whether an IME is still composing it.
+    pub is_composing: bool,
+}
+
+impl Edit {
+    pub fn of(area: &HtmlTextAreaElement, event: &Event) -> Edit {
+        let event = event.dyn_ref::<InputEvent>();
+        let is_clipboard =
+            event.is_some_and(|it| matches!(it.input_type().as_str(), "insertFromPaste" | "deleteByCut"));
+        Edit {
+            text: area.value(),
+            input: if is_clipboard { Input::Clipboard } else { Input::Typing },
+            is_composing: event.is_some_and(InputEvent::is_composing),
+        }
+    }
+}
+
+pub fn listen(area: &HtmlTextAreaElement, edited: &Callback<Edit>) -> [EventListener; 2] {
     ["input", "compositionend"].map(|name| {
         let source = area.clone();
-        let typed = typed.clone();
-        EventListener::new(area, name, move |event| {
-            typed.emit((source.value(), event.dyn_ref().is_some_and(InputEvent::is_composing)));
-        })
+        let edited = edited.clone();
+        EventListener::new(area, name, move |event| edited.emit(Edit::of(&source, event)))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::editor::{EDITOR_ID, TEXT_ID};
 use super::workspace::{Message, Workspace};
-use super::{FOREIGN, PROGRAM, file, help};
+use super::{FOREIGN, PROGRAM, drafts, file, help};
 use crate::ui::context::AppContext;
 use crate::ui::page::scenario::screen;
 use faultline_protocol::{Parameter, ParameterKind, Value};
@@ -17,10 +17,6 @@ use yew::prelude::*;
 
 const STALE: Text =
     Text::new("The program has an error. This is its last good run.", "程序有错误，当前显示的是上一次成功的运行。");
-const UNSAVED: Text = Text::new(
-    "The browser could not store this draft. Save it as a file.",
-    "浏览器无法保存这份草稿，请将它保存为文件。",
-);
 
 pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
     let error = workspace.error.as_ref();
@@ -32,7 +28,7 @@ pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
     let label = app.text(&PROGRAM);
     let panes = html! {
         <>
-            <p class="program-note" hidden={!workspace.document.choice().is_empty()}>{ app.text(&FOREIGN) }</p>
+            <p class="program-note" hidden={!workspace.is_foreign()}>{ app.text(&FOREIGN) }</p>
             { tabs(workspace, app, link) }
             <section class="program-pane" aria-label={label.clone()}>
                 <div class="program-tools">
@@ -80,25 +76,20 @@ fn programs(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) ->
     let onchange =
         link.callback(|event: Event| Message::Choose(event.target_unchecked_into::<HtmlSelectElement>().value()));
     let option = |value: String, label: String| html! { <option {value}>{ label }</option> };
-    // A text that is in neither group: a link's, or a draft that is empty or could not be stored.
-    let unlisted = match &workspace.document.draft {
-        Some(own) if workspace.drafts.iter().any(|draft| draft.created == own.created) => None,
-        Some(_) => Some(Text::new("Unsaved draft", "未保存的草稿")),
-        None => workspace.document.choice().is_empty().then_some(Text::new("From the link", "来自链接")),
+    let unlisted = if workspace.is_foreign() {
+        Text::new("From the link", "来自链接")
+    } else {
+        Text::new("Empty draft", "空白草稿")
     };
     html! {
         <select class="field" id="programs" ref={&workspace.list} {onchange}
             aria-label={app.text(&Text::new("Examples and drafts", "示例和草稿"))}>
-            if let Some(label) = unlisted { { option(workspace.document.choice(), app.text(&label)) } }
+            if workspace.choice().is_empty() { { option(String::new(), app.text(&unlisted)) } }
             { option(TEMPLATE.file.to_owned(), app.text(&Text::new("New program", "新建程序"))) }
             <optgroup label={app.text(&Text::new("Examples", "示例"))}>
                 { for EXAMPLES.iter().map(|example| option(example.file.to_owned(), title(example, app))) }
             </optgroup>
-            if !workspace.drafts.is_empty() {
-                <optgroup label={app.text(&Text::new("Your drafts (the browser may clear them)", "我的草稿（可能被浏览器清除）"))}>
-                    { for workspace.drafts.iter().map(|draft| option(draft.created.to_string(), draft.label())) }
-                </optgroup>
-            }
+            { drafts::entries(app, &workspace.drafts, workspace.document.text()) }
         </select>
     }
 }
@@ -187,7 +178,7 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
                     )) }
                 </p>
             }
-            if workspace.is_unsaved { <p class="program-warning">{ app.text(&UNSAVED) }</p> }
+            { drafts::warning(app, "program-warning") }
             if workspace.replaced.is_some() {
                 <p>
                     <span>{ app.text(&Text::new("Opened another program.", "已打开另一个程序。")) }</span>

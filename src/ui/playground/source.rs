@@ -1,6 +1,6 @@
 //! A catalogue program's read-only source, with the lines that ran at the playhead, and the incident that it reproduces.
 
-use super::drafts::{self, Draft};
+use super::drafts;
 use super::editor::{self, EDITOR_ID, TEXT_ID};
 use super::pane::checkbox;
 use crate::ui::context::{AppContext, AppProps};
@@ -54,10 +54,10 @@ pub fn SourcePane(AppProps { app }: &AppProps) -> Html {
 /// Opens the same run in the playground, as a draft.
 fn edit_copy(scenario: &Scenario) {
     let Some(copy) = copy(scenario) else { return };
-    if drafts::of(&copy).is_none_or(|draft| draft.text != text_of(&copy)) {
-        Draft::write(None, drafts::encoded(&copy), text_of(&copy));
-    }
-    drop(environment::window().location().set_hash(&Link::of(copy).to_string()));
+    let text = text_of(&copy);
+    let link = Link::of(copy).to_string();
+    drafts::change(|drafts| drafts.save(&link, text, None));
+    drop(environment::window().location().set_hash(&link));
 }
 
 fn story(app: &AppContext, incident: &Incident) -> Html {

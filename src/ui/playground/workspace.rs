@@ -1,19 +1,21 @@
 //! The text being edited, and how it is kept in step with the run and with the user's drafts.
 
-use super::drafts::{self, Draft};
+use super::editor::{self, Edit};
 use super::file::{self, Opened};
 use super::help::HelpPage;
-use super::{editor, example_of, examples, pane};
+use super::{drafts, example_of, examples, pane};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline_scenario::Scenario;
-use faultline_scenario::program::{Error, PATH, Warning, all_errors, compile_in, warnings};
+use faultline_scenario::link::Link;
+use faultline_scenario::program::{EXAMPLES, Error, PATH, Warning, all_errors, compile_in, warnings};
 use faultline_scenario::window::long_enough;
 use faultline_state::Action;
 use faultline_state::address::CATALOGUE;
+use faultline_state::drafts::{Document, Draft, Input, Kind, is_mostly_replaced};
 use faultline_state::exploring::command::Command;
 use faultline_state::exploring::design::without_counterexample;
-use faultline_state::program::{edited, fixed, rerun, text_of};
+use faultline_state::program::{edited, fixed, linked_text, rerun, text_of};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
@@ -24,48 +26,12 @@ const COMPILE_DELAY_MS: u32 = 10;
 /// The pause after which errors and warnings are shown. Most only mean that a line is not finished yet.
 const ERROR_DELAY_MS: u32 = 500;
 
-/// A text and where it came from.
-#[derive(Clone)]
-pub struct Document {
-    pub text: String,
-    /// Its stored version. An example or a link has none until it is edited.
-    pub draft: Option<Draft>,
-    /// The name of the file or example.
-    name: Option<String>,
-}
-
-impl Document {
-    fn of_text(text: &str) -> Document {
-        Document { text: text.to_owned(), draft: None, name: example_of(text).map(|example| example.file.to_owned()) }
-    }
-
-    fn of_draft(draft: Draft) -> Document {
-        Document { text: draft.text.clone(), draft: Some(draft), name: None }
-    }
-
-    /// The draft that a link was made from, or else the link's own text.
-    fn of_link(scenario: &Scenario) -> Document {
-        drafts::of(scenario).map_or_else(|| Document::of_text(text_of(scenario)), Document::of_draft)
-    }
-
-    /// Its value in the list of programs; empty for a link's text.
-    pub fn choice(&self) -> String {
-        match &self.draft {
-            Some(draft) => draft.created.to_string(),
-            None => example_of(&self.text).map_or("", |example| example.file).to_owned(),
-        }
-    }
-}
-
 pub enum Message {
-    Typed {
-        text: String,
-        is_composing: bool,
-    },
+    Edited(Edit),
     Compile,
     Diagnose,
     Fix,
-    /// An example's file name, or a draft's creation time.
+    /// The value of an entry in the list of programs.
     Choose(String),
     Open(Opened),
     Save,
@@ -77,13 +43,26 @@ pub enum Message {
     ShowHelp(Option<HelpPage>),
 }
 
+/// A text with a scenario: its own, or its last good one if the text has an error.
+pub struct Program {
+    text: String,
+    scenario: Scenario,
+    name: Option<String>,
+}
+
+impl Program {
+    fn new(text: &str, scenario: Scenario) -> Program {
+        Program { text: text.to_owned(), scenario, name: example_of(text).map(|example| example.file.to_owned()) }
+    }
+}
+
 pub struct Workspace {
     pub document: Document,
-    /// The document and scenario before the last replacement, until the next edit.
-    pub replaced: Option<(Document, Scenario)>,
+    /// The name of the file or example.
+    name: Option<String>,
+    /// What was open before the last replacement, until the next edit.
+    pub replaced: Option<Program>,
     pub drafts: Vec<Draft>,
-    /// Whether storage refused the latest version.
-    pub is_unsaved: bool,
     /// Whether the run is that of the text as it is now.
     pub is_current: bool,
     /// From the latest compilation, so possibly older than the text.
@@ -112,7 +91,22 @@ fn is_bare_address() -> bool {
     path == PATH && query.split('&').all(is_appearance)
 }
 
+fn link_of(scenario: Scenario) -> String {
+    Link::of(scenario).to_string()
+}
+
 impl Workspace {
+    /// The text's value in the list of programs; empty if it is neither a draft nor an example.
+    pub fn choice(&self) -> String {
+        let text = self.document.text();
+        drafts::choice(&self.drafts, text).unwrap_or_else(|| example_of(text).map_or("", |it| it.file).to_owned())
+    }
+
+    /// Whether the text is only a link's.
+    pub fn is_foreign(&self) -> bool {
+        self.choice().is_empty() && self.document.text() == text_of(&self.running)
+    }
+
     fn run(&mut self, app: &AppContext, scenario: Scenario) {
         if scenario != self.running {
             self.running = scenario.clone();
@@ -122,101 +116,148 @@ impl Workspace {
 
     /// Compiles the text, and reruns it if it has changed.
     fn compile(&mut self, app: &AppContext) {
-        let compiled = compile_in(&self.document.text, CATALOGUE);
+        let compiled = compile_in(self.document.text(), CATALOGUE);
         self.is_current = compiled.is_ok();
         if let Ok(protocol) = compiled
             && protocol.source().is_some_and(|source| source.text() != text_of(&self.running))
         {
-            self.run(app, edited(&self.base, &app.dispatcher.state().bench.run.scenario, protocol));
+            let state = app.dispatcher.state();
+            let shown = state.with_hidden_edits(state.bench.run.scenario.clone());
+            self.run(app, edited(&self.base, &shown, protocol));
         }
+        app.dispatcher.emit(Action::DraftError(compiled.is_err()));
         self.error = compiled.err();
     }
 
     fn diagnose(&mut self) {
         (self.errors, self.warnings) = match &self.error {
-            Some(first) => (all_errors(&self.document.text, (**first).clone()), Vec::new()),
+            Some(first) => (all_errors(self.document.text(), (**first).clone()), Vec::new()),
             None => (Vec::new(), warnings(&self.running, false)),
         };
     }
 
     /// Shows an unedited example in the page's language.
     fn translate(&mut self, app: &AppContext) {
-        let example = example_of(&self.document.text).filter(|_| self.document.draft.is_none());
-        if let Some(text) =
-            example.map(|example| example.text(app.language())).filter(|text| *text != self.document.text)
-        {
-            self.show(app, Document::of_text(&text), self.base.clone());
+        let shown = self.document.text();
+        let example = example_of(shown).filter(|_| drafts::choice(&self.drafts, shown).is_none());
+        if let Some(text) = example.map(|example| example.text(app.language())).filter(|text| text != shown) {
+            self.show(app, Program::new(&text, self.base.clone()));
         }
-    }
-
-    fn store(&mut self) {
-        let Document { text, draft, .. } = &mut self.document;
-        let written = Draft::write(draft.as_ref(), drafts::encoded(&self.running), text);
-        self.is_unsaved = written.is_lost();
-        *draft = Some(written);
-        self.drafts = drafts::programs();
     }
 
     fn write_to_editor(&self) {
         if let Some(area) = self.area.cast::<HtmlTextAreaElement>() {
-            editor::write(&area, &self.document.text);
+            editor::write(&area, self.document.text());
         }
     }
 
-    /// Shows a document with a scenario: its own, or its last good one if the text has an error.
-    fn show(&mut self, app: &AppContext, document: Document, scenario: Scenario) {
-        self.document = document;
+    fn show(&mut self, app: &AppContext, Program { text, scenario, name }: Program) {
+        self.drafts = drafts::list(Kind::Program);
+        let is_example = example_of(&text).is_some() && drafts::choice(&self.drafts, &text).is_none();
+        let link = link_of(scenario.clone());
+        self.document = if is_example { Document::example(link, text) } else { Document::new(link, text) };
+        self.name = name;
         self.timer = None;
         self.base = scenario.clone();
         self.run(app, scenario);
         self.compile(app);
         self.diagnose();
-        self.is_unsaved = self.document.draft.as_ref().is_some_and(Draft::is_lost);
-        self.drafts = drafts::programs();
         self.write_to_editor();
     }
 
-    /// Shows another document with its default scenario, and offers to undo that.
-    fn replace(&mut self, app: &AppContext, document: Document) {
-        let own = compile_in(&document.text, CATALOGUE).ok().map(|protocol| long_enough(Scenario::of(protocol)));
-        let scenario = own.or_else(|| document.draft.as_ref()?.last_good()).unwrap_or_else(|| self.running.clone());
-        self.replaced = Some((self.document.clone(), self.running.clone()));
-        self.show(app, document, scenario);
+    /// Shows another program, and offers to undo that. `before` is the scenario that was on the screen.
+    fn replace(&mut self, app: &AppContext, program: Program, before: Scenario) {
+        let before = Program { text: self.document.text().to_owned(), scenario: before, name: self.name.clone() };
+        self.replaced = (before.text != program.text).then_some(before);
+        self.show(app, program);
     }
 
-    /// A file becomes a draft, unless it already is one or is an example.
+    /// A text with the settings of its draft, or else with its default ones.
+    fn program(&self, text: &str) -> Program {
+        let stored = drafts::find(Kind::Program, text).and_then(|draft| Link::read(&draft.link, CATALOGUE).ok());
+        let own = || compile_in(text, CATALOGUE).ok().map(|protocol| long_enough(Scenario::of(protocol)));
+        let scenario = stored.map(|link| link.scenario).or_else(own).unwrap_or_else(|| self.running.clone());
+        Program::new(text, scenario)
+    }
+
+    /// Shows the text of the run that a link has opened. The bare address opens the draft that was edited last.
+    fn open_address(&mut self, app: &AppContext) {
+        let before = std::mem::replace(&mut self.running, app.state.bench.run.scenario.clone());
+        let drafts = drafts::list(Kind::Program);
+        let is_bare = is_bare_address();
+        let program = match drafts.first().filter(|_| is_bare) {
+            Some(latest) => self.program(&latest.text),
+            None => Program::new(linked_text(&app.state, &drafts), self.running.clone()),
+        };
+        self.replace(app, program, before);
+        if is_bare {
+            self.translate(app);
+        }
+    }
+
+    /// Follows a change of the run, and stores its settings with the draft.
+    fn follow_run(&mut self, app: &AppContext) {
+        let scenario = app.state.with_hidden_edits(app.state.bench.run.scenario.clone());
+        let before = std::mem::replace(&mut self.running, scenario.clone());
+        if text_of(&before) != text_of(&scenario) {
+            return self.replace(app, Program::new(text_of(&scenario), scenario), before);
+        }
+        if !scenario.eq_with_assumptions(&before) {
+            self.base = without_counterexample(&app.state.bench);
+            if self.is_current {
+                self.diagnose();
+            }
+        }
+
+        let link = link_of(app.state.with_hidden_edits(without_counterexample(&app.state.bench)));
+        if link != self.document.link() {
+            drafts::change(|drafts| self.document.change_settings(drafts, link));
+            self.drafts = drafts::list(Kind::Program);
+        }
+    }
+
+    /// A file becomes a draft, unless it is an example.
     fn open(&mut self, app: &AppContext, Opened { name, text }: Opened) {
-        let draft = drafts::programs().into_iter().find(|draft| draft.text == text);
-        let is_new = draft.is_none() && example_of(&text).is_none();
-        self.replace(app, Document { text, draft, name: Some(name) });
-        if is_new {
-            self.store();
+        self.replace(app, Program { name: Some(name), ..self.program(&text) }, self.running.clone());
+        drafts::change(|drafts| self.document.save(drafts));
+        self.drafts = drafts::list(Kind::Program);
+    }
+
+    fn choose(&mut self, app: &AppContext, choice: &str) {
+        let example = examples().find(|example| example.file == choice).map(|example| example.text(app.language()));
+        if let Some(text) = example.or_else(|| Some(drafts::chosen(Kind::Program, choice)?.text)) {
+            self.replace(app, self.program(&text), self.running.clone());
+        } else if choice == drafts::DELETE && drafts::delete(app, Kind::Program, self.document.text()) {
+            let next = drafts::latest(Kind::Program).map_or_else(|| EXAMPLES[0].text(app.language()), |it| it.text);
+            self.replaced = None;
+            self.show(app, self.program(&next));
+        } else {
+            // Another tab may have changed the list.
+            self.drafts = drafts::list(Kind::Program);
         }
     }
 
     fn undo(&mut self, app: &AppContext) {
-        if let Some((document, scenario)) = self.replaced.take() {
-            self.show(app, document, scenario);
+        if let Some(program) = self.replaced.take() {
+            self.show(app, program);
         }
     }
 
-    fn edit(&mut self, context: &Context<Workspace>, text: String, is_composing: bool) {
-        // The editor's own undo of a replacement must not write the old text over the new draft.
-        if self.replaced.as_ref().is_some_and(|(document, _)| document.text == text) {
+    fn edit(&mut self, context: &Context<Workspace>, Edit { text, input, is_composing }: Edit) {
+        // The editor's own undo of a replacement brings the old run back too.
+        if input == Input::Typing && self.replaced.as_ref().is_some_and(|program| program.text == text) {
             return self.undo(&context.props().app);
         }
-        let has_new_title = self.document.text.lines().next() != text.lines().next();
-        if has_new_title && drafts::is_another_text(&self.document.text, &text) {
-            self.document.draft = self.drafts.iter().find(|draft| draft.text == text).cloned();
-            self.document.name = None;
+        if is_mostly_replaced(self.document.text(), &text) {
+            self.name = None;
         }
-        self.document.text = text;
+        drafts::change(|drafts| self.document.edit(drafts, text, input));
+        self.drafts = drafts::list(Kind::Program);
         self.replaced = None;
         self.is_current = false;
         self.timer = None;
         self.errors = Vec::new();
         self.warnings = Vec::new();
-        self.store();
         if !is_composing {
             self.send_later(context, COMPILE_DELAY_MS, Message::Compile);
         }
@@ -236,10 +277,10 @@ impl Component for Workspace {
         let app = &context.props().app;
         let scenario = &app.state.bench.run.scenario;
         let mut workspace = Workspace {
-            document: Document::of_text(text_of(scenario)),
+            document: Document::new(PATH.to_owned(), String::new()),
+            name: None,
             replaced: None,
-            drafts: drafts::programs(),
-            is_unsaved: false,
+            drafts: Vec::new(),
             is_current: true,
             error: None,
             errors: Vec::new(),
@@ -254,13 +295,9 @@ impl Component for Workspace {
             timer: None,
             listeners: None,
         };
-        match (file::receive(Some(context.link().callback(Message::Open))), workspace.drafts.first()) {
-            (Some(opened), _) => workspace.open(app, opened),
-            (None, Some(newest)) if is_bare_address() => workspace.replace(app, Document::of_draft(newest.clone())),
-            (None, _) => workspace.show(app, Document::of_link(scenario), scenario.clone()),
-        }
-        if is_bare_address() {
-            workspace.translate(app);
+        match file::receive(Some(context.link().callback(Message::Open))) {
+            Some(opened) => workspace.open(app, opened),
+            None => workspace.open_address(app),
         }
         // The user has not seen the text that this replaced.
         workspace.replaced = None;
@@ -271,16 +308,10 @@ impl Component for Workspace {
     fn changed(&mut self, context: &Context<Workspace>, before: &AppProps) -> bool {
         let app = &context.props().app;
         let run = &app.state.bench.run;
-        let is_changed = !run.scenario.eq_with_assumptions(&self.running);
-        if *run != before.app.state.bench.run && is_changed {
-            let previous = std::mem::replace(&mut self.running, run.scenario.clone());
-            self.base = without_counterexample(&app.state.bench);
-            if text_of(&previous) != text_of(&run.scenario) {
-                self.replaced = Some((self.document.clone(), previous));
-                self.show(app, Document::of_link(&run.scenario), run.scenario.clone());
-            } else if self.is_current {
-                self.diagnose();
-            }
+        if app.state.links_opened != before.app.state.links_opened {
+            self.open_address(app);
+        } else if *run != before.app.state.bench.run {
+            self.follow_run(app);
         }
         // The result leads to the run, whichever tab it has covered.
         if app.state.default_search().is_some_and(|search| search.is_in_front) {
@@ -295,34 +326,23 @@ impl Component for Workspace {
     fn update(&mut self, context: &Context<Workspace>, message: Message) -> bool {
         let app = &context.props().app;
         match message {
-            Message::Typed { text, is_composing } => self.edit(context, text, is_composing),
+            Message::Edited(edit) => self.edit(context, edit),
             Message::Compile => {
                 self.compile(app);
-                if self.error.is_none() {
-                    self.store();
-                }
                 self.send_later(context, ERROR_DELAY_MS - COMPILE_DELAY_MS, Message::Diagnose);
             }
             Message::Diagnose => self.diagnose(),
             Message::Fix => {
-                if let Some(text) = self.errors.first().and_then(|error| fixed(&self.document.text, error)) {
-                    self.edit(context, text, false);
+                if let Some(text) = self.errors.first().and_then(|error| fixed(self.document.text(), error)) {
+                    self.edit(context, Edit { text, input: Input::Typing, is_composing: false });
                     self.write_to_editor();
                     editor::focus();
                 }
             }
-            Message::Choose(choice) => {
-                let draft = choice.parse().ok().and_then(Draft::read).map(Document::of_draft);
-                let example = examples().find(|example| example.file == choice);
-                if let Some(document) =
-                    draft.or(example.map(|example| Document::of_text(&example.text(app.language()))))
-                {
-                    self.replace(app, document);
-                }
-            }
+            Message::Choose(choice) => self.choose(app, &choice),
             Message::Open(opened) => self.open(app, opened),
-            Message::Save => file::save(self.document.name.as_deref().unwrap_or("program.py"), &self.document.text),
-            Message::Restored => self.drafts = drafts::programs(),
+            Message::Save => file::save(self.name.as_deref().unwrap_or("program.py"), self.document.text()),
+            Message::Restored => self.drafts = drafts::list(Kind::Program),
             Message::Undo => {
                 self.undo(app);
                 editor::focus();
@@ -350,13 +370,12 @@ impl Component for Workspace {
         if self.listeners.is_none()
             && let Some(area) = self.area.cast::<HtmlTextAreaElement>()
         {
-            let typed = context.link().callback(|(text, is_composing)| Message::Typed { text, is_composing });
-            self.listeners = Some(editor::listen(&area, &typed));
+            self.listeners = Some(editor::listen(&area, &context.link().callback(Message::Edited)));
             self.write_to_editor();
             editor::load();
         }
         // The `selected` attribute has no effect once the user has chosen an option.
-        let choice = self.document.choice();
+        let choice = self.choice();
         if let Some(list) = self.list.cast::<HtmlSelectElement>().filter(|list| list.value() != choice) {
             list.set_value(&choice);
         }

@@ -1,18 +1,29 @@
 //! The talk editor: a sequence of runs that the user collects, reorders, presents or shares as one link.
+//!
+//! Every change is stored as a draft. The editor opens on the talk that was edited last in any tab, or on a link's.
 
 use super::outputs::length_warning;
 use super::{Copied, code, copy_handler, copy_status};
 use crate::ui::context::AppContext;
 use crate::ui::environment;
 use crate::ui::icon::{self, icon};
+use crate::ui::playground::drafts;
+use crate::ui::playground::select::{Select, option};
 use crate::ui::presenting::present;
 use faultline_figure::talk::{SCENES_MAX, Scene, Talk};
+use faultline_state::drafts::{Draft, Kind, TALK};
 use faultline_state::presenting::Command;
 use faultline_state::{Action, address, words};
 use faultline_text::Text;
+use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+
+thread_local! {
+    /// The talk that the editor put into the state last. Any other has come from a link.
+    static COLLECTED: RefCell<Rc<Talk>> = RefCell::default();
+}
 
 /// The talk's row in the share dialog.
 #[hook]
@@ -33,7 +44,15 @@ pub fn use_talk(app: &AppContext) -> Html {
     let translate = |en, zh| app.text(&Text::new(en, zh));
     let toggle = {
         let is_open = is_open.clone();
-        Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| {
+            let talk = &app.state.talk;
+            let is_from_link = !talk.scenes.is_empty() && !COLLECTED.with_borrow(|own| Rc::ptr_eq(own, talk));
+            if !*is_open && !is_from_link {
+                collect(&app, drafts::latest(Kind::Talk).map(read).unwrap_or_default());
+            }
+            is_open.set(!*is_open);
+        })
     };
     let opened = || {
         let address = environment::site_url() + "#" + &talk.to_string();
@@ -71,6 +90,7 @@ pub fn use_talk(app: &AppContext) -> Html {
         let is_full = talk.scenes.len() >= SCENES_MAX;
         html! {
             <div class="form">
+                { list(app) }
                 <ol>{ for names.iter().enumerate().map(|(index, name)| line(app, index, name)) }</ol>
                 <p class="acts">
                     <button class="button" id="add-run" onclick={this} disabled={is_full}>{ translate("Add this run", "添加本次运行") }</button>
@@ -92,6 +112,7 @@ pub fn use_talk(app: &AppContext) -> Html {
                     <p class="has-code small">{ app.text(&code::IN_LINKS) }</p>
                 }
                 { length_warning(app, &address) }
+                { drafts::warning(app, "warning") }
                 if *copied == Some(false) { <pre class="by-hand" tabindex="0">{ address }</pre> }
                 <p class="muted small">
                     { translate("Navigate with a clicker, Space or ← →. Press B to blank the screen and Esc to exit.", "翻页笔、空格、← → 都能翻页。B 黑屏，Esc 退出。") }
@@ -110,6 +131,43 @@ pub fn use_talk(app: &AppContext) -> Html {
             }
         </li>
     }
+}
+
+/// The stored talks, once there is one.
+fn list(app: &AppContext) -> Option<Html> {
+    const NEW: &str = "new";
+    let stored = drafts::list(Kind::Talk);
+    if stored.is_empty() {
+        return None;
+    }
+
+    let text = text_of(&app.state.talk);
+    let is_from_link = !text.is_empty() && drafts::choice(&stored, &text).is_none();
+    let value = drafts::choice(&stored, &text).unwrap_or_else(|| if is_from_link { "" } else { NEW }.to_owned());
+    let entries = drafts::entries(app, &stored, &text);
+    let handle = app.clone();
+    let onchange = move |choice: String| {
+        let talk = if let Some(draft) = drafts::chosen(Kind::Talk, &choice) {
+            // The next run is added to this one.
+            drafts::change(|drafts| drafts.save(TALK, &draft.text, None));
+            read(draft)
+        } else if choice == NEW || (choice == drafts::DELETE && drafts::delete(&handle, Kind::Talk, &text)) {
+            Talk::default()
+        } else {
+            return;
+        };
+        collect(&handle, talk);
+    };
+    let translate = |en, zh| app.text(&Text::new(en, zh));
+    Some(html! {
+        <p class="acts">
+            <Select label={translate("Your presentations", "我的讲解")} {value} onchange={Callback::from(onchange)}>
+                if is_from_link { { option("", &translate("From the link", "来自链接")) } }
+                { option(NEW, &translate("New presentation", "新建讲解")) }
+                { entries }
+            </Select>
+        </p>
+    })
 }
 
 /// A scene with buttons to move and remove it.
@@ -140,5 +198,21 @@ fn change(app: &AppContext, change: impl FnOnce(&mut Vec<Scene>)) {
     let mut talk = Talk::clone(&app.state.talk);
     change(&mut talk.scenes);
     talk.scenes.truncate(SCENES_MAX);
-    app.dispatcher.emit(Action::Present(Command::Collect(Rc::new(talk))));
+    drafts::change(|drafts| drafts.save(TALK, &text_of(&talk), Some(&text_of(&app.state.talk))));
+    collect(app, talk);
+}
+
+fn collect(app: &AppContext, talk: Talk) {
+    let talk = Rc::new(talk);
+    COLLECTED.set(talk.clone());
+    app.dispatcher.emit(Action::Present(Command::Collect(talk)));
+}
+
+/// The text of its draft; empty if it has no scenes.
+fn text_of(talk: &Talk) -> String {
+    if talk.scenes.is_empty() { String::new() } else { talk.to_string() }
+}
+
+fn read(draft: Draft) -> Talk {
+    Talk::read_draft(&draft.text, address::CATALOGUE).unwrap_or_default()
 }

@@ -1,8 +1,8 @@
 //! What the verdicts rest on: each statement's index, the faults and the scope of the search.
 
 use super::run;
-use super::select::{Select, option};
 use super::workspace::{Shown, View};
+use crate::ui::playground::select::{Select, option};
 use faultline_sql::answer::{Note, Plan, READING};
 use faultline_text::Text;
 use faultline_text::say;

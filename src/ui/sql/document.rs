@@ -1,33 +1,35 @@
 //! The text in the editor, with its options and its draft.
 
-use crate::ui::playground::drafts::{self, Draft};
+use crate::ui::playground::drafts;
 use faultline_scenario::link::without_additions;
 use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
 use faultline_state::address::{CATALOGUE, SQL};
+use faultline_state::drafts::{self as versions, Draft, Input, Kind, is_mostly_replaced};
 use faultline_text::Language;
 
 pub struct Document {
     pub link: Link,
-    pub draft: Option<Draft>,
+    /// The same text, as its draft has it.
+    stored: versions::Document,
     /// The engine and the level that the user has chosen, as opposed to an example or a link.
     chosen: Options,
 }
 
 impl Document {
     pub fn new(link: Link) -> Document {
-        let draft = draft_of(&link.source);
-        Document { link, draft, chosen: Options::default() }
+        let is_example = example_of(&link.source).is_some() && drafts::find(Kind::Sql, &link.source).is_none();
+        let open = if is_example { versions::Document::example } else { versions::Document::new };
+        Document { stored: open(options_link(&link.options), link.source.clone()), link, chosen: Options::default() }
     }
 
     pub fn of_draft(draft: Draft) -> Document {
-        let options = Link::query(&draft.encoded).and_then(|query| Options::parse(query).ok());
-        let link = Link::new(draft.text.clone(), options.unwrap_or_default());
-        Document { link, draft: Some(draft), chosen: Options::default() }
+        let options = Link::query(&draft.link).and_then(|query| Options::parse(query).ok());
+        Document::new(Link::new(draft.text, options.unwrap_or_default()))
     }
 
-    /// What a link's query names. Without one, the newest draft or else the first example.
+    /// What a link's query names. Without one, the draft that was edited last or else the first example.
     pub fn of_query(query: &str, language: Language) -> Result<Document, Error> {
-        if let Some(draft) = drafts::sql().into_iter().next().filter(|_| query.is_empty()) {
+        if let Some(draft) = drafts::latest(Kind::Sql).filter(|_| query.is_empty()) {
             return Ok(Document::of_draft(draft));
         }
 
@@ -36,27 +38,24 @@ impl Document {
         Link::parse(&text, language).or_else(stripped).map(Document::new)
     }
 
-    /// The example that has this text in either language.
     pub fn example(&self) -> Option<&'static Example> {
-        let languages = [Language::English, Language::SimplifiedChinese];
-        EXAMPLES.iter().find(|example| languages.iter().any(|it| example.link(*it).source == self.link.source))
+        example_of(&self.link.source)
+    }
+
+    /// Shows an unedited example in another language.
+    pub fn translate(&mut self, example: &Example, language: Language) {
+        let link = Link::new(example.link(language).source, self.link.options.clone());
+        *self = Document { chosen: self.chosen.clone(), ..Document::new(link) };
     }
 
     /// Takes an edited text, and drops the options that applied only to the old one.
-    pub fn edit(&mut self, text: String) {
+    pub fn edit(&mut self, text: String, input: Input) {
+        drafts::change(|drafts| self.stored.edit(drafts, text.clone(), input));
+
         let Link { source, options, .. } = &mut self.link;
         // SQL that is pasted over an example may be for the other engine.
-        if drafts::is_replaced(source, &text) {
+        if is_mostly_replaced(source, &text) {
             *options = self.chosen.clone();
-        }
-
-        // Neither pasting nor undoing it may overwrite another text's draft.
-        if drafts::is_another_text(source, &text) {
-            self.draft = draft_of(&text);
-        } else if drafts::is_replaced(&text, source)
-            && let Some(draft) = draft_of(&text)
-        {
-            self.draft = Some(draft);
         }
 
         let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
@@ -65,7 +64,7 @@ impl Document {
         options.order = None;
 
         *source = text;
-        self.save();
+        self.store_options();
     }
 
     pub fn set_options(&mut self, options: Options) {
@@ -79,17 +78,24 @@ impl Document {
         self.link.options = options;
         // A run may be impossible under other options.
         self.link.options.order = None;
-        if self.draft.is_some() {
-            self.save();
-        }
+        self.store_options();
     }
 
-    pub fn save(&mut self) {
-        let options = format!("{SQL}?{}", self.link.options);
-        self.draft = Some(Draft::write(self.draft.as_ref(), &options, &self.link.source));
+    fn store_options(&mut self) {
+        drafts::change(|drafts| self.stored.change_settings(drafts, options_link(&self.link.options)));
+    }
+
+    pub fn save(&self) {
+        drafts::change(|drafts| self.stored.save(drafts));
     }
 }
 
-fn draft_of(text: &str) -> Option<Draft> {
-    drafts::sql().into_iter().find(|draft| draft.text == text)
+fn options_link(options: &Options) -> String {
+    format!("{SQL}?{options}")
+}
+
+/// The example that has this text in either language.
+fn example_of(text: &str) -> Option<&'static Example> {
+    let languages = [Language::English, Language::SimplifiedChinese];
+    EXAMPLES.iter().find(|example| languages.iter().any(|it| example.link(*it).source == text))
 }

@@ -12,7 +12,6 @@ mod long_file;
 mod pane;
 mod picture;
 mod run;
-mod select;
 mod workspace;
 
 use super::context::{AppProps, Dispatcher};
@@ -61,7 +60,7 @@ fn exported_run(text: &str) -> Option<String> {
 
 /// Returns the draft's link.
 fn save_as_draft(text: String) -> String {
-    let mut document = Document::new(Link::new(text, Options::default()));
+    let document = Document::new(Link::new(text, Options::default()));
     document.save();
     document.link.to_string()
 }

@@ -1,21 +1,18 @@
 //! The input: examples, drafts and files, the engine and its level, and the editor.
 
-use super::select::{Select, option, placeholder};
 use super::workspace::{Message, View};
-use crate::ui::playground::drafts::{self, Draft};
+use crate::ui::playground::drafts;
 use crate::ui::playground::editor::{EDITOR_ID, TEXT_ID};
+use crate::ui::playground::select::{Select, option, placeholder};
 use crate::ui::sharing::export::save;
 use faultline_picture::sql::engine_name;
 use faultline_sql::answer::Status;
 use faultline_sql::{EXAMPLES, Engine, Isolation, engine_word, level_title, level_word, levels};
+use faultline_state::drafts::Kind;
 use faultline_text::Text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-const UNSAVED: Text = Text::new(
-    "This browser could not store your draft. Save it as a file to keep it.",
-    "浏览器无法保存草稿。请另存为文件，以免丢失。",
-);
 const FORMAT: Text = Text::new(
     "Paste a deadlock log, or your tables and rows with each session after “-- session NAME”. Nothing leaves your browser.",
     "粘贴死锁日志，或者建表语句、数据和各个会话（以“-- session 名称”开头）。内容不会上传。",
@@ -23,9 +20,8 @@ const FORMAT: Text = Text::new(
 
 pub(super) fn documents(view: &View) -> Html {
     let document = &view.workspace.document;
-    let drafts = drafts::sql();
-    let draft = document.draft.as_ref().filter(|own| drafts.iter().any(|draft| draft.created == own.created));
-    let value = draft.map(|draft| draft.created.to_string()).or_else(|| Some(document.example()?.id.to_owned()));
+    let drafts = drafts::list(Kind::Sql);
+    let value = drafts::choice(&drafts, &document.link.source).or_else(|| Some(document.example()?.id.to_owned()));
 
     let dispatcher = view.app.dispatcher.clone();
     let open = move |event: Event| {
@@ -49,11 +45,7 @@ pub(super) fn documents(view: &View) -> Html {
                 <optgroup label={view.say("Examples", "示例")}>
                     { for EXAMPLES.iter().map(|example| option(example.id, &view.app.text(&example.title))) }
                 </optgroup>
-                if !drafts.is_empty() {
-                    <optgroup label={view.say("Your drafts", "我的草稿")}>
-                        { for drafts.iter().map(|draft| option(&draft.created.to_string(), &draft.label())) }
-                    </optgroup>
-                }
+                { drafts::entries(view.app, &drafts, &document.link.source) }
             </Select>
             <label class="button"><input class="unseen" type="file" onchange={open} />{ view.say("Open", "打开") }</label>
             <button class="button" onclick={download}>{ view.say("Save", "保存") }</button>
@@ -62,7 +54,6 @@ pub(super) fn documents(view: &View) -> Html {
 }
 
 pub(super) fn pane(view: &View) -> Html {
-    let is_unsaved = view.workspace.document.draft.as_ref().is_some_and(Draft::is_lost);
     let onsubmit = view.scope.callback(|event: SubmitEvent| {
         event.prevent_default();
         Message::Check
@@ -79,7 +70,7 @@ pub(super) fn pane(view: &View) -> Html {
             </faultline-editor>
             <div class="program-status">
                 <p class="muted">{ view.app.text(&FORMAT) }</p>
-                if is_unsaved { <p class="program-warning" role="alert">{ view.app.text(&UNSAVED) }</p> }
+                { drafts::warning(view.app, "program-warning") }
             </div>
         </form>
     }

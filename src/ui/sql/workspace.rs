@@ -5,14 +5,15 @@ use super::document::Document;
 use super::{PAGE_ID, answer, long_file, pane};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
-use crate::ui::playground::drafts::Draft;
-use crate::ui::playground::editor;
+use crate::ui::playground::drafts;
+use crate::ui::playground::editor::{self, Edit};
 use crate::ui::style_sheet::style_sheet;
 use faultline_picture::sql::Headline;
 use faultline_sql::answer::{Finding, Run, Step};
 use faultline_sql::{Answer, Error, Example, Link, Options, SOURCE_BYTES_MAX};
 use faultline_state::Action;
 use faultline_state::address::SQL;
+use faultline_state::drafts::{Input, Kind};
 use faultline_state::shared::Shared;
 use faultline_text::Text;
 use gloo::events::EventListener;
@@ -26,12 +27,12 @@ const QUESTION: Text = Text::new("Can these transactions deadlock?", "这些事�
 const STACKED: &str = "(max-width: 999px)";
 
 pub enum Message {
-    Typed(String),
+    Edited(Edit),
     /// The text of a file.
     Opened(String),
     /// Adds to the end of the text, and checks it.
     Append(String),
-    /// An example's ID, or a draft's creation time.
+    /// The value of an entry in the list of examples and drafts.
     Choose(String),
     SetOptions(Options),
     Check,
@@ -130,6 +131,15 @@ impl Workspace {
         }
     }
 
+    /// The document to open for an entry of the list, which may delete the open one.
+    fn chosen(&self, app: &AppContext, choice: &str) -> Option<Document> {
+        if choice == drafts::DELETE && drafts::delete(app, Kind::Sql, &self.document.link.source) {
+            return Document::of_query("", app.language()).ok();
+        }
+        let example = Example::named(choice).map(|example| Document::new(example.link(app.language())));
+        example.or_else(|| drafts::chosen(Kind::Sql, choice).map(Document::of_draft))
+    }
+
     fn open(&mut self, document: Document) {
         self.document = document;
         self.checked = None;
@@ -143,7 +153,7 @@ impl Workspace {
             return;
         }
 
-        // The bare address opens the newest draft.
+        // The bare address opens the draft that was edited last.
         let link = &self.document.link;
         let address = if link.source.len() > SOURCE_BYTES_MAX { SQL.to_owned() } else { link.to_string() };
         self.query = Link::query(&address).unwrap_or_default().to_owned();
@@ -183,7 +193,7 @@ impl Component for Workspace {
         } else if app.language() != before.app.language()
             && let Some(example) = self.document.example()
         {
-            self.document.link.source = example.link(app.language()).source;
+            self.document.translate(example, app.language());
             self.checker.start(&self.document.link);
         }
         true
@@ -192,28 +202,26 @@ impl Component for Workspace {
     fn update(&mut self, context: &Context<Workspace>, message: Message) -> bool {
         let app = &context.props().app;
         match message {
-            Message::Typed(text) => {
+            Message::Edited(Edit { text, input, .. }) => {
                 self.checker.stop();
-                self.document.edit(text);
+                self.document.edit(text, input);
                 self.property = None;
                 self.write_address(app);
             }
             Message::Opened(text) => {
-                let mut document = Document::new(Link::new(text, Options::default()));
+                let document = Document::new(Link::new(text, Options::default()));
                 document.save();
                 self.open(document);
                 self.write_address(app);
             }
             Message::Append(text) => {
-                self.document.edit(format!("{}\n{text}", self.document.link.source.trim_end()));
+                self.document.edit(format!("{}\n{text}", self.document.link.source.trim_end()), Input::Typing);
                 self.checker.start(&self.document.link);
                 self.write_address(app);
                 editor::focus();
             }
             Message::Choose(choice) => {
-                let example = Example::named(&choice).map(|example| Document::new(example.link(app.language())));
-                let draft = || choice.parse().ok().and_then(Draft::read).map(Document::of_draft);
-                if let Some(document) = example.or_else(draft) {
+                if let Some(document) = self.chosen(app, &choice) {
                     self.open(document);
                     self.write_address(app);
                 }
@@ -274,7 +282,7 @@ impl Component for Workspace {
         };
         editor::write(&area, &self.document.link.source);
         if self.listeners.is_none() {
-            self.listeners = Some(editor::listen(&area, &context.link().callback(|(text, _)| Message::Typed(text))));
+            self.listeners = Some(editor::listen(&area, &context.link().callback(Message::Edited)));
             editor::load();
         }
     }

@@ -4,6 +4,7 @@ mod comparison;
 
 use super::exploring::design;
 use super::exploring::inquiry::{self, SubmittedTask};
+use super::exploring::saved_run::SavedRun;
 use super::shared::Shared;
 use super::{Browser, PlayerState, Route, ScenarioHandle, Section, State, Theme, partial_run, presenting};
 use faultline_figure::subject::suited_to;
@@ -37,6 +38,9 @@ pub const SQL: &str = "1/sql";
 
 /// The value of `view` that starts the default search.
 pub const SEARCH: &str = "search";
+
+/// The value of `view` that stands for [`State::has_draft_error`].
+const DRAFT: &str = "draft";
 
 /// The sandbox on the front page. `xtask/wasm/modules.txt` names its protocol.
 pub const FRONT_SANDBOX: &str = "redis-lock-sandbox";
@@ -75,6 +79,9 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         shares: false,
         stage: None,
         talk: Default::default(),
+        hidden_edits: None,
+        has_draft_error: false,
+        links_opened: 0,
         help: false,
         acts: 0,
         visits: 0,
@@ -88,6 +95,7 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
 pub fn visit(state: &State, text: &str) -> State {
     let text = text.trim_start_matches('#');
     let mut next = state.clone();
+    next.links_opened += 1;
     next.help = false;
     next.shares = false;
     next.stage = None;
@@ -312,6 +320,7 @@ fn open(state: &mut State, mut link: Link) {
     // The fault menu previews verdicts.
     state.frame.read_only = link.readonly || state.frame.reveals || is_embed && state.frame.read_only;
     state.picture = link.picture.or(state.picture.filter(|_| is_embed && !link.scenario.values.is_sandbox()));
+    state.has_draft_error = link.view.iter().any(|key| key == DRAFT);
     let warning = link.warning();
     let mut player = PlayerState::open(link.scenario.clone(), link.entry.map(ScenarioHandle));
     player.as_written = link.is_as_written(CATALOGUE);
@@ -442,11 +451,27 @@ pub fn of(state: &State) -> String {
             {
                 link = Link { scenario: design.clone(), at: None, ..link };
             }
+            link.scenario = state.with_hidden_edits(link.scenario);
+            link.view.extend(state.has_draft_error.then(|| DRAFT.to_owned()));
             link.view.extend(state.default_search().map(|_| SEARCH.to_owned()));
             link.view.extend(state.frame.reveals.then(|| link::REVEAL.to_owned()));
             link.view.extend(state.frame.is_lesson.then(|| link::LESSON.to_owned()));
             link.to_string()
         }
+    }
+}
+
+/// Sets [`State::has_draft_error`], also in the address that stands while a counterexample is shown.
+pub(crate) fn set_draft_error(state: &mut State, has_error: bool) {
+    state.has_draft_error = has_error;
+    if let Some(saved) = &state.bench.beside
+        && let Ok(mut link) = Link::read(&saved.address, CATALOGUE)
+    {
+        link.view.retain(|key| key != DRAFT);
+        link.view.extend(has_error.then(|| DRAFT.to_owned()));
+        let mut saved = SavedRun::clone(saved);
+        saved.address = link.to_string().into();
+        state.bench.beside = Some(Shared::new(saved));
     }
 }
 

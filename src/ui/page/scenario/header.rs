@@ -71,7 +71,7 @@ fn unstated_failure(app: &AppContext) -> Option<Html> {
 pub fn figure_notice(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let has_edits = [&player.run.scenario, &player.author].iter().any(|it| it.values.figure_edits().is_some());
-    html! { if has_edits { <Notice app={app.clone()} /> } }
+    html! { if has_edits || app.state.hidden_edits.is_some() { <Notice app={app.clone()} /> } }
 }
 
 /// The question, and what was changed. That takes the measures of two runs, so it is computed once.

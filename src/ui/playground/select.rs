@@ -21,7 +21,14 @@ pub fn Select(SelectProps { label, value, onchange, children }: &SelectProps) ->
         move || node.cast::<HtmlSelectElement>().iter().for_each(|select| select.set_value(&value))
     });
 
-    let onchange = onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    let shown = value.clone();
+    let onchange = onchange.reform(move |event: Event| {
+        let select: HtmlSelectElement = event.target_unchecked_into();
+        let chosen = select.value();
+        // The choice may change nothing, and then no render follows.
+        select.set_value(&shown);
+        chosen
+    });
     html! { <select class="field" ref={node} aria-label={label.clone()} {onchange}>{ children.clone() }</select> }
 }
 

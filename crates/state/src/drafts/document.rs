@@ -1,0 +1,145 @@
+//! The text in an editor, and which of its versions are kept.
+//!
+//! Only typing updates a draft in place. The text is kept first if a paste or a cut replaces any of it, if one edit
+//! replaces most of it, or if deletions in a row remove more than a few words. What the text says plays no part.
+//!
+//! `static/study/versions.js` has the same rule for the answers of the course.
+
+use super::{Drafts, Kind, Storage};
+
+/// How many characters, apart from white space, can be deleted in a row before the text is kept.
+pub(super) const DELETED_MAX: usize = 40;
+
+/// How an edit was made.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Input {
+    Typing,
+    /// A paste or a cut.
+    Clipboard,
+}
+
+#[derive(Clone)]
+pub struct Document {
+    text: String,
+    /// What is stored with the text: see [`Draft::link`](super::Draft::link).
+    link: String,
+    /// The text before the latest deletions in a row. `None` if it needs no keeping: it has been kept, or is an example.
+    undeleted: Option<String>,
+    /// How many characters those deletions have removed.
+    deleted: usize,
+    origin: Origin,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Origin {
+    /// An unedited example, which is never stored.
+    Example,
+    Own,
+    /// An edit, such as an undo, has led to the text of another draft. Typing on must not take that draft away.
+    OtherDraft,
+}
+
+impl Document {
+    /// Opens a text. Nothing is stored until it is edited or saved, and typing then continues the draft that has it.
+    pub fn new(link: String, text: String) -> Document {
+        Document { undeleted: Some(text.clone()), text, link, deleted: 0, origin: Origin::Own }
+    }
+
+    pub fn example(link: String, text: String) -> Document {
+        Document { undeleted: None, text, link, deleted: 0, origin: Origin::Example }
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    pub fn link(&self) -> &str {
+        &self.link
+    }
+
+    /// Stores the text, unless it is an unedited example.
+    pub fn save(&self, drafts: &mut Drafts<impl Storage>) {
+        if self.origin != Origin::Example {
+            drafts.save(&self.link, &self.text, None);
+        }
+    }
+
+    /// Takes a change of the settings, and stores it if the text is a draft.
+    pub fn change_settings(&mut self, drafts: &mut Drafts<impl Storage>, link: String) {
+        if link != self.link && drafts.find(Kind::of(&link), &self.text).is_some() {
+            drafts.save(&link, &self.text, None);
+        }
+        self.link = link;
+    }
+
+    /// Takes an edited text, and stores it.
+    pub fn edit(&mut self, drafts: &mut Drafts<impl Storage>, text: String, input: Input) {
+        if text == self.text {
+            return;
+        }
+
+        let change = Change::between(&self.text, &text);
+        let is_partial = !change.is_most();
+        self.deleted += change.removed;
+
+        let is_kept_whole = match self.origin {
+            Origin::Example => false,
+            Origin::Own => input == Input::Clipboard || !is_partial,
+            Origin::OtherDraft => true,
+        };
+        let kept = if is_kept_whole {
+            self.undeleted = None;
+            Some(self.text.clone())
+        } else {
+            self.undeleted.take_if(|_| self.deleted > DELETED_MAX)
+        };
+
+        // While storage refuses the version to keep, the draft is its best copy.
+        let mut is_superseded = self.origin != Origin::Example;
+        if let Some(kept) = kept.filter(|kept| !kept.trim().is_empty()) {
+            is_superseded &= drafts.keep(&self.link, &kept, is_partial) && kept != self.text;
+        }
+
+        let is_other_draft = drafts.find(Kind::of(&self.link), &text).is_some();
+        drafts.save(&self.link, &text, is_superseded.then_some(&self.text));
+        self.origin = if is_other_draft { Origin::OtherDraft } else { Origin::Own };
+        if change.inserted > 0 {
+            self.undeleted = Some(text.clone());
+            self.deleted = 0;
+        }
+        self.text = text;
+    }
+}
+
+/// Whether an edit has replaced more than half of a text.
+pub fn is_mostly_replaced(old: &str, new: &str) -> bool {
+    Change::between(old, new).is_most()
+}
+
+/// The size of an edit in characters, from its first difference to its last. White space is left out, so that indenting
+/// a block removes nothing.
+struct Change {
+    removed: usize,
+    inserted: usize,
+    unchanged: usize,
+}
+
+impl Change {
+    fn between(old: &str, new: &str) -> Change {
+        let old_count = visible(old).count();
+        let new_count = visible(new).count();
+        let start = visible(old).zip(visible(new)).take_while(|(old, new)| old == new).count();
+        let end = visible(old).rev().zip(visible(new).rev()).take_while(|(old, new)| old == new).count();
+        let unchanged = (start + end).min(old_count).min(new_count);
+        Change { removed: old_count - unchanged, inserted: new_count - unchanged, unchanged }
+    }
+
+    /// One Backspace never counts, however short the text is.
+    fn is_most(&self) -> bool {
+        self.removed > self.unchanged.max(1)
+    }
+}
+
+fn visible(text: &str) -> impl DoubleEndedIterator<Item = char> {
+    text.chars().filter(|character| !character.is_whitespace())
+}
