@@ -189,11 +189,19 @@ fn use_url_sync(state: &Shared<State>) {
         if has(|before, now| before.visits != now.visits) && !state.frame.embedded {
             *pending.borrow_mut() = None;
             environment::write_fragment(&address::of(state), true);
+        } else if has(is_figure_edited) {
+            // Only the URL keeps a figure's edits, so they are written at once.
+            environment::write_fragment(&address::of(state), false);
         } else if !(moved || is_searching(state)) || pending.borrow().is_none() {
             let delay_ms = if moved { URL_DELAY_SEEKING_MS } else { URL_DELAY_MS };
             write_url_debounced(pending.clone(), latest.clone(), environment::fragment(), delay_ms);
         }
     });
+}
+
+fn is_figure_edited(before: &State, now: &State) -> bool {
+    let [old, new] = [before, now].map(|state| state.bench.run.scenario.values.figure_edits());
+    old != new && before.links_opened == now.links_opened
 }
 
 /// A search reports its progress so often that the state is never stable.

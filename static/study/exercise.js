@@ -120,6 +120,10 @@ function keepAnswer({ key, title, starter, file }, link) {
     leaveLink();
     noteEdit();
   };
+  addEventListener("beforeunload", (event) => {
+    // A frame never stores anything, and must not hold up its host.
+    if (!isFramed && !find("#unsaved").hidden) event.preventDefault();
+  });
   find("#own-answer").onclick = showOwn;
   find("#reset").onclick = () => {
     save(replacing(record(), undefined));

@@ -101,7 +101,14 @@ test("the header reopens the draft that was edited last, with its switches", () 
     await address(page, /send-key=on/);
     const own = await text(page);
 
-    for (const open of [() => page.locator(".bar a[href='#1/own']:visible").first().click(), () => page.goto(`${site.url}course/`).then(() => page.goto(`${site.url}#1/own`))]) {
+    async function followHeader() {
+      await page.locator(".bar a[href='#1/own']:visible").first().click();
+    }
+    async function comeBack() {
+      await page.goto(`${site.url}course/`);
+      await page.goto(`${site.url}#1/own`);
+    }
+    for (const open of [followHeader, comeBack]) {
       await open();
       await address(page, /send-key=on/);
       await idle(page);
@@ -150,7 +157,7 @@ test("a seeded session of typing, pasting, cutting, links and reloads loses noth
         required.add(await text(page));
       },
       async paste(number) {
-        await this.replace(design(number));
+        await steps.replace(design(number));
         await titled(page, `Design ${number}`);
         await idle(page);
         links.push([await page.evaluate(() => location.hash), design(number)]);
