@@ -114,9 +114,10 @@ pub fn entries(app: &AppContext, drafts: &[Draft], open_text: &str) -> Html {
     }
 }
 
-/// Says so if storage has refused a draft.
+/// Says so if storage has refused a draft. The reader of an embed expects none to be kept.
 pub fn warning(app: &AppContext, class: &'static str) -> Html {
-    html! { if DRAFTS.with_borrow(Drafts::has_unsaved) { <p {class} role="alert">{ app.text(&UNSAVED) }</p> } }
+    let is_shown = DRAFTS.with_borrow(Drafts::has_unsaved) && !app.state.frame.embedded;
+    html! { if is_shown { <p {class} role="alert">{ app.text(&UNSAVED) }</p> } }
 }
 
 /// Its title, and when it was last edited.
