@@ -187,7 +187,10 @@ fn use_url_sync(state: &Shared<State>) {
         }
         // An iframe must not add to its host's history.
         if has(|before, now| before.visits != now.visits) && !state.frame.embedded {
-            *pending.borrow_mut() = None;
+            // Back must return to the latest step, whose address may still be waiting.
+            if let Some((_, before)) = pending.take().zip(before) {
+                environment::write_fragment(&address::of(&before), false);
+            }
             environment::write_fragment(&address::of(state), true);
         } else if has(is_figure_edited) {
             // Only the URL keeps a figure's edits, so they are written at once.

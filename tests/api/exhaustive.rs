@@ -116,7 +116,7 @@ structs! {
     [] scenario::story::BandSpan { node band event from to last_event }
     [] scenario::story::Story { is_detailed steps decisive cause faults note bands expiries arrows changes scores }
     [] state::PlayerState {
-        entry as_written author run axis suited_picture picture explained_at unfolded scene behind replay cursor glides ghost
+        entry as_written author run axis suited_picture picture explained_at unfolded scene behind replay cursor placed glides ghost
         before preview compared has_settings beside kept playing passes speed touched selection popover section sheet legend
         choosing range breaking history earlier warning took_micros expected
     }

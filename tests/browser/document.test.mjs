@@ -96,11 +96,12 @@ for (const [width, height] of [[360, 640], [390, 664], [680, 768], [1366, 768], 
   }
 }
 
-test("the page follows the playhead, but a link to an instant opens at step 1", () =>
+test("the page follows the playhead, and a link to a late step opens with that step in view", () =>
   visiting("1/raft-figure-8?t=100s", { viewport: { width: 390, height: 664 } }, async (page) => {
     const current = page.locator("#current-step");
-    assert.equal(await page.evaluate(() => scrollY), 0);
-    assert.ok(!(await isInWindow(current)));
+    await idle(page);
+    assert.ok((await page.evaluate(() => scrollY)) > 0);
+    assert.ok(await isInWindow(current));
 
     await press(page, "Home", "ArrowDown");
     await idle(page);

@@ -29,7 +29,7 @@ fn links_round_trip() {
     for listed in KNOWN.scenarios() {
         let link = Link::of_scenario(listed);
         let run = Run::of(listed.scenario());
-        for link in [Link::of(listed.scenario()), link.clone(), link.sharing(&run, Some(run.trace.end()))] {
+        for link in [Link::of(listed.scenario()), link.clone(), link.sharing(&run, Some(run.trace.end().into()))] {
             let text = link.fragment();
             let read = Link::read(&text, KNOWN).unwrap_or_else(|bad| panic!("{text}: {}", bad.sentence()));
             assert_eq!(read.scenario, listed.scenario(), "{text}");

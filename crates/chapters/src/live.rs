@@ -6,7 +6,7 @@ use faultline_check::Verdict;
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::Read;
 use faultline_scenario::run::Run;
@@ -394,7 +394,7 @@ pub fn check_task(task: Search, barred: &[&str], link: &str, catalogue: Catalogu
         }
         (None, None) => detail,
     };
-    let link = link.sharing(&run, Some(run.trace.event(at).at)).to_string();
+    let link = link.sharing(&run, Some(Position::of(&run.trace, at))).to_string();
     Ok(Outcome {
         broken: solved,
         headline,

@@ -7,7 +7,7 @@ use super::{Failure, counterexample, verdicts};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_search::Search as _;
 use faultline_search::default_search::{DefaultSearchReport, KindCoverage, Request, STEPS_DEFAULT, Search, Status};
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ pub(super) fn default_request(link: &Link, properties: &[&str]) -> Result<Reques
 pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Result<Request, Failure> {
     Ok(Request {
         // A URL copied from the page carries the playhead as `t=`, which is not meant to limit the search.
-        from: link.at.filter(|_| options.from.is_some()),
+        from: link.at.filter(|_| options.from.is_some()).and_then(Position::last_complete_instant),
         steps_max: options.steps.unwrap_or(STEPS_DEFAULT),
         keeps_going: options.keeps_going,
         ..default_request(link, properties)?

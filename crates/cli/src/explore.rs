@@ -12,7 +12,7 @@ use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_search::default_search::{Request, STEPS_DEFAULT};
 use faultline_search::fault_injection::{
     BY_ORDER, Budget, Counterexample, FAULTS_IN_ALL_MAX, Progress, Search, SearchParameters, SearchStatus,
@@ -188,7 +188,8 @@ impl<'a> Options<'a> {
 
     fn request(&self, catalogue: Catalogue) -> Result<SearchParameters, Failure> {
         let Link { scenario, at, .. } = self.link(catalogue)?;
-        let mut parameters = SearchParameters { from: at, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
+        let from = at.and_then(Position::last_complete_instant);
+        let mut parameters = SearchParameters { from, aim: StopCondition::Each, ..SearchParameters::of(scenario) };
         if !self.properties.is_empty() {
             parameters.properties =
                 self.properties.iter().map(|id| property(&parameters.scenario, id)).collect::<Result<_, _>>()?;

@@ -5,7 +5,7 @@ use super::{FINE, Failure, help};
 use clap::Command;
 use faultline_export::json::text;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_scenario::next::{Endings, Group, Next};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
@@ -32,14 +32,14 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
         ));
     }
     let run = Run::of(link.scenario);
-    let event = run.trace.event_at(link.at.unwrap_or(Instant::START));
+    let event = link.at.unwrap_or(Instant::START.into()).event(&run.trace);
     let Next { prospects: possible_events, left_out } = Next::after(&run, event).unwrap_or_default();
     let mut endings = Endings::new(&run, &possible_events);
     while !endings.advance(u32::MAX) {}
     for ((possible, end), number) in possible_events.iter().zip(endings.known()).zip(1..) {
         let mut scenario: Scenario = run.scenario.clone();
         scenario.faults.extend(possible.fault.clone());
-        let link = Link { at: Some(run.trace.event(event).at), ..Link::of(scenario) };
+        let link = Link { at: Some(Position::of(&run.trace, event)), ..Link::of(scenario) };
         // Scripts rely on the name in JSON.
         let (group, label) = match possible.group {
             Group::UnderWay => ("under way", "in flight"),

@@ -310,6 +310,12 @@ fn a_closed_pipe_is_not_an_error() {
 }
 
 #[test]
+fn next_starts_at_one_of_several_events_at_an_instant() {
+    let [first, last] = ["1/errand?t=0ms*1", "1/errand?t=0ms"].map(|link| cli(&["next", link]).1);
+    assert!(first.contains("t=0ms*1") && !last.contains("t=0ms*"), "{first}{last}");
+}
+
+#[test]
 fn next_lists_possible_events_with_a_link_to_each() {
     let (code, out, err) = cli(&["next", "1/errand?t=0ms", "--json"]);
     assert_eq!((code, err.as_str()), (FINE, ""));

@@ -7,7 +7,7 @@ use crate::watch::{Record, Tape, Watch};
 use faultline_check::{Property, PropertyKind, Verdict};
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::Breach;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_scenario::run::{Digest, Run};
 use faultline_scenario::window::long_enough;
 use faultline_sim::disk::STALL;
@@ -34,6 +34,8 @@ pub struct Found {
     /// The violating event.
     pub at: EventIndex,
     pub instant: Instant,
+    /// The same event, as a link names it.
+    position: Position,
     pub why: Text,
     pub digest: Digest,
 }
@@ -53,7 +55,8 @@ impl Found {
         let triggered = run.trace.struck.iter().skip(run.scenario.faults.len() - added.len()).flatten();
         let begins = triggered.min().map(|step| run.trace.steps[*step as usize].at);
 
-        Some(Found { property, added, begins, at, instant, why, digest: run.digest, scenario: run.scenario })
+        let position = Position::of(&run.trace, at);
+        Some(Found { property, added, begins, at, instant, position, why, digest: run.digest, scenario: run.scenario })
     }
 
     /// Whether it is an untimed interleaving.
@@ -63,7 +66,7 @@ impl Found {
 
     /// Its link, paused at the violation.
     pub fn link(&self) -> Link {
-        Link { at: Some(self.instant), digest: Some(self.digest.short()), ..Link::of(self.scenario.clone()) }
+        Link { at: Some(self.position), digest: Some(self.digest.short()), ..Link::of(self.scenario.clone()) }
     }
 }
 

@@ -131,7 +131,7 @@ impl Action {
                 | Action::Reach { .. }
                 | Action::Play
                 | Action::Shown(_)
-                | Action::Live(live::Command::Reach(_))
+                | Action::Live(live::Command::Reach(_) | live::Command::StopAt(_))
         )
     }
 }

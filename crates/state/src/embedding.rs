@@ -1,8 +1,7 @@
 //! Commands from an embed's host page.
 
 use super::{Route, State, Theme, address, words};
-use faultline_scenario::link::{Diagram, Link, Range};
-use faultline_sim::time::Instant;
+use faultline_scenario::link::{Diagram, Link, Position, Range};
 use faultline_sim::trace::EventIndex;
 
 /// A command from the host page.
@@ -13,8 +12,7 @@ pub enum Order {
     /// Resumes playback, or plays a time range.
     Play(Range),
     Pause,
-    Seek(Instant),
-    /// Seeks to an event; several may share an instant.
+    Seek(Position),
     SeekEvent(EventIndex),
     /// Opens another link.
     Load(String),
@@ -45,8 +43,9 @@ impl State {
             Order::Play(range) => self.play(*range),
             Order::Pause => self.bench.pause(),
             Order::Seek(at) => {
-                self.bench.run_to(Some(*at));
-                self.obey(&Order::SeekEvent(self.bench.run.trace.event_at(*at)));
+                self.bench.run_to(Some(at.instant));
+                self.obey(&Order::SeekEvent(at.event(&self.bench.run.trace)));
+                self.bench.placed = Some(*at);
             }
             Order::SeekEvent(event) => {
                 self.bench.touch();
@@ -86,7 +85,7 @@ impl State {
         self.bench.playing = false;
         self.bench.range = link.play.unwrap_or_default();
         if let Some(at) = link.at {
-            self.bench.seek(self.bench.run.trace.event_at(at));
+            self.bench.pause_at(at);
         }
     }
 }

@@ -10,7 +10,7 @@ use faultline_picture::axis::{Axis, Scale};
 use faultline_picture::thumbnail::Thumbnail;
 use faultline_protocol::Protocol;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::{self, Diagram};
+use faultline_scenario::link::{self, Diagram, Position};
 use faultline_scenario::next::Before;
 use faultline_scenario::outline::Outline;
 use faultline_scenario::replay::Replay;
@@ -88,6 +88,9 @@ pub struct PlayerState {
     pub replay: Shared<RefCell<Replay>>,
     /// The event at the playhead.
     pub cursor: EventIndex,
+    /// Where a link, a host page or Live's clock has put the playhead, until it moves. That may be between two events, or
+    /// beyond the end of a partial run.
+    pub placed: Option<Position>,
     /// Whether to animate the seek, as for one that the host page requests.
     pub glides: bool,
     /// Always `None`: see [`PlayerState::before`].
@@ -162,6 +165,7 @@ impl PlayerState {
             replay: Shared::new(RefCell::default()),
             run,
             cursor: 0,
+            placed: None,
             glides: false,
             ghost: None,
             before: None,
@@ -224,6 +228,7 @@ impl PlayerState {
     fn move_playhead(&mut self, event: EventIndex, nearby_scene: impl FnOnce(&PlayerState) -> Option<Scene>) {
         let event = event.min(self.run.len().saturating_sub(1));
         self.glides = false;
+        self.placed = None;
         if event == self.cursor && self.scene.event == event {
             return;
         }
@@ -235,6 +240,13 @@ impl PlayerState {
         if let Some(scene) = nearby_scene.or_else(|| (!fits).then(|| self.run.sketch(event))) {
             self.scene = Shared::new(scene);
         }
+    }
+
+    /// Pauses at a position.
+    pub(crate) fn pause_at(&mut self, position: Position) {
+        self.pause();
+        self.seek(position.event(&self.run.trace));
+        self.placed = Some(position);
     }
 
     /// Moves the playhead with an animation.
@@ -312,6 +324,19 @@ impl PlayerState {
         self.run.trace.event(self.cursor).at
     }
 
+    /// The playhead, as a link names it. Only Live draws the time between two events.
+    pub fn position(&self) -> Position {
+        let placed = self.placed.filter(|_| self.is_live() || partial_run::is_begun(&self.run));
+        placed.unwrap_or_else(|| Position::of(&self.run.trace, self.cursor))
+    }
+
+    /// Whether the user has stopped the run somewhere, as opposed to letting it play to its end.
+    pub fn is_paused(&self) -> bool {
+        let is_at_end = self.playback_state().at_end && self.is_played();
+        let has_finished = is_at_end && (self.is_live() || self.cursor == self.resting_event());
+        self.touched && !self.playing && !has_finished
+    }
+
     /// Compares the run with the same seed and faults under another protocol; `None` ends the comparison.
     pub fn compare_with(&mut self, protocol: Option<&'static dyn Protocol>) {
         let protocol = protocol.filter(|_| !self.is_sandbox());
@@ -336,7 +361,9 @@ impl PlayerState {
     pub fn complete(&mut self, whole: Shared<Run>, took_micros: u64) {
         let cursor = self.cursor;
         self.replace_run(whole);
-        if self.touched || self.playing {
+        if let Some(position) = self.placed.filter(|_| !self.playing) {
+            self.pause_at(position);
+        } else if self.touched || self.playing {
             self.seek(cursor);
         } else {
             self.rest();

@@ -61,6 +61,7 @@ impl State {
             Action::Reach { event, .. } => !player.playing || *event == player.cursor,
             Action::Play => player.playing,
             Action::Pause => !player.playing,
+            Action::Live(live::Command::StopAt(_)) => player.playing,
             Action::Preview(None) => player.preview.is_none(),
             Action::Leave => player.popover.is_none() && player.preview.is_none(),
             Action::Select(selection) => player.selection == *selection,

@@ -323,7 +323,7 @@ fn a_bare_frame_stays_bare_and_reports_links_to_the_whole_page() {
     let led = after(&frame("1/2pc-all-yes?embed=1&only=panel"), load);
     let led = after(&led, Action::Obey(Rc::new(Order::SeekEvent(2))));
     assert_eq!((led.frame.only, led.bench.cursor), (Some(Picture::Panel), 2));
-    assert_eq!(address::here(&led), "1/3pc-all-yes?t=0ms");
+    assert_eq!(address::here(&led), "1/3pc-all-yes?t=0ms*3");
     assert_eq!(page("1/2pc-all-yes?only=panel").frame.only, None);
 }
 

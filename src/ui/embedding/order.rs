@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 /// The protocol version, which every message carries as `faultline`.
 pub const VERSION: f64 = 1.0;
 
-/// The maximum length of a time string: `1000000s` and some slack.
+/// The maximum length of a time string: `999999.999999s*10000` and some slack.
 const TIME_LENGTH_MAX: u32 = 24;
 
 pub fn read(data: &JsValue) -> Option<Order> {
@@ -24,7 +24,7 @@ pub fn read(data: &JsValue) -> Option<Order> {
         "play" => Order::Play(range(data)?),
         "poster" => Order::Poster,
         "pause" => Order::Pause,
-        "seek" => Order::Seek(instant(data, "to")??),
+        "seek" => Order::Seek(text(data, "to", TIME_LENGTH_MAX)?.parse().ok()?),
         "step" => Order::SeekEvent(event(data)?),
         "load" => Order::Load(text(data, "link", BYTES_MAX as u32)?),
         "return" => Order::Return(text(data, "link", BYTES_MAX as u32)?),

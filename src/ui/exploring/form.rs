@@ -5,7 +5,7 @@ use super::strip::strip_request;
 use crate::ui::context::{AppContext, AppProps};
 use faultline_check::state_space::TimerRule;
 use faultline_scenario::Scenario;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_search::fault_injection::{BY_ORDER, SearchRequest};
 use faultline_search::load_test::{LoadTest, REQUESTS_MAX};
 use faultline_search::model_check;
@@ -51,8 +51,9 @@ const SEEDS: u32 = 1_000;
 /// The exhaustive search of the run on the screen: any safety property, crashes and dropped messages, and only after the
 /// playhead if wanted. Random walks come first where they suit.
 pub fn asked(player: &PlayerState, from_here: bool) -> SubmittedTask {
-    let from = (from_here && player.cursor > 0).then(|| player.at());
-    let link = Link { at: from, ..Link::of(own_run(player).0.scenario.clone()) };
+    let at = from_here.then(|| player.position());
+    let from = at.and_then(Position::last_complete_instant);
+    let link = Link { at, ..Link::of(own_run(player).0.scenario.clone()) };
     let request = SearchRequest { walks_first: true, ..SearchRequest::of(&link) };
     SubmittedTask { from, ..SubmittedTask::about(player, |_| Task::SearchFaults(request)) }
 }

@@ -53,7 +53,8 @@ pub fn Explore(AppProps { app }: &AppProps) -> Html {
 fn actions(app: &AppContext) -> Html {
     let player = &app.state.bench;
     let whole = start_search(app, |player| SubmittedTask::default_search(player, None));
-    let from_playhead = start_search(app, |player| SubmittedTask::default_search(player, Some(player.at())));
+    let from_playhead =
+        start_search(app, |player| SubmittedTask::default_search(player, player.position().last_complete_instant()));
     let stop = app.dispatcher.on(|_: MouseEvent| Action::Explore(Command::Stop));
     let at = instant(player.at());
     let is_untimed = player.run.scenario.schedule.is_some();

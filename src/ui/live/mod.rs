@@ -300,7 +300,7 @@ impl Live {
         if !self.is_running(app) {
             self.frame = None;
             self.previous_ms = None;
-            if let Some(action) = self.playback.catch_up() {
+            if let Some(action) = self.playback.catch_up(&app.state.bench) {
                 app.dispatcher.emit(action);
             }
         } else if self.frame.is_none() {

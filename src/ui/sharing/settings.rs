@@ -11,7 +11,6 @@ use faultline_figure::subject::suited_to;
 use faultline_scenario::link::{self, Diagram, Link, Range};
 use faultline_scenario::run::Run;
 use faultline_sim::time::Instant;
-use faultline_state::player::PlaybackState;
 use faultline_state::{Frame, Section, State, Theme, address};
 use faultline_text::say;
 use faultline_text::{Language, Text};
@@ -69,10 +68,9 @@ pub struct Settings {
 }
 
 impl Settings {
-    /// The defaults. If the user has paused mid-run, the link opens at that position. Live replays from the start.
+    /// The defaults. If the user has paused the run, the link opens at that position.
     pub fn new(state: &State) -> Settings {
         let player = &state.bench;
-        let PlaybackState { playing, at_start, at_end } = player.playback_state();
         let range = player.range;
         let written = |instant: Option<Instant>| instant.map_or_else(String::new, |instant| instant.to_string());
         let mut image = image_frame();
@@ -80,7 +78,7 @@ impl Settings {
         image.has_qr_code &= !has_code(state);
         Settings {
             format: Format::Link,
-            from_here: player.touched && !playing && !at_start && !at_end && !player.is_live(),
+            from_here: player.is_paused(),
             whole: false,
             from: written(range.from),
             to: written(range.to),

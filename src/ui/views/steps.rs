@@ -51,7 +51,7 @@ pub fn StepsView(AppProps { app }: &AppProps) -> Html {
     let size = use_size(&container);
     let (width, height) = size.unzip();
     let height = height.filter(|_| !app.state.is_figure_whole());
-    use_page_following(app);
+    use_page_following(app, size.is_some());
 
     let key = (player.run.clone(), player.unfolded.clone(), width, app.language());
     let drawn = use_memo(key, |(run, _, width, language)| {

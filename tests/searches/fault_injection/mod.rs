@@ -27,7 +27,7 @@ pub fn parameters(link: &str, property: &str, faults: &str, at_most: u8) -> Sear
     let scenario = link.scenario;
     let topology = scenario.protocol.topology(&scenario.values);
     let budget = Budget::read(faults, Some(at_most), scenario.protocol, &topology);
-    let mut parameters = SearchParameters { from: link.at, ..SearchParameters::of(scenario) };
+    let mut parameters = SearchParameters { from: link.at.map(|at| at.instant), ..SearchParameters::of(scenario) };
     parameters.budget = budget.unwrap_or_else(|bad| panic!("{}", bad.sentence()));
     if !property.is_empty() {
         parameters.properties = vec![parameters.scenario.property(property).unwrap()];

@@ -44,7 +44,7 @@ fn a_counterexample_is_described_and_opens_with_its_faults_listed() {
     let opened = found.opening(KNOWN).expect("a valid link");
     assert_eq!(opened.view, ["faults"]);
     let run = Run::of(opened.scenario);
-    assert_eq!(opened.at, Some(run.trace.event(found.at).at));
+    assert_eq!(opened.at.map(|at| at.event(&run.trace)), Some(found.at));
     assert_eq!(opened.digest, Some(run.digest.short()));
 }
 

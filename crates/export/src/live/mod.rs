@@ -35,7 +35,8 @@ impl<'a> Live<'a> {
     pub fn of(export: &'a Framed<'a>) -> Live<'a> {
         let run = export.run;
         let can_continue = run.scenario.values.is_sandbox() && run.ending == Ending::Horizon;
-        let latest = export.link.at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
+        let paused_at = export.link.at.map(|at| at.instant);
+        let latest = paused_at.max(export.link.play.and_then(|range| range.to)).unwrap_or(Instant::START);
         let continued = can_continue.then(|| horizon::run_beyond(run.scenario.clone(), latest));
         let continued = continued.filter(|continued| continued.len() > run.len());
 
@@ -43,7 +44,10 @@ impl<'a> Live<'a> {
     }
 
     pub fn still(&self, width: f64) -> String {
-        self.figure(width).still(self.still_ms())
+        let position_ms = self.still_ms();
+        let trace = &self.run().trace;
+        let at = self.export.link.at.unwrap_or_else(|| self.pace.instant_at(position_ms).into());
+        self.figure(width).still(at.event(trace), position_ms)
     }
 
     pub fn animated(&self) -> Result<String, Text> {
@@ -92,10 +96,12 @@ impl<'a> Live<'a> {
             return self.pace.midpoint(self.position_of(self.decisive()).max(self.start_ms()).min(self.end_ms()));
         };
 
-        // At the instant of an event, its messages still cover their sender.
+        // At the instant of an event, its messages still cover their sender. But no time passes before the instant's last event.
         let trace = &self.run().trace;
-        let position_ms = self.pace.position_of(at);
-        if trace.event(trace.event_at(at)).at == at { self.pace.midpoint(position_ms) } else { position_ms }
+        let position_ms = self.pace.position_of(at.instant);
+        let last = trace.event_at(at.instant);
+        let ends_instant = at.event(trace) == last && trace.event(last).at == at.instant;
+        if ends_instant { self.pace.midpoint(position_ms) } else { position_ms }
     }
 
     fn start_ms(&self) -> f64 {

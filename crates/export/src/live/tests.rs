@@ -24,6 +24,13 @@ fn a_still_shows_a_violation_only_once_it_has_happened() {
 }
 
 #[test]
+fn a_still_shows_one_of_several_events_at_an_instant() {
+    let has_crash =
+        |at| written(&format!("1/2pc-coordinator-dies?picture=live&t={at}"), Form::Picture).contains("crashes");
+    assert!(has_crash("3.5ms") && !has_crash("3.5ms*1"));
+}
+
+#[test]
 fn an_election_is_a_small_animation_with_moving_messages_and_timers() {
     let svg = written(ELECTION, Form::Animation);
     for part in ["{transform:translate(", "{stroke-dashoffset:", "prefers-reduced-motion", "prefers-color-scheme"] {

@@ -2,6 +2,7 @@
 //! `docs/reference/links.md` is the reference.
 
 mod beside;
+mod position;
 mod read;
 mod sanitize;
 #[cfg(test)]
@@ -18,6 +19,7 @@ use faultline_sim::fault::Fault;
 use faultline_sim::time::Instant;
 use faultline_text::say;
 use faultline_text::{Language, Text};
+pub use position::Position;
 pub use sanitize::{follows, is_invisible};
 use std::fmt;
 
@@ -130,8 +132,8 @@ pub struct Link {
     /// same protocol.
     #[doc(alias = "scenario_spec")]
     pub entry: Option<&'static ScenarioSpec>,
-    /// Opens paused at this instant.
-    pub at: Option<Instant>,
+    /// Opens paused here.
+    pub at: Option<Position>,
     pub play: Option<Range>,
     /// The open sections of the page. Unknown names are ignored.
     pub view: Vec<String>,
@@ -200,7 +202,7 @@ impl Link {
     }
 
     /// The link to share. It carries the digest and the current model version, so that a different replay is detected.
-    pub fn sharing(self, run: &Run, at: Option<Instant>) -> Link {
+    pub fn sharing(self, run: &Run, at: Option<Position>) -> Link {
         let mut scenario = run.scenario.clone();
         scenario.version = scenario.protocol.version();
         Link { scenario, at, digest: Some(run.digest.short()), note: None, ..self }

@@ -2,8 +2,8 @@
 
 use super::sanitize::Sanitized;
 use super::{
-    BYTES_MAX, Diagram, FIGURE_EDITS, KEYS, Link, Picture, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX, Theme,
-    VERSION, beside, faults_of,
+    BYTES_MAX, Diagram, FIGURE_EDITS, KEYS, Link, Picture, Position, REVEAL, Range, SECTION_BYTES_MAX, SECTIONS_MAX,
+    Theme, VERSION, beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
 use crate::catalogue::Catalogue;
@@ -237,7 +237,7 @@ fn read_option(
     match key.text() {
         "seed" => link.scenario.seed = value.number(0, u64::MAX)?,
         "until" => link.scenario.until = value.time()?,
-        "t" => link.at = Some(value.time()?),
+        "t" => link.at = Some(Position::read(value)?),
         "play" => link.play = Some(read_range(value)?),
         "view" => link.view.extend(read_sections(value)?),
         REVEAL => link.view.extend(one_of(value, &[("1", Some(REVEAL)), ("0", None)])?.map(str::to_owned)),

@@ -218,11 +218,11 @@ fn a_link_from_an_older_model_opens_with_a_warning() {
     assert_eq!(link.to_string(), "1/errand?model=1&digest=00000000");
     let run = Run::of(link.scenario.clone());
     assert!(link.digest.and_then(|digest| mismatch(digest, run.digest)).is_some());
-    let shared = link.sharing(&run, Some(Instant::from_micros(4_000)));
+    let shared = link.sharing(&run, Some(Instant::from_micros(4_000).into()));
     assert_eq!(shared.warning(), None);
     assert_eq!(shared.digest.and_then(|digest| mismatch(digest, run.digest)), None);
     let again = read(&shared.to_string());
-    assert_eq!((again.digest, again.at), (Some(run.digest.short()), Some(Instant::from_micros(4_000))));
+    assert_eq!((again.digest, again.at), (Some(run.digest.short()), Some(Instant::from_micros(4_000).into())));
     assert!(run.digest.to_string().starts_with(&format!("{:08x}", run.digest.short())));
 }
 
@@ -264,7 +264,7 @@ fn link() -> impl Strategy<Value = Link> {
                 });
                 Link {
                     entry,
-                    at,
+                    at: at.map(Position::from),
                     play,
                     view,
                     compare: if flags[0] { vec![&Errand] } else { Vec::new() },

@@ -27,6 +27,8 @@ mod read;
 pub(super) mod tests;
 mod write;
 
+pub(crate) use read::ordinal;
+
 pub use order::ACTIONS;
 
 pub(crate) use write::qualified_kind;

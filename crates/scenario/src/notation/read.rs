@@ -295,7 +295,7 @@ impl Notation<'_> {
 }
 
 /// Splits off an ordinal such as `*2`. The default is 1.
-pub(super) fn ordinal(slice: InputSlice) -> Read<(InputSlice, u32)> {
+pub(crate) fn ordinal(slice: InputSlice) -> Read<(InputSlice, u32)> {
     match slice.split_last('*') {
         Some((rest, ordinal)) => Ok((rest, ordinal.number(1, u64::from(u32::MAX))? as u32)),
         None => Ok((slice, 1)),

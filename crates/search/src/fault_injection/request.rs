@@ -6,7 +6,7 @@ use crate::searchable;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
-use faultline_scenario::link::Link;
+use faultline_scenario::link::{Link, Position};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::parsing::{InputSlice, Read, listed};
 use faultline_scenario::program::{Warning, unreached_lines};
@@ -60,7 +60,7 @@ impl SearchRequest {
     pub fn parameters(&self, catalogue: Catalogue) -> Read<SearchParameters> {
         let link = timed(&self.link, catalogue)?;
         let mut parameters = SearchParameters {
-            from: link.at,
+            from: link.at.and_then(Position::last_complete_instant),
             aim: self.aim,
             bounds: self.bounds,
             ..SearchParameters::of(link.scenario)

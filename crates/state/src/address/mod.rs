@@ -1,6 +1,8 @@
 //! Routing: conversion between the URL fragment and the app state.
 
 mod comparison;
+#[cfg(test)]
+mod tests;
 
 use super::exploring::design;
 use super::exploring::inquiry::{self, SubmittedTask};
@@ -15,6 +17,7 @@ use faultline_scenario::live::Guide;
 use faultline_scenario::parsing::ParseError;
 use faultline_scenario::run::Run;
 use faultline_shop::Design;
+use faultline_sim::time::Instant;
 use faultline_text::{Language, Text};
 use std::rc::Rc;
 
@@ -332,7 +335,7 @@ fn open(state: &mut State, mut link: Link) {
     player.warning = warning.or_else(|| whole.and_then(|digest| link::mismatch(digest, player.run.digest)));
     player.section = section_of(&link, &player.run);
     player.range = link.play.unwrap_or_default();
-    player.run_to(link.at.max(player.range.from).max(player.range.to));
+    player.run_to(latest_instant(&link));
     player.compare_with(link.compare.first().copied());
     player.compare_settings(link.beside.take());
     if opens_comparison && player.compared.is_some() {
@@ -352,11 +355,7 @@ fn open(state: &mut State, mut link: Link) {
             state.bench.touched = true;
             state.bench.seek(state.bench.outline().steps.first().copied().unwrap_or(0));
         }
-        Some(at) => {
-            let event = state.bench.run.trace.event_at(at);
-            state.bench.touched = true;
-            state.bench.seek(event);
-        }
+        Some(at) => state.bench.pause_at(at),
         None => begin(state),
     }
     state.bench.history.is_demonstration = opens_in_first_try(state, &link);
@@ -372,6 +371,12 @@ fn open(state: &mut State, mut link: Link) {
     }
 }
 
+/// The latest instant that a link names.
+fn latest_instant(link: &Link) -> Option<Instant> {
+    let range = link.play.unwrap_or_default();
+    link.at.map(|at| at.instant).max(range.from).max(range.to)
+}
+
 /// A page opens an untouched sandbox in its first try. An embed has its free controls, unless it asks for the tries.
 fn opens_in_first_try(state: &State, link: &Link) -> bool {
     let has_view = |wanted| link.view.iter().any(|key| key == wanted);
@@ -379,11 +384,7 @@ fn opens_in_first_try(state: &State, link: &Link) -> bool {
     let is_untouched = Guide::start(&link.scenario, 0).is_some_and(|guide| guide.leads(&state.bench.run))
         && link.scenario.values.figure_edits().is_none()
         && link.scenario.origin.is_some_and(|origin| origin.scenario().seed == link.scenario.seed);
-    is_wanted
-        && is_untouched
-        && link.at.or(link.play.and_then(|range| range.from.or(range.to))).is_none()
-        && state.bench.is_live()
-        && !state.tries().is_empty()
+    is_wanted && is_untouched && latest_instant(link).is_none() && state.bench.is_live() && !state.tries().is_empty()
 }
 
 /// The link of a sandbox as it was opened, while it shows its first try.
@@ -397,12 +398,12 @@ fn seek_embed(state: &mut State, link: &Link) {
     let player = &mut state.bench;
     player.touch();
     player.range = link.play.unwrap_or_default();
-    player.run_to(link.at.max(player.range.from).max(player.range.to));
+    player.run_to(latest_instant(link));
     player.section = section_of(link, &player.run);
     match link.at {
         Some(at) => {
-            player.playing = false;
-            player.glide(player.run.trace.event_at(at));
+            player.pause_at(at);
+            player.glides = true;
         }
         None => begin(state),
     }
@@ -439,7 +440,7 @@ pub fn of(state: &State) -> String {
                 return link.to_string();
             }
             let paused = player.touched && !player.playing;
-            let at = paused.then(|| player.at()).filter(|_| player.cursor > 0);
+            let at = paused.then(|| player.position());
             let mut link = Link { at, ..link_of(state) };
             // A sandbox that has only kept running keeps its plain address.
             if player.is_endless() && at.is_none() && !player.history.is_edited() {
@@ -502,25 +503,25 @@ fn link_of(state: &State) -> Link {
     link
 }
 
-/// The link reported to the host page: the current run and time, without embed flags.
+/// The link reported to the host page: the current run and position, without embed flags.
 pub fn here(state: &State) -> String {
     if state.place != Route::Scenario {
         return of(state);
     }
-    Link { at: Some(state.bench.at()), ..link_of(state).unframed() }.to_string()
+    Link { at: Some(state.bench.position()), ..link_of(state).unframed() }.to_string()
 }
 
 /// The link from an embed to the full page. It names the language unless that is the browser's `usual` one.
 pub fn full_page_link(state: &State, usual: Language) -> String {
-    let at = state.bench.touched.then(|| state.bench.at());
+    let at = state.bench.touched.then(|| state.bench.position());
     let language = Some(state.language).filter(|language| *language != usual);
     let link = Link { language, ..link_of(state).unframed() };
     link.sharing(&state.bench.run, at).fragment()
 }
 
-/// The link to share, with the run's digest and optionally the current time.
+/// The link to share, with the run's digest and optionally the playhead's position.
 pub fn to_share(state: &State, from_here: bool) -> Link {
-    let at = from_here.then(|| state.bench.at());
+    let at = from_here.then(|| state.bench.position());
     let mut link = Link { picture: Some(state.chosen_diagram()), ..link_of(state) };
 
     // The recipient gets the same verdicts by running the same search. A counterexample, or its replay under a fix, is

@@ -28,6 +28,8 @@ use faultline_text::Text;
 pub enum Command {
     /// Playback or the scrubber has reached an event.
     Reach(EventIndex),
+    /// The clock of a paused run shows this time, which is usually between two events.
+    StopAt(Instant),
     /// Plays on from the playhead.
     Resume,
     /// The playhead is usually between two events, so the input brings its time.
@@ -50,6 +52,7 @@ pub(crate) fn act(state: &mut State, command: Command) {
             state.bench.seek(event);
             state.bench.keep_running();
         }
+        Command::StopAt(now) => state.bench.pause_at(now.into()),
         Command::Resume => state.bench.playing = true,
         Command::Input { input, now } => apply(state, &input, now),
         Command::Demonstrate { input, now } => demonstrate(state, &input, now),

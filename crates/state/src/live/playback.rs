@@ -49,7 +49,7 @@ impl Playback {
     pub fn new(player: &PlayerState) -> Playback {
         let run = player.run.clone();
         let pace = Pace::of(&run);
-        let position_ms = pace.position_of(start_of_event(player));
+        let position_ms = pace.position_of(known_time(player));
         let furthest_ms = pace.position_of(run.trace.event(last_fault(&run)).at);
 
         let mut observer = Observer::default();
@@ -76,7 +76,8 @@ impl Playback {
     /// Catches up with the player. The playhead keeps its time if that belongs to the player's event.
     pub fn follow(&mut self, player: &PlayerState) {
         let now = self.now();
-        let keeps_time = player.run.trace.event_at(now) == player.cursor;
+        let is_placed_elsewhere = player.placed.is_some_and(|placed| placed.instant != now);
+        let keeps_time = player.run.trace.event_at(now) == player.cursor && !is_placed_elsewhere;
 
         if self.run != player.run {
             let guide = self.guide.take().filter(|guide| guide.leads(&player.run));
@@ -91,7 +92,7 @@ impl Playback {
             self.event = player.cursor;
             (self.moment, self.toolbar) = observe(&mut self.observer, &self.run, self.event);
             if !keeps_time {
-                self.position_ms = self.pace.position_of(start_of_event(player));
+                self.position_ms = self.pace.position_of(known_time(player));
             }
         }
     }
@@ -141,8 +142,15 @@ impl Playback {
         (event != self.event).then_some(Action::Live(Command::Reach(event)))
     }
 
-    /// Reports the events that [`Playback::advance`] has held back, for when the clock stops.
-    pub fn catch_up(&self) -> Option<Action> {
+    /// For when the clock stops. Reports the events that [`Playback::advance`] has held back, and the time of a pause.
+    pub fn catch_up(&self, player: &PlayerState) -> Option<Action> {
+        if !player.playing {
+            // The conversion between times and positions rounds, so either may show that nothing has moved.
+            let known = known_time(player);
+            let is_known = known == self.now() || self.pace.position_of(known) == self.position_ms;
+            return (!is_known).then(|| Action::Live(Command::StopAt(self.now())));
+        }
+
         let trace = &self.run.trace;
         let event = trace.event_at(self.now());
         (trace.event(event).at > trace.event(self.event).at).then_some(Action::Live(Command::Reach(event)))
@@ -301,8 +309,12 @@ impl Playback {
     }
 }
 
-/// The time of the player's event. A sandbox opens at the end of its warm-up, which may be long after its last event.
-fn start_of_event(player: &PlayerState) -> Instant {
+/// The time as the player knows it. A sandbox opens at the end of its warm-up, which may be long after its last event.
+fn known_time(player: &PlayerState) -> Instant {
+    if let Some(placed) = player.placed {
+        return placed.instant;
+    }
+
     let warmed_up = player.run.scenario.warmed_up();
     if player.run.trace.event_at(warmed_up) == player.cursor { warmed_up } else { player.at() }
 }

@@ -148,6 +148,27 @@ fn a_sandbox_is_never_searched_and_a_read_only_one_takes_no_input() {
 }
 
 #[test]
+fn a_paused_sandbox_is_shared_at_the_time_on_its_clock() {
+    let mut page = Page::open("1/raft-sandbox?view=controls");
+    page.watch(3).press(0).watch(1);
+    assert!(!page.state.bench.is_paused());
+
+    page.playback.advance(&page.state.bench, 130.0).map(|action| page.act(action));
+    page.act(Action::Pause);
+    page.playback.catch_up(&page.state.bench).map(|action| page.act(action));
+    let now = page.playback.now();
+    assert!(now > page.state.bench.at() && page.state.bench.is_paused());
+    assert!(page.playback.catch_up(&page.state.bench).is_none());
+
+    for link in [address::of(&page.state), address::to_share(&page.state, true).to_string()] {
+        let Page { state, playback } = Page::open(&link);
+        assert_eq!((state.bench.cursor, state.bench.playing), (page.state.bench.cursor, false), "{link}");
+        assert!(playback.now().as_micros().abs_diff(now.as_micros()) <= 1, "{link}");
+        assert!(playback.catch_up(&state.bench).is_none(), "{link}");
+    }
+}
+
+#[test]
 fn a_burst_of_events_is_reported_in_batches_and_in_full_when_the_clock_stops() {
     let mut page = Page::open("1/load-balancer?requests=500&every=4ms&latency=50ms&until=1s&t=300ms&picture=live");
     let first = page.state.bench.cursor;
@@ -155,7 +176,7 @@ fn a_burst_of_events_is_reported_in_batches_and_in_full_when_the_clock_stops() {
         (0..100).filter_map(|_| page.playback.advance(&page.state.bench, 10.0).map(|it| page.act(it).faults()));
     assert!((8..=13).contains(&reports.count()));
 
-    page.playback.catch_up().map(|action| page.act(action));
+    page.playback.catch_up(&page.state.bench).map(|action| page.act(action));
     let player = &page.state.bench;
     assert!(player.cursor > first + 50);
     assert_eq!(player.cursor, player.run.trace.event_at(page.playback.now()));

@@ -32,7 +32,7 @@ pub fn PairView(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
     let container = use_node_ref();
     let size = use_size(&container);
-    use_page_following(app);
+    use_page_following(app, size.is_some());
 
     // The figure's editor covers this view, and must not wait for it after each edit.
     let runs = (player.run.clone(), player.compared.clone(), player.beside.clone(), player.unfolded.clone());

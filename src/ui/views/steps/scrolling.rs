@@ -37,27 +37,30 @@ pub fn scroll_past_playhead(container: &NodeRef, header_px: Option<f64>) {
     scroll_to_playhead(container, header_px);
 }
 
-/// Keeps the current row of a whole figure in the window. A new run starts at its first step, wherever its playhead is.
+/// Keeps the current row of a whole figure in the window. A new run starts at its first step, unless its link names another.
 #[hook]
-pub fn use_page_following(app: &AppContext) {
+pub fn use_page_following(app: &AppContext, has_rows: bool) {
     let player = &app.state.bench;
     let may_scroll = app.state.is_figure_whole() && player.popover.is_none();
-    let previous = use_mut_ref(|| player.run.clone());
-    let is_mounted = use_mut_ref(|| false);
-    use_effect_with((player.run.clone(), player.cursor), move |(run, _)| {
+    let is_linked = player.placed.is_some();
+    let previous = use_mut_ref(|| None);
+    use_effect_with((has_rows.then(|| player.run.clone()), player.cursor), move |(run, _)| {
         let is_same_run = previous.replace(run.clone()) == *run;
-        if is_mounted.replace(true) && is_same_run && may_scroll {
-            reveal_current_row();
+        if may_scroll && (is_same_run || is_linked) {
+            // After Back or a reload, the page may be further down already, where its reader left it.
+            reveal_current_row(is_same_run);
         }
     });
 }
 
-fn reveal_current_row() -> Option<()> {
+fn reveal_current_row(may_scroll_up: bool) -> Option<()> {
     let row = environment::element(CURRENT_ID)?.get_bounding_client_rect();
     let window = environment::window();
     let height = window.inner_height().ok()?.as_f64()?;
     let distance = (row.bottom() + BELOW_PX - height).max(0.0).min(row.top() - ABOVE_PX);
-    window.scroll_by_with_x_and_y(0.0, distance);
+    if may_scroll_up || distance > 0.0 {
+        window.scroll_by_with_x_and_y(0.0, distance);
+    }
     Some(())
 }
 

@@ -52,9 +52,8 @@ impl<'a> Figure<'a> {
         }
     }
 
-    /// One frame as an SVG file.
-    pub fn still(&self, position_ms: f64) -> String {
-        let event = self.event_at(position_ms);
+    /// One frame as an SVG file. Several events may share a position, so `event` is the latest that has happened.
+    pub fn still(&self, event: EventIndex, position_ms: f64) -> String {
         let moment = Observer::default().moment(self.run, event);
         let mut stage = self.stage();
         let frame = stage.shot(self.run, &self.run.scene(event), &moment).frame(self.pace.micros_at(position_ms));
