@@ -9,11 +9,12 @@ use faultline_content::figure::{self, Author, Entry, Value, Words};
 use faultline_figure::Resolved;
 use faultline_figure::draft::Draft;
 use faultline_figure::edits::text::RUN;
-use faultline_figure::edits::{FigureEdit, changed};
+use faultline_figure::edits::{FigureEdit, stored_after};
 use faultline_figure::review;
 use faultline_picture::layout::Layout;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_scenario::catalogue::Catalogue;
+use faultline_scenario::figure_edits::Runs;
 use faultline_scenario::figure_edits::encoding::{self, cleaned};
 use faultline_scenario::link::Link;
 use faultline_scenario::outline::Reason;
@@ -100,17 +101,19 @@ impl Edits {
     /// They come after any that the link has. One that does not apply to its run is an error.
     pub fn applied_to(&self, mut link: Link) -> Result<Link, Failure> {
         let edits = self.edits().map_err(failure)?;
-        let earlier = link.scenario.values.figure_edits().map(|encoded| encoding::decode(encoded)).transpose();
-        let earlier = earlier.map_err(|why| Failure::Input(why.en.into_owned()))?;
+        let run = Run::of(link.scenario.clone());
+        if let Some(why) = run.figure_error() {
+            return Err(Failure::Input(why.en.to_string()));
+        }
 
         let too_large = |why: Text| failure(edits.last().map_or(self.0.root(), |(_, node)| *node).error(why));
         encoding::encode(&edits.iter().map(|(edit, _)| edit.clone()).collect::<Figure>()).map_err(too_large)?;
         let changes: Vec<FigureEdit> = edits.iter().map(|(edit, _)| FigureEdit::Set(edit.clone())).collect();
-        link.scenario
-            .values
-            .set_figure_edits(encoding::encode(&changed(earlier.as_ref(), &changes)).map_err(too_large)?);
+        // They are not bound to this run, because `--search` draws them on its counterexample.
+        let encoded = encoding::encode(stored_after(&changes, Runs::alone(&run))).map_err(too_large)?;
+        link.scenario.values.set_figure_edits(encoded.clone());
 
-        let draft = Resolved::exported(&link, &Run::of(link.scenario.clone())).draft();
+        let draft = Resolved::exported(&link, &run.with_figure_edits(encoded)).draft();
 
         let error = |(edit, node): &(Annotation, Node)| {
             let unapplied = draft.unapplied.iter().find(|unapplied| unapplied.edit == *edit)?;

@@ -171,7 +171,7 @@ fn opening(export: &Framed) -> String {
     let mut text = export.carried_link().map_or_else(String::new, |link| format!("%% {link}\n"));
     text += "sequenceDiagram\n";
     put(&mut text, format_args!("accTitle: {}", escaped(&export.title())));
-    if export.run.edited_title().is_some() {
+    if export.figure.edited_title().is_some() {
         put(&mut text, format_args!("title {}", escaped(&export.title())));
     }
     text

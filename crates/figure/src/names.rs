@@ -1,4 +1,4 @@
-//! Gives another run the names that a user has given to the nodes of the link's own.
+//! Gives another run its share of the edits in a link: the nodes' names, or the claims about it.
 
 use faultline_protocol::annotation::{Annotation, Figure};
 use faultline_scenario::figure_edits::encoding::encode;
@@ -13,4 +13,10 @@ pub(crate) fn lent_to(other: &Run, run: &Run) -> Option<Run> {
     let edits = run.figure_edits()?.annotations();
     let names: Figure = edits.iter().filter(|edit| matches!(edit, Annotation::Rename(..))).cloned().collect();
     Some(other.with_figure_edits(encode(&names).ok()?))
+}
+
+/// A run that shares no names with the link's own has only what was written for it. `None` if nothing was.
+pub(crate) fn with_claims(other: &Run, run: &Run) -> Option<Run> {
+    let claims = run.stored_edits()?.claims_on(other);
+    Some(other.with_figure_edits(Some(encode(&claims).ok()??)))
 }

@@ -78,6 +78,8 @@ impl<'a> Pair<'a> {
         let ([left, right], lines, first_difference) = match joint.map(|joint| joint.rows(outline)) {
             Some(JointRows { sides, lines, difference, .. }) => (sides, lines, difference),
             None => {
+                let annotated = names::with_claims(other, run);
+                let other = annotated.as_ref().unwrap_or(other);
                 let outlines = joint::unrelated(placed(own, run, other), placed(own, outline, other.outline()));
                 (outlines.map(|outline| (outline.columns, outline.rows)), Vec::new(), None)
             }

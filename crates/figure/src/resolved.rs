@@ -6,7 +6,9 @@ use crate::pair::Pair;
 use crate::subject::suited_to;
 use crate::{names, question};
 use faultline_protocol::ScenarioSpec;
+use faultline_protocol::annotation::Figure;
 use faultline_scenario::edits::Edit;
+use faultline_scenario::figure_edits::{Runs, caption_in, title_in};
 use faultline_scenario::link::{Diagram, Link};
 use faultline_scenario::outline::Unapplied;
 use faultline_scenario::run::Run;
@@ -97,10 +99,30 @@ impl<'a> Resolved<'a> {
         Some(Pair::of(self.run, self.run.outline(), self.other()?))
     }
 
+    pub fn runs(&self) -> Runs<'_> {
+        Runs { own: self.run, other: self.other() }
+    }
+
+    /// The user's edits that it shows, if its link has any.
+    pub fn edits(&self) -> Option<Figure> {
+        // The condition keeps the code of edits out of the page's initial load.
+        self.run.scenario.values.figure_edits()?;
+        self.run.figure_edits_beside(self.other())
+    }
+
+    /// A pair has that of either run.
+    pub fn edited_title(&self) -> Option<Text> {
+        title_in(&self.edits()?).cloned()
+    }
+
+    pub fn edited_caption(&self) -> Option<Text> {
+        caption_in(&self.edits()?).cloned()
+    }
+
     /// The user's title, the question while it applies, or else the protocol's name.
     pub fn title(&self) -> Text {
-        if let Some(title) = self.run.edited_title() {
-            return title.clone();
+        if let Some(title) = self.edited_title() {
+            return title;
         }
         if let Some(sandbox) = self.run.scenario.sandbox() {
             return sandbox.spec.question.clone();
@@ -116,8 +138,8 @@ impl<'a> Resolved<'a> {
 
     /// The text under the title: the user's, or else the answer. A pair says what its change did. It may be empty.
     pub fn caption(&self) -> Text {
-        if let Some(caption) = self.run.edited_caption() {
-            return caption.clone();
+        if let Some(caption) = self.edited_caption() {
+            return caption;
         }
         if self.picture == Diagram::Pair {
             return self.change().unwrap_or(Text::NONE);
@@ -143,7 +165,7 @@ impl<'a> Resolved<'a> {
     /// beside some other run.
     pub fn change(&self) -> Option<Text> {
         let origin = self.run.origin()?;
-        if self.run.edited_title().is_some() || self.other().is_some_and(|other| other.scenario != origin.scenario) {
+        if self.edited_title().is_some() || self.other().is_some_and(|other| other.scenario != origin.scenario) {
             return None;
         }
 

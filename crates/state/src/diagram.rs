@@ -2,7 +2,7 @@
 
 use crate::selection::Target;
 use crate::shared::Shared;
-use crate::{PlayerState, Route, Section, State};
+use crate::{PlayerState, Route, Section, State, figure};
 use faultline_figure::kind::Wanted;
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::{Outline, Row, RowKind};
@@ -84,6 +84,8 @@ impl State {
             if let Some(saved) = &player.beside {
                 player.beside = Some(saved.comparing(false));
             }
+        } else if player.run.scenario.values.figure_edits().is_some() {
+            figure::pair_with_annotated_run(player);
         }
 
         self.picture = Some(picture);

@@ -5,9 +5,9 @@ use crate::breaking::purpose::{self, Purpose};
 use crate::edit::edit;
 use crate::exploring::saved_run;
 use crate::shared::Shared;
-use crate::{Action, PlayerState, ScenarioEdit, State, partial_run, words};
-use faultline_figure::edits::{FigureEdit, changed};
-use faultline_scenario::figure_edits::encoding;
+use crate::{Action, PlayerState, ScenarioEdit, State, partial_run, resolved, words};
+use faultline_figure::edits::{FigureEdit, stored_after};
+use faultline_scenario::figure_edits::{Runs, encoding};
 use faultline_scenario::link::Diagram;
 use faultline_scenario::outline::RowKind;
 use faultline_scenario::run::Run;
@@ -15,9 +15,56 @@ use faultline_text::Text;
 use std::sync::Arc;
 
 /// The action that makes these changes. The error says which limit they exceed.
-pub fn changing(run: &Run, changes: &[FigureEdit]) -> Result<Action, Text> {
-    let encoded = encoding::encode(&changed(run.figure_edits(), changes))?;
+pub fn changing(state: &State, changes: &[FigureEdit]) -> Result<Action, Text> {
+    let figure = resolved::of(state);
+    let encoded = encoding::encode(stored_after(changes, figure.runs()).bound(figure.runs()))?;
     Ok(Action::Change(ScenarioEdit::Figure(encoded)))
+}
+
+/// After an action that has carried the edits over to other runs, binds the claims that have no run yet to those that they
+/// have left. A link of version 1 has such claims.
+pub(crate) fn bind_claims(before: &State, state: &mut State) {
+    let player = &before.bench;
+    let has_left = player.run.scenario != state.bench.run.scenario || player.compared != state.bench.compared;
+    let Some(encoded) = before.encoded_edits().filter(|edits| has_left && state.encoded_edits() == Some(edits)) else {
+        return;
+    };
+    let Some(bound) = bound(encoded, &player.run, || player.other_run()) else { return };
+
+    if state.hidden_edits.is_some() {
+        state.hidden_edits = Some(bound);
+    } else {
+        state.bench.redraw(Some(bound));
+    }
+}
+
+/// `None` if there is nothing to bind. The other run of a pair may take a simulation.
+fn bound<'a>(encoded: &str, own: &'a Run, other: impl FnOnce() -> Option<&'a Run>) -> Option<Arc<str>> {
+    let stored = encoding::decode(encoded).ok().filter(|stored| stored.has_unbound_claims(own))?;
+    encoding::encode(stored.bound(Runs { own, other: other() })).ok()?
+}
+
+/// The action that brings back the edits of the link that was opened.
+pub fn restoring(player: &PlayerState) -> Action {
+    let edits = player.author.values.figure_edits().map(|encoded| {
+        let run = (*player.author != player.run.scenario).then(|| partial_run::begin((*player.author).clone()));
+        run.and_then(|run| bound(encoded, &run, || run.counterpart())).unwrap_or_else(|| encoded.clone())
+    });
+    Action::Change(ScenarioEdit::Figure(edits))
+}
+
+/// Makes a pair show the earlier run that the user has written about, if its usual other run has no claims.
+pub(crate) fn pair_with_annotated_run(player: &mut PlayerState) {
+    let Some(stored) = player.run.stored_edits().filter(|_| player.compared.is_none()) else { return };
+    let has_claims = |run: &Run| !stored.claims_on(run).annotations().is_empty();
+    if has_claims(&player.run) || player.other_run().is_some_and(has_claims) {
+        return;
+    }
+
+    if let Some((annotated, _)) = player.earlier.iter().find(|(run, _)| has_claims(run)) {
+        player.compared = Some(annotated.clone());
+        player.has_settings = true;
+    }
 }
 
 /// The action that shows a failing run beside its fix, and any other beside the run that it was edited from.
@@ -80,78 +127,4 @@ impl PlayerState {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::{Browser, Theme, address};
-    use faultline_protocol::annotation::Annotation;
-    use faultline_text::Language;
-
-    fn page(link: &str) -> State {
-        address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: false, framed: false })
-    }
-
-    fn with(state: &State, edit: Annotation) -> State {
-        state.after(changing(&state.bench.run, &[FigureEdit::Set(edit)]).unwrap()).unwrap()
-    }
-
-    fn titled(link: &str) -> State {
-        with(&page(link), Annotation::Title(Text::same("Ours")))
-    }
-
-    #[test]
-    fn an_edit_is_in_the_address_and_can_be_undone() {
-        let state = titled("1/2pc-coordinator-dies");
-        assert_eq!(page(&address::of(&state)).bench.title(), Text::same("Ours"));
-        assert!(state.bench.written().is_some(), "the scenario's answer still applies");
-
-        let undone = state.after(Action::Undo).unwrap();
-        assert!(!address::of(&undone).contains("figure.edits"));
-        assert_eq!(undone.after(Action::Redo).unwrap().bench.title(), Text::same("Ours"));
-    }
-
-    #[test]
-    fn edits_survive_a_change_of_the_run_but_not_another_link() {
-        let state = titled("1/2pc-coordinator-dies");
-        let other = address::CATALOGUE.protocol("3pc").unwrap();
-        for change in [ScenarioEdit::Seed(9), ScenarioEdit::Remove(0), ScenarioEdit::Protocol(other)] {
-            assert_eq!(state.after(Action::Change(change)).unwrap().bench.title(), Text::same("Ours"));
-        }
-        assert!(state.after(Action::Visit("1/2pc-all-yes".into())).unwrap().bench.run.figure_edits().is_none());
-    }
-
-    #[test]
-    fn the_address_keeps_the_edits_while_the_unedited_figure_is_shown() {
-        let hidden = titled("1/2pc-coordinator-dies").after(Action::HideEdits(true)).unwrap();
-        let changed = hidden.after(Action::Change(ScenarioEdit::Seed(9))).unwrap();
-        for state in [&hidden, &changed] {
-            assert!(state.bench.run.figure_edits().is_none());
-            assert_eq!(page(&address::of(state)).bench.title(), Text::same("Ours"));
-            assert_eq!(state.after(Action::HideEdits(false)).unwrap().bench.title(), Text::same("Ours"));
-        }
-        assert_eq!(changed.after(Action::Undo).unwrap().bench.title(), Text::same("Ours"));
-
-        let elsewhere = hidden.after(Action::Visit("1/2pc-all-yes".into())).unwrap();
-        assert!(!address::of(&elsewhere).contains("figure.edits"));
-    }
-
-    #[test]
-    fn a_failing_scenario_is_paired_with_its_fix() {
-        let state = titled("1/2pc-coordinator-dies");
-        purpose::find_out(&state.bench);
-        let paired = state.after(pairing(&state.bench).expect("it has a fix")).unwrap();
-        assert_eq!(paired.diagram(), Diagram::Pair);
-        assert!(!fails(paired.bench.other_run().unwrap()));
-        assert_eq!(address::of(&paired).matches("figure.edits").count(), 1);
-    }
-
-    #[test]
-    fn an_embed_that_reveals_opens_on_its_first_step() {
-        for option in ["reveal=1", "view=reveal", "reveal=1&picture=timeline&t=1s"] {
-            let state = page(&format!("1/2pc-coordinator-dies?embed=1&{option}"));
-            assert!(state.hides_future() && !state.bench.playing && state.diagram() == Diagram::Steps, "{option}");
-            assert_eq!(state.bench.cursor, state.bench.outline().steps[0], "{option}");
-            assert!(address::of(&state).contains("view=reveal"), "{option}");
-        }
-        assert!(!page("1/2pc-coordinator-dies?reveal=1").hides_future());
-    }
-}
+mod tests;

@@ -207,8 +207,9 @@ impl PlayerState {
 
     /// The user's title, the run's question, or the protocol's name if that no longer applies.
     pub fn title(&self) -> Text {
-        // No picture has a title of its own.
-        resolved::with_picture(self, Diagram::Steps).title()
+        // Only the user's title depends on the picture, and a pair's other run takes a simulation.
+        let has_edits = self.run.scenario.values.figure_edits().is_some();
+        resolved::with_picture(self, if has_edits { self.picture } else { Diagram::Steps }).title()
     }
 
     /// Moves the playhead and updates the scene.

@@ -18,6 +18,7 @@ use faultline_scenario::run::Run;
 use faultline_sim::trace::EventIndex;
 use faultline_text::Text;
 use std::rc::Rc;
+use std::sync::Arc;
 
 impl State {
     /// The state after an action; `None` for a no-op.
@@ -32,6 +33,7 @@ impl State {
         }
         state.acts += 1;
         let keeps_figure = !action.replaces_figure();
+        let may_carry_edits = keeps_figure || matches!(action, Action::Rerun(_));
         if !keeps_figure && state.hidden_edits.is_some() {
             figure::hide_edits(&mut state, false);
         }
@@ -48,6 +50,9 @@ impl State {
         let edits = self.bench.run.scenario.values.figure_edits();
         if keeps_figure && state.bench.run.scenario.values.figure_edits() != edits {
             state.bench.redraw(edits.cloned());
+        }
+        if may_carry_edits && self.encoded_edits().is_some() {
+            figure::bind_claims(self, &mut state);
         }
         state.follow_live();
         state.bench.keep_running();
@@ -324,6 +329,11 @@ impl State {
             let differs_at = playhead::first_difference(&player.run, &run);
             Preview { run, what: edited.what, differs_at }
         });
+    }
+
+    /// The figure's edits, even while they are hidden.
+    pub(crate) fn encoded_edits(&self) -> Option<&Arc<str>> {
+        self.hidden_edits.as_ref().or(self.bench.run.scenario.values.figure_edits())
     }
 
     /// A scenario of the run on the screen, with the figure's edits even while they are hidden.

@@ -7,7 +7,7 @@ use crate::ui::context::AppContext;
 use faultline_figure::edits::FigureEdit;
 use faultline_protocol::annotation::Annotation;
 use faultline_state::shared::Shared;
-use faultline_state::{Action, State, figure};
+use faultline_state::{Action, State, figure, resolved};
 use faultline_text::Text;
 use gloo::timers::callback::Timeout;
 use std::cell::RefCell;
@@ -60,7 +60,7 @@ impl Editing {
             return None;
         }
 
-        let result = figure::changing(&self.app.dispatcher.state().bench.run, &all);
+        let result = figure::changing(&self.app.dispatcher.state(), &all);
         self.refusal.set(result.as_ref().err().cloned());
         let action = result.ok()?;
         self.app.dispatcher.emit(action.clone());
@@ -110,6 +110,6 @@ impl Editing {
     }
 
     pub fn has(&self, edit: &Annotation) -> bool {
-        self.app.state.bench.run.figure_edits().is_some_and(|figure| figure.annotations().contains(edit))
+        resolved::of(&self.app.state).edits().is_some_and(|figure| figure.annotations().contains(edit))
     }
 }

@@ -12,6 +12,7 @@ use faultline_scenario::figure_edits::encoding::{NODE_NAME_MAX, TEXT_MAX};
 use faultline_scenario::outline::sheet::{Handle, Sheet};
 use faultline_scenario::outline::{Row, RowKind};
 use faultline_sim::trace::NodeId;
+use faultline_state::resolved;
 use faultline_text::{Text, say};
 use yew::prelude::*;
 
@@ -248,8 +249,8 @@ fn folding(editing: &Editing, sheet: &Sheet, position: usize, name: &Name) -> Ve
 
 /// The text of the fold that the user has put above a row.
 fn users_fold(editing: &Editing, name: &Name) -> Option<Text> {
-    let edits = editing.app.state.bench.run.figure_edits()?.annotations();
-    edits.iter().find_map(|edit| match edit {
+    let edits = resolved::of(&editing.app.state).edits()?;
+    edits.annotations().iter().find_map(|edit| match edit {
         Annotation::Fold(row, text) if row == name && *text != Text::NONE => Some(text.clone()),
         _ => None,
     })

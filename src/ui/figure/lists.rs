@@ -37,15 +37,19 @@ pub(super) fn unapplied(editing: &Editing, all: &[Unapplied]) -> Option<Html> {
     let app = &editing.app;
     let mut items = Vec::new();
     for unapplied in all {
-        let confirmation = match (row_described(&unapplied.edit), unapplied.reason) {
+        let edit = unapplied.edit.clone();
+        let confirmation = match (row_described(&edit), unapplied.reason) {
             (Some(row), Reason::Changed(digest)) => Some(Annotation::RowDigest(row, digest)),
+            (_, Reason::OtherRun) => Some(edit.clone()),
             _ => None,
         };
+        let removal =
+            if unapplied.reason == Reason::OtherRun { FigureEdit::Discard(edit) } else { FigureEdit::Unset(edit) };
         items.push(html! {
             <li>
                 <span>{ app.text(&unapplied.sentence()) }</span>
-                if let Some(digest) = confirmation { { editing.button("keep", &Text::new("Still true", "仍然成立"), vec![FigureEdit::Set(digest)]) } }
-                { editing.button("remove", &Text::new("Remove", "删除"), vec![FigureEdit::Unset(unapplied.edit.clone())]) }
+                if let Some(edit) = confirmation { { editing.button("keep", &Text::new("Still true", "仍然成立"), vec![FigureEdit::Set(edit)]) } }
+                { editing.button("remove", &Text::new("Remove", "删除"), vec![removal]) }
             </li>
         });
     }

@@ -2,8 +2,8 @@
 
 use crate::ui::context::{AppContext, AppProps};
 use faultline_picture::layout::EDITED;
-use faultline_scenario::outline::Unapplied;
-use faultline_state::{Action, ScenarioEdit, resolved};
+use faultline_scenario::outline::{Reason, Unapplied};
+use faultline_state::{Action, figure, resolved};
 use faultline_text::say;
 use faultline_text::{Text, counted};
 use yew::prelude::*;
@@ -28,12 +28,11 @@ pub fn Notice(AppProps { app }: &AppProps) -> Html {
     }
 
     let is_edited = run.figure_edits().is_some();
-    let action = if is_edited || app.state.hidden_edits.is_some() {
-        Action::HideEdits(is_edited)
-    } else {
-        Action::Change(ScenarioEdit::Figure(player.author.values.figure_edits().cloned()))
-    };
-    let onclick = app.dispatcher.on(move |_: MouseEvent| action.clone());
+    let has_edits = is_edited || app.state.hidden_edits.is_some();
+    let dispatcher = app.dispatcher.clone();
+    let onclick = app.dispatcher.on(move |_: MouseEvent| {
+        if has_edits { Action::HideEdits(is_edited) } else { figure::restoring(&dispatcher.state().bench) }
+    });
     let words =
         if app.state.frame.embedded { Text::new("Edited by its author.", "此图经作者编辑。") } else { EDITED };
     html! {
@@ -51,9 +50,18 @@ fn unapplied(app: &AppContext, all: &[Unapplied]) -> Option<Html> {
         return None;
     }
 
+    // What was written for another run is no mistake, and would be false here.
+    let count = all.len();
+    let needs_review = all.iter().any(|unapplied| unapplied.reason != Reason::OtherRun);
+    let edits = counted(count as u64, "edit");
+    let summary = if needs_review {
+        to_review(count)
+    } else {
+        say!("{edits} kept for another run", "{count} 处编辑属于另一次运行")
+    };
     Some(html! {
-        <details id="unapplied-edits" open={!app.state.frame.embedded}>
-            <summary>{ app.text(&to_review(all.len())) }</summary>
+        <details id="unapplied-edits" open={needs_review && !app.state.frame.embedded}>
+            <summary>{ app.text(&summary) }</summary>
             <ul>{ for all.iter().map(|unapplied| html! { <li>{ app.text(&unapplied.sentence()) }</li> }) }</ul>
         </details>
     })

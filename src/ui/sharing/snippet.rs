@@ -23,7 +23,7 @@ pub fn edits(request: &ExportRequest, state: &State) -> String {
     let mut link = Link { at: None, view: Vec::new(), digest: None, ..request.link.clone() };
     link.scenario.values.set_figure_edits(None);
 
-    let figure = state.bench.run.figure_edits().cloned().unwrap_or_default();
+    let figure = faultline_state::resolved::of(state).edits().unwrap_or_default();
     text::block(&link.to_string(), &figure, state.language)
 }
 

@@ -3,7 +3,7 @@
 pub mod text;
 
 use faultline_protocol::annotation::{Annotation, Figure, Name};
-use faultline_scenario::figure_edits::{VERDICT, single, verdicts_digest};
+use faultline_scenario::figure_edits::{BESIDE, Runs, StoredEdits, VERDICT, single, verdicts_digest};
 use faultline_scenario::run::Run;
 use std::mem::discriminant;
 
@@ -14,12 +14,25 @@ pub enum FigureEdit {
     Set(Annotation),
     /// Removes the edit about the same thing, whatever its text.
     Unset(Annotation),
+    /// Removes a claim that was written for another run.
+    Discard(Annotation),
+}
+
+/// The edits of a link after changes to what a figure of these runs shows.
+pub fn stored_after(changes: &[FigureEdit], runs: Runs) -> StoredEdits {
+    let mut stored = runs.own.stored_edits().cloned().unwrap_or_default();
+    for change in changes {
+        if let FigureEdit::Discard(edit) = change {
+            stored.discard(edit);
+        }
+    }
+    stored.showing(&changed(Some(&stored.shown(runs)), changes), runs)
 }
 
 pub fn changed(figure: Option<&Figure>, changes: &[FigureEdit]) -> Figure {
     let mut edits: Vec<Annotation> = figure.into_iter().flat_map(Figure::annotations).flat_map(single).collect();
     for change in changes {
-        let (FigureEdit::Set(edit) | FigureEdit::Unset(edit)) = change;
+        let (FigureEdit::Set(edit) | FigureEdit::Unset(edit)) = change else { continue };
         edits.retain(|other| !is_about_the_same(other, edit));
         if matches!(change, FigureEdit::Set(_)) {
             edits.push(edit.clone());
@@ -52,13 +65,15 @@ pub fn written(edit: Annotation, run: &Run) -> Vec<FigureEdit> {
 }
 
 fn is_about_the_same(one: &Annotation, other: &Annotation) -> bool {
-    use Annotation::{Fold, Keep, Label, Note, Omit, Rename, RowDigest, Without};
+    use Annotation::{Culprit, Fold, Keep, Label, Note, Omit, Rename, RowDigest, Without};
     match (one, other) {
         (Rename(one, _), Rename(other, _))
         | (Label(one, _), Label(other, _))
         | (Note(one, _), Note(other, _))
         | (Fold(one, _), Fold(other, _))
         | (RowDigest(one, _), RowDigest(other, _)) => one == other,
+        // Each run of a pair has its own cause.
+        (Culprit(one), Culprit(other)) => one.starts_with(BESIDE) == other.starts_with(BESIDE),
         (Keep(_), Keep(_)) | (Omit(_), Omit(_)) | (Without(_), Without(_)) => one == other,
         _ => discriminant(one) == discriminant(other),
     }

@@ -1,14 +1,21 @@
 //! A figure in a link: a version, a full stop, and its edits, packed like a program's source.
 //!
 //! Version 1 has one edit on each line: a letter and its fields, separated by tabs. A text is one field, or else two, in
-//! English and in Chinese. **Links store this format, so it must stay readable.**
+//! English and in Chinese. Version 2 adds a line that names a run, to which the claims after it are bound. Edits without
+//! such claims are written as version 1. **Links store both formats, so they must stay readable.**
 
+use super::run_id::RunId;
+use super::stored::{Claim, StoredEdits};
 use faultline_program::encoding;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name, Names};
 use faultline_text::{Text, say};
 use std::sync::Arc;
 
-const VERSION: &str = "1";
+const VERSIONS: [&str; 2] = ["1", "2"];
+/// Begins the line that names a run.
+const RUN: &str = "@\t";
+/// Of that line. It does not count towards the limits, so that any figure can be bound to its run.
+const RUN_BYTES: usize = 20;
 
 pub const EDITS_MAX: usize = 200;
 /// In characters.
@@ -29,11 +36,17 @@ const NEWER: Text = Text::new(
 );
 
 /// `None` without any edits. The error says which limit they exceed.
-pub fn encode(figure: &Figure) -> Result<Option<Arc<str>>, Text> {
-    let edits = figure.annotations();
-    edits.iter().try_for_each(check)?;
+pub fn encode(edits: impl Into<StoredEdits>) -> Result<Option<Arc<str>>, Text> {
+    let edits = edits.into();
+    check_all(&edits)?;
 
-    let lines: Vec<String> = edits.iter().filter_map(fields).map(|fields| fields.join("\t")).collect();
+    let mut lines: Vec<String> = edits.unbound.annotations().iter().filter_map(line).collect();
+    for claims in edits.claims.chunk_by(|one, next| one.run == next.run) {
+        let RunId { inputs, steps } = claims[0].run;
+        lines.push(format!("{RUN}{inputs:x}\t{steps:x}"));
+        lines.extend(claims.iter().filter_map(|claim| line(&claim.edit)));
+    }
+
     let text = lines.join("\n");
     if is_too_large(&text) {
         return Err(too_many());
@@ -41,20 +54,21 @@ pub fn encode(figure: &Figure) -> Result<Option<Arc<str>>, Text> {
     if lines.is_empty() {
         return Ok(None);
     }
-    Ok(Some(format!("{VERSION}.{}", encoding::encode(&text)).into()))
+    let version = VERSIONS[usize::from(!edits.claims.is_empty())];
+    Ok(Some(format!("{version}.{}", encoding::encode(&text)).into()))
 }
 
 /// The error is a whole message for the reader of the link.
-pub fn decode(encoded: &str) -> Result<Figure, Text> {
+pub fn decode(encoded: &str) -> Result<StoredEdits, Text> {
     let (version, packed) = encoded.split_once('.').ok_or(DAMAGED)?;
-    if version != VERSION {
-        return Err(if version.parse::<u32>().is_ok_and(|version| version > 1) { NEWER } else { DAMAGED });
+    if !VERSIONS.contains(&version) {
+        return Err(if version.parse::<u32>().is_ok_and(|version| version > 2) { NEWER } else { DAMAGED });
     }
     if encoded.len() > ENCODED_MAX {
         return Err(refused(too_many()));
     }
 
-    let Some(text) = encoding::decode_within(packed, BYTES_MAX) else {
+    let Some(text) = encoding::decode_within(packed, BYTES_MAX + EDITS_MAX * RUN_BYTES) else {
         // A second limit tells what is merely large from what is damaged.
         let is_large = encoding::decode_within(packed, 64 * BYTES_MAX).is_some();
         return Err(if is_large { refused(too_many()) } else { DAMAGED });
@@ -63,10 +77,33 @@ pub fn decode(encoded: &str) -> Result<Figure, Text> {
         return Err(refused(too_many()));
     }
 
-    let figure: Figure = text.split('\n').map(edit).collect::<Option<_>>().ok_or(DAMAGED)?;
+    let edits = read(&text).ok_or(DAMAGED)?;
     // Anyone can write a link, so the limits that `encode` enforces may not hold.
-    figure.annotations().iter().try_for_each(check).map_err(refused)?;
-    Ok(figure)
+    check_all(&edits).map_err(refused)?;
+    Ok(edits)
+}
+
+fn read(text: &str) -> Option<StoredEdits> {
+    let mut unbound = Vec::new();
+    let mut claims = Vec::new();
+    let mut run = None;
+    for line in text.split('\n') {
+        if let Some(hashes) = line.strip_prefix(RUN) {
+            let (inputs, steps) = hashes.split_once('\t')?;
+            let [inputs, steps] = [inputs, steps].map(|hash| u32::from_str_radix(hash, 16).ok());
+            run = Some(RunId { inputs: inputs?, steps: steps? });
+        } else if let Some(run) = run {
+            claims.push(Claim { run, edit: edit(line)? });
+        } else {
+            unbound.push(edit(line)?);
+        }
+    }
+    Some(StoredEdits { unbound: unbound.into_iter().collect(), claims })
+}
+
+fn check_all(edits: &StoredEdits) -> Result<(), Text> {
+    let claims = edits.claims.iter().map(|claim| &claim.edit);
+    edits.unbound.annotations().iter().chain(claims).try_for_each(check)
 }
 
 fn refused(why: Text) -> Text {
@@ -74,7 +111,8 @@ fn refused(why: Text) -> Text {
 }
 
 fn is_too_large(text: &str) -> bool {
-    text.len() > BYTES_MAX || text.lines().map(edit_count).sum::<usize>() > EDITS_MAX
+    let edits: Vec<&str> = text.lines().filter(|line| !line.starts_with(RUN)).collect();
+    edits.join("\n").len() > BYTES_MAX || edits.into_iter().map(edit_count).sum::<usize>() > EDITS_MAX
 }
 
 /// Each name in a list of rows is an edit.
@@ -115,6 +153,10 @@ pub fn cleaned(words: &str) -> String {
 
 fn is_dropped(letter: char) -> bool {
     letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fffe}' | '\u{ffff}')
+}
+
+fn line(edit: &Annotation) -> Option<String> {
+    Some(fields(edit)?.join("\t"))
 }
 
 /// `None` for what only a catalogue scenario can say.

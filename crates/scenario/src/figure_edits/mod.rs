@@ -1,16 +1,20 @@
 //! A user's edits of a run's figure: names, labels, notes, and the rows to show. They never change the run.
 //!
-//! The edits are a [`Figure`], like a catalogue scenario's annotations. A scenario carries them in their link
-//! [`encoding`], and a run that has some is a copy of the [unedited](Run::unedited) one, from which everything but the
-//! wording is derived. `docs/reference/figures.md` is the reference.
+//! The edits that a run shows are a [`Figure`], like a catalogue scenario's annotations. A scenario carries all the
+//! [`StoredEdits`] in their link [`encoding`], and a run that has some is a copy of the [unedited](Run::unedited) one, from
+//! which everything but the wording is derived. `docs/reference/figures.md` is the reference.
 
 mod edit;
 pub mod encoding;
 mod proposal;
+mod run_id;
+mod stored;
 #[cfg(test)]
 mod tests;
 
 pub use edit::{describe, single};
+pub(crate) use edit::{of_other_run, row_of};
+pub use stored::{Runs, StoredEdits};
 
 use crate::naming::Naming;
 use crate::run::Run;
@@ -31,11 +35,23 @@ pub fn verdicts_digest(run: &Run) -> u16 {
     letters.fold(0, |hash: u16, letter| hash.wrapping_mul(31).wrapping_add(letter.into()))
 }
 
+pub fn title_in(figure: &Figure) -> Option<&Text> {
+    let mut edits = figure.annotations().iter().rev();
+    edits.find_map(|edit| if let Annotation::Title(title) = edit { Some(title) } else { None })
+}
+
+pub fn caption_in(figure: &Figure) -> Option<&Text> {
+    let mut edits = figure.annotations().iter().rev();
+    edits.find_map(|edit| if let Annotation::Caption(caption) = edit { Some(caption) } else { None })
+}
+
 /// What an edited run has besides the run itself.
 pub(crate) struct Edited {
     pub unedited: Arc<Run>,
     /// Or else why the edits cannot be read.
-    figure: Result<Figure, Text>,
+    stored: Result<StoredEdits, Text>,
+    /// What it shows of them when it is alone.
+    figure: Option<Figure>,
     naming: Option<Arc<Naming>>,
 }
 
@@ -54,24 +70,32 @@ impl Run {
         self.edited.as_ref().map_or(self, |edited| &edited.unedited)
     }
 
-    /// The user's edits of its figure, if it has any that can be read.
+    /// The edits in its link, if it has any that can be read. Some may have been written for other runs.
+    pub fn stored_edits(&self) -> Option<&StoredEdits> {
+        self.edited.as_ref()?.stored.as_ref().ok()
+    }
+
+    /// Those that it shows when it is alone.
     pub fn figure_edits(&self) -> Option<&Figure> {
-        self.edited.as_ref()?.figure.as_ref().ok()
+        self.edited.as_ref()?.figure.as_ref()
+    }
+
+    /// Those that it shows in a pair.
+    pub fn figure_edits_beside(&self, other: Option<&Run>) -> Option<Figure> {
+        Some(self.stored_edits()?.shown(Runs { own: self, other }))
     }
 
     /// Why the edits in its link cannot be read.
     pub fn figure_error(&self) -> Option<&Text> {
-        self.edited.as_ref()?.figure.as_ref().err()
+        self.edited.as_ref()?.stored.as_ref().err()
     }
 
     pub fn edited_title(&self) -> Option<&Text> {
-        let mut edits = self.figure_edits()?.annotations().iter().rev();
-        edits.find_map(|edit| if let Annotation::Title(title) = edit { Some(title) } else { None })
+        title_in(self.figure_edits()?)
     }
 
     pub fn edited_caption(&self) -> Option<&Text> {
-        let mut edits = self.figure_edits()?.annotations().iter().rev();
-        edits.find_map(|edit| if let Annotation::Caption(caption) = edit { Some(caption) } else { None })
+        caption_in(self.figure_edits()?)
     }
 
     /// Proposes how an author's sentence could read with the names that the user has given to the nodes. The result
@@ -131,7 +155,8 @@ pub(crate) fn applied(mut run: Run) -> Run {
 
 fn edit(unedited: Arc<Run>, encoded: Arc<str>) -> Run {
     let mut run = unedited.bare_copy();
-    let figure = encoding::decode(&encoded);
+    let stored = encoding::decode(&encoded);
+    let figure = stored.as_ref().ok().map(|stored| stored.shown(Runs::alone(&unedited)));
     run.scenario.values.set_figure_edits(Some(encoded));
 
     let edits = figure.as_ref().map_or(&[][..], Figure::annotations);
@@ -141,6 +166,6 @@ fn edit(unedited: Arc<Run>, encoded: Arc<str>) -> Run {
         run.verdicts = naming.bare().verdicts.clone();
     }
 
-    let edited = Edited { unedited, figure, naming };
+    let edited = Edited { unedited, stored, figure, naming };
     Run { edited: Some(Box::new(edited)), ..run }
 }

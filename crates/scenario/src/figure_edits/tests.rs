@@ -37,9 +37,38 @@ fn version_1_stays_readable() {
     let stored = "t\tWhy\nu\tBecause\t因为\nr\ta\tShop\nl\ta sends go to w1\tPOST /go\nn\ta sends go to w1\t\n\
                   d\ta sends go to w1\tab\nf\ta fires timeout #2\tSet-up\nx\ta fires timeout\nk\tw1 starts\no\texpiry at a\n\
                   c\tw1\nh\tbusy\nw\ttimes";
-    assert_eq!(decode(&packed(stored)), Ok(every_kind()));
+    assert_eq!(decode(&packed(stored)), Ok(StoredEdits::from(&every_kind())));
     assert_eq!(encode(&every_kind()), Ok(Some(packed(stored).into())));
     assert_eq!(encode(&Figure::default()), Ok(None));
+}
+
+fn errand(query: &str) -> Run {
+    Run::of(crate::fixture::scenario(&format!("1/errand?{query}")))
+}
+
+#[test]
+fn version_2_stays_readable() {
+    let run = errand("workers=3&crash=a@3ms");
+    let stored = packed("r\ta\tShop\n@\tINPUTS\t0\nt\tWhy\n@\t0\t0\nx\ta fires timeout").replacen('1', "2", 1);
+    let edits = decode(&stored).unwrap();
+    assert_eq!(title_in(&edits.shown(Runs::alone(&run))), Some(&Text::same("Why")), "{:x?}", run_id::RunId::of(&run));
+    assert_eq!(edits.withheld(Runs::alone(&run)), [Annotation::Culprit("a fires timeout".into())]);
+    assert_eq!(encode(edits), Ok(Some(stored.into())));
+}
+
+#[test]
+fn a_claim_is_shown_only_with_its_run_however_long_that_is() {
+    let edits = StoredEdits::from(&every_kind()).bound(Runs::alone(&errand("workers=3")));
+    let withheld = |query| edits.withheld(Runs::alone(&errand(query))).len();
+    assert_eq!(["workers=3", "workers=3&until=1h"].map(withheld), [0, 0]);
+    assert_eq!(["workers=2", "workers=3&crash=a@1ms"].map(withheld), [6, 6]);
+}
+
+#[test]
+fn a_figure_at_its_limit_can_still_be_bound() {
+    let notes = (0..EDITS_MAX).map(|row| Annotation::Note(row.to_string().into(), Text::same("Ours")));
+    let edits = StoredEdits::from(&notes.collect::<Figure>()).bound(Runs::alone(&errand("")));
+    assert_eq!(decode(&encode(edits.clone()).unwrap().unwrap()), Ok(edits));
 }
 
 #[test]
@@ -49,7 +78,7 @@ fn edits_that_cannot_be_read_leave_the_run_and_say_why() {
         (whole[..whole.len() - 9].to_owned(), "damaged"),
         (String::new(), "damaged"),
         (packed("z\tunknown"), "damaged"),
-        (whole.replacen('1', "2", 1), "newer release"),
+        (whole.replacen('1', "3", 1), "newer release"),
         (packed(&"w\ttimes\n".repeat(EDITS_MAX + 1)), "at most 200 edits"),
         (packed(&format!("t\t{}", "a".repeat(5 * BYTES_MAX))), "at most 200 edits"),
         (packed(&format!("t\t{}", "a".repeat(TEXT_MAX + 1))), "at most 300 characters"),
@@ -101,6 +130,6 @@ proptest! {
     fn any_text_survives_the_link_on_one_line(words in "\\PC{1,60}|[\\s\"\\\\\u{0}\u{202e}a]{1,20}") {
         let figure = Figure::from_iter([Annotation::Caption(literal(&words))]);
         let read = decode(&encode(&figure).unwrap().unwrap()).unwrap();
-        prop_assert_eq!(read.annotations(), [Annotation::Caption(literal(encoding::cleaned(&words)))]);
+        prop_assert_eq!(read.unbound.annotations(), [Annotation::Caption(literal(encoding::cleaned(&words)))]);
     }
 }

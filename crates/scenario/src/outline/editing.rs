@@ -8,7 +8,7 @@ use super::arrangement::Plan;
 use super::exchanges::Traffic;
 use super::order::Item;
 use super::{Column, Lifeline, Row, RowKind, Source, selection};
-use crate::figure_edits::{BESIDE, VERDICT, describe, single, verdicts_digest};
+use crate::figure_edits::{VERDICT, describe, of_other_run, row_of, single, verdicts_digest};
 use crate::naming::Naming;
 use faultline_protocol::annotation::{Annotation, Extra, Figure, Name};
 use faultline_sim::trace::EventIndex;
@@ -36,9 +36,15 @@ pub enum Reason {
     Changed(u16),
     /// It is about the other run of a pair, which is not shown.
     Unpaired,
+    /// It was written for a run that is not shown, and returns with that run.
+    OtherRun,
 }
 
 impl Unapplied {
+    pub fn of_other_run(edit: Annotation) -> Unapplied {
+        Unapplied { edit, reason: Reason::OtherRun }
+    }
+
     pub fn sentence(&self) -> Text {
         let edit = describe(&self.edit);
         let why = match self.reason {
@@ -53,6 +59,7 @@ impl Unapplied {
             Reason::Changed(_) => {
                 Text::new("that row has changed since the note was written", "写下注释之后，这一行已有变化")
             }
+            Reason::OtherRun => Text::new("it was written for another run", "它是为另一次运行写的"),
             Reason::Unpaired => Text::new("it belongs to the other run of a pair", "它属于对比图中的另一次运行"),
         };
         say!("{edit}: {why}.", "{}：{}。", edit.zh, why.zh)
@@ -72,7 +79,7 @@ struct Resolved {
     edit: Annotation,
     /// Its row, if it names one, or else why it does not apply.
     item: Result<Option<Item>, Reason>,
-    /// An edit of a pair's own run that the other run merely shares is not reported there.
+    /// An edit that one run of a pair merely shares with the other is not reported there.
     is_shared: bool,
 }
 
@@ -90,41 +97,39 @@ impl Drawn {
     }
 }
 
-/// The row that an edit is about.
-fn row_of(edit: &mut Annotation) -> Option<&mut Name> {
-    use Annotation::{Culprit, Fold, Keep, Label, Note, Omit, RowDigest};
+/// Whether the words that a user has given to a row of one run are also true of the other run of its pair.
+fn is_true_of_both(edit: &Annotation, figure: &[Annotation], one: Source, other: Source) -> bool {
+    let is_alike = |row: &Name| match (one.item_named(row), other.item_named(row)) {
+        (Some(item), Some(twin)) => one.is_like(item, other, twin),
+        _ => false,
+    };
     match edit {
-        Label(row, _) | Note(row, _) | Fold(row, _) | RowDigest(row, _) | Culprit(row) => Some(row),
-        Keep(rows) | Omit(rows) => rows.to_mut().first_mut(),
-        _ => None,
-    }
-}
-
-/// An edit of the other run of a pair, as it would be if that run were alone.
-pub(super) fn of_other_run(edit: &Annotation) -> Option<Annotation> {
-    let mut edit = edit.clone();
-    let row = row_of(&mut edit)?;
-    *row = row.strip_prefix(BESIDE)?.to_owned().into();
-    Some(edit)
-}
-
-/// Whether an edit of a pair's `own` run also applies to the `other`.
-fn is_shared(edit: &Annotation, own: Source, other: Source) -> bool {
-    match edit {
-        Annotation::Note(..) | Annotation::RowDigest(..) | Annotation::Culprit(_) => false,
-        Annotation::Label(row, _) => match (own.item_named(row), other.item_named(row)) {
-            (Some(item), Some(twin)) => own.is_like(item, other, twin),
-            _ => false,
-        },
-        _ => of_other_run(edit).is_none(),
+        Annotation::Label(row, _) => is_alike(row),
+        Annotation::Fold(_, text) if *text == Text::NONE => true,
+        // A fold sums up the hidden rows above it, or else whatever has happened so far.
+        Annotation::Fold(row, _) => {
+            let Some(end) = one.item_named(row).map(|item| one.event_of(item)) else { return false };
+            let is_above = |row: &&Name| one.item_named(row).is_some_and(|item| one.event_of(item) <= end);
+            let hidden =
+                figure.iter().filter_map(|edit| if let Annotation::Omit(rows) = edit { rows.first() } else { None });
+            let hidden: Vec<&Name> = hidden.filter(is_above).collect();
+            if hidden.is_empty() { end < one.common_events(other) } else { hidden.into_iter().all(is_alike) }
+        }
+        _ => false,
     }
 }
 
 impl<'a> Layer<'a> {
-    /// For the link's own run.
-    pub fn own(source: Source, figure: &'a Figure) -> Layer<'a> {
+    /// For the link's own run. In a pair, it shares the words of rows that are equal in the `other`.
+    pub fn own(source: Source, other: Option<Source>, figure: &'a Figure) -> Layer<'a> {
+        let edits: Vec<Annotation> = figure.annotations().iter().flat_map(single).collect();
         let mut layer = Layer { figure, edits: Vec::new(), annotations: Annotations::default() };
-        for edit in figure.annotations().iter().flat_map(single).filter(|edit| of_other_run(edit).is_none()) {
+        for edit in edits.iter().filter_map(of_other_run) {
+            if other.is_some_and(|other| is_true_of_both(&edit, &edits, other, source)) {
+                layer.add(source, edit.clone(), edit, true);
+            }
+        }
+        for edit in edits.into_iter().filter(|edit| of_other_run(edit).is_none()) {
             layer.add(source, edit.clone(), edit, false);
         }
         layer
@@ -132,10 +137,14 @@ impl<'a> Layer<'a> {
 
     /// For the other run of a pair. It shares the names, the columns and the choice of rows, and the words of equal rows.
     pub fn other(source: Source, own: Source, figure: &'a Figure) -> Layer<'a> {
+        use Annotation::{Culprit, Fold, Label, Note, RowDigest};
         let edits: Vec<Annotation> = figure.annotations().iter().flat_map(single).collect();
         let mut layer = Layer { figure, edits: Vec::new(), annotations: Annotations::default() };
-        for edit in edits.iter().filter(|edit| is_shared(edit, own, source)) {
-            layer.add(source, edit.clone(), edit.clone(), true);
+        for edit in edits.iter().filter(|edit| of_other_run(edit).is_none()) {
+            let is_claim = matches!(edit, Note(..) | RowDigest(..) | Culprit(_) | Label(..) | Fold(..));
+            if !is_claim || is_true_of_both(edit, &edits, own, source) {
+                layer.add(source, edit.clone(), edit.clone(), true);
+            }
         }
         for edit in &edits {
             if let Some(alone) = of_other_run(edit) {

@@ -544,7 +544,7 @@ impl Outline {
         }
         let source = Source { annotations: &annotations, ..self.source(run) };
         let (columns, rows, unapplied) = match run.figure_edits() {
-            Some(figure) => editing::Layer::own(source, figure).draw(source, opened).shown(),
+            Some(figure) => editing::Layer::own(source, None, figure).draw(source, opened).shown(),
             None => {
                 let traffic = exchanges::Traffic::of(source);
                 let (columns, rows) = compose(source, &traffic, &selection::plan(source, &traffic, opened));

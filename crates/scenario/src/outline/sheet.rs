@@ -1,9 +1,9 @@
 //! A run's rows as the editor needs them: with the hidden rows, and with the name by which an edit refers to each.
 
-use super::editing::{self, Drawn, Layer, Reason, Unapplied};
+use super::editing::{Drawn, Layer, Reason, Unapplied};
 use super::order::Item;
 use super::{Leg, Outline, Row, RowKind, Source};
-use crate::figure_edits::{BESIDE, single};
+use crate::figure_edits::{BESIDE, of_other_run, single};
 use crate::naming::Naming;
 use crate::run::Run;
 use faultline_protocol::annotation::{Annotation, Figure, Name};
@@ -47,7 +47,7 @@ pub fn alone(run: &Run) -> (Sheet, Vec<Unapplied>) {
     let figure = run.figure_edits().unwrap_or(&none);
     let outline = run.unedited().outline();
     let source = outline.source(run);
-    let drawn = Layer::own(source, figure).draw(source, &[]);
+    let drawn = Layer::own(source, None, figure).draw(source, &[]);
 
     let mut unapplied = drawn.unapplied.clone();
     for edit in figure.annotations().iter().flat_map(single) {
@@ -60,7 +60,7 @@ pub fn alone(run: &Run) -> (Sheet, Vec<Unapplied>) {
 
 /// Whether an edit names a row of the other run of a pair.
 pub fn is_about_other_run(edit: &Annotation) -> bool {
-    editing::of_other_run(edit).is_some()
+    of_other_run(edit).is_some()
 }
 
 impl Sheet {

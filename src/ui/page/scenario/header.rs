@@ -28,14 +28,14 @@ const BEFORE_AND_AFTER: Text = Text::new("Compare before and after", "对比改�
 /// so it has the answer as its caption.
 pub fn header(app: &AppContext) -> Html {
     let player = &app.state.bench;
-    let caption = player.run.edited_caption().filter(|caption| **caption != Text::NONE);
+    let caption = edited_caption(app).filter(|caption| *caption != Text::NONE);
     let is_subject_alone = app.state.diagram() == Diagram::Subject && player.run.edited_caption().is_none();
     let ends_in_outcome = ends_in_outcome(app);
     html! {
         <div class="opening">
             <div class="lead">
                 <Question app={app.clone()} />
-                if let Some(caption) = caption { <p class="variation" id="caption-text">{ app.text(caption) }</p> }
+                if let Some(caption) = caption { <p class="variation" id="caption-text">{ app.text(&caption) }</p> }
                 if !app.state.frame.embedded && player.beside.is_none() {
                     { answer_box(app) }
                     { caveats(app) }
@@ -53,6 +53,10 @@ pub fn header(app: &AppContext) -> Html {
             if player.beside.is_some() { <Cause app={app.clone()} /> }
         </div>
     }
+}
+
+fn edited_caption(app: &AppContext) -> Option<Text> {
+    faultline_state::resolved::of(&app.state).edited_caption()
 }
 
 /// Whether the figure's closing row is the page's one outcome.
@@ -78,9 +82,10 @@ pub fn figure_notice(app: &AppContext) -> Html {
 #[component]
 fn Question(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
-    let (title, changed) = &*use_memo((player.run.clone(), player.beside.clone()), |_| heading(player));
+    let shown = (player.run.clone(), player.beside.clone(), player.compared.clone(), player.picture);
+    let (title, changed) = &*use_memo(shown, |_| heading(player));
     // As in an image, an embed has it only above a pair, and an author's caption takes its place.
-    let is_caption = app.state.diagram() == Diagram::Pair && player.run.edited_caption().is_none();
+    let is_caption = app.state.diagram() == Diagram::Pair && edited_caption(app).is_none();
     let is_shown = player.beside.is_none() && !app.state.frame.reveals && (is_caption || !app.state.frame.embedded);
     html! {
         <>
@@ -112,7 +117,7 @@ fn answer(app: &AppContext) -> Html {
         return html! { <>{ compare_button(app) }if !ends_in_outcome(app) { { summary(app) } }</> };
     };
     html! {
-        if player.run.edited_caption().is_none() {
+        if edited_caption(app).is_none() {
             <p class="answer"><b>{ app.text(&words::ANSWER) }</b>{ " " }{ app.text(&spec.0.answer) }</p>
         }
     }

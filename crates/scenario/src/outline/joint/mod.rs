@@ -64,7 +64,8 @@ impl<'a> Joint<'a> {
 
     /// `outline` is that of the own run, with any rows that a host page narrates.
     pub fn rows(&self, outline: &Outline) -> JointRows {
-        let figure = self.edited.figure_edits();
+        let figure = self.figure();
+        let figure = figure.as_ref();
         let own = self.runs[self.own];
         let unedited = figure.map(|_| Outline::build(own, &outline.basis, &outline.opened, &outline.narrated));
         let outlines = self.outlines(unedited.as_ref().unwrap_or(outline));
@@ -83,8 +84,7 @@ impl<'a> Joint<'a> {
 
     /// The same rows for the editor, and the edits that do not apply.
     pub fn sheets(&self) -> (Vec<Sheet>, Vec<Unapplied>) {
-        let none = Figure::default();
-        let figure = self.edited.figure_edits().unwrap_or(&none);
+        let figure = &self.figure().unwrap_or_default();
         let outlines = self.outlines(self.runs[self.own].outline());
         let matching = Matching::of(self.sources(outlines));
         let layers = self.layers(matching.sources, figure);
@@ -96,6 +96,10 @@ impl<'a> Joint<'a> {
             sheets.push(Sheet::of(matching.sources[side], drawn, figure, side != self.own));
         }
         (sheets, unapplied)
+    }
+
+    fn figure(&self) -> Option<Figure> {
+        self.edited.figure_edits_beside(Some(self.runs[1 - self.own]))
     }
 
     fn outlines<'o>(&'o self, own: &'o Outline) -> [&'o Outline; 2] {
@@ -113,7 +117,7 @@ impl<'a> Joint<'a> {
     fn layers<'f>(&self, sources: [Source; 2], figure: &'f Figure) -> [Layer<'f>; 2] {
         [0, 1].map(|side| {
             if side == self.own {
-                Layer::own(sources[side], figure)
+                Layer::own(sources[side], Some(sources[1 - side]), figure)
             } else {
                 Layer::other(sources[side], sources[self.own], figure)
             }
