@@ -3321,7 +3321,7 @@ members! {
     ['a] state::headline::Headline<'a> { [asked also more]; }
     [] state::headline::Line<'_> { [] detail; }
     ['a] state::headline::Line<'a> { [judged standing says]; }
-    [] state::history::History { [] edited has is_edited last next_redo next_undo redo undo; }
+    [] state::history::History { [] edited is_edited last next_redo next_undo redo undo; }
     [] state::history::UndoEntry { [scenario at event edit]; }
     [] state::player::PlaybackState { [playing at_start at_end]; }
     [] state::player::Popover { []; Verbs(0) Swept(0 1) }

@@ -202,6 +202,74 @@ fn broken_rules(Edited { suggestion, before, after, .. }: &Edited) -> Vec<&'stat
 
 mod release {
     use super::*;
+    use faultline::state::breaking::offers::offers;
+    use faultline::state::breaking::purpose;
+    use faultline::state::{Action, Browser, ScenarioEdit, State, Theme, address, partial_run};
+    use faultline::text::{Language, Text};
+
+    fn page(link: &str) -> State {
+        address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false })
+    }
+
+    /// The scenario's own suggestions that the page offers.
+    fn offered(state: &State) -> Vec<(Text, ScenarioEdit)> {
+        let player = &state.bench;
+        purpose::find_out(player);
+        let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
+        let all = offers(player, &purpose::known(player).unwrap()).into_iter();
+        let own = all.filter(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
+        own.filter_map(|offer| Some((offer.name, offer.change?))).collect()
+    }
+
+    /// Why a change should not have been offered.
+    fn flaw(before: &Run, change: &ScenarioEdit) -> Option<&'static str> {
+        let Ok(edited) = edit(before, change) else { return Some("is refused") };
+        let after = partial_run::begin(edited.scenario);
+        let verdicts = |run: &Run| run.verdicts.iter().map(|it| it.verdict.word()).collect::<Vec<_>>();
+        let injects = matches!(change, ScenarioEdit::Add(_) | ScenarioEdit::Faults(_));
+        if partial_run::is_begun(&after) {
+            None
+        } else if after.digest == before.digest && verdicts(&after) == verdicts(before) {
+            Some("changes nothing")
+        } else {
+            (injects && untriggered(&after).count() > untriggered(before).count())
+                .then_some("leaves a fault untriggered")
+        }
+    }
+
+    #[test]
+    #[ignore = "release"]
+    fn a_suggestion_is_offered_only_if_it_applies_also_after_another() {
+        let mut wrong = Vec::new();
+        for listed in crate::catalogue::KNOWN.scenarios() {
+            let id = listed.entry.id;
+            let opened = page(&format!("1/{id}"));
+            let first = offered(&opened);
+            for missing in listed.entry.suggestions.iter().filter(|it| first.iter().all(|(name, _)| *name != it.name)) {
+                wrong.push(format!("{id}: “{}” is not offered", missing.name));
+            }
+
+            for (taken, change) in first {
+                wrong.extend(flaw(&opened.bench.run, &change).map(|flaw| format!("{id}: “{taken}” {flaw}")));
+                // A link to another protocol names no scenario, and so has no suggestions.
+                let keeps_scenario = !matches!(change, ScenarioEdit::Protocol(_));
+                let state = opened.after(Action::Try(taken.clone(), change)).unwrap();
+                let second = offered(&state);
+                for (name, change) in &second {
+                    let flaw = if *name == taken { Some("is offered again") } else { flaw(&state.bench.run, change) };
+                    wrong.extend(flaw.map(|flaw| format!("{id}, after “{taken}”: “{name}” {flaw}")));
+                }
+
+                // Another scenario's trials replace the cached ones, as a reload does.
+                offered(&page("1/2pc-all-yes?seed=99"));
+                let reloaded = offered(&page(&address::of(&state)));
+                if keeps_scenario && !reloaded.iter().map(|(name, _)| name).eq(second.iter().map(|(name, _)| name)) {
+                    wrong.push(format!("{id}, after “{taken}”: a reload changes the suggestions"));
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 
     #[test]
     #[ignore = "release"]

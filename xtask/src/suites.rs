@@ -99,6 +99,7 @@ pub const AREAS: &[Area] = &[
             "live-controls",
             "next",
             "phone",
+            "return",
             "scrubber",
             "slow-renders",
             "standing",

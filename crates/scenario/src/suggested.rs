@@ -1,4 +1,4 @@
-//! The fault that a suggestion adds to a run.
+//! The fault that a suggestion adds to a run, and whether the run has it already.
 //!
 //! `holder` or `leader` in place of a node is whichever has that role at the fault's time. If none has it then, the fault
 //! follows the next grant or election.
@@ -27,6 +27,57 @@ pub fn fault(run: &Run, text: &str, now: Instant) -> Option<Fault> {
 
     let (node, at) = tenant(run, role, wanted)?;
     notation.fault(&with_node(text, run.topology.name(node))).ok()?.at_point(InjectionPoint::At(at))
+}
+
+/// Whether the fault with this index is one that the text stands for. Its `now` may have been any time.
+pub fn is_instance(run: &Run, text: &str, index: usize) -> bool {
+    let Some(fault) = run.scenario.faults.get(index) else { return false };
+    let notation = Notation::new(run.scenario.protocol, &run.topology);
+    let Some(point @ InjectionPoint::At(at)) = fault.injection_point() else {
+        return notation.fault(text).is_ok_and(|own| own == *fault);
+    };
+    let notation = notation.with_now(at);
+    let Some((_, role)) = role_in(text) else { return notation.fault(text).is_ok_and(|own| own == *fault) };
+
+    let spans = run.story().bands.iter().filter(|span| span.band.kind == role);
+    spans.filter(|span| span.from <= at && span.to.is_none_or(|to| at <= to)).any(|span| {
+        let own = notation.fault(&with_node(text, run.topology.name(span.node))).ok();
+        own.and_then(|own| own.at_point(point)).as_ref() == Some(fault)
+    })
+}
+
+/// Whether one more fault could apply, as far as the run shows without another simulation.
+pub fn may_apply(run: &Run, fault: &Fault) -> bool {
+    let faults = &run.scenario.faults;
+    if faults.contains(fault) {
+        return false;
+    }
+    let Some(InjectionPoint::At(at)) = fault.injection_point() else { return true };
+
+    match fault {
+        // It must not take the place of a later crash or restart, which would then never trigger.
+        Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
+            outages(run, *node).all(|(_, to)| to.is_some_and(|to| to <= at))
+        }
+        Fault::Restart { node, .. } => outages(run, *node).any(|(from, to)| from < at && to.is_none()),
+        Fault::Pause { node, .. } | Fault::Intervention { node, .. } => {
+            !outages(run, *node).any(|(from, to)| from < at && to.is_none_or(|to| at < to))
+        }
+        Fault::Partition { groups, .. } => !faults.iter().any(|other| match other {
+            Fault::Partition { groups: own, one_way: false, at: from, lasting } => {
+                own == groups && *from <= at && lasting.is_none_or(|lasting| at < *from + lasting)
+            }
+            _ => false,
+        }),
+        _ => true,
+    }
+}
+
+/// When a node goes down, and when it is restarted.
+fn outages(run: &Run, node: NodeId) -> impl Iterator<Item = (Instant, Option<Instant>)> {
+    let time = |event| run.trace.event(event).at;
+    let down = run.trace.stretches.iter().filter(move |it| it.node == node && it.what == StretchKind::Down);
+    down.map(move |outage| (time(outage.from), outage.to.map(time)))
 }
 
 /// The text with a node in place of its role, if it has one.

@@ -80,11 +80,6 @@ impl History {
         self.undo.last()
     }
 
-    /// Whether an edit with this name is on the undo stack.
-    pub fn has(&self, edit: &Text) -> bool {
-        self.undo.iter().any(|past| past.edit == *edit)
-    }
-
     /// The scenarios that undo leads back to.
     pub(crate) fn scenarios(&self) -> impl Iterator<Item = &Scenario> {
         self.undo.iter().map(|past| &past.scenario)

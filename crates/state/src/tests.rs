@@ -122,6 +122,49 @@ fn a_fix_is_grouped_as_a_fix_and_marked_once_applied() {
     assert!(offers(&cured.bench, &purposes).iter().any(|offer| offer.name == fix.name && offer.change.is_none()));
 }
 
+/// The names of the actions that can be taken.
+fn open_offers(state: &State) -> Vec<String> {
+    purpose::find_out(&state.bench);
+    let all = offers(&state.bench, &purpose::known(&state.bench).expect("they were found out"));
+    all.into_iter().filter(|offer| offer.change.is_some()).map(|offer| offer.name.en.into_owned()).collect()
+}
+
+#[test]
+fn an_applied_restart_is_not_offered_after_a_reload() {
+    let name = "Restart the coordinator";
+    let opened = page("1/2pc-coordinator-dies");
+    purpose::find_out(&opened.bench);
+    let all = offers(&opened.bench, &purpose::known(&opened.bench).expect("they were found out"));
+    let restart = all.into_iter().find(|offer| offer.name.en == name).expect(name);
+    let restarted = after(&opened, Action::Try(restart.name, restart.change.expect("it is open")));
+
+    let reloaded = page(&address::of(&restarted));
+    assert_eq!(group(&reloaded, name), Purpose::Fix);
+    for event in [0, opened.bench.cursor, reloaded.bench.run.len() - 1] {
+        assert!(!open_offers(&after(&reloaded, Action::Go(event))).contains(&name.to_owned()), "at event {event}");
+    }
+}
+
+#[test]
+fn a_crash_needs_a_node_that_is_up_and_a_restart_one_that_is_down() {
+    let is_offered = |link: &str, name: &str| open_offers(&page(link)).contains(&name.to_owned());
+    assert!(is_offered("1/2pc-all-yes?t=2ms", "Crash the coordinator"));
+    assert!(!is_offered("1/2pc-all-yes?power=c@1ms&t=2ms", "Crash the coordinator"));
+    assert!(is_offered("1/2pc-coordinator-dies?t=2s", "Restart the coordinator"));
+    assert!(!is_offered("1/2pc-coordinator-dies?t=1ms", "Restart the coordinator"));
+    assert!(!is_offered("1/2pc-coordinator-dies?faults=none", "Restart the coordinator"));
+    assert!(is_offered("1/2pc-coordinator-dies?crash=c@1ms&restart=c@2ms&crash=c@3ms&t=2s", "Restart the coordinator"));
+}
+
+#[test]
+fn a_setting_that_was_changed_back_is_offered_again() {
+    let name = "Write with fencing tokens";
+    let set = |choice| ScenarioEdit::Set("fencing", Value::Choice(choice));
+    let fenced = after(&page("1/redis-lock-pause"), Action::Try(Text::new(name, "带 fencing token 写入"), set("on")));
+    assert!(!open_offers(&fenced).contains(&name.to_owned()));
+    assert!(open_offers(&after(&fenced, Action::Change(set("off")))).contains(&name.to_owned()));
+}
+
 /// The group in which a suggestion is offered.
 fn group(state: &State, name: &str) -> Purpose {
     purpose::find_out(&state.bench);

@@ -1,6 +1,6 @@
 //! One-click actions: the scenario's suggestions, and default faults for the next node or message.
 
-use super::purpose::{self, Purpose};
+use super::purpose::{self, Purpose, Trial};
 use super::verbs::Verb;
 use crate::address::CATALOGUE;
 use crate::{PlayerState, ScenarioEdit};
@@ -28,18 +28,14 @@ pub struct Offer {
 /// Default faults pad the list to this many.
 const FAULTS_MIN: usize = 2;
 
-/// The actions at the playhead, including those already applied.
-pub fn offers(player: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
+/// The actions that apply at the playhead, and those already applied. Both follow from the run, not from how the user got there.
+pub fn offers(player: &PlayerState, trials: &[Trial]) -> Vec<Offer> {
     let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
     let mut offers: Vec<Offer> = Vec::new();
-    for (suggestion, purpose) in suggestions.iter().zip(purposes) {
-        let done = player.history.has(&suggestion.name);
-        // A suggestion means the same whichever picture the run has opened on.
-        let playhead =
-            if player.cursor == player.resting_event() { player.run.story().decisive } else { player.cursor };
-        let change = read(&player.run, suggested_at(&player.run, playhead), suggestion).filter(|_| !done);
-        if done || change.is_some() {
-            offers.push(Offer { name: suggestion.name.clone(), purpose: *purpose, change });
+    for (suggestion, trial) in suggestions.iter().zip(trials) {
+        let change = open_change(player, now(player), suggestion).filter(|_| trial.applies);
+        if change.is_some() || is_applied(player, suggestion) {
+            offers.push(Offer { name: suggestion.name.clone(), purpose: trial.purpose, change });
         }
     }
     // List the last manual edit too, so that it can be undone here.
@@ -50,11 +46,51 @@ pub fn offers(player: &PlayerState, purposes: &[Purpose]) -> Vec<Offer> {
     for Verb { name, change } in default_faults(player) {
         let faults = || offers.iter().filter(|offer| offer.purpose == Purpose::Break && offer.change.is_some());
         let is_known = faults().filter_map(|offer| offer.change.as_ref()).any(|known| is_same(known, &change));
-        if faults().count() < FAULTS_MIN && !is_known && !player.history.has(&name) {
+        if faults().count() < FAULTS_MIN && !is_known && may_apply(&player.run, &change) {
             offers.push(Offer { name, purpose: Purpose::Break, change: Some(change) });
         }
     }
     offers
+}
+
+/// A suggestion's edit, unless the run has it already or shows that it cannot apply.
+pub(super) fn open_change(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Option<ScenarioEdit> {
+    let change = read(&player.run, now, suggestion).filter(|change| may_apply(&player.run, change))?;
+    // A node that has crashed again can be restarted again.
+    let is_restart = matches!(&change, ScenarioEdit::Add(faults) if matches!(faults[..], [Fault::Restart { .. }]));
+    (is_restart || !is_applied(player, suggestion)).then_some(change)
+}
+
+fn may_apply(run: &Run, change: &ScenarioEdit) -> bool {
+    let ScenarioEdit::Add(faults) = change else { return true };
+    faults.iter().all(|fault| suggested::may_apply(run, fault))
+}
+
+/// Whether the run has what a suggestion adds to its scenario.
+pub(super) fn is_applied(player: &PlayerState, suggestion: &Suggestion) -> bool {
+    let run = &player.run;
+    let scenario = &run.scenario;
+    let notation = Notation::new(scenario.protocol, &run.topology);
+    let faults = |texts: &[&str]| texts.iter().filter_map(|text| notation.fault(text).ok()).collect::<Vec<_>>();
+    match suggestion.change {
+        SuggestedChange::Fault(text) => {
+            let own = faults(player.entry.map_or(&[], |spec| spec.0.faults));
+            let mut added = scenario.faults.iter().enumerate().filter(|(_, fault)| !own.contains(fault));
+            added.any(|(index, _)| suggested::is_instance(run, text, index))
+        }
+        SuggestedChange::Instead(texts) => scenario.faults.len() == texts.len() && scenario.faults == faults(texts),
+        SuggestedChange::Protocol(id) => scenario.protocol.id() == id,
+        SuggestedChange::Parameter(key, text) => {
+            let parameter = scenario.protocol.parameters().iter().find(|parameter| parameter.key == key);
+            parameter.is_some_and(|parameter| parameter.parse(text).ok() == scenario.values.get(key))
+        }
+    }
+}
+
+/// What `now` means at the playhead. It is the same whichever picture the run has opened on.
+pub(super) fn now(player: &PlayerState) -> Instant {
+    let playhead = if player.cursor == player.resting_event() { player.run.story().decisive } else { player.cursor };
+    suggested_at(&player.run, playhead)
 }
 
 /// Whether two edits inject the same kind of fault at the same node or message.

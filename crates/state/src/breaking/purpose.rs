@@ -1,10 +1,11 @@
-//! Groups suggestions by what they do to the run on screen. Unless a suggestion injects a fault or switches the protocol,
-//! its own run decides that.
+//! Tries suggestions on the run on screen: whether each applies, and which group it belongs to. Unless a suggestion injects
+//! a fault or switches the protocol, its own run decides the group.
 
-use super::offers::{read, suggested_at};
+use super::offers::{is_applied, now, open_change, read, suggested_at};
 use crate::edit::edit;
+use crate::shared::Shared;
 use crate::verdict::{PropertyStatus, at_end, changes, fails};
-use crate::{PlayerState, ScenarioHandle, partial_run, playhead, words};
+use crate::{PlayerState, ScenarioEdit, ScenarioHandle, partial_run, playhead, words};
 use faultline_protocol::entry::{SuggestedChange, Suggestion};
 use faultline_scenario::Scenario;
 use faultline_scenario::edits::Edit;
@@ -12,6 +13,7 @@ use faultline_scenario::node_map::NodeMap;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::fault::Fault;
+use faultline_sim::time::Instant;
 use faultline_text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -44,11 +46,20 @@ impl Purpose {
     }
 }
 
-/// The purposes of an entry's suggestions, and the scenario that they were computed for.
+/// What a suggestion does to the run on screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Trial {
+    pub purpose: Purpose,
+    /// Whether it changes the run, and its faults trigger.
+    pub applies: bool,
+}
+
+/// The trials of an entry's suggestions, and the scenario and the meaning of `now` that they were made for.
 struct Cached {
     entry: ScenarioHandle,
     scenario: Scenario,
-    purposes: Rc<[Purpose]>,
+    now: Instant,
+    trials: Rc<[Trial]>,
 }
 
 thread_local! {
@@ -56,36 +67,98 @@ thread_local! {
     static CACHE: RefCell<Option<Cached>> = const { RefCell::new(None) };
 }
 
-/// The purposes of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
+/// The trials of the suggestions, as far as they are known without a run. They may be presumed, or out of date: see
 /// [`is_current`].
-pub fn known(player: &PlayerState) -> Option<Rc<[Purpose]>> {
+pub fn known(player: &PlayerState) -> Option<Rc<[Trial]>> {
     let Some(spec) = player.entry else { return Some(Rc::from([])) };
-    let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == spec)?.purposes.clone()));
+    let known = CACHE.with_borrow(|known| Some(known.as_ref().filter(|known| known.entry == spec)?.trials.clone()));
     // A restart is nearly always a fix. Presuming so lets the list appear with the page instead of moving it later.
-    let presumed = |suggestion: &Suggestion| match suggestion.change {
-        SuggestedChange::Fault(fault) if fault.starts_with("restart=") => Some(Purpose::Fix),
-        _ => static_purpose(suggestion),
+    let presumed = |suggestion: &Suggestion| {
+        let purpose = match suggestion.change {
+            SuggestedChange::Fault(fault) if fault.starts_with("restart=") => Purpose::Fix,
+            _ => static_purpose(suggestion)?,
+        };
+        Some(Trial { purpose, applies: true })
     };
-    known.or_else(|| spec.0.suggestions.iter().map(presumed).collect())
+    // Only the scenario that they were written for is known to suit them.
+    known.or_else(|| player.written()?.0.suggestions.iter().map(presumed).collect())
 }
 
-/// Whether [`known`] is up to date for the run on screen.
+/// Whether the purposes in [`known`] are those of the run on screen.
+pub fn is_tried(player: &PlayerState) -> bool {
+    player.entry.is_none() || tried_at(player).is_some()
+}
+
+/// Whether [`known`] is up to date for the run on screen and its playhead. Playback does not wait for trials.
 pub fn is_current(player: &PlayerState) -> bool {
     let Some(spec) = player.entry else { return true };
-    let fits = |known: &Cached| known.entry == spec && known.scenario == player.run.scenario;
-    CACHE.with_borrow(|known| known.as_ref().is_some_and(fits))
-        || spec.0.suggestions.iter().all(|suggestion| static_purpose(suggestion).is_some())
+    let follows_playhead = !player.playing && spec.0.suggestions.iter().any(depends_on_playhead);
+    tried_at(player).is_some_and(|then| !follows_playhead || then == now(player))
 }
 
-/// Tries the suggestions on the run on screen. One that was applied stays in its group.
+/// What `now` meant when the suggestions were tried on the run on screen, if they have been.
+fn tried_at(player: &PlayerState) -> Option<Instant> {
+    let fits = |known: &&Cached| Some(known.entry) == player.entry && known.scenario == player.run.scenario;
+    CACHE.with_borrow(|known| Some(known.as_ref().filter(fits)?.now))
+}
+
+fn depends_on_playhead(suggestion: &Suggestion) -> bool {
+    matches!(suggestion.change, SuggestedChange::Fault(fault) if fault.contains("@now"))
+}
+
+/// Tries the suggestions on the run on screen.
 pub fn find_out(player: &PlayerState) {
     let Some(entry) = player.entry else { return };
-    let earlier = known(player);
-    let purposes = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {
-        Some(earlier) if player.history.has(&suggestion.name) => earlier[index],
-        _ => static_purpose(suggestion).unwrap_or_else(|| simulated_purpose(&player.run, suggestion)),
+    let now = now(player);
+    let earlier = known(player).filter(|_| is_tried(player));
+    let trials = entry.0.suggestions.iter().enumerate().map(|(index, suggestion)| match &earlier {
+        Some(earlier) if depends_on_playhead(suggestion) => {
+            Trial { applies: applied(player, now, suggestion).is_some(), ..earlier[index] }
+        }
+        Some(earlier) => earlier[index],
+        None => trial(player, now, suggestion),
     });
-    CACHE.set(Some(Cached { entry, scenario: player.run.scenario.clone(), purposes: purposes.collect() }));
+    CACHE.set(Some(Cached { entry, scenario: player.run.scenario.clone(), now, trials: trials.collect() }));
+}
+
+fn trial(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Trial {
+    // Running another protocol would download its chunk.
+    if matches!(suggestion.change, SuggestedChange::Protocol(_)) {
+        return Trial { purpose: Purpose::Compare, applies: true };
+    }
+
+    let after = applied(player, now, suggestion);
+    let purpose = static_purpose(suggestion).unwrap_or_else(|| match (&after, player.run.origin()) {
+        (Some(after), _) if !depends_on_playhead(suggestion) => by_effect(&player.run, after),
+        // One that was applied stays in the group that it has in its scenario.
+        (None, Some(origin)) if is_applied(player, suggestion) => simulated_purpose(origin, suggestion),
+        _ => simulated_purpose(&player.run, suggestion),
+    });
+    Trial { purpose, applies: after.is_some() }
+}
+
+/// The run after a suggestion, if that applies.
+fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Option<Shared<Run>> {
+    let before = &player.run;
+    let change = open_change(player, now, suggestion)?;
+    let after = partial_run::begin(edit(before, &change).ok()?.scenario);
+    // The rest of a partial run is unknown.
+    if partial_run::is_begun(&after) {
+        return Some(after);
+    }
+
+    let is_triggered = match change {
+        ScenarioEdit::Add(_) => untriggered(&after).all(|fault| untriggered(before).any(|known| known == fault)),
+        ScenarioEdit::Faults(_) => untriggered(&after).next().is_none(),
+        // A setting may avoid a fault, which the page then says.
+        _ => true,
+    };
+    (is_triggered && differs(before, &after)).then_some(after)
+}
+
+fn differs(before: &Run, after: &Run) -> bool {
+    let verdicts = |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
+    before.digest != after.digest || verdicts(before) != verdicts(after)
 }
 
 /// A suggestion's purpose, if it is clear without a simulation.

@@ -9,7 +9,7 @@ use crate::ui::presenting::present;
 use crate::ui::scheduler::{Cost, Priority};
 use crate::ui::{environment, scheduler};
 use faultline_state::breaking::offers::{Offer, offers};
-use faultline_state::breaking::purpose::{self, Purpose};
+use faultline_state::breaking::purpose::{self, Purpose, Trial};
 use faultline_state::scheduling::Command;
 use faultline_state::{Action, Section, partial_run, words};
 use faultline_text::Text;
@@ -26,12 +26,12 @@ const DOCUMENT_BUTTONS_MAX: usize = 2;
 #[component]
 pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
-    let mut offers = use_purposes(app).map(|purposes| offers(player, &purposes)).unwrap_or_default();
+    let mut offers = use_trials(app).map(|trials| offers(player, &trials)).unwrap_or_default();
     let suggestions = player.entry.map_or(&[][..], |spec| spec.0.suggestions);
     offers.retain(|offer| suggestions.iter().any(|suggestion| suggestion.name == offer.name));
     let (fixes, others): (Vec<_>, Vec<_>) = offers.iter().partition(|offer| offer.purpose == Purpose::Fix);
     // The icon waits until the suggestion has been tried on this run. Green is kept for a fix that survives the search.
-    let is_tried = purpose::is_current(player);
+    let is_tried = purpose::is_tried(player);
     let is_document = app.state.is_document();
     let open = fixes.into_iter().chain(others).filter(|offer| offer.change.is_some());
     let buttons = open.enumerate().filter_map(|(index, offer)| {
@@ -52,11 +52,11 @@ pub fn Suggestions(AppProps { app }: &AppProps) -> Html {
 #[component]
 pub fn ActionList(AppProps { app }: &AppProps) -> Html {
     let player = &app.state.bench;
-    let purposes = use_purposes(app);
+    let trials = use_trials(app);
     // Show nothing until the purposes are known, so that rows do not move.
-    let Some(purposes) = purposes else { return Html::default() };
+    let Some(trials) = trials else { return Html::default() };
     let read_only = app.state.frame.read_only;
-    let offers = if read_only { Vec::new() } else { offers(player, &purposes) };
+    let offers = if read_only { Vec::new() } else { offers(player, &trials) };
     let last = player.history.next_undo();
     let group = |purpose: Purpose| {
         let of_purpose = offers.iter().filter(|offer| offer.purpose == purpose);
@@ -115,7 +115,7 @@ const REGROUP_DELAY_MS: u32 = 120;
 
 /// The effect of each suggestion on the current run; `None` until the first evaluation.
 #[hook]
-fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
+fn use_trials(app: &AppContext) -> Option<Rc<[Trial]>> {
     let player = &app.state.bench;
     let known = purpose::known(player);
     let slot = *use_memo((), |()| scheduler::slot());
@@ -123,7 +123,9 @@ fn use_purposes(app: &AppContext) -> Option<Rc<[Purpose]>> {
     let dispatcher = app.dispatcher.clone();
     let is_known = known.is_some();
     let is_current = purpose::is_current(player);
-    use_effect_with((player.run.clone(), is_current), move |_| {
+    // A playhead that keeps moving postpones the trials that depend on it.
+    let outdated_at = (!is_current && !player.playing).then_some(player.cursor);
+    use_effect_with((player.run.clone(), is_current, outdated_at), move |_| {
         let evaluate = move || {
             scheduler::schedule(Priority::Detail, Cost::Renders, slot, move || {
                 let state = dispatcher.state();
