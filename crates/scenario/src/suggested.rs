@@ -59,7 +59,7 @@ pub fn may_apply(run: &Run, fault: &Fault) -> bool {
         Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
             outages(run, *node).all(|(_, to)| to.is_some_and(|to| to <= at))
         }
-        Fault::Restart { node, .. } => outages(run, *node).any(|(from, to)| from < at && to.is_none()),
+        Fault::Restart { node, .. } => outages(run, *node).any(|(from, to)| from <= at && to.is_none()),
         Fault::Pause { node, .. } | Fault::Intervention { node, .. } => {
             !outages(run, *node).any(|(from, to)| from < at && to.is_none_or(|to| at < to))
         }

@@ -7,7 +7,7 @@
 use super::run_id::RunId;
 use super::stored::{Claim, StoredEdits};
 use faultline_program::encoding;
-use faultline_protocol::annotation::{Annotation, Extra, Figure, Name, Names};
+use faultline_protocol::annotation::{Annotation, Extra, Name, Names};
 use faultline_text::{Text, say};
 use std::sync::Arc;
 

@@ -49,9 +49,9 @@ fn errand(query: &str) -> Run {
 #[test]
 fn version_2_stays_readable() {
     let run = errand("workers=3&crash=a@3ms");
-    let stored = packed("r\ta\tShop\n@\tINPUTS\t0\nt\tWhy\n@\t0\t0\nx\ta fires timeout").replacen('1', "2", 1);
+    let stored = packed("r\ta\tShop\n@\t5c50baff\t0\nt\tWhy\n@\t0\t0\nx\ta fires timeout").replacen('1', "2", 1);
     let edits = decode(&stored).unwrap();
-    assert_eq!(title_in(&edits.shown(Runs::alone(&run))), Some(&Text::same("Why")), "{:x?}", run_id::RunId::of(&run));
+    assert_eq!(title_in(&edits.shown(Runs::alone(&run))), Some(&Text::same("Why")));
     assert_eq!(edits.withheld(Runs::alone(&run)), [Annotation::Culprit("a fires timeout".into())]);
     assert_eq!(encode(edits), Ok(Some(stored.into())));
 }
