@@ -129,7 +129,6 @@ test("edits survive a change of the program, and those that no longer apply are 
       area.value = area.value.replace(/\bdb\b/g, "store");
       for (const type of ["change", "input"]) area.dispatchEvent(new Event(type, { bubbles: true }));
     });
-    await page.locator("#unapplied-edits summary", { hasText: "1 edit kept for another run" }).click();
     await page.locator("#unapplied-edits li", { hasText: "Our lookup" }).waitFor();
     await page.locator(".sequence-header", { hasText: "Stripe" }).waitFor();
   }));

@@ -7,7 +7,7 @@ import { editor, row, write } from "./lib/figure.mjs";
 import { address, copiedLink, follow } from "./lib/laboratory.mjs";
 import { clock, currentEvent, inLive, playEvents } from "./lib/live.mjs";
 import { browser, site } from "./lib/stage.mjs";
-import { idle } from "./lib/wait.mjs";
+import { fastForward, idle } from "./lib/wait.mjs";
 
 const dies = "1/2pc-coordinator-dies";
 const suggestion = (page, name) => page.locator(".suggestions").getByRole("button", { name });
@@ -30,6 +30,7 @@ test("a reload and Back return to the first of two steps at one instant", () =>
 
 test("a paused sandbox is shared paused, at the time on its clock", () =>
   inLive(browser, site, "1/raft-sandbox?view=controls", async (page) => {
+    await fastForward(page);
     await playEvents(page, 3);
     await page.locator("#play").click();
     await address(page, /[?&]t=/);
@@ -59,10 +60,10 @@ test("a note stays with the bug when it is fixed", () =>
     assert.equal(await page.locator(".sequence", { hasText: note }).count(), 0);
 
     await page.locator("#show-pair").click();
-    await page.locator(".sequence.pair", { hasText: note }).waitFor();
-    await editor(page);
-    const noted = page.locator(".figure-row").and(page.getByLabel(note));
-    assert.deepEqual(await noted.evaluateAll((rows) => rows.map((row) => row.dataset.side)), ["0"]);
+    const pair = page.locator(".sequence.pair");
+    const noted = await pair.locator("svg text", { hasText: note }).boundingBox();
+    const { x, width } = await pair.boundingBox();
+    assert.ok(noted.x + noted.width < x + width / 2, "it is on the left, with the bug");
   }));
 
 test("an applied fix is not offered again after a reload", () =>

@@ -27,7 +27,7 @@ test("the link is copied with one press, under a picture of what is sent", async
   assert.ok((await page.locator("dialog.sharing .sent img").boundingBox()).height > 100);
   // Whoever pauses a run means that instant.
   assert.equal(await page.locator("#from-here").isChecked(), true);
-  assert.match(await copiedLink(page), /[?]t=[0-9.]+[mu]s&.*digest=[0-9a-f]{8}$/);
+  assert.match(await copiedLink(page), /[?]t=[0-9.]+[mu]s([*]\d+)?&.*digest=[0-9a-f]{8}$/);
   await page.locator("#from-here").uncheck();
   assert.match(await copiedLink(page), /#1[/]2pc-coordinator-dies[?]picture=timeline&model=\d+&digest=[0-9a-f]{8}$/);
   const picture = page.waitForEvent("download");
@@ -39,7 +39,7 @@ test("the link is copied with one press, under a picture of what is sent", async
   await visit.close();
 });
 
-test("a link opens where the run was paused, and nowhere in particular if it played or stood at its start", async () => {
+test("a link opens where the run was paused, and nowhere in particular if it played", async () => {
   const visit = await open(browser, `${site.url}#${dies}`, { ...granted, reducedMotion: "no-preference" });
   const { page } = visit;
   await started(page);
@@ -56,7 +56,7 @@ test("a link opens where the run was paused, and nowhere in particular if it pla
   await until(page, "it has left its start", async () => (await step(page)) > 1);
   assert.equal(await isTicked(), false, "it played");
   await press(page, "Home");
-  assert.equal(await isTicked(), false, "it stood at its start");
+  assert.equal(await isTicked(), true, "it was paused at its start");
   await press(page, "ArrowRight", "ArrowRight");
   assert.equal(await isTicked(), true, "it was paused on its way");
   visit.assertQuiet();
