@@ -204,8 +204,8 @@ mod release {
     use super::*;
     use faultline::state::breaking::offers::offers;
     use faultline::state::breaking::purpose;
-    use faultline::state::{Action, Browser, ScenarioEdit, State, Theme, address, partial_run};
     use faultline::text::{Language, Text};
+    use faultline_state::{Action, Browser, ScenarioEdit, State, Theme, address, partial_run};
 
     fn page(link: &str) -> State {
         address::first(link, Browser { language: Language::English, theme: Theme::Auto, still: true, framed: false })
