@@ -160,6 +160,22 @@ test("examples, pasted text and gzip are checked, and the page says what it dete
   await visit.close();
 });
 
+test("a dropped file clears the example from the text box, and is read across midnight", async () => {
+  const visit = await laboratory(browser, site, "1/history");
+  const { page } = visit;
+  const shows = (text) => page.waitForFunction((text) => document.querySelector("#own-history textarea").value === text, text);
+  await button(page, "Lost write").click();
+  await says(page, "Format: EDN");
+  await shows(String(await sample("lost-write.edn")));
+
+  const text = "client,op,value,start,end\na,write,1,23:59:58,23:59:59\nb,read,1,00:00:01,00:00:02\n";
+  await dropped(page, "midnight.csv", Buffer.from(text));
+  await says(page, /^Linearizable.*crossing midnight/);
+  await shows("");
+  visit.assertQuiet();
+  await visit.close();
+});
+
 test("the page warns about a changed type, and infers initial values on request", async () => {
   const visit = await laboratory(browser, site, "1/history");
   const { page } = visit;

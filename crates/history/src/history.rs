@@ -85,7 +85,7 @@ impl History {
         self.operations.iter().any(Operation::observes)
     }
 
-    /// Signs of a bug that the verdict does not take into account, as sentences.
+    /// Sentences on what the verdict assumes, and on signs of a bug that it does not take into account.
     pub fn warnings(&self) -> &[Text] {
         &self.warnings
     }

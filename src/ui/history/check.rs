@@ -40,11 +40,11 @@ pub fn open_file(file: File) {
     drop(Event::new(FILE_OPENED_EVENT).and_then(|event| window().dispatch_event(&event)));
 }
 
-/// Opens a text as if it were a file.
-pub fn open_text(name: &str, text: &str) {
-    if let Ok(file) = File::new_with_str_sequence(&Array::of1(&text.into()), name) {
-        open_file(file);
-    }
+/// Opens a text as if it were a file, and returns that.
+pub fn open_text(name: &str, text: &str) -> Option<File> {
+    let file = File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()?;
+    open_file(file.clone());
+    Some(file)
 }
 
 #[derive(Clone)]
@@ -69,7 +69,7 @@ enum Source {
 /// The state of the check, and its controls.
 pub struct Check {
     pub status: CheckStatus,
-    pub file_name: Option<String>,
+    pub file: Option<File>,
     /// The selected or detected options, once known.
     pub reading: Option<Reading>,
     /// Checks again. `None` detects the options.
@@ -117,7 +117,7 @@ pub fn use_check(packed: &Rc<str>) -> Check {
         }
     });
     Check {
-        file_name: if let Some(Source::File(file)) = &source { Some(file.name()) } else { None },
+        file: if let Some(Source::File(file)) = &source { Some(file.clone()) } else { None },
         reading: chosen.or(if let CheckStatus::Done(opened) = &*status { Some(opened.reading.clone()) } else { None }),
         status: (*status).clone(),
         mapping: matches!(source, Some(Source::File(_))).then(|| mapping.clone()),

@@ -13,7 +13,7 @@ use faultline_state::drafts::{Document, Kind};
 use faultline_text::Text;
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{ClipboardEvent, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 const INVITATION: Text = Text::new(
@@ -39,24 +39,39 @@ const EXAMPLES: [(Text, &str, &str); 3] = [
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputProps {
     pub app: AppContext,
-    pub file_name: Option<String>,
+    /// The file that is being checked.
+    pub file: Option<File>,
     /// Whether the address has a history of its own.
     pub has_link: bool,
 }
 
 #[component]
-pub fn Input(InputProps { app, file_name, has_link }: &InputProps) -> Html {
+pub fn Input(InputProps { app, file, has_link }: &InputProps) -> Html {
     let field = use_node_ref();
     let redraw = use_force_update();
     let document = use_mut_ref(|| {
-        let latest = drafts::latest(Kind::History).filter(|_| !has_link && file_name.is_none());
+        let latest = drafts::latest(Kind::History).filter(|_| !has_link && file.is_none());
         document_of(latest.map(|draft| draft.text).unwrap_or_default())
+    });
+    // The text box must not show another history than the verdict. What the user wrote there is in the drafts.
+    let own_file = use_mut_ref(|| None);
+    use_effect_with((file.clone(), *has_link), {
+        let document = document.clone();
+        let own_file = own_file.clone();
+        let redraw = redraw.clone();
+        move |(file, has_link): &(Option<File>, bool)| {
+            if *has_link || (file.is_some() && *file != *own_file.borrow()) {
+                document.replace(document_of(String::new()));
+                redraw.force_update();
+            }
+        }
     });
     let open = use_callback((), {
         let document = document.clone();
+        let own_file = own_file.clone();
         let redraw = redraw.clone();
         move |(name, text): (&str, String), ()| {
-            open_text(name, &text);
+            own_file.replace(open_text(name, &text));
             document.replace(document_of(if text.len() <= SHOWN_BYTES_MAX { text } else { String::new() }));
             drafts::change(|drafts| document.borrow().save(drafts));
             redraw.force_update();
@@ -108,7 +123,8 @@ pub fn Input(InputProps { app, file_name, has_link }: &InputProps) -> Html {
     let check = {
         let field = field.clone();
         move |_: MouseEvent| {
-            open_text("", &field.cast::<HtmlTextAreaElement>().map(|it| it.value()).unwrap_or_default())
+            let text = field.cast::<HtmlTextAreaElement>().map(|it| it.value()).unwrap_or_default();
+            own_file.replace(open_text("", &text));
         }
     };
     html! {
@@ -123,7 +139,7 @@ pub fn Input(InputProps { app, file_name, has_link }: &InputProps) -> Html {
                 { file_chooser(app.language(), "button first") }
                 <button class="button" onclick={check}>{ app.text(&Text::new("Check the text", "检查这段文本")) }</button>
                 { list(app, &text, choose.into()) }
-                <span class="muted">{ file_name.clone() }</span>
+                <span class="muted">{ file.as_ref().map(File::name) }</span>
             </div>
             { drafts::warning(app, "warning") }
             <div class="controls">

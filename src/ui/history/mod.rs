@@ -73,7 +73,7 @@ fn Page(PageProps { app, packed }: &PageProps) -> Html {
     html! {
         <main class="page own-history" id={ID}>
             { style_sheet("history") }
-            if !is_embedded || packed.is_empty() { <Input app={app.clone()} file_name={check.file_name.clone()} has_link={!packed.is_empty()} /> }
+            if !is_embedded || packed.is_empty() { <Input app={app.clone()} file={check.file.clone()} has_link={!packed.is_empty()} /> }
             <div role="status" ref={verdict}>{ status(app, &check) }</div>
             if !is_embedded { { options::mapping(app, &check) } }
             <div>

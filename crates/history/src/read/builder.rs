@@ -2,6 +2,7 @@
 
 use super::actions::Shape;
 use super::consistency::Consistency;
+use super::days::{self, Row};
 use super::edn::Edn;
 use super::event::{Entry, Event, Function, Period};
 use super::mapping::{ABSENT, Mapping};
@@ -10,6 +11,7 @@ use super::outcome::{self, Completion};
 use super::quoting::Quoting;
 use super::record::Field;
 use super::survey::Survey;
+use super::time::DAY;
 use super::{Cause, Format, Layout, Problem, Syntax, line_number, lost_key, steps};
 use crate::values::Values;
 use crate::{Action, History, Operation, Options, Reading, Span, Specification, Value};
@@ -47,7 +49,8 @@ pub(super) struct Builder<'a> {
     nemesis: Nemesis,
     /// For each operation, if records have start and end times.
     periods: Vec<Period>,
-    timed_faults: Vec<(String, Period)>,
+    /// Each with the number of operations above it.
+    timed_faults: Vec<(String, Period, usize)>,
     /// The first response whose invocation precedes the text, with its process.
     first_orphan: Option<(Span, Value)>,
     has_invocations: bool,
@@ -113,7 +116,7 @@ impl<'a> Builder<'a> {
         let span = match entry {
             Entry::Nemesis { function, period } => {
                 match period {
-                    Some(period) => self.timed_faults.push((function, period)),
+                    Some(period) => self.timed_faults.push((function, period, self.periods.len())),
                     None => self.nemesis.observe(&function, self.step),
                 }
                 return Ok(());
@@ -127,7 +130,7 @@ impl<'a> Builder<'a> {
                 let span = event.span;
                 self.complete(&process, event).map(|()| span)?
             }
-            Entry::Operation { process, invocation, response, period } => {
+            Entry::Operation { process, invocation, response, period, .. } => {
                 self.add_operation(process.as_deref(), &invocation, response, period).map(|()| invocation.span)?
             }
         };
@@ -353,6 +356,30 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// Moves times of day to their days, and returns the note on how they were read.
+    fn assign_days(&mut self) -> Result<Option<Text>, Problem> {
+        let row = |(operation, &(start, end)): (&Operation, &Period)| Row {
+            span: operation.invocation,
+            client: operation.process,
+            key: operation.key,
+            start,
+            end,
+        };
+        let rows: Vec<Row> = self.operations.iter().zip(&self.periods).map(row).collect();
+        let days = days::of(&rows)?;
+
+        let moved = |(start, end): Period, by| (start + by, end.map(|end| end + by));
+        for (period, offset) in self.periods.iter_mut().zip(days.offsets) {
+            *period = moved(*period, offset);
+        }
+        // A fault is on the day that puts it nearest to the operation above it.
+        for (_, period, above) in self.timed_faults.iter_mut().filter(|(_, period, _)| (0..DAY).contains(&period.0)) {
+            let (neighbour, _) = self.periods[above.saturating_sub(1)];
+            *period = moved(*period, (neighbour - period.0 + DAY / 2).div_euclid(DAY) * DAY);
+        }
+        Ok(days.note)
+    }
+
     /// The history, without its text.
     pub fn finish(mut self, syntax: Syntax, options: &Options) -> Result<History, Problem> {
         let specification = self.shape.specification;
@@ -380,8 +407,11 @@ impl<'a> Builder<'a> {
         }
         self.survey.check(self.consistency.has_keys || self.operations.iter().any(|it| it.key != Value::NIL))?;
         let is_timed = !self.periods.is_empty();
+        self.consistency.finish()?;
+        let days_note = if is_timed && self.consistency.has_times_of_day() { self.assign_days()? } else { None };
         let faults = if is_timed {
-            steps::number(&mut self.operations, &self.periods, std::mem::take(&mut self.timed_faults))
+            let faults = self.timed_faults.drain(..).map(|(name, period, _)| (name, period)).collect();
+            steps::number(&mut self.operations, &self.periods, faults)
         } else {
             std::mem::take(&mut self.nemesis).faults()
         };
@@ -423,7 +453,7 @@ impl<'a> Builder<'a> {
         history.set_initial(given);
         history.group();
         let lost_key = lost_key::read_as_nil(&mut history, misses, self.text);
-        history.warnings = lost_key.into_iter().chain(changed_type).collect();
+        history.warnings = [days_note, lost_key, changed_type].into_iter().flatten().collect();
         if history.has_unknown_start() {
             history.infer_starts();
         }

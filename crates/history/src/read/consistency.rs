@@ -1,10 +1,11 @@
 //! What the records of a file must have in common, so that none is read in another way than its neighbours.
 
 use super::Problem;
+use super::days::{self, Row};
 use super::edn::Edn;
 use super::event::Entry;
-use super::time::{self, Time};
-use crate::Span;
+use super::time::{self, Clock, Time};
+use crate::{Span, Value};
 use faultline_text::Text;
 
 #[derive(Default)]
@@ -13,6 +14,9 @@ pub(super) struct Consistency {
     first_without_key: Option<Span>,
     /// Of the latest event.
     time: Option<Time>,
+    clock: Option<Clock>,
+    /// The events that have times of day.
+    events: Vec<Row>,
 }
 
 impl Consistency {
@@ -35,15 +39,45 @@ impl Consistency {
             );
             return Err(Problem::at(span, why));
         }
-        let time =
-            time.filter(|_| !matches!(entry, Entry::Operation { .. })).and_then(|it| time::parse(&it.text()?).ok());
-        if time.is_some() && time < std::mem::replace(&mut self.time, time) {
+
+        if let Entry::Operation { clock, .. } = entry {
+            return self.check_clock(*clock, event.span);
+        }
+        let Some((time, clock)) = time.and_then(|it| time::parse(&it.text()?).ok()) else { return Ok(()) };
+        self.check_clock(clock, event.span)?;
+        if clock == Clock::OfDay {
+            // The file gives the order of all events, as if they were one client's.
+            self.events.push(Row { span: event.span, client: Value::NIL, key: Value::NIL, start: time, end: None });
+            return Ok(());
+        }
+        self.check_order(time, event.span)
+    }
+
+    pub fn has_times_of_day(&self) -> bool {
+        self.clock == Some(Clock::OfDay)
+    }
+
+    /// Checks the order of the events that have times of day, whose days are known only at the end.
+    pub fn finish(&mut self) -> Result<(), Problem> {
+        let events = std::mem::take(&mut self.events);
+        for (event, offset) in events.iter().zip(days::of(&events)?.offsets) {
+            self.check_order(event.start + offset, event.span)?;
+        }
+        Ok(())
+    }
+
+    fn check_clock(&mut self, clock: Clock, span: Span) -> Result<(), Problem> {
+        if *self.clock.get_or_insert(clock) == clock { Ok(()) } else { Err(Problem::at(span, time::MIXED_CLOCKS)) }
+    }
+
+    fn check_order(&mut self, time: Time, span: Span) -> Result<(), Problem> {
+        if self.time.replace(time) > Some(time) {
             let why = Text::new(
                 "this event's time is before the previous one's, but events are read in the order of the file: sort them by \
                  time, or use --map to ignore that field",
                 "这个事件的时间早于上一个事件，而事件是按文件中的顺序读取的：请按时间排序，或用 --map 忽略该字段",
             );
-            return Err(Problem::at(event.span, why));
+            return Err(Problem::at(span, why));
         }
         Ok(())
     }

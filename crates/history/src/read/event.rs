@@ -5,8 +5,8 @@ use super::names::folded;
 use super::outcome::{Completion, Signals};
 use super::record::{Field, Record};
 use super::survey::Survey;
-use super::time::{self, Time};
-use super::{Syntax, about, etcd};
+use super::time::{self, Clock, Time};
+use super::{Syntax, about, days, etcd};
 use crate::Span;
 use faultline_text::{Text, say};
 use std::borrow::Cow;
@@ -98,10 +98,25 @@ pub struct Event<'a> {
 pub type Period = (Time, Option<Time>);
 
 pub enum Entry<'a> {
-    Invocation { process: Cow<'a, str>, event: Event<'a> },
-    Completion { process: Cow<'a, str>, event: Event<'a> },
-    Operation { process: Option<Cow<'a, str>>, invocation: Event<'a>, response: Event<'a>, period: Period },
-    Nemesis { function: String, period: Option<Period> },
+    Invocation {
+        process: Cow<'a, str>,
+        event: Event<'a>,
+    },
+    Completion {
+        process: Cow<'a, str>,
+        event: Event<'a>,
+    },
+    Operation {
+        process: Option<Cow<'a, str>>,
+        invocation: Event<'a>,
+        response: Event<'a>,
+        period: Period,
+        clock: Clock,
+    },
+    Nemesis {
+        function: String,
+        period: Option<Period>,
+    },
 }
 
 impl<'a> Entry<'a> {
@@ -110,7 +125,7 @@ impl<'a> Entry<'a> {
         let process = record.take(Field::Process).and_then(|process| process.text());
         if process.as_ref().is_some_and(|name| name.starts_with(':') || name.eq_ignore_ascii_case("nemesis")) {
             let function = record.get(Field::Function).and_then(Edn::name).unwrap_or_default().to_owned();
-            return Ok(Entry::Nemesis { function, period: period(&record).ok().flatten() });
+            return Ok(Entry::Nemesis { function, period: period(&record).ok().flatten().map(|(period, _)| period) });
         }
         let is_invocation =
             [Field::Type, Field::Outcome].iter().filter_map(|it| record.get(*it)?.name()).any(is_event_type);
@@ -221,17 +236,24 @@ fn unknown_status(status: &Edn, record: &Record) -> Text {
 }
 
 /// None if the record has no start time.
-fn period(record: &Record) -> Result<Option<Period>, Text> {
+fn period(record: &Record) -> Result<Option<(Period, Clock)>, Text> {
     let time = |field| record.get(field).and_then(Edn::text).map(|text| time::parse(&text)).transpose();
-    let Some(start) = time(Field::Start)? else { return Ok(None) };
-    match time(Field::End)? {
-        Some(end) if (start..time::INFINITY).contains(&end) => Ok(Some((start, Some(end)))),
-        Some(end) if (1..start).contains(&end) => {
-            Err(Text::new("the operation ends before it starts", "操作的结束时间早于开始时间"))
+    let Some((start, clock)) = time(Field::Start)? else { return Ok(None) };
+    let end = match time(Field::End)? {
+        None => None,
+        Some((end, Clock::OfDay)) if clock == Clock::OfDay && end + time::DAY - start <= days::NEAR => {
+            Some(end + time::DAY)
         }
+        Some((end, own)) if own == clock && (start..time::INFINITY).contains(&end) => Some(end),
         // Harnesses record a missing response as 0, -1 or the largest integer.
-        _ => Ok(Some((start, None))),
-    }
+        Some((end, _)) if !(1..time::INFINITY).contains(&end) => None,
+        Some((_, own)) if own != clock => return Err(time::MIXED_CLOCKS),
+        Some((end, Clock::OfDay)) if (0..=days::NEAR).contains(&(end + time::DAY / 2 - start)) => {
+            return Err(days::TWELVE_HOURS);
+        }
+        Some(_) => return Err(Text::new("the operation ends before it starts", "操作的结束时间早于开始时间")),
+    };
+    Ok(Some(((start, end), clock)))
 }
 
 fn event<'a>(mut record: Record<'a>, is_invocation: bool, survey: &mut Survey) -> Result<Event<'a>, Text> {
@@ -316,7 +338,7 @@ pub fn unknown(function: &str) -> Text {
 fn operation<'a>(
     record: Record<'a>,
     process: Option<Cow<'a, str>>,
-    period: Period,
+    (period, clock): (Period, Clock),
     syntax: Syntax,
     survey: &mut Survey,
 ) -> Result<Entry<'a>, Text> {
@@ -333,7 +355,7 @@ fn operation<'a>(
     if function.returns_value() && !(names_key && function == Function::Read && response.key.is_none()) {
         invocation.value = Edn::Nil;
     }
-    Ok(Entry::Operation { process, invocation, response, period })
+    Ok(Entry::Operation { process, invocation, response, period, clock })
 }
 
 impl<'a> Event<'a> {

@@ -9,6 +9,7 @@
 mod actions;
 mod builder;
 mod consistency;
+mod days;
 mod edn;
 mod etcd;
 mod event;

@@ -1,3 +1,4 @@
+mod days;
 mod harnesses;
 mod warnings;
 

@@ -12,8 +12,23 @@ const SCALE: Time = 1_000_000_000;
 const ROUNDED_EXPONENT_MIN: u32 = 11;
 /// What Go and Java programs record as the end of an operation that never returned.
 pub const INFINITY: Time = i64::MAX as Time * SCALE;
+pub const HOUR: Time = 3_600 * SCALE;
+pub const DAY: Time = 24 * HOUR;
 
-pub fn parse(text: &str) -> Result<Time, Text> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Clock {
+    /// Numbers and timestamps.
+    Absolute,
+    /// Times since an unknown midnight: see [`days`](super::days).
+    OfDay,
+}
+
+pub const MIXED_CLOCKS: Text = Text::new(
+    "only some times are times of day, so they cannot be ordered: write all of them in the same way",
+    "只有部分时间是不带日期的时刻，无法比较先后：请统一时间的写法",
+);
+
+pub fn parse(text: &str) -> Result<(Time, Clock), Text> {
     if text
         .split_once("E+")
         .is_some_and(|(_, exponent)| exponent.parse().is_ok_and(|it: u32| it >= ROUNDED_EXPONENT_MIN))
@@ -25,13 +40,27 @@ pub fn parse(text: &str) -> Result<Time, Text> {
         );
         return Err(about(text, rounded));
     }
-    number(text).or_else(|| timestamp(text)).ok_or_else(|| {
-        let expected = Text::new(
+    if let Some(time) = number(text).or_else(|| timestamp(text)) {
+        return Ok((time, Clock::Absolute));
+    }
+    if let Some(time) = time_of_day(text) {
+        return Ok((time, Clock::OfDay));
+    }
+
+    let has_two_parts = text.split_once(':').is_some_and(|(left, right)| number(left).and(number(right)).is_some());
+    let why = if has_two_parts {
+        Text::new(
+            "has no hours or no seconds, which loses the order of operations: write a full timestamp such as \
+             2024-05-06T07:08:09.123Z",
+            "缺少小时或秒，无法确定操作的先后顺序：请写成形如 2024-05-06T07:08:09.123Z 的完整时间戳",
+        )
+    } else {
+        Text::new(
             "is not a time: expected a number, or a timestamp such as 2024-05-06T07:08:09.123Z",
             "不是时间：应为数字，或形如 2024-05-06T07:08:09.123Z 的时间戳",
-        );
-        about(text, expected)
-    })
+        )
+    };
+    Err(about(text, why))
 }
 
 /// An integer or a decimal fraction, exactly: a float would round nanoseconds since 1970.
@@ -53,11 +82,15 @@ fn timestamp(text: &str) -> Option<Time> {
     let zoned = DateTime::parse_from_str(&text, "%Y-%m-%d %H:%M:%S%.f%#z").map(|time| time.naive_utc());
     // A date that does not start with its year could be day first or month first.
     let has_year = text.find('-') == Some(4);
-    match zoned.or_else(|_| NaiveDateTime::parse_from_str(&text, "%Y-%m-%d %H:%M:%S%.f")).ok().filter(|_| has_year) {
-        Some(time) => Some(Time::from(time.and_utc().timestamp()) * SCALE + Time::from(time.nanosecond())),
-        None => {
-            let time = NaiveTime::parse_from_str(&text, "%H:%M:%S%.f").ok()?;
-            Some(Time::from(time.num_seconds_from_midnight()) * SCALE + Time::from(time.nanosecond()))
-        }
-    }
+    let time =
+        zoned.or_else(|_| NaiveDateTime::parse_from_str(&text, "%Y-%m-%d %H:%M:%S%.f")).ok().filter(|_| has_year)?;
+    Some(Time::from(time.and_utc().timestamp()) * SCALE + Time::from(time.nanosecond()))
+}
+
+fn time_of_day(text: &str) -> Option<Time> {
+    let text = text.replace(',', ".").replace('T', " ");
+    let time =
+        ["%H:%M:%S%.f", "%I:%M:%S%.f %p"].iter().find_map(|format| NaiveTime::parse_from_str(&text, format).ok())?;
+    // A leap second has no place of its own.
+    Some((Time::from(time.num_seconds_from_midnight()) * SCALE + Time::from(time.nanosecond())).min(DAY - 1))
 }
