@@ -17,7 +17,7 @@ paths! {
     chapters::live::Report: { Outcome, Progress, Refused, Tried }
     check: { Claim, Extent, IdMap, Judgement, Measure, Monitor, MonitorOutput, Outstanding, Property, PropertyKind,
         PropertySpec, Says, Unit, Verdict, VerdictTexts, View, always, chart, collapse, deprecated, eventually,
-        expectation, guarantees, jepsen, linearizable, measure, measures, model, property, search, sometimes,
+        expectation, guarantees, jepsen, linearizable, measure, model, property, search, sometimes,
         state_space, symmetry, watching, watching_eq, worlds }
     check::Extent: { ForEver, GoesOn, Over }
     check::MonitorOutput: { Broken, Met, Pending, Unchanged }
@@ -64,7 +64,7 @@ paths! {
     check::linearizable::search: { Indeterminate, Interval, NEVER, Object, Options, Outcome, Problem }
     check::linearizable::search::Indeterminate: { Exact, Reusable, Sparing }
     check::linearizable::search::Outcome: { Linearized, OutOfConfigurations, OutOfMemory, Stuck }
-    check::measure: { Extent, Measure, Total, Unit, amount, lasting, measures, nearest_rank, stretches_of }
+    check::measure: { Extent, Measure, Total, Unit, amount, nearest_rank, stretches_of }
     check::model: { Model, Predicate, StateProperty }
     check::model::Predicate: { Mark, State, Step }
     check::property: { Claim, Judgement, Monitor, MonitorOutput, Property, PropertyKind, PropertySpec, Says, Verdict,

@@ -13,6 +13,7 @@ mod links;
 mod live;
 mod lock_queue;
 mod lookup;
+mod measures;
 mod names;
 mod narration;
 mod next_event;

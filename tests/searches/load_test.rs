@@ -1,6 +1,7 @@
 //! Load tests of every scenario that has a scalable workload.
 
 use crate::searches::KNOWN;
+use faultline::check::{Extent, Unit};
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
 use faultline::scenario::link::Link;
@@ -49,6 +50,8 @@ fn a_load_test_matches_the_played_run() {
         for figure in &report.figures {
             if !figure.id.starts_with("latency")
                 && let Some(measure) = measures.iter().find(|measure| measure.id == figure.id)
+                // A load test has no time limit up to which an open wait could count.
+                && (measure.unit != Unit::Micros || measure.extent == Extent::Over)
             {
                 assert_eq!(measure.value, figure.value, "{id}: {}", figure.id);
             }

@@ -28,6 +28,16 @@ fn a_sweep_is_independent_of_slice_size_and_counts_every_seed() {
     assert_eq!(decided.count, 40);
 }
 
+/// Whether the crash leaves the order undecided depends on the latencies.
+#[test]
+fn a_median_that_leaves_out_endless_runs_is_a_lower_bound() {
+    let sweep = results("1/outbox?latency-model=long-tailed&crash=r1@1002ms&until=5s", 20, u32::MAX);
+    let spread = |id| sweep.costs.iter().find(|spread| spread.id == id).expect("a measure");
+    let decided = spread("decision-time");
+    assert!(decided.for_ever > 1 && decided.count > 1, "{decided:?}");
+    assert_eq!((decided.bound(), spread("answer-time").bound()), ("≥ ", ""));
+}
+
 /// A mistake that only some latencies show: its seeds are found, and the first of them shows it.
 #[test]
 fn violations_are_reported_with_a_reproducing_seed() {

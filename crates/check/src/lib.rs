@@ -33,7 +33,7 @@ pub mod symmetry;
 mod watching;
 
 pub use intern::IdMap;
-pub use measure::{Extent, Measure, Unit, measures};
+pub use measure::{Extent, Finished, Measure, Unit};
 pub use property::{Monitor, MonitorOutput, Property, PropertyKind, Verdict, VerdictTexts, View};
 pub use property::{PropertySpec, always, eventually, sometimes};
 pub use watching::{Outstanding, watching, watching_eq};

@@ -121,7 +121,7 @@ fn format_cell(sweep: &SweepResults, column: Column) -> String {
         None => "-".to_owned(),
         Some(Figure::Cost(spread)) => match spread.quantiles {
             _ if spread.is_for_ever(sweep.done) => "forever".to_owned(),
-            Some(quantiles) => spread.bound(sweep.done).to_owned() + &rounded(quantiles.median, spread.unit),
+            Some(quantiles) => spread.bound().to_owned() + &rounded(quantiles.median, spread.unit),
             None => "-".to_owned(),
         },
         Some(Figure::Failed(tally)) => format!("{} of {}", tally.broken(), tally.runs()),
@@ -142,6 +142,7 @@ fn to_json(trial: &Trial, strategy: &ComparedStrategy, load: &Load, sweep: &Swee
                 "measure": spread.id,
                 "unit": spread.unit.id(),
                 "count": spread.count,
+                "goes_on": spread.goes_on,
                 "for_ever": spread.for_ever,
                 "quantiles": spread.quantiles,
                 "link": spread.median_seed.map(|seed| link(strategy, load, seed)),

@@ -69,12 +69,15 @@ fn write_table(scenario: &Scenario, sweep: &SweepResults, seconds: f64, out: &mu
     writeln!(out)?;
     writeln!(out, "{:<20}{:>14}{:>14}{:>14}{:>14}{:>14}", "", "min", "median", "mean", "p95", "max")?;
     for Spread { id, unit, quantiles, goes_on, for_ever, .. } in &sweep.costs {
-        let Some(Quantiles { least, median, mean, percentile_95, greatest, .. }) = *quantiles else {
-            writeln!(out, "{id:<20}{:>14}", "no value")?;
-            continue;
+        let cells = match *quantiles {
+            Some(Quantiles { least, median, mean, percentile_95, greatest, .. }) => {
+                [least, median, mean, percentile_95, greatest]
+                    .map(|value| format!("{:>14}", amount(value, *unit)))
+                    .concat()
+            }
+            None => format!("{:>14}", "no value"),
         };
-        let cells = [least, median, mean, percentile_95, greatest].map(|value| format!("{:>14}", amount(value, *unit)));
-        let mut line = format!("{id:<20}{}", cells.concat());
+        let mut line = format!("{id:<20}{cells}");
         if *goes_on > 0 {
             line.push_str(&format!("  (unfinished in {goes_on})"));
         }

@@ -184,7 +184,9 @@ fn compare_reports_the_costs_of_each_protocol() {
     let column = out.find("2pc").unwrap();
     let table = out.lines().take_while(|line| !line.starts_with("digest"));
     assert!(table.clone().all(|line| line[column - 2..column] == *"  " && !line[column..].starts_with(' ')), "{out}");
-    assert!(table.clone().any(|line| line.starts_with("answer-time") && line.contains(" 4.5 ms")), "{out}");
+    assert!(table.clone().any(|line| line.starts_with("answer-time") && line.ends_with("at least 3.5 s")), "{out}");
+    let (_, out, _) = cli_with_catalogue(&["compare", "1/2pc-all-yes?drop=c:prepare.1:p1", "tcc"]);
+    assert!(out.contains("\ntcc without drop=c:prepare.1:p1: ") && !out.contains("2pc without"), "{out}");
 }
 
 /// Like [`cli`], with the real catalogue.

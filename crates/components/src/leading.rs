@@ -1,13 +1,15 @@
 //! Leadership by election or by lock: the leader's band, and the time with no leader or with several.
 
-use faultline_check::measure::Total;
+use faultline_check::measure::{Finished, Total};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::trace::{EventIndex, StretchKind, Trace};
 
 /// Leadership measures of a run.
 pub struct Leading {
-    /// The longest gap after the first leader; no value if there never was a leader.
+    /// The longest gap between two leaders; no value if there never was a leader.
+    pub between: Total,
+    /// The same, or the gap that is open at the end if that is longer.
     pub without: Total,
     /// The total time with more than one leader.
     pub several: Total,
@@ -17,26 +19,30 @@ pub struct Leading {
 const DOWN: i32 = 1_000;
 
 impl Leading {
-    pub fn of(trace: &Trace) -> Leading {
-        let mut changes = changes(trace).into_iter().peekable();
+    pub fn of(run: &Finished) -> Leading {
+        let mut changes = changes(run.trace).into_iter().peekable();
         // A node is a leader while its weights add up to more than zero.
         let mut weights: SortedMap<NodeId, i32> = SortedMap::new();
-        let mut leading = Leading { without: Total::default(), several: Total::of(0) };
-        let mut gap = None;
+        let mut gaps = Vec::new();
+        let mut overlaps = Vec::new();
+        let mut leaderless_since = Some(Instant::START);
         while let Some((at, node, weight)) = changes.next() {
             *weights.entry(node).or_insert(0) += weight;
-            let duration = changes.peek().map_or(trace.end(), |(next, ..)| *next).since(at).as_micros();
             let leaders = weights.values().filter(|sum| **sum > 0).count();
-            let is_last = changes.peek().is_none();
-            gap = if leaders > 0 { Some(0) } else { gap.map(|gap: u64| gap + duration) };
-            leading.without.value = leading.without.value.max(gap);
-            leading.without.goes_on = is_last && leaders == 0;
+            if leaders == 0 {
+                leaderless_since.get_or_insert(at);
+            } else if let Some(since) = leaderless_since.take() {
+                // The wait for the first leader is no outage.
+                gaps.push(if gaps.is_empty() { Total::of(0) } else { run.duration(since, Some(at)) });
+            }
             if leaders > 1 {
-                leading.several.value = leading.several.value.map(|sum| sum + duration);
-                leading.several.goes_on = is_last;
+                overlaps.push(run.duration(at, changes.peek().map(|(next, ..)| *next)));
             }
         }
-        leading
+
+        let between = Total::longest(gaps);
+        let last = leaderless_since.map(|since| run.duration(since, None));
+        Leading { between, without: Total::longest([between].into_iter().chain(last)), several: Total::sum(overlaps) }
     }
 }
 

@@ -3,15 +3,15 @@
 //!
 //! - *Served on a side* counts the requests that begin and end within the partition. One that has waited 100 ms when
 //!   the partition heals counts as failed.
-//! - *Read and write latency* count the requests that end before the partition, at the slower client.
+//! - *Read and write latency* count the requests that succeed before the partition, at the slower client.
 //! - *Lost writes* are acknowledged writes that no replica has at the end, unless a write that had seen them replaced
 //!   them.
 
-use faultline_check::measure::{Measure, Total, Unit, nearest_rank};
+use faultline_check::measure::{Finished, Measure, Total, Unit, nearest_rank};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::SortedMap;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Trace;
 
 pub use faultline_protocol::comparison::MAJORITY_SERVED;
 
@@ -29,10 +29,9 @@ pub fn timeline(requests: Vec<TimedRequest>, trace: &Trace, faults: &[Fault]) ->
     Some(Timeline { cut, healed: lasting.map_or(trace.end().max(cut), |lasting| cut + lasting), minority, requests })
 }
 
-/// Read and write latency and lost writes. With a partition, also the availability of each side.
-pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, ending: Ending) -> Vec<Measure> {
-    let measure =
-        |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
+/// Read and write latency, failed requests and lost writes. With a partition, also the availability of each side.
+pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, run: &Finished) -> Vec<Measure> {
+    let measure = |id, en, zh, unit, value| run.measure(id, Text::new(en, zh), unit, Total { value, goes_on: false });
     // One client may be next to the data and the other far from it, so a pooled percentile would describe neither.
     let slowest = |writes: bool, percentile: usize| {
         let mut times: SortedMap<NodeId, Vec<u64>> = SortedMap::new();
@@ -48,25 +47,44 @@ pub fn measures(requests: &[TimedRequest], timeline: Option<&Timeline>, ending: 
         });
         ranked.max()
     };
-    let lost = requests.iter().filter(|request| request.service == Service::Lost).count() as u64;
+    let count = |service| Some(requests.iter().filter(|request| request.service == service).count() as u64);
     let mut measures = vec![
         measure(
             "read-time",
-            "Read latency, no partition (slower client)",
-            "读延迟（无分区，取较慢的客户端）",
+            "Latency of successful reads, no partition (slower client)",
+            "成功读请求的延迟（无分区，取较慢的客户端）",
             Unit::Micros,
             slowest(false, 50),
         ),
         measure(
             "write-time",
-            "Write latency, no partition (slower client)",
-            "写延迟（无分区，较慢的客户端）",
+            "Latency of successful writes, no partition (slower client)",
+            "成功写请求的延迟（无分区，取较慢的客户端）",
             Unit::Micros,
             slowest(true, 50),
         ),
-        measure("read-time-p99", "Read latency, p99", "读延迟 p99", Unit::Micros, slowest(false, 99)),
-        measure("write-time-p99", "Write latency, p99", "写延迟 p99", Unit::Micros, slowest(true, 99)),
-        measure("lost", "Acknowledged writes lost", "丢失的已确认写入", Unit::Count, Some(lost)),
+        measure(
+            "read-time-p99",
+            "Latency of successful reads, p99",
+            "成功读请求的延迟 p99",
+            Unit::Micros,
+            slowest(false, 99),
+        ),
+        measure(
+            "write-time-p99",
+            "Latency of successful writes, p99",
+            "成功写请求的延迟 p99",
+            Unit::Micros,
+            slowest(true, 99),
+        ),
+        measure(
+            "failed",
+            "Requests that failed or have no response",
+            "失败或未收到响应的请求数",
+            Unit::Count,
+            count(Service::Failed),
+        ),
+        measure("lost", "Acknowledged writes lost", "丢失的已确认写入", Unit::Count, count(Service::Lost)),
     ];
     if let Some(timeline) = timeline {
         let share =

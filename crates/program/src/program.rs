@@ -7,7 +7,7 @@ use crate::node::{Instance, ProgramNode};
 use crate::parameters::{CONNECTION_MODEL, CONNECTIONS, Connections, FSYNC, LATENCY};
 use crate::{about, database, names, narration, picture, properties, views};
 use faultline_check::Property;
-use faultline_check::measure::{Measure, measures};
+use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
 use faultline_lang::{Error, normalize};
 use faultline_protocol::annotation::AnnotationTable;
@@ -16,12 +16,11 @@ use faultline_protocol::card::{Card, MessageLabel};
 use faultline_protocol::{
     Assumptions, Clocks, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Source, Term, Values,
 };
-use faultline_sim::fault::Fault;
 use faultline_sim::random::Distribution;
 use faultline_sim::show::Panel;
 use faultline_sim::time::Span;
 use faultline_sim::topology::{NodeSpec, Position, Topology};
-use faultline_sim::trace::{Ending, Message, NodeId, Trace};
+use faultline_sim::trace::{Message, NodeId};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -253,10 +252,10 @@ impl Protocol for Program {
         }
     }
 
-    fn measures(&self, trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+    fn measures(&self, run: &Finished) -> Vec<Measure> {
         match self.description() {
-            Some(description) => (description.measures)(trace, topology, faults, ending),
-            None => measures(trace, topology, faults, ending),
+            Some(description) => (description.measures)(run),
+            None => traffic(run),
         }
     }
 

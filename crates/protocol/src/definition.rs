@@ -8,14 +8,14 @@ use super::setting::Settings;
 use super::{Assumptions, CustomFault, EventContext, Family, Parameter, Protocol, ScenarioSpec, Term, Values};
 use crate::annotation::AnnotationTable;
 use crate::sandbox::Sandbox;
-use faultline_check::measure::{Measure, measures};
+use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, PropertyKind, View};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::{Payload, Subject};
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, Message, NodeId, Trace};
+use faultline_sim::trace::{Message, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use std::borrow::Cow;
@@ -105,8 +105,8 @@ pub trait Definition: Sync {
     fn shown_by(_property: &str) -> ShownBy {
         ShownBy::Messages
     }
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures(trace, topology, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        traffic(run)
     }
     fn answering(_settings: &Self::Settings) -> &'static [&'static str] {
         &[]
@@ -251,8 +251,8 @@ impl<D: Definition> Protocol for D {
     fn shown_by(&self, property: &str) -> ShownBy {
         D::shown_by(property)
     }
-    fn measures(&self, trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        D::measures(trace, topology, faults, ending)
+    fn measures(&self, run: &Finished) -> Vec<Measure> {
+        D::measures(run)
     }
     fn answering(&self, values: &Values) -> &'static [&'static str] {
         D::answering(&D::Settings::of(values))

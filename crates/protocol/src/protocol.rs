@@ -12,14 +12,14 @@ use crate::annotation::AnnotationTable;
 use crate::disk;
 use crate::sandbox::Sandbox;
 use faultline_check::chart::Charting;
-use faultline_check::measure::{Measure, measures};
+use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_check::{Property, View};
 use faultline_sim::fault::Fault;
 use faultline_sim::payload::{Payload, Subject};
 use faultline_sim::show::{Condition, Panel, Timeline};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, Message, NodeId, Trace};
+use faultline_sim::trace::{Message, NodeId, Trace};
 use faultline_sim::world::World;
 use faultline_text::Text;
 use std::ops::RangeInclusive;
@@ -308,8 +308,8 @@ pub trait Protocol: Sync {
         Vec::new()
     }
     /// A run's metrics. Comparable protocols report the same ones.
-    fn measures(&self, trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures(trace, topology, faults, ending)
+    fn measures(&self, run: &Finished) -> Vec<Measure> {
+        traffic(run)
     }
     /// The IDs of the measures shown beside the answer for these values.
     fn answering(&self, _values: &Values) -> &'static [&'static str] {

@@ -10,7 +10,7 @@ use super::outline::Outline;
 use super::replay::Replay;
 use super::story::Story;
 use faultline_check::chart::{self, Chart};
-use faultline_check::{Measure, Property, Verdict};
+use faultline_check::{Finished, Measure, Property, Verdict};
 use faultline_protocol::annotation::Figure;
 use faultline_protocol::card::Card;
 use faultline_protocol::{self as protocols, Reading};
@@ -216,7 +216,16 @@ impl Run {
             return precomputed.measures.clone();
         }
         let Scenario { protocol, values, faults, .. } = &self.scenario;
-        let mut measures = protocol.measures(&self.trace, &self.topology, faults, self.ending);
+        let checked = self.verdicts.iter().filter(|result| result.property.is_so_at_first());
+        let turns: Vec<_> = checked.map(|result| (result.property.id, &result.turns[..])).collect();
+        let mut measures = protocol.measures(&Finished {
+            trace: &self.trace,
+            topology: &self.topology,
+            faults,
+            ending: self.ending,
+            horizon: Instant::START + self.scenario.until,
+            turns: &turns,
+        });
         if faults.is_empty() {
             measures.extend(protocol.published(values));
         }

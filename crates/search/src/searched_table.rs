@@ -90,6 +90,10 @@ impl Cell {
                 say!("no: {states}", "不会：已搜索 {number} 个状态")
             }
             (Some(true), Some((Extent::ForEver, _))) => Text::new("yes, forever", "会，一直持续"),
+            (Some(true), Some((Extent::GoesOn, Some(micros)))) => {
+                let lasting = Span::micros(micros).short();
+                say!("yes, for at least {lasting}", "会，至少持续 {lasting}")
+            }
             (Some(true), Some((_, Some(micros)))) => {
                 let lasting = Span::micros(micros).short();
                 say!("yes, for {lasting}", "会，持续 {lasting}")

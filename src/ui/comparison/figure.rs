@@ -30,7 +30,7 @@ pub fn name(column: Column, example: Option<Figure<'_>>) -> Text {
 pub fn cost(app: &AppContext, spread: &Spread, results: &SweepResults) -> String {
     match spread.quantiles {
         _ if spread.is_for_ever(results.done) => app.text(&Text::new("forever", "永久")),
-        Some(quantiles) => spread.bound(results.done).to_owned() + &amount(quantiles.median, spread.unit),
+        Some(quantiles) => spread.bound().to_owned() + &amount(quantiles.median, spread.unit),
         None => "–".to_owned(),
     }
 }

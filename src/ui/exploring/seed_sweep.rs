@@ -132,7 +132,9 @@ fn bar_tooltip(app: &AppContext, spread: &Spread, bar: &Bar) -> String {
 
 /// A measure that has the same value in every run.
 fn constant(app: &AppContext, spread: &Spread) -> String {
-    let value = spread.quantiles.map_or_else(|| "–".to_owned(), |quantiles| amount(quantiles.median, spread.unit));
+    let value = spread
+        .quantiles
+        .map_or_else(|| "–".to_owned(), |quantiles| spread.bound().to_owned() + &amount(quantiles.median, spread.unit));
     let name = &spread.name;
     app.text(&say!("{name} {value}", "{name:#} {value}"))
 }

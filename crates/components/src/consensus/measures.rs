@@ -5,34 +5,32 @@ use super::requests::{TrackedRequest, requests};
 use crate::leading::Leading;
 use crate::partition;
 use faultline_check::linearizable::CounterCall;
-use faultline_check::measure::{Measure, Total, Unit, nearest_rank};
+use faultline_check::measure::{Finished, Measure, Total, Unit, traffic};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
-use faultline_sim::trace::{Ending, Message, StepIndex, Trace};
+use faultline_sim::trace::{Message, StepIndex, Trace};
 
 /// The measures of a run with clients of `M`. `election` is the kind of message that starts an election.
-pub fn measures<M: ClientMessages>(trace: &Trace, faults: &[Fault], ending: Ending, election: &str) -> Vec<Measure> {
+pub fn measures<M: ClientMessages>(run: &Finished, election: &str) -> Vec<Measure> {
+    let Finished { trace, faults, .. } = *run;
     let requests = requests::<M>(trace, trace.steps.len());
-    let longest = Total {
-        value: requests.iter().map(|request| latency(request, trace)).max(),
-        goes_on: requests.iter().any(|request| request.answer.is_none()),
-    };
+    let longest = Total::longest(latencies(&requests, run));
     let elections = trace.messages.iter().filter(|message| message.name.kind == election);
     // The requests of one election share a sender and a send time.
     let election_of = |sent: &Message| (sent.name.from, trace.steps[sent.sent as usize].at);
     let elections: SortedSet<(NodeId, Instant)> = elections.map(election_of).collect();
-    let leading = Leading::of(trace);
-    let measure = |id, en, zh, unit, total: Total| Measure::of(id, Text::new(en, zh), unit, total, ending);
-    let mut measures = costs(&requests, trace, ending);
+    let leading = Leading::of(run);
+    let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
+    let mut measures = costs(&requests, run);
     measures.extend([
         measure("longest-wait", "Longest client wait", "客户端最长等待时间", Unit::Micros, longest),
         measure("elections", "Elections started", "发起选举的次数", Unit::Count, Total::of(elections.len() as u64)),
-        without_leader(leading.without, ending),
+        without_leader(leading.without, run),
         measure("two-leaders", "Time with two leaders", "两个 Leader 并存的时间", Unit::Micros, leading.several),
     ]);
     if let Some(timeline) = partition::timeline(timed(&requests, trace), trace, faults) {
-        measures.extend(partition::measures(&timeline.requests, Some(&timeline), ending));
+        measures.extend(partition::measures(&timeline.requests, Some(&timeline), run));
     }
     measures
 }
@@ -43,17 +41,14 @@ pub fn timeline<M: ClientMessages>(trace: &Trace, faults: &[Fault]) -> Option<Ti
 }
 
 /// The measures that every protocol starts with: messages, fsyncs, completed requests and latency.
-pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], trace: &Trace, ending: Ending) -> Vec<Measure> {
-    let mut latencies: Vec<u64> =
-        requests.iter().filter(|request| request.answer.is_some()).map(|request| latency(request, trace)).collect();
-    latencies.sort_unstable();
-    let messages = trace.messages.len() as u64;
-    let answered = latencies.len() as u64;
-    let fsyncs = trace.steps.iter().filter(|step| step.kind == StepKind::Fsync).count() as u64;
-    let measure = |id, en, zh, unit, total: Total| Measure::of(id, Text::new(en, zh), unit, total, ending);
-    vec![
-        measure("messages", "Messages sent", "发送的消息数", Unit::Count, Total::of(messages)),
-        measure("fsyncs", "Forced writes (fsync)", "强制刷盘（fsync）次数", Unit::Count, Total::of(fsyncs)),
+pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], run: &Finished) -> Vec<Measure> {
+    let messages = run.trace.messages.len() as u64;
+    let answered = requests.iter().filter(|request| request.answer.is_some()).count() as u64;
+    let median = Total::percentile(&latencies(requests, run), 50);
+    let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
+
+    let mut costs = traffic(run);
+    costs.extend([
         measure("answered", "Completed requests", "完成的请求数", Unit::Count, Total::of(answered)),
         measure(
             "messages-per-answer",
@@ -62,26 +57,33 @@ pub fn costs<C, A: Copy>(requests: &[TrackedRequest<C, A>], trace: &Trace, endin
             Unit::Tenths,
             Total { value: (messages * 10 + answered / 2).checked_div(answered), goes_on: false },
         ),
-        measure(
-            "answer-time",
-            "Median latency",
-            "请求延迟（中位数）",
-            Unit::Micros,
-            Total { value: nearest_rank(&latencies, 50), goes_on: false },
-        ),
-    ]
+        measure("answer-time", "Median latency", "请求延迟（中位数）", Unit::Micros, median),
+    ]);
+    costs
 }
 
 /// The measure for the longest time without a leader.
-pub fn without_leader(longest: Total, ending: Ending) -> Measure {
+pub fn without_leader(longest: Total, run: &Finished) -> Measure {
     let name = Text::new("Longest time without a leader", "无 Leader 的最长时间");
-    Measure::of("without-leader", name, Unit::Micros, longest, ending)
+    run.measure("without-leader", name, Unit::Micros, longest)
 }
 
-/// A request's latency in microseconds, or its age if it is still open.
-fn latency<C, A: Copy>(request: &TrackedRequest<C, A>, trace: &Trace) -> u64 {
-    let (called, ended) = request.times(trace);
-    ended.since(called).as_micros()
+/// How long each request waited. A client that crashes stops waiting, unless it restarts and repeats the request.
+fn latencies<C, A: Copy>(requests: &[TrackedRequest<C, A>], run: &Finished) -> Vec<Total> {
+    let mut latencies = Vec::new();
+    for (index, request) in requests.iter().enumerate() {
+        let (called, ended) = request.times(run.trace);
+        if request.answer.is_some() {
+            latencies.push(run.duration(called, Some(ended)));
+            continue;
+        }
+
+        let has_successor = requests[index + 1..].iter().any(|later| later.client == request.client);
+        let is_abandoned = has_successor || run.is_down(request.client);
+        let crash = run.outages(request.client).map(|outage| outage.from).find(|crash| *crash >= called);
+        latencies.push(run.duration(called, crash.filter(|_| is_abandoned)));
+    }
+    latencies
 }
 
 /// An increment is lost if a later one returns the same value.

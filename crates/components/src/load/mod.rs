@@ -8,7 +8,7 @@ mod traffic;
 
 pub use periods::{Rate, level};
 pub use pool::{Pool, Worker};
-pub use traffic::Traffic;
+pub use traffic::{Traffic, WAITING};
 
 use faultline_protocol::prelude::*;
 

@@ -5,6 +5,9 @@ use faultline_check::chart::{Chart, Figure, Histogram, Shape};
 use faultline_check::measure::Unit;
 use faultline_protocol::prelude::*;
 
+/// The ID of the figure that counts the requests that have neither succeeded nor failed.
+pub const WAITING: &str = "waiting";
+
 impl Merge for Histogram {
     fn merge(&mut self, later: &Histogram) {
         Histogram::merge(self, later);
@@ -82,14 +85,28 @@ impl Traffic {
         [requests, latency]
     }
 
-    pub fn figures(&self) -> [Figure; 4] {
+    pub fn figures(&self) -> [Figure; 5] {
         let figure = |id: &str, en, zh, unit, value| Figure { id: id.to_owned(), name: Text::new(en, zh), unit, value };
         let percentile = |hundredths| self.all_latencies.percentile(hundredths);
+        let waiting = self.asked.total().saturating_sub(self.settled().into());
         [
             figure("answered", "Succeeded", "成功", Unit::Count, Some(self.answered.total())),
             figure("failed", "Failed", "失败", Unit::Count, Some(self.failed.total())),
-            figure("latency-p50", "Latency, median", "响应时间中位数", Unit::Micros, percentile(50)),
-            figure("latency-p99", "Latency, p99", "响应时间 p99", Unit::Micros, percentile(99)),
+            figure(WAITING, "Without a response at the end", "结束时仍未收到响应", Unit::Count, Some(waiting)),
+            figure(
+                "latency-p50",
+                "Latency of successful requests, median",
+                "成功请求的响应时间中位数",
+                Unit::Micros,
+                percentile(50),
+            ),
+            figure(
+                "latency-p99",
+                "Latency of successful requests, p99",
+                "成功请求的响应时间 p99",
+                Unit::Micros,
+                percentile(99),
+            ),
         ]
     }
 }

@@ -7,19 +7,16 @@ mod picture;
 pub(crate) mod render;
 
 use faultline_check::VerdictTexts;
-use faultline_check::measure::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::card::{BandKind, Icon};
 use faultline_protocol::parameter::Choice;
 use faultline_protocol::{Incident, ScenarioSpec};
-use faultline_sim::fault::Fault;
-use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, Trace};
 use faultline_text::Text;
 
 /// Items by their keys.
 pub type Table<T> = &'static [(&'static str, T)];
-pub type Measures = fn(&Trace, &Topology, &[Fault], Ending) -> Vec<Measure>;
+pub type Measures = fn(&Finished) -> Vec<Measure>;
 
 pub struct Description {
     pub source: &'static str,
@@ -125,11 +122,4 @@ pub struct MessageView {
 
 pub(crate) fn find<T>(table: Table<T>, key: &str) -> Option<&'static T> {
     table.iter().find(|(own, _)| *own == key).map(|(_, item)| item)
-}
-
-/// The measures that need no knowledge of the program.
-pub fn traffic(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let mut measures = faultline_check::measure::measures(trace, topology, faults, ending);
-    measures.retain(|measure| matches!(&*measure.id, "messages" | "fsyncs"));
-    measures
 }

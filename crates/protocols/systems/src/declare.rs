@@ -33,7 +33,7 @@ macro_rules! programs {
         faultline_protocol::family![$($folder::PROGRAM),+];
     };
     (@measures) => {
-        const MEASURES: Measures = traffic;
+        const MEASURES: Measures = faultline_check::measure::traffic;
     };
     (@measures $file:ident) => {
         mod $file;

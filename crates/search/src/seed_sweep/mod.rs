@@ -6,7 +6,7 @@ mod statistics;
 
 pub use statistics::{Bar, Quantiles, Spread, Tally};
 
-use faultline_check::measure::{Extent, Unit};
+use faultline_check::measure::{Extent, Total, Unit};
 use faultline_check::{PropertyKind, Verdict};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::{IncrementalRun, Run};
@@ -42,10 +42,8 @@ struct Cost {
     id: String,
     name: Text,
     unit: Unit,
-    /// Each with the seed of its run.
-    values: Vec<(u64, u64)>,
-    goes_on: u32,
-    for_ever: u32,
+    /// Each with the seed of its run. One that lasts forever has no value.
+    totals: Vec<(Total, u64)>,
 }
 
 /// The results of a seed sweep.
@@ -147,12 +145,10 @@ impl Sampling {
                 let id = measure.id;
                 let name = measure.name;
                 let unit = measure.unit;
-                self.costs.push(Cost { id, name, unit, values: Vec::new(), goes_on: 0, for_ever: 0 });
+                self.costs.push(Cost { id, name, unit, totals: Vec::new() });
             }
-            let cost = &mut self.costs[index];
-            cost.values.extend(measure.value.map(|value| (value, run.scenario.seed)));
-            cost.goes_on += u32::from(measure.extent == Extent::GoesOn && measure.value.is_some());
-            cost.for_ever += u32::from(measure.extent == Extent::ForEver);
+            let total = Total { value: measure.value, goes_on: measure.extent != Extent::Over };
+            self.costs[index].totals.push((total, run.scenario.seed));
         }
 
         for (tally, result) in self.tallies.iter_mut().zip(&run.verdicts) {
@@ -234,20 +230,28 @@ impl SweepResults {
 
 impl Cost {
     fn spread(&self) -> Spread {
-        let mut values: Vec<u64> = self.values.iter().map(|(value, _)| *value).collect();
+        let mut values: Vec<u64> = self.totals.iter().filter_map(|(total, _)| total.value).collect();
         values.sort_unstable();
         let quantiles = Quantiles::of(&values);
-        let is_median = |value: u64| quantiles.is_some_and(|quantiles| quantiles.median == value);
+        let median = quantiles.map(|quantiles| Total::of(quantiles.median));
+        let is_median = |total: Total| median.is_some_and(|median| median.value == total.value);
+
+        let totals = self.totals.iter().map(|(total, _)| *total);
+        let open =
+            |has_value: bool| totals.clone().filter(|it| it.goes_on && it.value.is_some() == has_value).count() as u32;
+        let unbounded = |total: Total| Total { value: total.value.or(total.goes_on.then_some(u64::MAX)), ..total };
+        let all: Vec<Total> = totals.clone().map(unbounded).collect();
 
         Spread {
             id: self.id.to_owned(),
             name: self.name.clone(),
             unit: self.unit,
             count: values.len() as u32,
-            goes_on: self.goes_on,
-            for_ever: self.for_ever,
+            goes_on: open(true),
+            for_ever: open(false),
+            is_median_final: median == Some(Total::percentile(&all, 50)),
             quantiles,
-            median_seed: self.values.iter().find(|(value, _)| is_median(*value)).map(|(_, seed)| *seed),
+            median_seed: self.totals.iter().find(|(total, _)| is_median(*total)).map(|(_, seed)| *seed),
             bars: bars(&values),
         }
     }

@@ -19,6 +19,8 @@ pub struct Spread {
     pub count: u32,
     pub goes_on: u32,
     pub for_ever: u32,
+    /// Whether the median would be the same if those runs were counted at their full length.
+    pub is_median_final: bool,
     /// None if no run has a value.
     pub quantiles: Option<Quantiles>,
     /// The first seed whose run came to the median.
@@ -68,9 +70,9 @@ pub struct Tally {
 }
 
 impl Spread {
-    /// The median's prefix: “≥ ” if the value was still growing at the end of most runs.
-    pub fn bound(&self, runs: u32) -> &'static str {
-        if self.goes_on * 2 > runs { "≥ " } else { "" }
+    /// The median's prefix: “≥ ” if it is only a lower bound.
+    pub fn bound(&self) -> &'static str {
+        if self.is_median_final { "" } else { "≥ " }
     }
 
     /// Whether it is unbounded in most runs, and so has no median.

@@ -1,8 +1,9 @@
 //! Measures computed from a run's trace.
 
 use super::is_provider;
+use super::layout::CLIENT;
 use super::message::Message;
-use faultline_check::measure::{Measure, Total, Unit, nearest_rank};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
@@ -11,10 +12,7 @@ use faultline_sim::trace::{Ending, Trace};
 /// Counters accumulated over the trace.
 #[derive(Default)]
 struct Counts {
-    sent_at: SortedMap<u32, Instant>,
-    /// The latency of each successful request, in virtual microseconds.
-    latencies: Vec<u64>,
-    failed: u64,
+    requests: SortedMap<u32, Request>,
     /// Calls by provider.
     calls: SortedMap<NodeId, u64>,
     /// Each provider's current concurrency, and the peak.
@@ -25,10 +23,23 @@ struct Counts {
     moved: SortedSet<(NodeId, u32)>,
 }
 
+struct Request {
+    sent_at: Instant,
+    balancer: NodeId,
+    state: State,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Waiting,
+    Succeeded(Instant),
+    Failed,
+}
+
 /// The inputs to the measures.
 pub(super) struct Totals {
     /// p50, p95 and p99.
-    pub latencies: [Option<u64>; 3],
+    pub latencies: [Total; 3],
     pub requests: u64,
     pub failed: u64,
     /// Total calls, the busiest provider's calls, and the provider count.
@@ -39,14 +50,20 @@ pub(super) struct Totals {
     pub keys_moved: u64,
 }
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let mut counts = Counts::read(trace, faults);
-    counts.latencies.sort_unstable();
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let Finished { trace, topology, faults, ending, .. } = *run;
+    let counts = Counts::read(trace, faults);
+    let latency = |request: &Request| match request.state {
+        State::Waiting => Some(run.duration(request.sent_at, None)),
+        State::Succeeded(at) => Some(run.duration(request.sent_at, Some(at))),
+        State::Failed => None,
+    };
+    let latencies: Vec<Total> = counts.requests.values().filter_map(latency).collect();
     let is_provider = |index: &usize| is_provider(NodeId(*index as u8), topology);
     let totals = Totals {
-        latencies: [50, 95, 99].map(|hundredths| nearest_rank(&counts.latencies, hundredths)),
-        requests: counts.sent_at.len() as u64,
-        failed: counts.failed,
+        latencies: [50, 95, 99].map(|hundredths| Total::percentile(&latencies, hundredths)),
+        requests: counts.requests.len() as u64,
+        failed: (counts.requests.len() - latencies.len()) as u64,
         calls: counts.calls.values().sum(),
         busiest: counts.calls.values().copied().max().unwrap_or(0),
         providers: (0..topology.nodes.len()).filter(is_provider).count() as u64,
@@ -61,12 +78,13 @@ pub(super) fn lines(totals: &Totals, ending: Ending) -> Vec<Measure> {
     let line = |id, en, zh, unit, value: Option<u64>| {
         Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending)
     };
+    let latency = |id, en, zh, total| Measure::of(id, Text::new(en, zh), Unit::Micros, total, ending);
     let tenths = |value: u64, of: u64| (value * 10 + of / 2).checked_div(of);
     let [median, high, highest] = totals.latencies;
     vec![
-        line("latency-median", "Latency, median", "响应时间（中位数）", Unit::Micros, median),
-        line("latency-95", "Latency, p95", "响应时间（p95）", Unit::Micros, high),
-        line("latency-99", "Latency, p99", "响应时间（p99）", Unit::Micros, highest),
+        latency("latency-median", "Latency without failures, median", "响应时间（中位数，不含失败请求）", median),
+        latency("latency-95", "Latency without failures, p95", "响应时间（p95，不含失败请求）", high),
+        latency("latency-99", "Latency without failures, p99", "响应时间（p99，不含失败请求）", highest),
         line("failed", "Failed requests", "失败的请求数", Unit::Count, Some(totals.failed)),
         line("tries", "Attempts per request", "平均尝试次数", Unit::Tenths, tenths(totals.calls, totals.requests)),
         line(
@@ -98,6 +116,7 @@ impl Counts {
                     counts.sent(message.name.from, message.name.to, message.payload.get(), step.at);
                 }
                 StepKind::Deliver(index) => counts.delivered(step.node, trace.message(index).payload.get(), step.at),
+                StepKind::Disconnected(peer) if step.node == CLIENT => counts.disconnected(peer),
                 StepKind::Strike(fault) => {
                     if let Some(Fault::Crash { .. } | Fault::PowerLoss { .. }) = faults.get(usize::from(fault)) {
                         counts.at_once.remove(&step.node);
@@ -112,7 +131,8 @@ impl Counts {
     fn sent(&mut self, from: NodeId, to: NodeId, message: Option<&Message>, at: Instant) {
         match message {
             Some(Message::Request { number, .. }) => {
-                self.sent_at.entry(*number).or_insert(at);
+                let sent_at = self.requests.get(number).map_or(at, |first| first.sent_at);
+                self.requests.insert(*number, Request { sent_at, balancer: to, state: State::Waiting });
             }
             Some(Message::Call { attempt, key, .. }) => {
                 *self.calls.entry(to).or_default() += 1;
@@ -137,11 +157,29 @@ impl Counts {
                 self.at_once_max = self.at_once_max.max(*concurrency);
             }
             Some(Message::Response { number }) => {
-                let sent_at = self.sent_at.get(number);
-                self.latencies.extend(sent_at.map(|sent_at| at.since(*sent_at).as_micros()));
+                if let Some(request) = self.requests.get_mut(number)
+                    && !matches!(request.state, State::Succeeded(_))
+                {
+                    request.state = State::Succeeded(at);
+                }
             }
-            Some(Message::Failure { .. }) => self.failed += 1,
+            Some(Message::Failure { number }) => {
+                if let Some(request) = self.requests.get_mut(number)
+                    && request.state == State::Waiting
+                {
+                    request.state = State::Failed;
+                }
+            }
             _ => {}
+        }
+    }
+
+    /// The requests on a lost connection fail, unless the client sends them again.
+    fn disconnected(&mut self, balancer: NodeId) {
+        for (_, request) in self.requests.iter_mut() {
+            if request.balancer == balancer && request.state == State::Waiting {
+                request.state = State::Failed;
+            }
         }
     }
 }

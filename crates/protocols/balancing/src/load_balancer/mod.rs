@@ -39,16 +39,15 @@ mod words;
 
 use balancer::Balancer;
 use client::Client;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_components::balancing::{Algorithm, Guarantee};
 use faultline_protocol::placement::Hashing;
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
-use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use layout::BALANCER_NAMES;
 use message::Message;
 use provider::Provider;
@@ -161,8 +160,8 @@ impl Definition for LoadBalancer {
         Assumptions::with_clients::<Client>(topology)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, topology, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn charting() -> Option<BeginsCharting> {

@@ -3,7 +3,7 @@
 use super::message::Message;
 use super::observer::{Times, clock, stale_entries};
 use super::writer::Writer;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::node::Node;
@@ -14,7 +14,8 @@ use std::sync::Arc;
 /// How long the cache held a price that differed from the database's.
 pub const STALE_FOR: &str = "stale-for";
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let Finished { trace, topology, faults, .. } = *run;
     let mut nodes: Vec<Arc<dyn Node>> = topology.nodes.iter().map(|spec| spec.node.cloned()).collect();
     let mut unsynced = vec![Vec::new(); nodes.len()];
     let mut times = Times::new();
@@ -32,8 +33,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         stale_answers += served.iter().filter(|it| it.replaced.is_some_and(|replaced| replaced < it.asked)).count();
         let next = trace.steps.get(index + 1).map(|next| next.at);
         if next != Some(step.at) {
-            let Total { value, goes_on } = stale_until(&view, next, ending);
-            stale_for = Total { value: stale_for.value.zip(value).map(|(sum, more)| sum + more), goes_on };
+            stale_for = Total::sum([stale_for, stale_until(&view, next, run)]);
         }
         if let Some((Some(writer), _)) = first_writer.and_then(|node| view.node::<Writer>(node)) {
             // A failed write does not count toward the next one.
@@ -43,9 +43,9 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
         }
     }
     let loads = trace.messages.iter().filter(|message| matches!(message.payload.get(), Some(Message::Load { .. })));
-    let write_time =
-        Total { value: saved.zip(began).map(|(saved, began)| saved.since(began).as_micros()), goes_on: false };
-    let line = |id, en, zh, unit, total| Measure::of(id, Text::new(en, zh), unit, total, ending);
+    let is_abandoned = saved.is_none() && first_writer.is_some_and(|writer| run.is_down(writer));
+    let write_time = began.filter(|_| !is_abandoned).map(|began| run.duration(began, saved)).unwrap_or_default();
+    let line = |id, en, zh, unit, total| run.measure(id, Text::new(en, zh), unit, total);
     vec![
         line(STALE_FOR, "Staleness window", "缓存不一致的时长", Unit::Micros, stale_for),
         line(
@@ -62,15 +62,16 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
 
 /// How long any cached value is stale between this step and the next. Expiry is not an event, so after the last step of
 /// a quiescent run this is the entry's remaining TTL.
-fn stale_until(view: &View, next: Option<Instant>, ending: Ending) -> Total {
+fn stale_until(view: &View, next: Option<Instant>, run: &Finished) -> Total {
     let at = view.step.at;
     let life = |node, expires| clock(view.trace, node, at).instant_of(LocalTime::from_micros(expires)).since(at);
     let lives = stale_entries(view).into_iter().map(|entry| entry.expires.map(|expires| life(entry.node, expires)));
     let longest = lives.map(|life| life.map_or(u64::MAX, Span::as_micros)).max().unwrap_or(0);
     match next {
         Some(next) => Total::of(longest.min(next.since(at).as_micros())),
-        None if longest == 0 || (ending == Ending::Quiescent && longest < u64::MAX) => Total::of(longest),
-        None => Total { value: Some(0), goes_on: true },
+        None if longest <= run.end().since(at).as_micros() => Total::of(longest),
+        None if run.ending == Ending::Quiescent && longest < u64::MAX => Total::of(longest),
+        None => run.duration(at, None),
     }
 }
 

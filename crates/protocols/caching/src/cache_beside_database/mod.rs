@@ -39,11 +39,10 @@ pub mod writer;
 
 use cache::Cache;
 use database::Database;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use follower::Follower;
 use properties::property;
 use reader::Reader;
@@ -138,8 +137,8 @@ impl Definition for CacheBesideDatabase {
         labels::label(message.payload.get()?, context, settings)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, topology, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(_settings: &Settings) -> &'static [&'static str] {

@@ -46,13 +46,13 @@ mod words;
 use cache::Cache;
 use client::Client;
 use database::Database;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
 use faultline_sim::fault::Fault;
 use faultline_sim::random::Zipf;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use instance::Instance;
 use properties::property;
 use settings::{LATENCY, OnFailure, Settings, Strategy};
@@ -150,10 +150,10 @@ impl Definition for CacheUnderLoad {
         Some(labels::label(message.payload.get()?, settings))
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], _ending: Ending) -> Vec<Measure> {
-        let mut measures = measures::measures(trace);
+    fn measures(run: &Finished) -> Vec<Measure> {
+        let mut measures = measures::measures(run.trace);
         // It tells expiries apart by the TTL, which the user has cut short.
-        if faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::EXPIRE, .. })) {
+        if run.faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::EXPIRE, .. })) {
             measures.retain(|measure| measure.id != "loads-per-expiry");
         }
         measures

@@ -29,7 +29,7 @@ pub mod settings;
 mod tests;
 mod words;
 
-use faultline_check::measure::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::consensus::cards::client_title;
 use faultline_components::consensus::client::{Client, REQUEST};
 use faultline_components::consensus::history::history;
@@ -39,7 +39,7 @@ use faultline_components::consensus::{is_server, members, server};
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace::{self, Trace};
 use message::Message;
 use server::Server;
 use settings::Settings;
@@ -143,8 +143,8 @@ impl Definition for MultiPaxos {
         }
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::<Message>(trace, faults, ending, "prepare")
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::<Message>(run, "prepare")
     }
 
     fn timeline(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {

@@ -35,12 +35,11 @@ mod tests;
 mod words;
 
 use acceptor::Acceptor;
-use faultline_check::measure::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::consensus::parameters::disk;
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use proposer::Proposer;
 use rules::Number;
 use settings::{Mistake, Settings};
@@ -133,8 +132,8 @@ impl Definition for Paxos {
         narration::narrate(context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {

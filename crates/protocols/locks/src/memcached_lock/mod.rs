@@ -30,13 +30,12 @@ mod words;
 use crate::components::locking::queue;
 use crate::components::locking::topology::{position, topology};
 use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::memcached::Command;
 use faultline_components::memcached::message::Message as Memcached;
 use faultline_components::memcached::server::{Server, Setup};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Message as Sent, Trace};
+use faultline_sim::trace::Message as Sent;
 use recipe::{AddState, Message};
 use settings::{LOCK, SERVERS_MAX, Settings};
 
@@ -115,8 +114,8 @@ impl Definition for MemcachedLock {
         queue::witnessed::<MemcachedLock>(view)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures::<MemcachedLock>(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures::<MemcachedLock>(run)
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {

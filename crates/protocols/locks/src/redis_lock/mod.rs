@@ -31,12 +31,11 @@ use crate::components::locking::queue;
 use crate::components::locking::redis_key;
 use crate::components::locking::topology::{position, topology};
 use crate::components::locking::{self, Held, PROPERTIES, Probe, Woken, measures, parameters};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Message as Sent, Trace};
+use faultline_sim::trace::Message as Sent;
 use recipe::{Message, SingleInstance};
 use settings::Settings;
 
@@ -170,8 +169,8 @@ impl Definition for RedisLock {
         queue::witnessed::<RedisLock>(view)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures::<RedisLock>(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures::<RedisLock>(run)
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {

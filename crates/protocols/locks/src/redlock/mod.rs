@@ -35,14 +35,13 @@ use crate::components::locking::queue;
 use crate::components::locking::redis_key;
 use crate::components::locking::topology::{position, topology};
 use crate::components::locking::{self, Held, Hold, PROPERTIES, Probe, measures, parameters};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::redis::message::Message as Redis;
 use faultline_components::redis::server::{Server, Setup};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{Ending, Message as Sent, Trace};
+use faultline_sim::trace::Message as Sent;
 use recipe::{Majority, Message};
 use settings::{MASTERS_MAX, Settings};
 use std::cmp::Reverse;
@@ -121,8 +120,8 @@ impl Definition for RedLock {
         queue::witnessed::<RedLock>(view)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures::<RedLock>(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures::<RedLock>(run)
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {

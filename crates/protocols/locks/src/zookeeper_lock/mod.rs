@@ -36,13 +36,12 @@ use crate::components::zookeeper::message::{Message as ZooKeeper, ToClient};
 use crate::components::zookeeper::server::{Server, Setup};
 use crate::components::zookeeper::tree::Tree;
 use crate::components::zookeeper::{EventKind, name, sequence};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::Word;
 use faultline_protocol::ShownBy;
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
 use faultline_sim::sorted::sort_by_key;
-use faultline_sim::trace::{Ending, Message as Sent, Trace};
+use faultline_sim::trace::Message as Sent;
 use recipe::{Message, Queueing};
 use settings::{LOCK, Settings};
 
@@ -146,8 +145,8 @@ impl Definition for ZooKeeperLock {
         queue::witnessed::<ZooKeeperLock>(view)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures::<ZooKeeperLock>(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures::<ZooKeeperLock>(run)
     }
 
     fn panels(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Panel> {

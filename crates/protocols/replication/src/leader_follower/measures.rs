@@ -2,18 +2,21 @@
 
 use super::log::{LogPosition, Record, covers};
 use super::message::{ClientMessage, Message, Request, Timer};
+use super::properties::property::COPIES_EQUAL;
+use super::server::Server;
 use crate::components::register::calls::{Call, Event, Reply, calls, events};
 use crate::components::register::{self, Verb};
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
+use faultline_sim::node::look;
 use faultline_sim::sorted::{SortedMap, SortedSet};
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Trace;
 
-pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let measure =
-        |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
-    let lags = lags(trace);
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
+    let measure = |id, en, zh, unit, value| run.measure(id, Text::new(en, zh), unit, Total { value, goes_on: false });
+    let replication = Replication::read(trace);
+    let lags = &replication.lags;
     let reads = reads_served(trace);
     let replicas: SortedSet<NodeId> = lags.keys().map(|(replica, _)| *replica).collect();
     let most_applied =
@@ -21,16 +24,15 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
     let is_forwarded_read =
         |(_, message): &(_, &Message)| matches!(message, Message::PassOn(Request { verb: Verb::Read, .. }));
     let forwarded = sent(trace).filter(is_forwarded_read).count() as u64;
-    let mut measures = register::measures::<Message>(trace, faults, ending, &lost(trace));
+    let mut measures = register::measures::<Message>(run, &lost(trace));
     measures.extend([
-        measure(
+        run.measure(
             "lag",
-            "Maximum replication lag (applied writes)",
-            "最大主从延迟（已回放的写入）",
+            Text::new("Maximum replication lag", "最大主从延迟"),
             Unit::Micros,
-            lags.values().copied().max(),
+            replication.longest_lag(run),
         ),
-        measure("served-per-second", "Throughput (requests/s)", "吞吐量（QPS）", Unit::Count, served_per_second(trace)),
+        measure("served-per-second", "Throughput (requests/s)", "吞吐量（QPS）", Unit::Count, served_per_second(run)),
         measure(
             "reads-per-server",
             "Maximum reads served by one server",
@@ -83,25 +85,56 @@ fn latest_primary(trace: &Trace) -> Option<(u32, &[LogPosition])> {
     })
 }
 
-/// The replication lag of each value on each replica, in microseconds from acceptance to apply.
-fn lags(trace: &Trace) -> SortedMap<(NodeId, u32), u64> {
-    let mut accepted = SortedMap::new();
-    let mut logged = SortedMap::new();
-    let mut lags = SortedMap::new();
-    for (step_index, step) in trace.steps.iter().enumerate() {
-        let (StepKind::Write(local) | StepKind::Fire(local)) = step.kind else { continue };
-        let payload = &trace.local(local).payload;
-        if let Some(&Record::Entry { index, write }) = payload.get() {
-            let since = *accepted.entry(write.value).or_insert(step.at);
-            logged.insert((step.node, index), (write.value, since));
-        } else if let Some(&Timer::Apply { index }) = payload.get()
-            && let Some(&(value, since)) = logged.get(&(step.node, index))
-            && !is_blocked(trace, step_index)
-        {
-            lags.insert((step.node, value), step.at.since(since).as_micros());
+#[derive(Default)]
+struct Replication {
+    /// Where and when each value was accepted.
+    accepted: SortedMap<u32, (NodeId, Instant)>,
+    /// The lag of each value on each replica that has applied it, in microseconds from acceptance to apply.
+    lags: SortedMap<(NodeId, u32), u64>,
+}
+
+impl Replication {
+    fn read(trace: &Trace) -> Replication {
+        let mut replication = Replication::default();
+        let mut logged = SortedMap::new();
+        for (step_index, step) in trace.steps.iter().enumerate() {
+            let (StepKind::Write(local) | StepKind::Fire(local)) = step.kind else { continue };
+            let payload = &trace.local(local).payload;
+            if let Some(&Record::Entry { index, write }) = payload.get() {
+                let (_, since) = *replication.accepted.entry(write.value).or_insert((step.node, step.at));
+                logged.insert((step.node, index), (write.value, since));
+            } else if let Some(&Timer::Apply { index }) = payload.get()
+                && let Some(&(value, since)) = logged.get(&(step.node, index))
+                && !is_blocked(trace, step_index)
+            {
+                replication.lags.insert((step.node, value), step.at.since(since).as_micros());
+            }
         }
+        replication
     }
-    lags
+
+    /// While live servers differ, it includes the age of the oldest write that one of them lacks.
+    fn longest_lag(&self, run: &Finished) -> Total {
+        let applied = self.lags.values().map(|lag| Total::of(*lag));
+        let Some(differ_since) = run.unmet_since(COPIES_EQUAL.id) else { return Total::longest(applied) };
+
+        let nodes = (0..run.topology.nodes.len() as u8).map(NodeId);
+        let servers = nodes.filter(|node| look::<Server>(&*run.topology.nodes[node.index()].node).is_some());
+        let oldest =
+            servers.filter(|server| !run.is_down(*server)).filter_map(|server| self.first_missing(server)).min();
+        Total::longest(applied.chain([run.duration(oldest.unwrap_or(differ_since), None)]))
+    }
+
+    /// When the first write after a server's latest one was accepted.
+    fn first_missing(&self, server: NodeId) -> Option<Instant> {
+        let mut latest = None;
+        for (value, (origin, at)) in &self.accepted {
+            if *origin == server || self.lags.contains_key(&(server, *value)) {
+                latest = latest.max(Some(*at));
+            }
+        }
+        self.accepted.values().map(|(_, at)| *at).filter(|at| Some(*at) > latest).min()
+    }
 }
 
 /// Whether the apply at this step is blocked by a lock and rescheduled.
@@ -123,9 +156,12 @@ fn reads_served(trace: &Trace) -> SortedMap<NodeId, u64> {
     reads
 }
 
-/// Measured from the first request to the last response.
-fn served_per_second(trace: &Trace) -> Option<u64> {
-    let calls = calls::<Message>(trace);
-    let responses = || calls.iter().filter_map(Call::answered);
-    (responses().count() as u64 * 1_000_000).checked_div(responses().max()?.since(calls.first()?.called).as_micros())
+/// Measured from the first request until the last one has succeeded or failed.
+fn served_per_second(run: &Finished) -> Option<u64> {
+    let calls = calls::<Message>(run.trace);
+    let served = calls.iter().filter_map(Call::answered).count() as u64;
+    let is_waiting =
+        |call: &Call| call.ended.is_none() && run.outages(call.client).all(|outage| outage.from < call.called);
+    let last = calls.iter().filter_map(|call| Some(call.ended.as_ref()?.0)).max();
+    run.per_second(served, calls.first()?.called, last.filter(|_| !calls.iter().any(is_waiting))).value
 }

@@ -44,11 +44,11 @@ mod words;
 
 use crate::components::register;
 use crate::components::register::operations::{BURST, SERVER, read, write};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace::{self, Trace};
 use message::Message;
 use monitor::FailoverMonitor;
 use properties::property;
@@ -135,8 +135,8 @@ impl Definition for LeaderFollower {
         }
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

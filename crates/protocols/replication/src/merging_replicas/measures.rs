@@ -2,13 +2,13 @@
 
 use super::message::{Cause, Message, Record, Snapshot};
 use super::state::State;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
-use faultline_sim::trace::{Ending, Step, Trace};
+use faultline_sim::trace::{Step, Trace};
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Vec<Measure> {
-    let count =
-        |id, en, zh, value: usize| Measure::of(id, Text::new(en, zh), Unit::Count, Total::of(value as u64), ending);
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
+    let count = |id, en, zh, value: usize| run.measure(id, Text::new(en, zh), Unit::Count, Total::of(value as u64));
     let records = || trace.locals.iter().filter_map(|local| local.payload.get::<Record>());
     let updates = records().filter(|record| matches!(record.cause, Cause::Update(_))).count();
     let largest = records().map(|record| record.snapshot.state.entries()).max().unwrap_or(0);
@@ -20,7 +20,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
     let sent = trace.messages.iter().filter_map(|message| message.payload.get()).map(entries).sum();
     let name = Text::new("Time to converge after the last update or recovery", "最后一次更新或故障恢复后的收敛耗时");
     vec![
-        Measure::of("time-until-equal", name, Unit::Micros, convergence_time(trace, topology), ending),
+        run.measure("time-until-equal", name, Unit::Micros, convergence_time(run)),
         count("updates", "Updates", "更新次数", updates),
         count("largest-state", "Maximum state size (entries)", "最大状态条目数", largest),
         count("messages", "Messages sent", "发送的消息数", trace.messages.len()),
@@ -29,7 +29,8 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Ve
 }
 
 /// The time from the last update, start or heal to the last state change, if the replicas then agree.
-fn convergence_time(trace: &Trace, topology: &Topology) -> Total {
+fn convergence_time(run: &Finished) -> Total {
+    let Finished { trace, topology, .. } = *run;
     let mut states: Vec<Option<&State>> = vec![None; topology.nodes.len()];
     let mut newest = vec![0; topology.nodes.len()];
     let mut disturbed = Instant::START;
@@ -53,7 +54,7 @@ fn convergence_time(trace: &Trace, topology: &Topology) -> Total {
     if states.windows(2).all(|pair| pair[0] == pair[1]) {
         Total::of(elapsed.as_micros())
     } else {
-        Total { value: Some(trace.end().since(disturbed).as_micros()), goes_on: true }
+        run.duration(disturbed, None)
     }
 }
 

@@ -34,10 +34,9 @@ mod tests;
 pub mod value;
 mod words;
 
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use replica::Replica;
 use settings::{NAMES, Settings};
 
@@ -89,8 +88,8 @@ impl Definition for MergingReplicas {
         narration::narrate(context)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, topology, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn cards(context: &EventContext, _world: &World, settings: &Settings) -> Vec<Card> {

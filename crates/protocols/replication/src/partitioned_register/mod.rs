@@ -47,12 +47,12 @@ mod words;
 
 use crate::components::register::operations::{read, write};
 use crate::components::register::{self, Client, properties::LINEARIZABLE};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace::{self, Trace};
 use message::Message;
 use settings::{C1, S1, S2, Settings, Strategy, server_name};
 
@@ -152,8 +152,8 @@ impl Definition for PartitionedRegister {
         if property == LINEARIZABLE.id { ShownBy::History } else { ShownBy::Messages }
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        register::measures::<Message>(trace, faults, ending, &measures::lost(trace))
+    fn measures(run: &Finished) -> Vec<Measure> {
+        register::measures::<Message>(run, &measures::lost(run.trace))
     }
 
     fn timeline(trace: &Trace, faults: &[Fault]) -> Option<Timeline> {

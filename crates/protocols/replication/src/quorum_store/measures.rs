@@ -6,19 +6,18 @@ use super::message::Message;
 use super::settings::{Mistake, Settings};
 use crate::components::register::calls::{Event, events};
 use crate::components::register::{self, Verb};
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::trace::{Ending, Trace};
 
-pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let measure =
-        |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
+    let measure = |id, en, zh, unit, value| run.measure(id, Text::new(en, zh), unit, Total { value, goes_on: false });
     let sent = |kind| trace.messages.iter().filter(|message| message.name.kind == kind).count() as u64;
     // After a delete, an empty read may be either fresh or stale.
     let fresh = fresh_share(trace).filter(|_| sent(Verb::Delete.kind()) == 0);
-    let mut all = register::measures::<Message>(trace, faults, ending, &lost(trace));
+    let mut all = register::measures::<Message>(run, &lost(trace));
     all.extend([
         measure("hints", "Hints replayed", "补发 hint 的次数", Unit::Count, Some(sent("hint"))),
         measure("repairs", "Repairs sent", "发出的修复请求数", Unit::Count, Some(sent("repair"))),
@@ -48,11 +47,11 @@ pub fn lost(trace: &Trace) -> Vec<u32> {
     losses.lost(clients_overwrite)
 }
 
-/// Fresh reads per thousand completed reads.
+/// Fresh reads per thousand completed reads. It is 1,000 only if all were fresh.
 fn fresh_share(trace: &Trace) -> Option<u64> {
     let mut freshness = Freshness::default();
     let outcomes = trace.steps.iter().filter_map(|step| freshness.see(*step, trace));
     let (fresh, all) =
         outcomes.fold((0, 0), |(fresh, all), one| (fresh + u64::from(matches!(one, ReadOutcome::Fresh)), all + 1));
-    (fresh * 1_000 + all / 2).checked_div(all)
+    (fresh * 1_000 + all / 2).checked_div(all).map(|share| if fresh < all { share.min(999) } else { share })
 }

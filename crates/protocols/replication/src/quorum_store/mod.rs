@@ -38,12 +38,12 @@ use crate::components::register::operations::{SERVER, read, write};
 use crate::components::register::properties::LINEARIZABLE;
 use crate::components::register::{self, Client};
 use delays::Delays;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::ShownBy;
 use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace::{self, Trace};
 use message::Message;
 use plans::Clients;
 use properties::property;
@@ -132,8 +132,8 @@ impl Definition for QuorumStore {
         if property == LINEARIZABLE.id { ShownBy::History } else { ShownBy::Messages }
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

@@ -1,12 +1,13 @@
 //! Cost measures, computed from the trace in the same way for every strategy.
 
 use super::message::{Message, Reply};
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_components::{redis, store};
 use faultline_protocol::prelude::*;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::sorted::SortedMap;
 
-pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
     let sent = |matches: fn(&Message) -> bool| {
         trace.messages.iter().filter(|message| message.payload.get().is_some_and(matches)).count() as u64
     };
@@ -16,15 +17,13 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     let to_store = sent(|message| matches!(message, Message::Store(store::Message::Ask { .. })));
     let to_redis = sent(|message| matches!(message, Message::Redis(redis::message::Message::Ask { .. })));
     let commits = trace.steps.iter().filter(|step| matches!(step.kind, StepKind::Write(_))).count() as u64;
-    let count = |id, en, zh, value| Measure::of(id, Text::new(en, zh), Unit::Count, Total::of(value), ending);
-    let response_time = Total { value: final_response(trace).map(Instant::as_micros), goes_on: false };
+    let count = |id, en, zh, value| run.measure(id, Text::new(en, zh), Unit::Count, Total::of(value));
     vec![
-        Measure::of(
+        run.measure(
             "answer-time",
             Text::new("Time to final response", "最终响应耗时"),
             Unit::Micros,
-            response_time,
-            ending,
+            final_response(run),
         ),
         count("requests", "Requests sent", "发出的请求数", requests),
         count("conflicts", "“In progress” responses (409)", "“处理中”（409）的次数", conflicts),
@@ -34,11 +33,21 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
     ]
 }
 
-/// The time of the last terminal response. An awaited response is recognised by the timeout it cancels.
-fn final_response(trace: &Trace) -> Option<Instant> {
-    trace.steps.windows(2).rev().find_map(|pair| {
-        let (StepKind::Deliver(message), StepKind::Cancel(_)) = (pair[0].kind, pair[1].kind) else { return None };
-        let Message::Reply { reply, .. } = trace.message(message).payload.get()? else { return None };
-        (!matches!(reply, Reply::InProgress | Reply::Failed | Reply::NotFound)).then_some(pair[0].at)
-    })
+/// The time until every client has a terminal response. An awaited response is recognised by the timeout it cancels.
+fn final_response(run: &Finished) -> Total {
+    let trace = run.trace;
+    let mut responses: SortedMap<NodeId, Option<Instant>> = SortedMap::new();
+    for (index, step) in trace.steps.iter().enumerate() {
+        let (StepKind::Send(message) | StepKind::Deliver(message)) = step.kind else { continue };
+        let is_awaited = trace.steps.get(index + 1).is_some_and(|next| matches!(next.kind, StepKind::Cancel(_)));
+        let response = match (step.kind, trace.message(message).payload.get()) {
+            (StepKind::Send(_), Some(Message::Request(_))) => None,
+            (StepKind::Deliver(_), Some(Message::Reply { reply, .. })) if is_awaited => {
+                (!matches!(reply, Reply::InProgress | Reply::Failed)).then_some(step.at)
+            }
+            _ => continue,
+        };
+        responses.insert(step.node, response);
+    }
+    Total::longest(responses.values().map(|response| run.duration(Instant::START, *response)))
 }

@@ -40,11 +40,11 @@ mod tests;
 mod words;
 
 use client::Client;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::redis::{log::Persistence, server as redis};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use instance::Instance;
 use message::Message;
 use properties::property;
@@ -171,10 +171,10 @@ impl Definition for IdempotentRequest {
         labels::label(message.payload.get()?, context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        let mut measures = measures::measures(trace, ending);
+    fn measures(run: &Finished) -> Vec<Measure> {
+        let mut measures = measures::measures(run);
         // It counts from the start of the run, so it would include the time between the user's clicks.
-        if faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::PAY, .. })) {
+        if run.faults.iter().any(|fault| matches!(fault, Fault::Intervention { key: operations::PAY, .. })) {
             measures.retain(|measure| measure.id != "answer-time");
         }
         measures

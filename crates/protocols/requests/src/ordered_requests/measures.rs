@@ -2,11 +2,10 @@
 
 use super::message::{Message, Step};
 use super::tables::is_early;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_components::store::{self, Response};
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, SortedSet};
-use faultline_sim::trace::{Ending, Trace};
 
 #[derive(Default)]
 struct Counts {
@@ -34,7 +33,8 @@ impl Counts {
     }
 }
 
-pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
     let mut counts = Counts::default();
     for message in &trace.messages {
         if let Some(payload) = message.payload.get() {
@@ -42,18 +42,16 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         }
     }
     let Counts { accepted, settled, repeated, refused, .. } = counts;
-    let throughput =
-        settled.values().max().and_then(|last| (settled.len() as u64 * 1_000_000).checked_div(last.as_micros()));
-    let latencies =
-        settled.iter().filter_map(|(step, at)| Some(at.as_micros().saturating_sub(accepted.get(step)?.as_micros())));
     let unfinished = accepted.keys().filter(|step| !settled.contains_key(*step)).count() as u64;
-    let measure =
-        |id, en, zh, unit, value| Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending);
+    let last = if unfinished == 0 { settled.values().copied().max() } else { None };
+    let throughput = run.per_second(settled.len() as u64, Instant::START, last);
+    let latencies = accepted.iter().map(|(step, at)| run.duration(*at, settled.get(step).map(|end| *end.max(at))));
+    let measure = |id, en, zh, unit, total| run.measure(id, Text::new(en, zh), unit, total);
     vec![
         measure("throughput", "Steps per second", "每秒处理的步骤数", Unit::Count, throughput),
-        measure("longest-wait", "Max latency (completed steps)", "已完成步骤的最大延迟", Unit::Micros, latencies.max()),
-        measure("unfinished", "Unfinished steps", "未完成的步骤数", Unit::Count, Some(unfinished)),
-        measure("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Some(repeated)),
-        measure("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Some(refused)),
+        measure("longest-wait", "Maximum latency", "最大延迟", Unit::Micros, Total::longest(latencies)),
+        measure("unfinished", "Unfinished steps", "未完成的步骤数", Unit::Count, Total::of(unfinished)),
+        measure("repeated", "Duplicate writes", "重复执行的步骤数", Unit::Count, Total::of(repeated)),
+        measure("refused", "Rejected writes", "被拒绝的写入数", Unit::Count, Total::of(refused)),
     ]
 }

@@ -36,12 +36,12 @@ mod tests;
 mod words;
 
 use client::Client;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::broker::partitioned::server as broker;
 use faultline_components::redis::{log::Persistence, server as redis};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use instance::Instance;
 use message::{Message, Step};
 use properties::property;
@@ -153,10 +153,14 @@ impl Definition for OrderedRequests {
         labels::label(message.payload.get()?, settings)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        let mut measures = measures::measures(trace, ending);
+    fn measures(run: &Finished) -> Vec<Measure> {
+        let mut measures = measures::measures(run);
         // It would measure how fast the user clicks.
-        if faults.iter().any(|it| matches!(it, Fault::Intervention { key: operations::BURST | operations::STEP, .. })) {
+        if run
+            .faults
+            .iter()
+            .any(|it| matches!(it, Fault::Intervention { key: operations::BURST | operations::STEP, .. }))
+        {
             measures.retain(|measure| measure.id != "throughput");
         }
         measures

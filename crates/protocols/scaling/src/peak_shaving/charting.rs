@@ -5,15 +5,15 @@ use super::message::{Decision, Message, Reply, RequestId, Timer};
 use super::settings::{GATE, Settings, Strategy};
 use super::tables::Transaction;
 use faultline_check::chart::{self, Chart, Charting, Figure, Line, Seen, Series, Shape};
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_components::load::{Rate, Traffic};
 use faultline_protocol::Reading;
 use faultline_protocol::prelude::*;
-use faultline_sim::trace::{Ending, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A chart period spans at least this many arrivals, and two service times.
 const ARRIVALS_IN_PERIOD: u64 = 5;
+const LONGEST_WAIT: &str = "longest-wait";
 
 pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
@@ -25,14 +25,20 @@ pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     Box::new(sale)
 }
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let Finished { trace, topology, .. } = *run;
     let stock = trace.locals.iter().find_map(|local| match local.payload.get()? {
         Transaction::Stocked { pieces, .. } => Some(*pieces),
         _ => None,
     });
     let mut sale = Sale::new(stock.unwrap_or(0), topology.named("mq").is_some(), Span::seconds(1));
     chart::read(trace, &mut sale);
-    let measure = |(id, name, unit, value)| Measure::of(id, name, unit, Total::of(value), ending);
+
+    let open_wait = sale.waiting_since().map(|since| run.duration(since, None)).unwrap_or_default();
+    let measure = |(id, name, unit, value)| {
+        let total = if id == LONGEST_WAIT { Total::longest([Total::of(value), open_wait]) } else { Total::of(value) };
+        run.measure(id, name, unit, total)
+    };
     sale.totals().into_iter().map(measure).collect()
 }
 
@@ -68,6 +74,7 @@ struct Sale {
     sold_out_responses: u64,
     false_confirmations: u64,
     longest_wait: Span,
+    now: Instant,
 }
 
 impl Sale {
@@ -90,6 +97,7 @@ impl Sale {
             sold_out_responses: 0,
             false_confirmations: 0,
             longest_wait: Span::ZERO,
+            now: Instant::START,
         }
     }
 
@@ -175,6 +183,12 @@ impl Sale {
         }
     }
 
+    /// When the first buyer arrived who still has no result.
+    fn waiting_since(&self) -> Option<Instant> {
+        let unresolved = self.buyers.values().filter(|buyer| buyer.attempt.is_some() || !buyer.is_decided);
+        unresolved.map(|buyer| buyer.first_sent).min()
+    }
+
     fn totals(&self) -> [(&'static str, Text, Unit, u64); 12] {
         let count = |id, en, zh, value| (id, Text::new(en, zh), Unit::Count, value);
         let sold = self.sold.value();
@@ -184,7 +198,7 @@ impl Sale {
             count("answered", "Buyers who got a result", "收到结果的买家数", self.answered),
             count("refused", "Rejected as busy", "因繁忙被拒绝", self.refused),
             count("gave-up", "Timed out and gave up", "超时放弃", self.gave_up),
-            ("longest-wait", wait, Unit::Micros, self.longest_wait.as_micros()),
+            (LONGEST_WAIT, wait, Unit::Micros, self.longest_wait.as_micros()),
             count("backlog", "Peak backlog", "最大积压", self.backlog.greatest()),
             count("transactions", "Transactions", "事务数", self.transactions.total()),
             count("wasted", "Wasted transactions", "无效事务", self.wasted.total()),
@@ -200,6 +214,7 @@ impl Sale {
 impl Charting for Sale {
     fn see(&mut self, seen: &Seen) {
         let at = seen.at;
+        self.now = at;
         if seen.kind.is_event() {
             self.traffic.pass(at);
             self.transactions.pass(at);
@@ -272,8 +287,15 @@ impl Charting for Sale {
     }
 
     fn figures(&self) -> Vec<Figure> {
-        let figure =
-            |(id, name, unit, value): (&str, _, _, _)| Figure { id: id.to_owned(), name, unit, value: Some(value) };
+        let figure = |(id, name, unit, value): (&str, Text, _, u64)| {
+            let (name, value) = match self.waiting_since().filter(|_| id == LONGEST_WAIT) {
+                Some(since) => {
+                    (say!("{name} (ongoing)", "{name:#}（仍在持续）"), value.max(self.now.since(since).as_micros()))
+                }
+                None => (name, value),
+            };
+            Figure { id: id.to_owned(), name, unit, value: Some(value) }
+        };
         let [.., median, tail] = self.traffic.figures();
         self.totals().into_iter().map(figure).chain([median, tail]).chain(self.formulas.iter().cloned()).collect()
     }

@@ -44,12 +44,11 @@ mod words;
 use broker::Broker;
 use buyers::Buyers;
 use database::OrderDatabase;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use gate::Gate;
 use properties::property;
 use redis::Redis;
@@ -134,8 +133,8 @@ impl Definition for PeakShaving {
         panels::panels(world, settings)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        charting::measures(trace, topology, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        charting::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

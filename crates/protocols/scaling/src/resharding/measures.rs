@@ -6,14 +6,15 @@ use super::operations::{ADD_SHARD, REMOVE_SHARD};
 use super::queries::Found;
 use super::settings::{Placement, Settings, ShardKey};
 use super::store::Record;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Ending;
 
-pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let line = |id, en, zh, unit, total| Measure::of(id, Text::new(en, zh), unit, total, ending);
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
+    let line = |id, en, zh, unit, total| run.measure(id, Text::new(en, zh), unit, total);
     let count = |id, en, zh, value| line(id, en, zh, Unit::Count, Total { value, goes_on: false });
     let share = |id, en, zh, part, whole| line(id, en, zh, Unit::Percent, percent(part, whole));
     let sent = || trace.messages.iter().filter_map(|message| Some((message.name.from, message.payload.get()?)));
@@ -46,9 +47,9 @@ pub(super) fn measures(trace: &Trace, faults: &[Fault], ending: Ending) -> Vec<M
     vec![
         share("share-moved", "Share of rows moved", "迁移的数据占比", moved, scanned),
         count("rows-moved", "Rows moved", "迁移的行数", Some(moved)),
-        line("writes-stopped", "Write downtime", "停写时长", Unit::Micros, writes_stopped(trace)),
-        line("longest-wait", "Longest write wait", "写入最长等待时间", Unit::Micros, longest_wait(trace)),
-        line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(trace, faults)),
+        line("writes-stopped", "Write downtime", "停写时长", Unit::Micros, writes_stopped(run)),
+        line("longest-wait", "Longest write wait", "写入最长等待时间", Unit::Micros, longest_wait(run)),
+        line("move-time", "Migration time", "迁移总耗时", Unit::Micros, move_time(run)),
         count("redirections", "Redirects (MOVED, ASK)", "重定向次数（MOVED、ASK）", Some(redirections)),
         count("shards-asked", "Shards queried", "查询访问的分片数", (queries > 0).then_some(queries)),
         count("rows-sent", "Rows returned by shards", "各分片返回的总行数", (queries > 0).then_some(rows_sent)),
@@ -78,7 +79,8 @@ pub(super) fn expected_share(settings: &Settings) -> Option<Measure> {
 }
 
 /// Total time during which at least one shard was read-only.
-fn writes_stopped(trace: &Trace) -> Total {
+fn writes_stopped(run: &Finished) -> Total {
+    let trace = run.trace;
     let mut stopped = SortedSet::new();
     let mut since = Instant::START;
     let mut total = 0;
@@ -94,38 +96,39 @@ fn writes_stopped(trace: &Trace) -> Total {
             _ => continue,
         };
     }
-    let goes_on = !stopped.is_empty();
-    Total { value: Some(total + if goes_on { trace.end().since(since).as_micros() } else { 0 }), goes_on }
+    if stopped.is_empty() { Total::of(total) } else { Total::sum([Total::of(total), run.duration(since, None)]) }
 }
 
 /// The longest time from sending a write to its response, including redirects.
-fn longest_wait(trace: &Trace) -> Total {
+fn longest_wait(run: &Finished) -> Total {
+    let trace = run.trace;
     let mut began = SortedMap::new();
-    let mut overdue = SortedSet::new();
-    let mut longest = None;
+    let mut waits = Vec::new();
     let is_limit = |timer| trace.local(timer).payload.get() == Some(&Timer::Limit);
     for step in &trace.steps {
         match step.kind {
             StepKind::Set(timer) if is_limit(timer) => drop(began.insert(step.node, step.at)),
-            StepKind::Fire(timer) if is_limit(timer) => drop(overdue.insert(step.node)),
             StepKind::Deliver(message) => {
                 if let Some(Message::Reply { request, reply: Reply::Written(_) | Reply::ZeroRows }) =
                     trace.message(message).payload.get()
                     && request.verb.is_first_write()
                 {
-                    overdue.remove(&step.node);
-                    longest = longest.max(began.remove(&step.node).map(|began| step.at.since(began)));
+                    waits.extend(began.remove(&step.node).map(|began| run.duration(began, Some(step.at))));
                 }
             }
             _ => {}
         }
     }
-    let pending = overdue.iter().filter_map(|client| began.get(client)).map(|began| trace.end().since(*began)).max();
-    Total { value: longest.max(pending).map(Span::as_micros), goes_on: pending.is_some() }
+    for (client, began) in &began {
+        let crash = run.outages(*client).map(|outage| outage.from).find(|crash| crash >= began);
+        waits.push(run.duration(*began, crash));
+    }
+    Total::longest(waits)
 }
 
 /// In a sandbox, the duration of the latest migration.
-fn move_time(trace: &Trace, faults: &[Fault]) -> Total {
+fn move_time(run: &Finished) -> Total {
+    let Finished { trace, faults, .. } = *run;
     let is_start = |fault: u16| {
         matches!(faults.get(usize::from(fault)), Some(Fault::Intervention { key: ADD_SHARD | REMOVE_SHARD, .. }))
     };
@@ -135,7 +138,7 @@ fn move_time(trace: &Trace, faults: &[Fault]) -> Total {
     let last = trace.locals.iter().rev().find_map(|local| Some((local.due, local.payload.get::<Checkpoint>()?.stage)));
     match last {
         Some((at, Stage::Done)) => Total::of(at.since(began).as_micros()),
-        Some(_) => Total { value: Some(trace.end().since(began).as_micros()), goes_on: true },
+        Some(_) => run.duration(began, None),
         None => Total::default(),
     }
 }

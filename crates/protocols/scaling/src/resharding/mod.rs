@@ -42,10 +42,9 @@ mod tests;
 mod words;
 
 use client::Client;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use mover::Mover;
 use placement::Layout;
 use properties::property;
@@ -143,8 +142,8 @@ impl Definition for Resharding {
         narration::narrate(context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

@@ -2,11 +2,11 @@
 
 use super::message::{Message, Reply, Request, Timer};
 use super::settings::DATABASE;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
-use faultline_sim::trace::{Ending, Trace};
 
-pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
     let sent = |matches: fn(&Message) -> bool| {
         trace.messages.iter().filter(|message| message.payload.get().is_some_and(matches)).count()
     };
@@ -19,8 +19,7 @@ pub(super) fn measures(trace: &Trace, ending: Ending) -> Vec<Measure> {
         _ => false,
     });
     let commits = trace.steps.iter().filter(|step| step.node == DATABASE && matches!(step.kind, StepKind::Write(_)));
-    let count =
-        |id, en, zh, value: usize| Measure::of(id, Text::new(en, zh), Unit::Count, Total::of(value as u64), ending);
+    let count = |id, en, zh, value: usize| run.measure(id, Text::new(en, zh), Unit::Count, Total::of(value as u64));
     vec![
         count("commits", "Transactions committed", "提交的事务数", commits.count()),
         count("index-writes", "Writes sent to the index", "发给索引的写请求数", writes),

@@ -40,11 +40,10 @@ mod tests;
 mod words;
 
 use application::Application;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
 use faultline_sim::topology::LinkSpec;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use follower::Follower;
 use index::Index;
 use master::Master;
@@ -129,8 +128,8 @@ impl Definition for SearchIndex {
         narration::narrate(context)
     }
 
-    fn measures(trace: &Trace, _topology: &Topology, _faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

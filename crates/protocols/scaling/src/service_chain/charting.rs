@@ -13,6 +13,8 @@ use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use std::collections::BTreeMap;
 
+pub(super) const OUTAGE: &str = "outage";
+
 pub(super) fn charting(reading: &Reading) -> Box<dyn Charting> {
     let settings = Settings::of(reading.values);
     let period = if settings.rate < 100 { Span::seconds(1) } else { Span::millis(100) };
@@ -205,10 +207,10 @@ impl Tally {
         let outage = self.failing.map(|(first, last)| last.since(first).as_micros());
         let mut figures = Vec::from(self.traffic.figures());
         figures.extend([
-            figure("latency-mean", "Mean latency", "平均响应时间", Unit::Micros, mean),
+            figure("latency-mean", "Mean latency of successful requests", "成功请求的平均响应时间", Unit::Micros, mean),
             figure("availability", "Availability", "可用性（请求成功率）", Unit::Thousandths, share),
             figure(
-                "outage",
+                OUTAGE,
                 "Outage (first to last failed request)",
                 "故障时长（从首次失败到最后一次失败）",
                 Unit::Micros,
@@ -216,6 +218,11 @@ impl Tally {
             ),
         ]);
         figures
+    }
+
+    /// When the first request that failed was sent.
+    pub fn first_failure(&self) -> Option<Instant> {
+        self.failing.map(|(first, _)| first)
     }
 
     pub fn database_calls(&self) -> u64 {

@@ -1,26 +1,28 @@
 //! A run's measures, and their closed-form predictions.
 
-use super::charting::{Tally, figure};
+use super::charting::{OUTAGE, Tally, figure};
+use super::properties::property::RECOVERS;
 use super::settings::{ROUND_TRIP, SecondPath, Settings};
 use super::worker_limit::{queued_calls, work_of};
 use faultline_check::chart::{self, Figure};
-use faultline_check::measure::{Extent, Measure, Unit};
+use faultline_check::measure::{Extent, Finished, Measure, Unit};
+use faultline_components::load::WAITING;
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Ending;
 
 fn measure(Figure { id, name, unit, value }: Figure, extent: Extent) -> Measure {
     Measure { id, name, unit, value, extent }
 }
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let Finished { trace, topology, faults, ending, .. } = *run;
     let mut tally = Tally::new(topology, faults, Span::seconds(1));
     chart::read(trace, &mut tally);
     let calls = Some(tally.database_calls());
     let wasted = Some(tally.wasted.total());
     let costs = [
         figure("store-calls", "Database calls", "数据库调用次数", Unit::Count, calls),
-        figure("wasted-calls", "Wasted calls", "无效调用", Unit::Count, wasted),
+        figure("wasted-calls", "Wasted database calls", "无效的数据库调用", Unit::Count, wasted),
     ];
     let worker_limit = [
         figure(
@@ -38,8 +40,12 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
             work_of(tally.in_flight_max, trace).map(Span::as_micros),
         ),
     ];
+    let unrecovered = run.unmet_since(RECOVERS.id).map(|since| tally.first_failure().unwrap_or(since));
     let ended = |figure: Figure| {
-        let may_grow = figure.unit == Unit::Count && ending != Ending::Quiescent;
+        if let Some(since) = unrecovered.filter(|_| figure.id == OUTAGE) {
+            return run.measure(OUTAGE, figure.name, figure.unit, run.duration(since, None));
+        }
+        let may_grow = figure.unit == Unit::Count && figure.id != WAITING && ending != Ending::Quiescent;
         measure(figure, if may_grow { Extent::GoesOn } else { Extent::Over })
     };
     costs.into_iter().chain(tally.outcomes()).chain(worker_limit).map(ended).collect()

@@ -40,13 +40,12 @@ pub mod users;
 mod words;
 mod worker_limit;
 
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
-use faultline_sim::fault::Fault;
 use faultline_sim::time::TIME_MAX_MICROS;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use properties::property;
 use service::Service;
 use settings::{Breakers, LATENCY, SecondPath, Settings};
@@ -139,8 +138,8 @@ impl Definition for ServiceChain {
         panels::panels(&context.view(), settings)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, topology, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

@@ -37,12 +37,11 @@ mod words;
 
 use client::Client;
 use database::{Counter, Database};
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_protocol::protocol::BeginsCharting;
 use faultline_protocol::{Value, Values};
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use generator::Generator;
 use properties::property;
 use random::RandomGenerator;
@@ -138,8 +137,8 @@ impl Definition for UniqueIds {
         panels::panels(context, settings)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, _faults: &[Fault], _ending: Ending) -> Vec<Measure> {
-        charting::measures(trace, topology)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        charting::measures(run.trace, run.topology)
     }
 
     fn answering(settings: &Settings) -> &'static [&'static str] {

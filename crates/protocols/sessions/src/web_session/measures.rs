@@ -3,11 +3,11 @@
 use super::message::{HttpRequest, HttpResponse, Message, Page, Peer};
 use super::session::SessionId;
 use super::settings::is_foreign;
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Interval, Measure, Total, Unit};
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::{SortedMap, SortedSet};
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Trace;
 
 /// Counters accumulated over the trace.
 #[derive(Default)]
@@ -17,9 +17,9 @@ struct Counts {
     with_cookie: u64,
     cookie_bytes: u64,
     cookie_bytes_max: u64,
-    sent: SortedMap<u32, Instant>,
-    responses: u64,
-    latency_micros: u64,
+    /// The browser and the send time of each request in flight, and the waits that have ended.
+    sent: SortedMap<u32, (NodeId, Instant)>,
+    waits: Vec<Interval>,
     /// The session replicas in server memory, and their peak count.
     replicas: SortedSet<(NodeId, SessionId)>,
     replicas_max: u64,
@@ -27,11 +27,14 @@ struct Counts {
     to_store: u64,
 }
 
-pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
+pub(super) fn measures(run: &Finished) -> Vec<Measure> {
+    let Finished { trace, topology, faults, .. } = *run;
     let counts = Counts::read(trace, topology, faults);
+    let open = counts.sent.values().map(|(_, from)| run.duration(*from, None));
+    let waits: Vec<Total> = counts.waits.iter().map(|wait| run.duration(wait.from, wait.to)).chain(open).collect();
     let requests = trace.messages.iter().filter(|message| is_from_user(topology, message.name.from)).count() as u64;
     let line = |id, en, zh, unit, value: Option<u64>| {
-        Measure::of(id, Text::new(en, zh), unit, Total { value, goes_on: false }, ending)
+        run.measure(id, Text::new(en, zh), unit, Total { value, goes_on: false })
     };
     let mean = |sum: u64, count: u64| (sum + count / 2).checked_div(count);
     let per_request = |count: u64| (count * 10 + requests / 2).checked_div(requests);
@@ -58,13 +61,7 @@ pub(super) fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], end
             Unit::Count,
             Some(counts.replicas_max),
         ),
-        line(
-            "latency",
-            "Mean response time",
-            "平均响应时间",
-            Unit::Micros,
-            mean(counts.latency_micros, counts.responses),
-        ),
+        run.measure("latency", Text::new("Mean response time", "平均响应时间"), Unit::Micros, Total::mean(&waits)),
         line(
             "between-servers",
             "Replication messages per request",
@@ -106,6 +103,7 @@ impl Counts {
                         counts.delivered(topology, step.node, payload, step.at);
                     }
                 }
+                StepKind::Disconnected(_) => counts.end_waits(step.node, step.at),
                 StepKind::Strike(fault) => {
                     let ends = matches!(
                         faults.get(usize::from(fault)),
@@ -113,6 +111,7 @@ impl Counts {
                     );
                     if ends {
                         counts.replicas.retain(|(node, _)| *node != step.node);
+                        counts.end_waits(step.node, step.at);
                     }
                 }
                 _ => {}
@@ -124,7 +123,7 @@ impl Counts {
     fn sent(&mut self, topology: &Topology, from: NodeId, to: NodeId, message: &Message, at: Instant) {
         match message {
             Message::Ask(request) if is_from_user(topology, from) && !is_foreign(request.number) => {
-                self.record_request(request, at)
+                self.record_request(from, request, at)
             }
             Message::Answer(HttpResponse { page, keeps, .. }) if is_server(topology, from) => match page {
                 Page::Shows { id, .. } if *keeps => self.add_replica(from, *id),
@@ -139,8 +138,15 @@ impl Counts {
         }
     }
 
-    fn record_request(&mut self, request: &HttpRequest, at: Instant) {
-        self.sent.insert(request.number, at);
+    /// A browser that crashes or loses its connection stops waiting.
+    fn end_waits(&mut self, browser: NodeId, at: Instant) {
+        let own = self.sent.values().filter(|(node, _)| *node == browser);
+        self.waits.extend(own.map(|(_, from)| Interval { from: *from, to: Some(at) }));
+        self.sent.retain(|_, (node, _)| *node != browser);
+    }
+
+    fn record_request(&mut self, browser: NodeId, request: &HttpRequest, at: Instant) {
+        self.sent.insert(request.number, (browser, at));
         if let Some(cookie) = &request.cookie {
             let bytes = u64::from(cookie.bytes());
             self.with_cookie += 1;
@@ -153,9 +159,8 @@ impl Counts {
         match message {
             Message::Answer(response) if is_from_user(topology, to) => {
                 // Responses to an attacker's requests are not counted.
-                let Some(sent) = self.sent.remove(&response.number) else { return };
-                self.responses += 1;
-                self.latency_micros += at.since(sent).as_micros();
+                let Some((_, from)) = self.sent.remove(&response.number) else { return };
+                self.waits.push(Interval { from, to: Some(at) });
                 self.logins_lost += u64::from(response.page == Page::PleaseLogIn);
             }
             Message::Peer(Peer::Delta { id, .. } | Peer::Copy { id, .. }) => self.add_replica(to, *id),

@@ -43,11 +43,10 @@ mod words;
 
 use balancer::Balancer;
 use browser::Browser;
-use faultline_check::Measure;
+use faultline_check::{Finished, Measure};
 use faultline_components::redis::server::Setup;
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Message as Sent, Trace};
+use faultline_sim::trace::Message as Sent;
 use properties::Store;
 use server::Server;
 use settings::{BALANCER, SERVER_NAMES, SERVERS_MAX, STANDBY_MAX, STORE, Settings, USER_NAMES};
@@ -218,8 +217,8 @@ impl Definition for WebSession {
         labels::label(message, context, settings)
     }
 
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        measures::measures(trace, topology, faults, ending)
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures::measures(run)
     }
 
     fn panels(context: &EventContext, world: &World, settings: &Settings) -> Vec<Panel> {

@@ -4,58 +4,52 @@
 //! TC records that every branch is undone. A branch counts as locked from its successful registration request, which
 //! it sends under the row lock, and as in doubt while it has the global lock.
 
-use faultline_check::measure::{self, Measure, Total};
+use faultline_check::measure::transactions::{self, Commit, Scheme};
+use faultline_check::measure::{Finished, Interval, Measure, Total};
 use faultline_program::trace::{content, durable_field};
 use faultline_sim::fault::Fault;
 use faultline_sim::sorted::SortedMap;
 use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Ending, LocalIndex, Message, StepKind, Trace};
+use faultline_sim::trace::{LocalIndex, Message, StepKind, Trace};
 
-/// The measures of [`measure::measures`], with the values that only this program's fields can tell.
-pub fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-    let History { transactions, locks } = History::read(trace, topology, faults);
+const SCHEME: Scheme = Scheme { result: "global_commit-reply", commit: Commit::Atomic, consistency: &[] };
+
+/// The measures of every transaction scheme, with the values that only this program's fields can tell.
+pub fn measures(run: &Finished) -> Vec<Measure> {
+    let History { transactions, locks, beginning } = History::read(run.trace, run.topology, run.faults);
     // The TM never uses the XID of a duplicated or unanswered GlobalBegin.
     let orders = || transactions.values().filter(|transaction| transaction.calls > 0);
-    let duration = |from: Instant, to: Option<Instant>| Total {
-        value: Some(to.unwrap_or(trace.end()).since(from).as_micros()),
-        goes_on: to.is_none(),
+    let unbegun = beginning.map(|requested| run.duration(requested, None));
+    let longest = |end: fn(&Transaction) -> Option<Instant>| {
+        Total::longest(orders().map(|order| run.duration(order.requested, end(order))).chain(unbegun))
     };
     let answered = orders().filter(|order| order.answered.is_some());
     let chain = answered.map(|order| 2 * (1 + order.calls)).max();
+
     let completions = || orders().filter_map(|order| order.completed);
-    let rate = orders().map(|order| order.requested).min().zip(completions().max()).map(|(first, last)| {
-        let micros = last.since(first).as_micros().max(1);
-        (completions().count() as u64 * 10_000_000 + micros / 2) / micros
-    });
+    let is_unfinished = beginning.is_some() || orders().any(|order| order.completed.and(order.answered).is_none());
+    let last = if is_unfinished { None } else { completions().max() };
+    let first = orders().map(|order| order.requested).chain(beginning).min();
+    let rate = first.map(|first| run.per_second(10 * completions().count() as u64, first, last));
+
+    let mut inconsistent = run.unmet("data-is-consistent");
+    inconsistent.extend(orders().filter_map(|order| Some(Interval { from: order.decided?, to: order.completed })));
+
     let totals = [
         ("round-trips", Total { value: chain, goes_on: false }),
-        ("answer-time", longest(orders().map(|order| duration(order.requested, order.answered)))),
-        ("locks-held", sum(locks.iter().map(|lock| duration(lock.requested, lock.released)))),
-        ("decision-time", longest(orders().map(|order| duration(order.requested, order.completed)))),
-        ("decided-per-second", Total { value: rate, goes_on: false }),
-        ("blocked", sum(locks.iter().map(|lock| duration(lock.granted, lock.released)))),
-        ("divergence", sum(orders().filter_map(|order| Some(duration(order.decided?, order.completed))))),
+        ("answer-time", longest(|order| order.answered)),
+        ("locks-held", Total::sum(locks.iter().map(|lock| run.duration(lock.requested, lock.released)))),
+        ("decision-time", longest(|order| order.completed)),
+        ("decided-per-second", rate.unwrap_or_default()),
+        ("blocked", Total::sum(locks.iter().map(|lock| run.duration(lock.granted, lock.released)))),
+        ("divergence", run.covered(inconsistent)),
     ];
     let replace = |generic: Measure| match totals.iter().find(|(id, _)| *id == generic.id) {
-        Some(&(id, total)) => Measure::of(id, generic.name, generic.unit, total, ending),
+        Some(&(id, total)) => run.measure(id, generic.name, generic.unit, total),
         None => generic,
     };
-    measure::measures(trace, topology, faults, ending).into_iter().map(replace).collect()
-}
-
-fn sum(totals: impl Iterator<Item = Total>) -> Total {
-    totals.fold(Total::of(0), |all, next| Total {
-        value: all.value.zip(next.value).map(|(all, next)| all + next),
-        goes_on: all.goes_on || next.goes_on,
-    })
-}
-
-fn longest(totals: impl Iterator<Item = Total>) -> Total {
-    totals.fold(Total::default(), |all, next| Total {
-        value: all.value.max(next.value),
-        goes_on: all.goes_on || next.goes_on,
-    })
+    transactions::measures(run, &SCHEME).into_iter().map(replace).collect()
 }
 
 struct Transaction {
@@ -79,6 +73,8 @@ struct History {
     /// By XID.
     transactions: SortedMap<String, Transaction>,
     locks: Vec<Lock>,
+    /// Since when the TM has been waiting for the response to a GlobalBegin.
+    beginning: Option<Instant>,
 }
 
 impl History {
@@ -92,7 +88,7 @@ impl History {
             let is_tc = Some(step.node) == tc;
             let mut durable = 0;
             match step.kind {
-                StepKind::Send(index) => history.sent(topology, trace.message(index)),
+                StepKind::Send(index) => history.sent(topology, trace.message(index), step.at),
                 StepKind::Deliver(index) if is_tc => requested = trace.steps[trace.message(index).sent as usize].at,
                 StepKind::Deliver(index) => history.delivered(topology, trace.message(index), step.at),
                 StepKind::Write(record) if is_tc => unsynced.push((record, requested)),
@@ -124,7 +120,11 @@ impl History {
         self.transactions.get_mut(&xid).filter(|transaction| transaction.answered.is_none())
     }
 
-    fn sent(&mut self, topology: &Topology, message: &Message) {
+    fn sent(&mut self, topology: &Topology, message: &Message, at: Instant) {
+        if message.name.kind == "global_begin" {
+            self.beginning.get_or_insert(at);
+        }
+
         let calls = ["update", "branch_register", "global_commit", "global_rollback", "branch_rollback"];
         if calls.contains(&message.name.kind)
             && let Some(transaction) = self.unanswered(topology, message)
@@ -134,6 +134,9 @@ impl History {
     }
 
     fn delivered(&mut self, topology: &Topology, message: &Message, at: Instant) {
+        if message.name.kind == "global_begin-reply" {
+            self.beginning = None;
+        }
         if matches!(message.name.kind, "global_commit-reply" | "global_rollback-reply")
             && let Some(transaction) = self.unanswered(topology, message)
         {

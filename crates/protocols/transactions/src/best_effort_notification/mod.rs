@@ -33,11 +33,14 @@ mod words;
 
 use crate::components::database::Transaction;
 use crate::components::eventual::{self, ServiceRows};
+use crate::components::measures::MESSAGING;
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use crate::components::ranges::Ranges;
 use crate::components::{contents, operations};
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Finished, Measure};
 use faultline_components::broker;
 use faultline_components::broker::server::Server;
 use faultline_protocol::prelude::*;
@@ -120,6 +123,10 @@ impl Definition for BestEffortNotification {
 
     fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
         Assumptions::with_clients::<Client<Message>>(topology).excluding(&["clean"])
+    }
+
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures(run, &MESSAGING)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {

@@ -5,6 +5,7 @@ pub mod business;
 pub(crate) mod contents;
 pub mod database;
 pub mod eventual;
+pub(crate) mod measures;
 pub mod messaging;
 pub(crate) mod operations;
 pub mod order_cards;

@@ -40,8 +40,11 @@ mod words;
 use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participant};
 use crate::components::business::{Business, ROWS_MAX};
 use crate::components::eventual::{self, Account, InTransit, Site};
+use crate::components::measures::COMPENSATING;
 use crate::components::operations;
 use client::Client;
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use orchestrator::Orchestrator;
@@ -139,6 +142,10 @@ impl Definition for Saga {
 
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
+    }
+
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures(run, &COMPENSATING)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {

@@ -41,13 +41,15 @@ use crate::components::atomic_commitment::{NAMES, name, participant, participant
 use crate::components::business::Business;
 use crate::components::database::Transaction;
 use crate::components::eventual::{self, Account, Probe, ServiceRows, Site};
+use crate::components::measures::COMPENSATING;
 use crate::components::operations;
 use branch::Branch;
 use coordinator::{Coordinator, Rank};
-use faultline_check::{Extent, Measure, measures};
+use faultline_check::measure::Total;
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Extent, Finished, Measure, Unit};
 use faultline_protocol::prelude::*;
-use faultline_sim::fault::Fault;
-use faultline_sim::trace::{self, Ending, Trace};
+use faultline_sim::trace;
 use initiator::Initiator;
 use settings::{Guard, Settings};
 use table::Table;
@@ -152,15 +154,22 @@ impl Definition for TryConfirmCancel {
     }
 
     /// Reservations block nobody, so their duration is reported separately from lock time.
-    fn measures(trace: &Trace, topology: &Topology, faults: &[Fault], ending: Ending) -> Vec<Measure> {
-        let mut all = measures(trace, topology, faults, ending);
+    fn measures(run: &Finished) -> Vec<Measure> {
+        let mut all = measures(run, &COMPENSATING);
         if let Some(held) = all.iter_mut().find(|measure| measure.id == "locks-held") {
-            let name = Text::new("Total reservation time", "资源预留时间合计");
-            let set_aside = Measure { id: "set-aside".into(), name, ..held.clone() };
             held.value = Some(0);
             held.extent = Extent::Over;
-            all.push(set_aside);
         }
+
+        // A row can stay reserved although its branch has forgotten the order.
+        let leaked = run.unmet_since(eventual::property::NOTHING_RESERVED.id).map(|since| run.duration(since, None));
+        let reserved = Total::longest([Total::sum(run.durations(ConditionKind::Holds))].into_iter().chain(leaked));
+        all.push(run.measure(
+            "set-aside",
+            Text::new("Total reservation time", "资源预留时间合计"),
+            Unit::Micros,
+            reserved,
+        ));
         all
     }
 

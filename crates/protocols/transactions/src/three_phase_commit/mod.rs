@@ -52,9 +52,12 @@ mod tests;
 
 use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
 use crate::components::atomic_commitment::{COORDINATOR, nodes};
+use crate::components::measures::ATOMIC;
 use crate::components::{contents, operations};
 use client::Client;
 use coordinator::Coordinator;
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use participant::Participant;
@@ -108,6 +111,10 @@ impl Definition for ThreePhaseCommit {
 
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
+    }
+
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures(run, &ATOMIC)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {

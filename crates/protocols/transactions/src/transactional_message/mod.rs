@@ -33,12 +33,15 @@ mod words;
 
 use crate::components::database::Transaction;
 use crate::components::eventual::{self, ServiceRows};
+use crate::components::measures::MESSAGING;
 use crate::components::messaging::client::{self, Client};
 use crate::components::messaging::consumer::Receiver;
 use crate::components::messaging::show::{self, NodeAccess, ServiceNode};
 use crate::components::messaging::{self, CLIENT, Event, Service, parameters as shared};
 use crate::components::ranges::Ranges;
 use crate::components::{contents, operations};
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Finished, Measure};
 use faultline_components::broker::server::Server;
 use faultline_components::broker::{self};
 use faultline_protocol::prelude::*;
@@ -114,6 +117,10 @@ impl Definition for TransactionalMessage {
 
     fn assumptions(_settings: &Settings, topology: &Topology) -> Assumptions {
         Assumptions::with_clients::<Client<Message>>(topology).excluding(&["clean"])
+    }
+
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures(run, &MESSAGING)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {

@@ -41,9 +41,12 @@ use crate::components::atomic_commitment::parameters::{TRANSACTION, is_participa
 use crate::components::atomic_commitment::property::ABORT_HAS_A_REASON;
 use crate::components::atomic_commitment::{self, COORDINATOR, PROPERTIES, Probe, nodes};
 use crate::components::database::{Database, Stored, Transaction};
+use crate::components::measures::ATOMIC;
 use crate::components::{contents, operations};
 use client::Client;
 use coordinator::Coordinator;
+use faultline_check::measure::transactions::measures;
+use faultline_check::{Finished, Measure};
 use faultline_protocol::prelude::*;
 use faultline_sim::trace;
 use message::{Message, Timer};
@@ -128,6 +131,10 @@ impl Definition for TwoPhaseCommit {
 
     fn depends_on_clocks(_settings: &Settings) -> bool {
         false
+    }
+
+    fn measures(run: &Finished) -> Vec<Measure> {
+        measures(run, &ATOMIC)
     }
 
     fn narrate(context: &EventContext) -> Option<Text> {

@@ -3,7 +3,7 @@
 use super::super::measures::{Totals, lines};
 use super::{Load, Provider};
 use faultline_check::chart::{Chart, Figure, Line, Series, Shape, named};
-use faultline_check::measure::Unit;
+use faultline_check::measure::{Total, Unit};
 use faultline_components::balancing::algorithms::AlgorithmInput;
 use faultline_protocol::prelude::*;
 use faultline_sim::trace::Ending;
@@ -85,7 +85,7 @@ impl Load {
     }
 
     pub(super) fn to_figures(&self) -> Vec<Figure> {
-        let percentile = |hundredths| self.latencies.percentile(hundredths);
+        let percentile = |hundredths| Total { value: self.latencies.percentile(hundredths), goes_on: false };
         let totals = Totals {
             latencies: [50, 95, 99].map(percentile),
             requests: self.requests.into(),

@@ -3,9 +3,10 @@
 
 use super::Probe;
 use super::message::Message;
+use faultline_check::Finished;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::{SortedMap, sort_by_key};
-use faultline_sim::trace::{Stretch, Trace};
+use faultline_sim::trace::{Ending, Stretch, Trace};
 
 /// The leases that clients requested.
 pub struct Ends(Vec<Lease>);
@@ -16,6 +17,7 @@ struct Lease {
     end: Instant,
     requested: Instant,
     client: NodeId,
+    server: NodeId,
 }
 
 impl Ends {
@@ -32,7 +34,12 @@ impl Ends {
                         Some(Message::<P::Recipe>::Service(request)) => P::lease_end(request, step.at, since),
                         _ => None,
                     };
-                    leases.extend(end.map(|end| Lease { end, requested: step.at, client: message.name.from }));
+                    leases.extend(end.map(|end| Lease {
+                        end,
+                        requested: step.at,
+                        client: message.name.from,
+                        server: step.node,
+                    }));
                 }
                 _ => {}
             }
@@ -42,9 +49,10 @@ impl Ends {
     }
 
     /// The end of a hold: the event that ended it, or its lease's expiry if that came after the previous event. With
-    /// several servers, the hold ends when it loses its majority.
-    pub fn over(&self, trace: &Trace, hold: &Stretch) -> Instant {
-        let Some(event) = hold.to else { return trace.end() };
+    /// several servers, the hold ends when it loses its majority. `None` if it outlasts the run.
+    pub fn over(&self, run: &Finished, hold: &Stretch) -> Option<Instant> {
+        let trace = run.trace;
+        let Some(event) = hold.to else { return self.expiry_after_last_event(run, hold) };
         let at = trace.event(event).at;
         let granted = trace.event(hold.from).at;
         let before = event.checked_sub(1).map_or(Instant::START, |before| trace.event(before).at);
@@ -53,6 +61,21 @@ impl Ends {
         let ended = self.0.get(from..to).unwrap_or_default();
         let own: Vec<&Lease> =
             ended.iter().filter(|lease| lease.client == hold.node && lease.requested >= granted).collect();
-        own.get(own.len().saturating_sub(own.len() / 2 + 1)).map_or(at, |lease| lease.end)
+        Some(majority_lost(&own).unwrap_or(at))
     }
+
+    /// At quiescence nothing renews a lease any more, so it expires even beyond the time limit.
+    fn expiry_after_last_event(&self, run: &Finished, hold: &Stretch) -> Option<Instant> {
+        let granted = run.trace.event(hold.from).at;
+        let own = || self.0.iter().filter(|lease| lease.client == hold.node && lease.requested >= granted);
+        let is_renewed =
+            |lease: &Lease| own().any(|other| other.server == lease.server && other.requested > lease.requested);
+        let running: Vec<&Lease> = own().filter(|lease| lease.end > run.trace.end() && !is_renewed(lease)).collect();
+        majority_lost(&running).filter(|end| run.ending == Ending::Quiescent || *end <= run.end())
+    }
+}
+
+/// When no majority of these leases is left. They are sorted by their ends.
+fn majority_lost(leases: &[&Lease]) -> Option<Instant> {
+    leases.get(leases.len().saturating_sub(leases.len() / 2 + 1)).map(|lease| lease.end)
 }

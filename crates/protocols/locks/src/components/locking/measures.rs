@@ -2,22 +2,27 @@
 
 use super::Probe;
 use super::leases::Ends;
-use super::terms;
-use faultline_check::measure::{Measure, Total, Unit, stretches_of};
+use super::{property, terms};
+use faultline_check::measure::{Finished, Interval, Measure, Total, Unit, stretches_of};
 use faultline_components::leading::Leading;
 use faultline_protocol::prelude::*;
 use faultline_sim::sorted::SortedMap;
-use faultline_sim::trace::{Ending, EventIndex, Stretch, StretchKind, Trace};
+use faultline_sim::trace::{EventIndex, Stretch, StretchKind, Trace};
 
 /// The measured costs of a lock's run.
-pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
+pub fn measures<P: Probe>(run: &Finished) -> Vec<Measure> {
+    let trace = run.trace;
     let ends = Ends::of::<P>(trace);
     let messages = trace.messages.len() as u64;
     let grants = stretches_of(trace, ConditionKind::Holds).count() as u64;
     let polls = polls(trace);
     let per_grant = |count: u64| Total { value: (count * 10 + grants / 2).checked_div(grants), goes_on: false };
-    let leading = Leading::of(trace);
-    let measure = |id, en, zh, unit, total: Total| Measure::of(id, Text::new(en, zh), unit, total, ending);
+    let leading = Leading::of(run);
+    // An overlap within one instant still counts, as the least time that can be measured.
+    let least_overlap = Total::of(run.unmet_since(property::ONE_HOLDER.id).is_some().into());
+    let overlap = Total::longest([leading.several, least_overlap]);
+    let longest_wait = Total::longest(run.durations(ConditionKind::WaitsForLock));
+    let measure = |id, en, zh, unit, total: Total| run.measure(id, Text::new(en, zh), unit, total);
     vec![
         measure("messages", "Messages sent", "发送的消息数", Unit::Count, Total::of(messages)),
         measure("grants", "Lock acquisitions", "加锁成功次数", Unit::Count, Total::of(grants)),
@@ -29,26 +34,27 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
             per_grant(messages),
         ),
         measure("polls-per-grant", "Polls per acquisition", "每次加锁的轮询次数", Unit::Tenths, per_grant(polls)),
+        measure("longest-wait", "Longest wait for the lock", "等锁的最长时间", Unit::Micros, longest_wait),
         measure(
             "hand-over",
             "Longest handoff of a free lock",
             "锁空闲后的最长交接耗时",
             Unit::Micros,
-            longest_handover(trace, &ends),
+            longest_handover(run, &ends),
         ),
         measure(
             "freed-after",
             "Longest recovery time after a holder crash",
             "从持有者宕机到锁释放的最长时间",
             Unit::Micros,
-            freed_after(trace, &ends),
+            freed_after(run, &ends),
         ),
         measure(
             "only-believed",
             "Time a client wrongly believed it held the lock",
             "客户端误以为自己持有锁的时长",
             Unit::Micros,
-            false_belief_time(trace, &ends),
+            false_belief_time(run, &ends),
         ),
         measure(
             "without-leader",
@@ -56,10 +62,10 @@ pub fn measures<P: Probe>(trace: &Trace, ending: Ending) -> Vec<Measure> {
             "无有效持有者的最长时间",
             Unit::Micros,
             // A lock that ends up free is an outage only if a client is waiting for it.
-            Total { goes_on: leading.without.goes_on && is_waited_for(trace), ..leading.without },
+            if longest_wait.goes_on { leading.without } else { leading.between },
         ),
-        measure("two-leaders", "Time with two lock holders", "两个客户端同时持锁的时长", Unit::Micros, leading.several),
-        measure("locks-held", "Total lock hold time", "总持锁时长", Unit::Micros, held(trace, &ends)),
+        measure("two-leaders", "Time with two lock holders", "两个客户端同时持锁的时长", Unit::Micros, overlap),
+        measure("locks-held", "Total lock hold time", "总持锁时长", Unit::Micros, held(run, &ends)),
     ]
 }
 
@@ -78,50 +84,52 @@ fn end_time(trace: &Trace, to: Option<EventIndex>) -> Instant {
 }
 
 /// The total time for which the lock was granted.
-fn held(trace: &Trace, leases: &Ends) -> Total {
-    let holds = stretches_of(trace, ConditionKind::Holds);
-    sum(holds.map(|hold| (leases.over(trace, hold).since(start_time(trace, hold)), hold.to.is_none())))
+fn held(run: &Finished, leases: &Ends) -> Total {
+    let holds = stretches_of(run.trace, ConditionKind::Holds);
+    Total::sum(holds.map(|hold| run.duration(start_time(run.trace, hold), leases.over(run, hold))))
 }
 
 /// The total time for which clients wrongly believed they held the lock, counted from the lease's expiry.
-fn false_belief_time(trace: &Trace, leases: &Ends) -> Total {
+fn false_belief_time(run: &Finished, leases: &Ends) -> Total {
+    let trace = run.trace;
     let mut over: SortedMap<(NodeId, EventIndex), Instant> = SortedMap::new();
+    let mut beliefs = Vec::new();
     for hold in stretches_of(trace, ConditionKind::Holds) {
+        let Some(end) = leases.over(run, hold) else { continue };
         if let Some(event) = hold.to {
-            over.insert((hold.node, event), leases.over(trace, hold));
+            over.insert((hold.node, event), end);
+        } else if crash_time(trace, hold.node, hold).is_none() && run.unmet_since(property::SERVED.id).is_some() {
+            // The lease of a holder that is still working expires after the last event.
+            beliefs.push(run.duration(end, None));
         }
     }
-    sum(stretches_of(trace, ConditionKind::BelievesToHold).map(|belief| {
-        let from = over.get(&(belief.node, belief.from)).copied().unwrap_or(start_time(trace, belief));
-        (end_time(trace, belief.to).since(from), belief.to.is_none())
-    }))
-}
 
-fn sum(durations: impl Iterator<Item = (Span, bool)>) -> Total {
-    durations.fold(Total::of(0), |total, (span, goes_on)| Total {
-        value: total.value.map(|micros| micros + span.as_micros()),
-        goes_on: total.goes_on || goes_on,
-    })
+    for belief in stretches_of(trace, ConditionKind::BelievesToHold) {
+        let Interval { from, to } = Interval::of(trace, belief);
+        beliefs.push(run.duration(over.get(&(belief.node, belief.from)).copied().unwrap_or(from), to));
+    }
+    Total::sum(beliefs)
 }
 
 /// The longest time from a release, or a later waiter's arrival, until the next holder learns of its grant. Some
 /// services grant the lock long before they notify the client. Time spent waiting for an orphaned lock to expire is
 /// not a handoff.
-fn longest_handover(trace: &Trace, leases: &Ends) -> Total {
+fn longest_handover(run: &Finished, leases: &Ends) -> Total {
+    let trace = run.trace;
     let holds: Vec<&Stretch> = stretches_of(trace, ConditionKind::Holds).collect();
     let waits: Vec<&Stretch> = stretches_of(trace, ConditionKind::WaitsForLock).collect();
-    let mut longest = Total::default();
+    let mut handovers = Vec::new();
     for (index, hold) in holds.iter().enumerate() {
-        let Some(released) = hold.to.map(|_| leases.over(trace, hold)) else { continue };
-        let next = holds.get(index + 1);
-        let notified = next.map_or(trace.end(), |next| notified_at(trace, next, &waits));
-        let waiting =
-            waits.iter().filter(|wait| start_time(trace, wait) < notified && end_time(trace, wait.to) > released);
-        let Some(from) = waiting.map(|wait| start_time(trace, wait).max(released)).min() else { continue };
-        longest.value = longest.value.max(Some(notified.since(from).as_micros()));
-        longest.goes_on |= next.is_none();
+        let Some(released) = leases.over(run, hold) else { continue };
+        let notified = holds.get(index + 1).map(|next| notified_at(trace, next, &waits));
+        let is_waiting = |wait: &Interval| match notified {
+            Some(notified) => wait.from < notified && wait.to.is_none_or(|to| to > released),
+            None => wait.to.is_none(),
+        };
+        let waiting = waits.iter().map(|wait| Interval::of(trace, wait)).filter(is_waiting);
+        handovers.extend(waiting.map(|wait| wait.from.max(released)).min().map(|from| run.duration(from, notified)));
     }
-    longest
+    Total::longest(handovers)
 }
 
 /// The time at which a holder learns of its grant.
@@ -132,15 +140,13 @@ fn notified_at(trace: &Trace, hold: &Stretch, waits: &[&Stretch]) -> Instant {
 }
 
 /// The longest time from a holder's crash to the end of its hold.
-fn freed_after(trace: &Trace, leases: &Ends) -> Total {
-    let mut longest = Total::default();
-    for hold in stretches_of(trace, ConditionKind::Holds) {
-        let Some(down) = crash_time(trace, hold.node, hold) else { continue };
-        let duration: Span = leases.over(trace, hold).since(down);
-        longest.value = longest.value.max(Some(duration.as_micros()));
-        longest.goes_on |= hold.to.is_none();
-    }
-    longest
+fn freed_after(run: &Finished, leases: &Ends) -> Total {
+    let trace = run.trace;
+    let recovery = |hold: &Stretch| {
+        let down = crash_time(trace, hold.node, hold)?;
+        Some(run.duration(down, leases.over(run, hold)))
+    };
+    Total::longest(stretches_of(trace, ConditionKind::Holds).filter_map(recovery))
 }
 
 /// The node's first crash within an interval.
@@ -148,10 +154,4 @@ fn crash_time(trace: &Trace, node: NodeId, within: &Stretch) -> Option<Instant> 
     let inside = |event: EventIndex| event >= within.from && within.to.is_none_or(|to| event < to);
     let down = |stretch: &&Stretch| stretch.node == node && stretch.what == StretchKind::Down && inside(stretch.from);
     trace.stretches.iter().find(down).map(|stretch| start_time(trace, stretch))
-}
-
-/// Whether a client is still waiting when the run ends.
-fn is_waited_for(trace: &Trace) -> bool {
-    let mut open = trace.stretches.iter().filter(|stretch| stretch.to.is_none());
-    open.any(|stretch| matches!(&stretch.what, StretchKind::Condition(is) if is.kind == ConditionKind::WaitsForLock))
 }

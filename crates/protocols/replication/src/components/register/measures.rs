@@ -2,19 +2,20 @@
 
 use super::calls::{Call, calls};
 use super::{CarriesRegister, Verb};
-use faultline_check::measure::{Measure, Total, Unit};
+use faultline_check::measure::{Finished, Measure, Total, Unit};
 use faultline_components::partition;
 use faultline_protocol::prelude::*;
 use faultline_sim::fault::Fault;
-use faultline_sim::trace::{Ending, Trace};
+use faultline_sim::trace::Trace;
 
 /// The measures of a run. `lost` has the values of the acknowledged writes that it lost.
-pub fn measures<M: CarriesRegister>(trace: &Trace, faults: &[Fault], ending: Ending, lost: &[u32]) -> Vec<Measure> {
+pub fn measures<M: CarriesRegister>(run: &Finished, lost: &[u32]) -> Vec<Measure> {
+    let Finished { trace, faults, .. } = *run;
     let requests = timed(&calls::<M>(trace), trace, lost);
     let mut measures =
-        partition::measures(&requests, partition::timeline(requests.clone(), trace, faults).as_ref(), ending);
+        partition::measures(&requests, partition::timeline(requests.clone(), trace, faults).as_ref(), run);
     let messages = Total::of(trace.messages.len() as u64);
-    measures.push(Measure::of("messages", Text::new("Messages sent", "发送的消息数"), Unit::Count, messages, ending));
+    measures.push(run.measure("messages", Text::new("Messages sent", "发送的消息数"), Unit::Count, messages));
     measures
 }
 

@@ -1,9 +1,19 @@
 use super::*;
+use crate::Extent;
+use faultline_sim::fault::Fault;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::payload::Payload;
+use faultline_sim::payload::{Named, Tone};
+use faultline_sim::random::Distribution;
+use faultline_sim::role::{Diskless, Role, Turn};
 use faultline_sim::show::Condition;
+use faultline_sim::show::{NodeStatus, StatusKind};
+use faultline_sim::time::Span;
+use faultline_sim::topology::{Topology, node};
+use faultline_sim::trace::{Ending, LocalIndex, StepKind, Stretch};
 use faultline_sim::trace::{Local, Message, MessageIndex, Step, StepIndex};
+use serde::Serialize;
 use std::any::Any;
 use std::sync::Arc;
 
@@ -49,7 +59,8 @@ impl TraceBuilder {
     fn send(&mut self, millis: u64, from: NodeId, to: NodeId, tone: Tone) -> MessageIndex {
         let index = self.0.messages.len() as MessageIndex;
         let sent = self.step(millis, from, StepKind::Send(index));
-        let name = MessageName { from, to, kind: "word", subject: Subject(1), ordinal: index + 1 };
+        let kind = if to == CLIENT && matches!(tone, Tone::Decision(_)) { SCHEME.result } else { "word" };
+        let name = MessageName { from, to, kind, subject: Subject(1), ordinal: index + 1 };
         let due = Instant::START + Span::millis(millis + 5);
         let payload = Arc::new(TestPayload(tone));
         self.0.messages.push(Message { name, payload, connected: false, sent, due, ends: Vec::new() });
@@ -98,9 +109,59 @@ impl TraceBuilder {
     }
 }
 
+const SCHEME: Scheme = Scheme { result: "result", commit: Commit::Atomic, consistency: &[] };
+
+#[derive(Clone, Debug, Serialize)]
+struct Idle;
+
+impl Named for Idle {
+    fn kind(&self) -> &'static str {
+        "idle"
+    }
+    fn subject(&self) -> Subject {
+        Subject::NONE
+    }
+}
+
+impl Role for Idle {
+    type Message = Idle;
+    type Timer = Idle;
+    type Durable = Diskless;
+    type Setup = ();
+
+    fn start((): &(), _: &mut Turn<Idle>) -> Idle {
+        Idle
+    }
+    fn receive(&mut self, _: NodeId, _: &Idle, _: &mut Turn<Idle>) {}
+    fn fire(&mut self, _: &Idle, _: &mut Turn<Idle>) {}
+    fn face(&self, _: &Diskless) -> NodeStatus {
+        NodeStatus::new("Idle", "空闲", StatusKind::Idle)
+    }
+}
+
+/// Reads the trace as a run that reaches its horizon at 100 ms.
+fn finished<T>(builder: &TraceBuilder, faults: &[Fault], read: impl Fn(&Finished) -> T) -> T {
+    let instant = Distribution::Fixed(Span::ZERO);
+    let positions = [Position::Initiator, Position::Decider, Position::Service(1), Position::Service(2)];
+    let nodes = positions.map(|position| node::<Idle>("n", Text::NONE, position, instant, &()));
+    let topology = Topology::of(nodes.into(), instant, Span::ZERO);
+    let horizon = Instant::START + Span::millis(100);
+    read(&Finished { trace: &builder.0, topology: &topology, faults, ending: Ending::Horizon, horizon, turns: &[] })
+}
+
+fn total(builder: &TraceBuilder, read: fn(&Orders) -> Total) -> Total {
+    finished(builder, &[], |run| read(&Orders::of(run, &SCHEME)))
+}
+
 fn decision_total(builder: &TraceBuilder, faults: &[Fault]) -> (Total, Total) {
-    let decisions = Decisions::read(&builder.0, faults);
-    (decisions.time_to_decision(&builder.0), decisions.divergence(&builder.0))
+    finished(builder, faults, |run| {
+        let orders = Orders::of(run, &SCHEME);
+        (orders.time_to_decision(), orders.inconsistency_window())
+    })
+}
+
+fn ongoing(millis: u64) -> Total {
+    Total { goes_on: true, ..ended(millis) }
 }
 
 fn ended(millis: u64) -> Total {
@@ -123,15 +184,19 @@ fn a_chain_of_four_messages_is_two_round_trips() {
     builder.passes(20, COORDINATOR, FIRST, Tone::Decision(Outcome::Commit));
     builder.passes(25, FIRST, COORDINATOR, Tone::Reply);
     builder.passes(30, COORDINATOR, CLIENT, Tone::Reply);
-    assert_eq!(Responses::read(&builder.0, |node| node == CLIENT).longest_chain(), Some(4));
+    assert_eq!(total(&builder, |orders| orders.longest_chain()).value, Some(4));
 }
 
 #[test]
-fn round_trips_are_undefined_without_a_response() {
+fn an_order_without_a_result_waits_until_the_horizon() {
     let mut builder = TraceBuilder::default();
     builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
-    builder.send(5, COORDINATOR, CLIENT, Tone::Decision(Outcome::Commit));
-    assert_eq!(Responses::read(&builder.0, |node| node == CLIENT).longest_chain(), None);
+    builder.passes(5, COORDINATOR, CLIENT, Tone::Reply);
+    builder.decides(10, COORDINATOR, Outcome::Commit);
+    builder.send(11, COORDINATOR, CLIENT, Tone::Decision(Outcome::Commit));
+    assert_eq!(total(&builder, |orders| orders.longest_chain()).value, None);
+    assert_eq!(total(&builder, |orders| orders.response_time()), ongoing(100));
+    assert_eq!(total(&builder, |orders| orders.decided_per_second()), Total::of(100), "one in 100 ms, in tenths");
 }
 
 #[test]
@@ -141,11 +206,12 @@ fn durations_are_summed_and_flag_open_intervals() {
     builder.lasts(FIRST, ConditionKind::Holds, 2, Some(7));
     builder.lasts(SECOND, ConditionKind::Holds, 3, Some(6));
     builder.lasts(FIRST, ConditionKind::InDoubt, 5, None);
-    assert_eq!(lasting(&builder.0, ConditionKind::Holds), ended(8));
-    let in_doubt = lasting(&builder.0, ConditionKind::InDoubt);
-    assert_eq!(in_doubt, Total { value: Some(15_000), goes_on: true });
+    let lasting = |kind| finished(&builder, &[], |run| Total::sum(run.durations(kind)));
+    assert_eq!(lasting(ConditionKind::Holds), ended(8));
+    let in_doubt = lasting(ConditionKind::InDoubt);
+    assert_eq!(in_doubt, ongoing(95));
     assert_eq!(in_doubt.at_the_end(Ending::Quiescent), (None, Extent::ForEver));
-    assert_eq!(in_doubt.at_the_end(Ending::Horizon), (Some(15_000), Extent::GoesOn));
+    assert_eq!(in_doubt.at_the_end(Ending::Horizon), (Some(95_000), Extent::GoesOn));
     assert_eq!(ended(8).at_the_end(Ending::Horizon), (Some(8_000), Extent::Over));
 }
 
@@ -173,19 +239,20 @@ fn a_crashed_node_stays_in_doubt() {
     builder.lasts(FIRST, ConditionKind::InDoubt, 5, Some(20));
     builder.stretch(FIRST, StretchKind::Down, 20, None);
     let (time, divergence) = decision_total(&builder, &[]);
-    assert_eq!(divergence, Total { value: Some(49_000), goes_on: true });
+    assert_eq!(divergence, ongoing(89));
     assert!(time.goes_on, "no time to a decision that one node never learns");
 }
 
 #[test]
 fn different_decisions_diverge_forever() {
     let mut builder = TraceBuilder::default();
+    builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
     builder.decides(10, FIRST, Outcome::Commit);
     builder.decides(14, SECOND, Outcome::Abort);
     builder.ticks(16, 20);
     let (time, divergence) = decision_total(&builder, &[]);
-    assert_eq!(divergence, Total { value: Some(5_000), goes_on: true });
-    assert_eq!(time, Total::default(), "without a request there is no decision time");
+    assert_eq!(divergence, ongoing(85));
+    assert_eq!(time, ended(15), "both decisions are final");
 }
 
 #[test]
@@ -202,7 +269,7 @@ fn a_crash_keeps_unsynced_decisions_and_a_power_loss_only_the_first() {
     };
     assert_eq!(builder(Fault::Crash { node: COORDINATOR, place }), ended(8));
     assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, place, kept: 2 }), ended(8));
-    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, place, kept: 1 }), Total::default());
+    assert_eq!(builder(Fault::PowerLoss { node: COORDINATOR, place, kept: 1 }), ongoing(100));
 }
 
 #[test]
@@ -211,5 +278,5 @@ fn a_decision_that_was_never_synced_decides_nothing() {
     builder.passes(0, CLIENT, COORDINATOR, Tone::Request);
     builder.write(6, COORDINATOR, Tone::Decision(Outcome::Commit));
     builder.ticks(7, 20);
-    assert_eq!(decision_total(&builder, &[]).0, Total::default());
+    assert_eq!(decision_total(&builder, &[]).0, ongoing(100));
 }
