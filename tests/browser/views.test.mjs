@@ -137,6 +137,15 @@ test("a comparison shows both runs as a pair, and says what each cost", async ()
   });
 });
 
+test("a comparison and its table name a fault that one side went without", async () => {
+  await visiting("#1/2pc-all-yes?drop=c:prepare.1:p1&view=compare&compare=tcc", {}, async (page) => {
+    for (const place of ["#flow .pair", ".compare .left"]) {
+      await page.locator(place, { hasText: /\(TCC\)[^]*Fault not injected: Drop “prepare”/ }).waitFor();
+    }
+    await page.locator(".measures tr", { hasText: /Client response time\s*5 s, ongoing/ }).waitFor();
+  });
+});
+
 for (const width of [320, 820, 1440]) {
   test(`at ${width} px no view makes the page scroll sideways`, async () => {
     for (const view of ["events", "parameters", "topology", "modelled", "compare"]) {

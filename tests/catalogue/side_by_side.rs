@@ -1,7 +1,7 @@
 //! Side-by-side comparison: mapping faults between protocols, finding the first difference, and metrics that match the
 //! papers.
 
-use faultline::check::{Extent, Measure, measures};
+use faultline::check::{Extent, Measure};
 use faultline::protocols::CATALOGUE;
 use faultline::scenario::Scenario;
 use faultline::scenario::catalogue::Catalogue;
@@ -13,6 +13,7 @@ use faultline::sim::name::{Anchor, MessageName};
 use faultline::sim::time::Span;
 use faultline::sim::topology::Position;
 use faultline::sim::trace::{FaultIndex, NodeId, StepKind};
+use faultline_figure::Resolved;
 
 const EVENTS_MAX: u32 = 3_000;
 
@@ -21,8 +22,7 @@ fn run_of(id: &str) -> Run {
 }
 
 fn cost(run: &Run, id: &str) -> Measure {
-    let all = measures(&run.trace, &run.topology, &run.scenario.faults, run.ending);
-    all.into_iter().find(|measure| measure.id == id).unwrap_or_else(|| panic!("no cost {id}"))
+    faultline_testkit::measure(run, id)
 }
 
 #[test]
@@ -167,6 +167,31 @@ fn an_untriggered_fault_is_left_behind() {
     assert!(!run.trace.steps.iter().any(|step| matches!(step.kind, StepKind::Strike(_))));
     let carried = carry(&run, run.scenario.protocol);
     assert_eq!((carried.scenario.faults.len(), carried.left_behind.len()), (0, 1));
+}
+
+fn omissions(link: &str) -> [Vec<String>; 2] {
+    let link = Link::read(link, Catalogue(CATALOGUE)).unwrap_or_else(|bad| panic!("{}", bad.sentence()));
+    let run = Run::of(link.scenario.clone());
+    let figure = Resolved::of(&link, &run);
+    figure.pair().expect("a pair").sides.map(|side| side.omitted.iter().map(|note| note.en.to_string()).collect())
+}
+
+#[test]
+fn a_pair_names_the_faults_that_one_side_went_without() {
+    for (query, why) in [
+        ("drop=c:prepare.1:p1&view=compare&compare=tcc", "has no"),
+        ("crash=p3@1ms&view=compare&compare=outbox", "has no counterpart"),
+        ("drop=c:commit.1:p1*9&view=compare&compare=3pc", "never triggered"),
+        ("crash=c@3ms&picture=pair&beside=tcc", "Only the other run"),
+    ] {
+        let [_, other] = omissions(&format!("1/2pc-all-yes?{query}"));
+        assert!(matches!(&other[..], [note] if note.contains(why)), "{query}: {other:?}");
+    }
+
+    let [own, other] = omissions("1/2pc-coordinator-dies?view=compare&compare=tcc");
+    assert!(own.is_empty() && other.is_empty(), "both runs have the crash");
+    let [before, after] = omissions("1/2pc-all-yes?participants=2&picture=pair&beside=2pc-all-yes;crash=p3@1ms");
+    assert_eq!(before.len() + after.len(), 1, "only one run has a third participant");
 }
 
 mod release {

@@ -238,6 +238,36 @@ fn every_kind_of_link_shows_the_same_figure_in_every_outlet() {
     assert_sql();
 }
 
+#[test]
+fn every_outlet_says_that_a_fault_was_left_out_of_one_side() {
+    let address = "1/2pc-all-yes?drop=c:prepare.1:p1&view=compare&compare=tcc";
+    let note = unbroken("Fault not injected: Drop “prepare” from Coordinator to Stock.");
+
+    let mut outlets = vec![("mermaid", mermaid_text(&command_line(&["export", address, "--as", "mermaid"])))];
+    for (outlet, address) in [("page", address.to_owned()), ("embed", format!("{address}&embed=1"))] {
+        let state = page(&address);
+        let figure = resolved::of(&state);
+        assert_eq!(figure.pair().unwrap().sides.map(|side| side.omitted.len()), [0, 1], "{outlet}");
+        for width in WIDTHS_PX {
+            outlets
+                .push((outlet, visible_marks(&Layout::of(&figure, &Frame::bare(width, ENGLISH)).elements(usize::MAX))));
+        }
+    }
+
+    // A PNG is the first of these, rendered.
+    let link = read(address);
+    let run = Run::of(link.scenario.clone());
+    let export = Export::of(&run, &link).unwrap();
+    for form in [Form::Picture, Form::Small, Form::Animation] {
+        outlets.push((form.word(), visible(&export.write(form).unwrap())));
+    }
+    outlets.push(("gif", visible(GifLayout::of(&export).unwrap().sprite_sheet())));
+
+    for (outlet, text) in outlets {
+        assert!(unbroken(&text).contains(&note), "{outlet}: {text}");
+    }
+}
+
 fn assert_expected(case: &Case, shown: &Shown) {
     let kind = case.kind;
     assert_eq!(shown.picture, case.picture, "{kind}");

@@ -9,27 +9,27 @@ use faultline_export::json;
 use faultline_protocol::Protocol;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::notation::Notation;
+use faultline_scenario::omitted::{Omitted, omitted};
 use faultline_scenario::run::Run;
-use faultline_scenario::side_by_side::{Carried, carry, first_difference};
+use faultline_scenario::side_by_side::{carry, first_difference};
 use faultline_scenario::window::outlook;
 use faultline_scenario::words::instant;
 use faultline_search::seed_sweep::SEEDS_MAX;
 use faultline_sim::time::Span;
 use serde_json::{Value, json};
 use std::io::Write;
+use std::ptr;
 
-/// One protocol's run. `carried` is `None` for the original run.
+/// One protocol's run.
 struct Compared {
     run: Run,
-    carried: Option<Carried>,
     measures: Vec<Measure>,
 }
 
 impl Compared {
-    fn of(run: Run, carried: Option<Carried>) -> Compared {
+    fn of(run: Run) -> Compared {
         let measures = run.measures();
-        Compared { run, carried, measures }
+        Compared { run, measures }
     }
 }
 
@@ -88,15 +88,15 @@ fn with_others(
     out: &mut dyn Write,
 ) -> Result<i32, Failure> {
     let others = others(catalogue, &link, ids)?;
-    let original = Compared::of(Run::of(link.scenario), None);
+    let original = Compared::of(Run::of(link.scenario));
     let mut all = vec![original];
     for protocol in others {
         let carried = carry(&all[0].run, protocol);
-        all.push(Compared::of(Run::of(carried.scenario.clone()), Some(carried)));
+        all.push(Compared::of(Run::of(carried.scenario)));
     }
     if as_json {
         for compared in &all {
-            writeln!(out, "{}", to_json(compared, &all[0].run))?;
+            writeln!(out, "{}", to_json(compared, &all))?;
         }
     } else {
         write_table(&all, out)?;
@@ -175,8 +175,10 @@ fn write_table(all: &[Compared], out: &mut dyn Write) -> Result<(), Failure> {
             Some(difference) => writeln!(out, "{id} first diverges at {}", instant(difference.at))?,
             None => writeln!(out, "{id} does not diverge")?,
         }
-        for (fault, why) in omitted_faults(compared, &all[0].run) {
-            writeln!(out, "{id} without {fault}: {why}")?;
+    }
+    for compared in all {
+        for fault in omitted_faults(compared, all) {
+            writeln!(out, "{} without {}: {}", compared.run.scenario.protocol.id(), fault.notation(), fault.why)?;
         }
     }
     Ok(())
@@ -193,15 +195,14 @@ fn write_aligned(rows: &[Vec<String>], out: &mut dyn Write) -> Result<(), Failur
     Ok(())
 }
 
-/// The original's faults that are missing from a run, in link notation, each with the reason.
-fn omitted_faults(compared: &Compared, original: &Run) -> Vec<(String, faultline_text::Text)> {
-    let Some(carried) = &compared.carried else { return Vec::new() };
-    let notation = Notation::new(original.scenario.protocol, &original.topology);
-    let left = carried.left_behind_by(&compared.run).into_iter();
-    left.map(|left| (notation.write(&original.scenario.faults[usize::from(left.fault)]), left.why)).collect()
+/// The faults that a run went without. The original is seen beside the first of the others.
+fn omitted_faults<'a>(compared: &'a Compared, all: &'a [Compared]) -> Vec<Omitted<'a>> {
+    let beside = all.iter().find(|other| !ptr::eq(*other, compared)).unwrap_or(compared);
+    omitted(&compared.run, &beside.run)
 }
 
-fn to_json(compared: &Compared, original: &Run) -> Value {
+fn to_json(compared: &Compared, all: &[Compared]) -> Value {
+    let original = &all[0].run;
     let costs: Vec<Value> = compared
         .measures
         .iter()
@@ -214,9 +215,9 @@ fn to_json(compared: &Compared, original: &Run) -> Value {
             json!({ "measure": measure.id, "unit": measure.unit.id(), "value": measure.value, "extent": extent })
         })
         .collect();
-    let left: Vec<Value> = omitted_faults(compared, original)
+    let left: Vec<Value> = omitted_faults(compared, all)
         .into_iter()
-        .map(|(fault, why)| json!({ "fault": fault, "why": json::text(&why) }))
+        .map(|fault| json!({ "fault": fault.notation(), "why": json::text(&fault.why) }))
         .collect();
     json!({
         "protocol": compared.run.scenario.protocol.id(),

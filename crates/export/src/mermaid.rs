@@ -78,6 +78,9 @@ fn write_pair(text: &mut String, pair: &Pair, language: Language) {
     for (index, keyword) in ["alt", "else"].into_iter().enumerate() {
         let side = &pair.sides[index];
         put(text, format_args!("{keyword} {}", escaped(side.title.in_language(language))));
+        for note in &side.omitted {
+            sides[index].note(text, &[], "", note);
+        }
         let written = common.iter().filter(|line| line.rows[index].is_some()).count();
         for row in &side.rows[written..] {
             sides[index].write(text, row);

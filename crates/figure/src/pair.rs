@@ -3,12 +3,16 @@
 use crate::names;
 use faultline_protocol::annotation::{Annotation, Extra};
 use faultline_scenario::edits::Edit;
+use faultline_scenario::omitted::{Omitted, omitted};
 use faultline_scenario::outline::joint::{self, Joint, JointRows};
 use faultline_scenario::outline::{Column, Ending, Line, Outline, Row, RowKind};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_text::{Text, say};
 use std::ptr;
 use std::sync::Arc;
+
+/// More notes would push the steps off a phone's screen.
+const OMISSIONS_MAX: usize = 2;
 
 #[non_exhaustive]
 pub struct Pair<'a> {
@@ -31,6 +35,8 @@ pub struct Side<'a> {
     pub run: &'a Run,
     /// What only this run has: "After: Write with fencing tokens".
     pub title: Text,
+    /// A note for each fault that was left out of this run. Every outlet shows them with the title.
+    pub omitted: Vec<Text>,
     pub columns: Vec<Column>,
     pub rows: Vec<Row>,
 }
@@ -64,6 +70,20 @@ fn placed<T>(own: usize, ours: T, theirs: T) -> [T; 2] {
     if own == 0 { [ours, theirs] } else { [theirs, ours] }
 }
 
+/// For each run, the notes on the faults that it went without.
+fn omissions(runs: [&Run; 2]) -> [Vec<Text>; 2] {
+    [0, 1].map(|side| {
+        let all = omitted(runs[side], runs[1 - side]);
+        let shown = if all.len() > OMISSIONS_MAX { OMISSIONS_MAX - 1 } else { all.len() };
+        let mut notes: Vec<Text> = all[..shown].iter().map(Omitted::sentences).collect();
+        let more = all.len() - shown;
+        if more > 0 {
+            notes.push(say!("{more} more faults were not injected.", "另有 {more} 个故障未注入。"));
+        }
+        notes
+    })
+}
+
 fn fails(run: &Run) -> bool {
     run.asked().is_some_and(PropertyVerdict::fails)
 }
@@ -85,9 +105,10 @@ impl<'a> Pair<'a> {
             }
         };
         let [left_title, right_title] = titles;
+        let [left_omitted, right_omitted] = omissions(runs);
         let mut sides = [
-            Side { run: runs[0], title: left_title, columns: left.0, rows: left.1 },
-            Side { run: runs[1], title: right_title, columns: right.0, rows: right.1 },
+            Side { run: runs[0], title: left_title, omitted: left_omitted, columns: left.0, rows: left.1 },
+            Side { run: runs[1], title: right_title, omitted: right_omitted, columns: right.0, rows: right.1 },
         ];
 
         let without_band = Annotation::Without(Extra::Band);

@@ -15,7 +15,7 @@
 //! | [`story`] | a run's bands, arrows, key steps and decisive event |
 //! | [`outline`] | the few rows that tell what happened, which diagrams and the terminal show |
 //! | [`figure_edits`] | a user's changes to those rows, which never change the run |
-//! | [`edits`] | what distinguishes two runs |
+//! | [`edits`], [`omitted`] | what distinguishes two runs, and the faults that one of them went without |
 //! | [`live`], [`next`] | a run as it plays, and the events that can happen next |
 //!
 //! `faultline-figure` decides which picture a link shows, and `faultline-picture` draws it.
@@ -44,6 +44,7 @@ mod neighbours;
 pub mod next;
 pub mod node_map;
 pub mod notation;
+pub mod omitted;
 pub mod outline;
 pub mod ownership;
 pub mod parsing;

@@ -52,6 +52,12 @@ pub fn are_comparable(one: &dyn Protocol, other: &dyn Protocol) -> bool {
 /// Translates a run's scenario to another protocol, keeping the seed, the shared parameters and the faults. The new run
 /// is at least as long.
 pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
+    let carried = translated(run, protocol);
+    Carried { scenario: long_enough(carried.scenario), ..carried }
+}
+
+/// The same with the original's length, which needs no simulation.
+pub(crate) fn translated(run: &Run, protocol: &'static dyn Protocol) -> Carried {
     let from = &run.scenario;
     let (values, parameters_left) = carry_values(from, protocol);
     let topology = protocol.topology(&values);
@@ -80,7 +86,6 @@ pub fn carry(run: &Run, protocol: &'static dyn Protocol) -> Carried {
 
     // The schedule is dropped, because its actions are specific to the original protocol.
     let scenario = Scenario { values, seed: from.seed, faults, until: from.until, about, ..Scenario::of(protocol) };
-    let scenario = long_enough(scenario);
     Carried { scenario, origins, left_behind, parameters_left }
 }
 

@@ -3,7 +3,7 @@
 use super::grid::Grid;
 use super::row::{self, Drawn};
 use super::stage::subject_strip;
-use super::strip::{Block, PADDING_PX, STRONG};
+use super::strip::{Block, PADDING_PX, SMALL_STRONG, STRONG};
 use super::{Strip, WIDTH_PX_MIN, difference, header, verdict};
 use crate::panel::{Subject, Topic};
 use faultline_figure::pair::{Pair, Side};
@@ -91,7 +91,10 @@ pub fn spoken(pair: &Pair, band: &Band, language: Language) -> String {
     for (index, (side, row)) in pair.sides.iter().zip(rows).enumerate() {
         let title = side.title.in_language(language);
         match (band.contents, row) {
-            (Contents::Heading(sides), _) if sides[index] => sentences.push(title.to_owned()),
+            (Contents::Heading(sides), _) if sides[index] => {
+                sentences.push(title.to_owned());
+                sentences.extend(side.omitted.iter().map(|note| note.in_language(language).to_owned()));
+            }
             (_, Some(row)) if row.is_quiet && has_notes[1 - index] && !has_notes[index] => {}
             (_, Some(row)) if row.is_quiet => return super::spoken(row, language),
             (_, Some(row)) => sentences.push(format!("{title}: {}", super::spoken(row, language))),
@@ -251,9 +254,18 @@ impl Painter<'_> {
         let mut strip = Strip::default();
         for (index, side) in self.pair.sides.iter().enumerate().filter(|(index, _)| sides[*index]) {
             let (_, tone) = verdict_of(side).map_or(("", ""), |(_, row, ending)| verdict::classes(row, ending));
-            let title = Block::of(side.title.in_language(self.language), STRONG, self.side_width - 2.0 * MARGIN_PX);
-            strip.write(&title, tone, self.left(index) + self.side_width / 2.0, 2.0 * PADDING_PX);
-            strip.height = strip.height.max(2.0 * PADDING_PX + title.height());
+            let room = self.side_width - 2.0 * MARGIN_PX;
+            let centre = self.left(index) + self.side_width / 2.0;
+            let title = Block::of(side.title.in_language(self.language), STRONG, room);
+            strip.write(&title, tone, centre, 2.0 * PADDING_PX);
+
+            let mut bottom = 2.0 * PADDING_PX + title.height();
+            for note in &side.omitted {
+                let note = Block::of(note.in_language(self.language), SMALL_STRONG, room);
+                strip.write(&note, "", centre, bottom);
+                bottom += note.height();
+            }
+            strip.height = strip.height.max(bottom);
         }
         strip
     }

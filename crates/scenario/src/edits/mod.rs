@@ -120,7 +120,7 @@ impl<'a> Edit<'a> {
     }
 
     /// The removed faults whose nodes no longer exist.
-    fn orphaned(&self) -> impl Iterator<Item = &'a Fault> {
+    pub(crate) fn orphaned(&self) -> impl Iterator<Item = &'a Fault> {
         let map =
             NodeMap { protocol: self.after.scenario.protocol, from: &self.before.topology, to: &self.after.topology };
         self.removed.iter().copied().filter(move |fault| map.fault(fault).is_none())

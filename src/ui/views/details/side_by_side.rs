@@ -5,10 +5,11 @@ use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::views::{ViewContext, ViewProps, measures};
 use faultline_catalogue::CATALOGUE;
 use faultline_protocol::Protocol;
+use faultline_scenario::omitted::{Omitted, omitted};
 use faultline_scenario::run::Run;
-use faultline_scenario::side_by_side::{LeftBehind, are_comparable, carry, told_apart};
+use faultline_scenario::side_by_side::{are_comparable, told_apart};
 use faultline_scenario::window::{longer, outlook};
-use faultline_scenario::words::{Words, span};
+use faultline_scenario::words::span;
 use faultline_state::shared::Shared;
 use faultline_state::{Action, ScenarioEdit, words};
 use faultline_text::Text;
@@ -18,8 +19,9 @@ use yew::prelude::*;
 #[component]
 pub fn SideBySide(props: &ViewProps) -> Html {
     let ctx = &props.ctx;
-    let left = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
-        other.as_ref().map(|other| left_behind(run, other)).unwrap_or_default()
+    let omissions = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
+        let notes = |run: &Run, other: &Run| omitted(run, other).iter().map(Omitted::sentences).collect::<Vec<_>>();
+        other.as_ref().map(|other| [notes(run, other), notes(other, run)]).unwrap_or_default()
     });
     let outlooks = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
         [run].into_iter().chain(other).map(|run| outlook(run)).collect::<Vec<_>>()
@@ -32,7 +34,7 @@ pub fn SideBySide(props: &ViewProps) -> Html {
             { choose(ctx) }
             if let Some(other) = &ctx.compared {
                 { draw_window(ctx, other, &outlooks) }
-                { draw_left(ctx, other, &left) }
+                { draw_omitted(ctx, other, &*omissions) }
                 <div class="scroll" tabindex="0" role="region" aria-label={ctx.text(&Text::new("Metrics", "指标"))}>
                     { measures::measures(&costs, &names(ctx, &[&ctx.run, other]), ctx.language) }
                 </div>
@@ -125,32 +127,16 @@ fn draw_window(ctx: &ViewContext, other: &Shared<Run>, outlooks: &[Option<Text>]
     }
 }
 
-/// The faults of this run that the other lacks, if the other was derived from it.
-fn left_behind(run: &Run, other: &Run) -> Vec<LeftBehind> {
-    if run.scenario.protocol.id() == other.scenario.protocol.id() {
-        return Vec::new();
-    }
-    let carried = carry(run, other.scenario.protocol);
-    if carried.scenario.faults == other.scenario.faults { carried.left_behind_by(other) } else { Vec::new() }
-}
-
-fn draw_left(ctx: &ViewContext, other: &Run, left: &[LeftBehind]) -> Html {
-    if left.is_empty() {
-        return Html::default();
-    }
-    let scenario = &ctx.run.scenario;
-    let name = other.scenario.protocol.name();
-    let head = say!("Faults that don’t apply to {name}", "不适用于{name:#}的故障");
-    html! {
-        <section class="left">
-            <h2>{ ctx.text(&head) }</h2>
-            <ul>
-                { for left.iter().filter_map(|left| {
-                    let fault = scenario.faults.get(usize::from(left.fault))?;
-                    let fault = Words::new(scenario.protocol, &ctx.run.topology).fault(fault);
-                    Some(html! { <li><span>{ ctx.text(&fault) }</span>{ " " }<span class="muted">{ ctx.text(&left.why) }</span></li> })
-                }) }
-            </ul>
-        </section>
-    }
+/// The faults that each run went without.
+fn draw_omitted(ctx: &ViewContext, other: &Shared<Run>, omissions: &[Vec<Text>]) -> Html {
+    let names = names(ctx, &[&ctx.run, other]);
+    let section = |(name, notes): (&String, &Vec<Text>)| {
+        html! {
+            <section class="left">
+                <h2>{ name.clone() }</h2>
+                <ul>{ for notes.iter().map(|note| html! { <li>{ ctx.text(note) }</li> }) }</ul>
+            </section>
+        }
+    };
+    names.iter().zip(omissions).filter(|(_, notes)| !notes.is_empty()).map(section).collect()
 }

@@ -102,8 +102,9 @@ fn draw(app: &AppContext, width: i32) -> Option<Drawn> {
             is_heading: matches!(band.contents, Contents::Heading(_)),
         }
     };
+    let header = |band: &Band| html! { <>{ picture(band) }<span class="unseen">{ spoken(&pair, band, app.language()) }</span></> };
     Some(Drawn {
-        header: is_level.then(|| (picture(&bands[0]), bands[0].strip.height)),
+        header: is_level.then(|| (header(&bands[0]), bands[0].strip.height)),
         lines: bands[usize::from(is_level)..].iter().map(line).collect(),
     })
 }
