@@ -111,8 +111,12 @@ impl Budget {
     }
 
     /// Parses `crash=1,drop=2` or `crash:c=1`. A kind without a count is limited only by `in_all`, which defaults to
-    /// the sum of the counts, or to 2 if a kind has none.
+    /// the sum of the counts, or to 2 if a kind has none. `none` allows no fault.
     pub fn read(text: &str, in_all: Option<u8>, protocol: &'static dyn Protocol, topology: &Topology) -> Read<Budget> {
+        if text == "none" {
+            return Ok(Budget::new(Vec::new(), 0));
+        }
+
         let mut allowances: Vec<Allowance> = Vec::new();
         let mut counted = true;
         for slice in InputSlice::of(text).split_all(',') {

@@ -25,6 +25,9 @@ pub struct Budget {
     /// The most specific first, so that they are spent first.
     allowances: Vec<Allowance>,
     in_all: u8,
+    has_free_restarts: bool,
+    /// The nodes that neither crash nor lose power.
+    spared: Vec<NodeId>,
 }
 
 /// The remaining budget, per allowance and in total.
@@ -48,7 +51,7 @@ impl Budget {
         sort_by_key(&mut allowances, |a| {
             (a.node.is_none(), a.intervention.is_none(), a.node, a.allowed, a.intervention)
         });
-        (allowances.len() <= ALLOWANCES_MAX).then_some(Budget { allowances, in_all })
+        (allowances.len() <= ALLOWANCES_MAX).then_some(Budget { allowances, in_all, ..Budget::default() })
     }
 
     /// Adds an allowance for any node. Does nothing if the budget already has [`ALLOWANCES_MAX`].
@@ -56,7 +59,30 @@ impl Budget {
     pub fn with(self, allowed: FaultKind, most: u8) -> Budget {
         let more = Allowance { allowed, node: None, intervention: None, most };
         let allowances = self.allowances.iter().copied().chain([more]).collect();
-        Budget::new(allowances, self.in_all.saturating_add(most)).unwrap_or(self)
+        match Budget::new(allowances, self.in_all.saturating_add(most)) {
+            Some(Budget { allowances, in_all, .. }) => Budget { allowances, in_all, ..self },
+            None => self,
+        }
+    }
+
+    /// A node that is down can always restart, and that counts as no fault. So no run in which it stays down refutes liveness.
+    #[must_use]
+    pub fn with_free_restarts(self) -> Budget {
+        Budget { has_free_restarts: true, ..self }
+    }
+
+    /// These nodes neither crash nor lose power.
+    #[must_use]
+    pub fn sparing(self, spared: Vec<NodeId>) -> Budget {
+        Budget { spared, ..self }
+    }
+
+    pub(super) fn has_free_restarts(&self) -> bool {
+        self.has_free_restarts
+    }
+
+    pub(super) fn spared(&self) -> &[NodeId] {
+        &self.spared
     }
 
     pub fn allowances(&self) -> &[Allowance] {
@@ -100,6 +126,11 @@ impl Remaining {
     /// The first allowance that fits is charged, and no other is tried. If two overlap and neither contains the other,
     /// such as one for each end of a message, this can miss a run that fits the budget only when the second is charged.
     pub fn after(&self, allowed: FaultKind, key: &str, target: Target, budget: &Budget) -> Option<Remaining> {
+        let stops_node = matches!(allowed, FaultKind::Crash | FaultKind::PowerLoss);
+        if stops_node && budget.spared.iter().any(|node| target.is_at(*node)) {
+            return None;
+        }
+
         let fits = |(allowance, remaining): (&Allowance, u8)| {
             allowance.allowed == allowed
                 && remaining > 0

@@ -31,11 +31,15 @@ impl Expansion<'_> {
             }
         }
 
+        // A restart advances time, after which another node would take its first start for a restart too.
+        let is_starting = choices.iter().any(|action| matches!(action, Action::Start(_)));
+        let can_restart = !is_starting && (has(FaultKind::Restart) || space.budget.has_free_restarts());
+
         let world = &self.outline;
         for node in (0..space.topology.nodes.len() as u8).map(NodeId) {
             match world.status(node) {
                 Status::Down => {
-                    actions.extend(has(FaultKind::Restart).then_some(Act::Restart(node)));
+                    actions.extend(can_restart.then_some(Act::Restart(node)));
                     continue;
                 }
                 Status::Paused => actions.push(Act::Wake(node)),
@@ -74,6 +78,7 @@ impl Expansion<'_> {
         let space = self.state_space;
         let (allowed, key) = match act {
             Act::Happens(_) | Act::Wake(_) | Act::Heal(_) => return Some(self.row.budget),
+            Act::Restart(_) if space.budget.has_free_restarts() => return Some(self.row.budget),
             Act::CrashesIn(..) | Act::Crash(_) => (FaultKind::Crash, ""),
             Act::PausesIn(..) | Act::Pause(_) => (FaultKind::Pause, ""),
             Act::PowerLoss { .. } => (FaultKind::PowerLoss, ""),

@@ -71,6 +71,10 @@ impl StateSpace {
         let asymmetry = (nodes.len() < 2).then_some(Asymmetry::Nodes);
         let asymmetry = asymmetry.or(self.has_liveness().then_some(Asymmetry::Liveness));
         let asymmetry = asymmetry.or(self.uses_sleep_sets.then_some(Asymmetry::PartialOrder));
+        // Sparing only some of the nodes restricts a power loss to the others.
+        let is_spared = |node: &NodeId| self.budget.spared().contains(node);
+        let exposed = nodes.iter().find(|node| !is_spared(node)).filter(|_| nodes.iter().any(is_spared));
+        let asymmetry = asymmetry.or(exposed.copied().map(Asymmetry::Target));
         if let Some(asymmetry) = asymmetry.or(self.budget.allowances().iter().find_map(of_allowance)) {
             return Err(asymmetry);
         }

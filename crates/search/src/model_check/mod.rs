@@ -6,30 +6,32 @@
 //! advancing, as with Raft's heartbeats. The register models use `faultline_check::collapse` instead, which is faster
 //! because it has no timers, disks, faults or message names.
 
+mod assumed;
 mod report;
 mod request;
 mod rows;
 mod search;
 mod steering;
 
+pub use assumed::assumed_faults;
 #[doc(hidden)]
 pub use report::ModelCheckReport as Report;
 pub use report::{ModelCheckReport, Verdict, VerdictSummary};
 pub use request::{Bounds, CheckRequest, ValidatedRequest};
-pub use rows::{discard_results_of_limits, verdicts};
+pub use rows::{discard_results_of_limits, left_out, verdicts};
 pub use search::OrderSearch;
 
 use crate::counterexample::Trial;
 use crate::fault_injection::{self, Budget, Found, Search, SearchParameters, StopCondition};
 use crate::injection::{Injector, Subjects};
-use faultline_check::Property;
 use faultline_check::search::{self as untimed, Finding, Options, Outcome, Watch};
 use faultline_check::state_space::{
     ALLOWANCES_MAX, Allowance, Budget as Faults, CustomFaultCall, Ordered, StateSpace, TimerRule, WorldState, apart,
 };
+use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
 use faultline_scenario::run::Run;
-use faultline_sim::fault::FAULTS_MAX;
+use faultline_sim::fault::{FAULTS_MAX, Fault};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::schedule::{SCHEDULE_MAX, pace};
 use faultline_sim::time::Instant;
@@ -133,36 +135,50 @@ pub fn shown(scenario: &Scenario, space: &StateSpace, finding: &Finding<WorldSta
     as_timed_run(&fault_free, &order, property, has_cycle).or_else(|| in_order(&fault_free, &order, property))
 }
 
-/// Reproduces an interleaving as a timed run, using only faults.
+/// Reproduces an interleaving as a timed run, using only faults. `adjusted` sets what its trial accepts.
 pub(crate) fn in_time(
     fault_free: &Scenario,
     order: &[Ordered],
     property: &'static Property,
-    has_cycle: bool,
+    adjusted: &dyn Fn(Trial) -> Trial,
 ) -> Option<Found> {
     let topology = fault_free.protocol.topology(&fault_free.values);
     let faults = steering::steered(fault_free, &topology, order).filter(|faults| faults.len() <= FAULTS_MAX)?;
-    let trial = Trial::new(&SearchParameters::of(fault_free.clone()), topology).content_with_never(has_cycle);
-    trial.minimised(faults, property)
+    adjusted(Trial::new(&SearchParameters::of(fault_free.clone()), topology)).minimised(faults, property)
 }
 
 /// The same, or else a timed run in which the same kinds of faults violate the property elsewhere. Steering cannot move
 /// timers or fsyncs.
+///
+/// A node that stays down refutes almost any liveness property, so that run leaves no more of them down than the path does.
 fn as_timed_run(
     fault_free: &Scenario,
     order: &[Ordered],
     property: &'static Property,
     has_cycle: bool,
 ) -> Option<Found> {
-    in_time(fault_free, order, property, has_cycle).or_else(|| {
-        let (faults, _) = apart(order);
-        let parameters = SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
-        let budget = Budget::of_faults(&faults)?;
-        let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
-        let (_, found) =
-            Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..parameters }).finish();
-        found.into_iter().next()
-    })
+    let (faults, _) = apart(order);
+    let stops = left_down(&faults);
+    in_time(fault_free, order, property, &|trial| trial.content_with_never(has_cycle).after_recovery(stops)).or_else(
+        || {
+            let parameters =
+                SearchParameters { properties: vec![property], ..SearchParameters::of(fault_free.clone()) };
+            let budget = Budget::of_faults(&faults)?;
+            let bounds = fault_injection::Bounds { runs_max: RUNS_MAX, ..fault_injection::Bounds::default() };
+            let (_, found) =
+                Search::new(SearchParameters { budget, aim: StopCondition::First, bounds, ..parameters }).finish();
+            found
+                .into_iter()
+                .find(|found| property.kind != PropertyKind::Eventually || left_down(&found.added) <= stops)
+        },
+    )
+}
+
+/// How many crashes and power losses no restart follows.
+fn left_down(faults: &[Fault]) -> u8 {
+    let stopped = faults.iter().filter(|fault| matches!(fault, Fault::Crash { .. } | Fault::PowerLoss { .. })).count();
+    let restarted = faults.iter().filter(|fault| matches!(fault, Fault::Restart { .. })).count();
+    u8::try_from(stopped.saturating_sub(restarted)).unwrap_or(u8::MAX)
 }
 
 /// Replays an interleaving as a schedule. It is public only for tests.

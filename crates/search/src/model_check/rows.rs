@@ -42,7 +42,7 @@ pub fn verdicts<S>(
         Some(match (&finding.outcome, limit(scenario)) {
             (Outcome::Violated { .. }, _) => Row::violated(property, found.as_ref().map(Counterexample::of)),
             (Outcome::Seen(_), _) => Row::reachable(scenario, property, true, true),
-            (Outcome::NotSeen, _) => Row::never_reached(property),
+            (Outcome::NotSeen, _) => Row::reachable(scenario, property, false, true),
             (Outcome::Holds, _) => {
                 let detail =
                     say!("no violation with these options: all {states}", "这些选项下未发现反例：共 {number} 个状态");
@@ -68,16 +68,18 @@ pub fn verdicts<S>(
     };
 
     let mut verdicts = Verdicts::of(scenario, report.findings.iter().zip(found).filter_map(row).collect());
-    verdicts.left_out.push(if budget.in_all() == 0 {
-        Text::new("faults of any kind", "任何故障")
-    } else {
-        budget.left_out()
-    });
-    verdicts.left_out.extend((rule == TimerRule::Patient).then_some(Text::new(
+    verdicts.left_out.extend(left_out(budget, rule));
+    verdicts
+}
+
+/// The faults and the races that the untimed model does not have with these options.
+pub fn left_out(budget: &Budget, rule: TimerRule) -> Vec<Text> {
+    let faults = if budget.in_all() == 0 { Text::new("faults of any kind", "任何故障") } else { budget.left_out() };
+    let races = (rule == TimerRule::Patient).then_some(Text::new(
         "races with a sleep or a timeout, because “patient” timers fire only when nothing else can happen",
         "与 sleep 或超时的竞争，因为“patient”定时器只在没有其他事件时触发",
-    )));
-    verdicts
+    ));
+    [faults].into_iter().chain(races).collect()
 }
 
 impl crate::Search for OrderSearch {

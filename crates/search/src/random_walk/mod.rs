@@ -209,7 +209,7 @@ impl Search {
         let scenario = &self.parameters.scenario;
         let found = match self.replay {
             Replay::InOrder => in_order(scenario, &shrinker.best.order, shrinker.property),
-            Replay::Timed => in_time(scenario, &shrinker.best.order, shrinker.property, false),
+            Replay::Timed => in_time(scenario, &shrinker.best.order, shrinker.property, &|trial| trial),
         };
         if let Some(found) = found {
             self.open.retain(|open| open.id != found.property.id);
