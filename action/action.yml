@@ -12,7 +12,7 @@ inputs:
     description: The URL of a Faultline site, on which the links open.
     default: ""
   require-complete:
-    description: Whether a search that does not finish, or leaves a property not checked, fails the step.
+    description: Whether a sampled search that runs out of budget before it has tried its planned runs fails the step.
     default: "true"
   require-proof:
     description: Whether a design that is not verified fails the step.

@@ -4,6 +4,8 @@
 mod command;
 #[path = "command_line/counterexamples.rs"]
 mod counterexamples;
+#[path = "command_line/exit_codes.rs"]
+mod exit_codes;
 #[path = "command_line/figures.rs"]
 mod figures;
 #[path = "support/lease.rs"]
@@ -13,7 +15,7 @@ mod outlets;
 #[path = "command_line/own_code.rs"]
 mod own_code;
 
-use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use faultline::protocols::{CATALOGUE, Protocol};
 use faultline::scenario::catalogue::Catalogue;
 use faultline::scenario::link::Link;
@@ -70,7 +72,8 @@ fn list_and_run_support_an_external_protocol() {
     assert!(families.len() > 5 && families.iter().all(|family| *family == "locks"));
     for entry in lease::Lease.entries() {
         let (code, out, err) = cli(&["run", entry.id, "--json"]);
-        assert_eq!((code, err.as_str()), (FINE, ""), "{}", entry.id);
+        let expected = if out.contains(r#""verdict":"violated""#) { VIOLATED } else { FINE };
+        assert_eq!((code, err.as_str()), (expected, ""), "{}", entry.id);
         let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
         assert_eq!(end["link"], format!("1/{}", entry.id));
         assert_eq!(end["events"].as_u64(), Some(out.lines().count() as u64 - 5), "four properties and the end");
@@ -136,7 +139,7 @@ fn the_binary_returns_the_documented_exit_codes() {
     let end: Value = serde_json::from_str(out.lines().last().unwrap()).unwrap();
     let run = Run::of(catalogue().find("2pc-all-yes").unwrap().scenario());
     assert_eq!(end["digest"], run.digest.to_string());
-    assert_eq!(program(&["run", "1/2pc-all-yes?model=1&digest=00000000"]).0, Some(UNEXPECTED));
+    assert_eq!(program(&["run", "1/2pc-all-yes?model=1&digest=00000000"]).0, Some(INCOMPLETE));
     let (code, out, err) = program(&["run", "1/2pc?crash=x@5ms"]);
     assert_eq!((code, out.as_str()), (Some(BAD_INPUT), ""));
     assert!(err.contains("“x” at character 13"), "{err}");

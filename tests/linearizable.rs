@@ -4,7 +4,7 @@
 mod command;
 
 use command::streams;
-use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use faultline::export::history::{Source, open};
 use serde_json::Value;
 use std::fs;
@@ -39,7 +39,7 @@ impl Drop for TempFile {
 #[test]
 fn history_files_are_checked() {
     let (code, out, err) = streams(&["linearizable", "--spec", "register", &history("lost-write.edn")]);
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert_eq!((code, err.as_str()), (VIOLATED, ""));
     assert!(out.starts_with("not linearizable\nline 14  #jepsen.history.Op{:index 13, "), "{out}");
     assert!(out.contains("invoked on line 13; ") && out.contains("\noperations: 7 (1 indeterminate)"), "{out}");
 
@@ -52,17 +52,14 @@ fn history_files_are_checked() {
 fn the_initial_value_can_be_set_and_is_suggested() {
     let file = history("zero-at-first.log");
     let (code, out, _) = streams(&["linearizable", "--spec", "key-value", &file]);
-    assert_eq!((code, out.lines().next()), (UNEXPECTED, Some("not linearizable")));
+    assert_eq!((code, out.lines().next()), (VIOLATED, Some("not linearizable")));
     assert!(out.contains("it would be linearizable with --initial 0"), "{out}");
     let (code, out, _) = streams(&["linearizable", "--spec", "key-value", "--initial", "0", &file]);
     assert_eq!((code, out.lines().next()), (FINE, Some("linearizable")));
     // An initial value of 1 does not explain the read of 0.
     let (code, out, _) = streams(&["linearizable", "--spec", "key-value", "--initial", "1", &file, "--json"]);
     let report: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!(
-        (code, &report["linearizable"], &report["linearizable_with"]),
-        (UNEXPECTED, &false.into(), &Value::Null)
-    );
+    assert_eq!((code, &report["linearizable"], &report["linearizable_with"]), (VIOLATED, &false.into(), &Value::Null));
 }
 
 #[test]
@@ -72,7 +69,7 @@ fn the_meaning_of_nil_can_be_set() {
     let file = TempFile::of("nil.txt", lines.as_bytes());
     let (code, out, _) = streams(&["linearizable", "--spec", "register", file.path(), "--json"]);
     let report: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!((code, report["nil"].as_str(), report["nil_reads"].as_u64()), (UNEXPECTED, Some("nothing"), Some(1)));
+    assert_eq!((code, report["nil"].as_str(), report["nil_reads"].as_u64()), (VIOLATED, Some("nothing"), Some(1)));
     assert_eq!(report["linearizable_with"], "--nil unknown");
     assert!(!streams(&["linearizable", file.path()]).1.contains("--nil"), "the text never advises it");
     let (code, out, _) = streams(&["linearizable", "--spec", "register", file.path(), "--nil", "unknown"]);
@@ -108,7 +105,7 @@ fn an_empty_initial_value_can_be_typed() {
 fn the_output_has_what_was_detected_and_the_pages_sentence() {
     let (code, out, _) = streams(&["linearizable", &history("lock.jsonl")]);
     let opened = open(Source::File(fs::read(history("lock.jsonl")).unwrap()), None, &|_| {}).unwrap();
-    assert_eq!((code, out.lines().nth(2)), (UNEXPECTED, Some(&*opened.keys[0].sentence().en)));
+    assert_eq!((code, out.lines().nth(2)), (VIOLATED, Some(&*opened.keys[0].sentence().en)));
     assert!(
         out.contains("\nformat: JSON Lines, one record per event; data type: mutex with fencing tokens\n"),
         "{out}"
@@ -120,7 +117,7 @@ fn the_output_has_what_was_detected_and_the_pages_sentence() {
 fn the_picture_is_written_with_its_faults() {
     let svg = TempFile::of("lock.svg", b"");
     let png = TempFile::of("lock.png", b"");
-    assert_eq!(streams(&["linearizable", &history("lock.jsonl"), "--picture", svg.path()]).0, UNEXPECTED);
+    assert_eq!(streams(&["linearizable", &history("lock.jsonl"), "--picture", svg.path()]).0, VIOLATED);
     let picture = fs::read_to_string(svg.path()).unwrap();
     assert!(
         [">partition<", "acquire 34", "p2 acquired the lock while p1 held it."].iter().all(|it| picture.contains(it))
@@ -138,7 +135,7 @@ fn reaching_the_memory_limit_is_undecided() {
     let (code, out, _) = streams(&["linearizable", file.path(), "--memory", "1", "--configurations", "1000000000"]);
     assert_eq!(
         (code, out.lines().next()),
-        (UNEXPECTED, Some("undecided: the search reached its memory limit; raise --memory"))
+        (INCOMPLETE, Some("undecided: the search reached its memory limit; raise --memory"))
     );
 }
 
@@ -192,7 +189,7 @@ fn external_histories_get_their_published_verdicts() {
         let (code, out, err) = streams(&["linearizable", "--spec", "register", file.to_str().unwrap(), "--json"]);
         let report: Value = serde_json::from_str(&out).unwrap();
         let linearizable = row[2] == "linearizable";
-        assert_eq!((code, err.as_str()), (if linearizable { FINE } else { UNEXPECTED }, ""), "{}", row[0]);
+        assert_eq!((code, err.as_str()), (if linearizable { FINE } else { VIOLATED }, ""), "{}", row[0]);
         assert_eq!(report["linearizable"].as_bool(), Some(linearizable), "{}", row[0]);
         assert_eq!(report["first_that_cannot_be_placed"].is_null(), linearizable);
     }
@@ -216,7 +213,7 @@ fn assert_first_operation_is_named(files: &[PathBuf]) {
         let report: Value = serde_json::from_str(&out).unwrap();
         let line = report["first_that_cannot_be_placed"]["line"].as_u64().unwrap() as usize;
         let text = fs::read_to_string(file).unwrap();
-        for (lines, expected) in [(line - 1, FINE), (line, UNEXPECTED)] {
+        for (lines, expected) in [(line - 1, FINE), (line, VIOLATED)] {
             let prefix: Vec<&str> = text.lines().take(lines).collect();
             let prefix = TempFile::of(&format!("{lines}.log"), prefix.join("\n").as_bytes());
             let (code, ..) = streams(&["linearizable", "--spec", "register", prefix.path()]);
@@ -287,7 +284,7 @@ fn the_command_and_the_page_give_the_same_warnings() {
     let file = TempFile::of("warnings.edn", text.as_bytes());
     let (code, out, _) = streams(&["linearizable", file.path()]);
     let warnings: Vec<&str> = out.lines().filter_map(|line| line.strip_prefix("warning: ")).collect();
-    assert_eq!((code, warnings.len()), (UNEXPECTED, 2), "{out}");
+    assert_eq!((code, warnings.len()), (VIOLATED, 2), "{out}");
 
     let (_, json, _) = streams(&["linearizable", "--json", file.path()]);
     assert_eq!(serde_json::from_str::<Value>(&json).unwrap()["warnings"], Value::from(warnings.clone()));
@@ -301,7 +298,7 @@ fn inference_is_suggested_for_a_used_store_and_kept_in_its_link() {
     let text = "0 :invoke :read [x nil]\n0 :ok :read [x a]\n0 :invoke :read [y nil]\n0 :ok :read [y b]\n";
     let file = TempFile::of("used-store.txt", text.as_bytes());
     let (code, out, _) = streams(&["linearizable", file.path()]);
-    assert!(code == UNEXPECTED && out.contains("linearizable with --initial :infer,"), "{out}");
+    assert!(code == VIOLATED && out.contains("linearizable with --initial :infer,"), "{out}");
     assert_eq!(streams(&["linearizable", "--initial", ":infer", file.path()]).0, FINE);
 
     let suggested = open(Source::File(text.into()), None, &|_| {}).unwrap().otherwise;

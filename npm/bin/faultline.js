@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { run } from "../lib/command.js";
 
-/** As for invalid input: no verdict was reached. */
-const CRASHED = 2;
+/** As for a search that stops at a limit: nothing was checked. */
+const CRASHED = 3;
 
 try {
   process.exitCode = run(process.argv.slice(2));

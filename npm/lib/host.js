@@ -1,10 +1,12 @@
-// What the WebAssembly module imports: files (crates/cli/src/host/node.rs) and the standard streams (crates/node).
+// What the WebAssembly module imports: files and the terminal (crates/cli/src/host/node.rs) and the standard streams (crates/node).
 
 import { closeSync, openSync, readSync, readdirSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { isatty } from "node:tty";
 import { getSystemErrorMap } from "node:util";
 
 const CHUNK_BYTES = 1 << 16;
 const RETRY_MS = 5;
+const STANDARD_ERROR = 2;
 /** Where libuv words an error differently from the C library, whose words the native command line prints. @type {Record<string, string>} */
 const DESCRIPTIONS = { EISDIR: "Is a directory", ENAMETOOLONG: "File name too long" };
 
@@ -105,3 +107,8 @@ export function print(descriptor, bytes) {
   }
   return true;
 }
+
+export const hasTerminal = () => !redirection && isatty(STANDARD_ERROR);
+
+/** @param {string} text */
+export const writeToTerminal = (text) => print(STANDARD_ERROR, Buffer.from(text));

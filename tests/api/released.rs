@@ -79,7 +79,7 @@ paths! {
     check::state_space::Ordered: { Action, End, Fault }
     check::state_space::TimerRule: { Any, Patient }
     check::symmetry: { Reduced, Symmetric }
-    command: { BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED, main }
+    command: { BAD_INPUT, FINE, INCOMPLETE, VIOLATED, main }
     derived | protocols::derived: { About, Choice, Choices, Named, Outcome, Subject, Term, Text, Tone }
     export: { EventRange, Export, Form, Part, animated_gif, card, carrier, encoding, film, history, json, wire }
     export::Form: { Animation, Json, Mermaid, Picture, ShiViz, Small, Sql, Table }

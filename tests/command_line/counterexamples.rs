@@ -1,7 +1,7 @@
 //! From a file to its figure: `export --search`, and the command that `explore` prints.
 
 use crate::command::streams;
-use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, VIOLATED};
 use serde_json::Value;
 use std::fs;
 
@@ -37,7 +37,8 @@ fn file(name: &str, contents: &str) -> String {
 
 fn exported(arguments: &[&str]) -> String {
     let (code, out, err) = streams(&[&["export"], arguments].concat());
-    assert_eq!((code, err.as_str()), (FINE, ""), "{arguments:?}");
+    let expected = if arguments.contains(&"--search") { VIOLATED } else { FINE };
+    assert_eq!((code, err.as_str()), (expected, ""), "{arguments:?}");
     out
 }
 
@@ -52,7 +53,7 @@ fn link_in(svg: &str) -> String {
 #[cfg(unix)]
 fn suggested(arguments: &[&str]) -> Vec<String> {
     let (code, out, err) = streams(&[&["explore"], arguments].concat());
-    assert!(code == UNEXPECTED && !out.contains("faultline export"), "{out}{err}");
+    assert!(code == VIOLATED && !out.contains("faultline export"), "{out}{err}");
 
     let words = err.trim().strip_prefix("To draw the counterexample: faultline export ").unwrap();
     let words = words.strip_suffix(" > counterexample.svg").unwrap();
@@ -94,7 +95,7 @@ fn without_a_counterexample_it_writes_only_the_verdict() {
     let fixed = file("fixed.py", &RETRY.replace("unique()", "\"order-1\""));
     for link in [fixed, format!("{GAP_LOCK}&isolation=read-committed")] {
         let (code, out, err) = streams(&["export", &link, "--search", "--as", "svg"]);
-        assert_eq!((code, out.as_str()), (UNEXPECTED, ""));
+        assert_eq!((code, out.as_str()), (FINE, ""));
         assert!(err.starts_with("faultline: there is no counterexample to export\n✓ "), "{err}");
     }
 }

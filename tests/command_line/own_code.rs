@@ -44,7 +44,8 @@ fn output(arguments: &[&str]) -> Vec<u8> {
     let mut out = Vec::new();
     let mut err = Vec::new();
     let code = command::main(Catalogue(CATALOGUE), &arguments, &mut out, &mut err);
-    assert_eq!(code, 0, "{arguments:?}: {}", String::from_utf8_lossy(&err));
+    let expected = if arguments.iter().any(|word| word == "--search") { command::VIOLATED } else { command::FINE };
+    assert_eq!(code, expected, "{arguments:?}: {}", String::from_utf8_lossy(&err));
     out
 }
 

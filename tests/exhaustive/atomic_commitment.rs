@@ -5,7 +5,7 @@ use crate::command::streams;
 use faultline::check::model::{Model, Predicate, StateProperty};
 use faultline::check::search::Identity;
 use faultline::check::state_space::{Act, Allowance, Transition, WorldState};
-use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::Value;
 
 /// A model in which one of the named nodes may crash, once.
@@ -280,24 +280,24 @@ fn packing_preserves_state_counts() {
 
 #[test]
 fn the_check_command_reports_verdicts() {
-    let arguments = ["check", "2pc", "--set", "participants=2", "--property", "agreement", "--json"];
+    let arguments = ["check", "2pc", "--set", "participants=2", "--property", "agreement", "--faults=none", "--json"];
     let (code, out, err) = streams(&arguments);
     assert_eq!((code, err.as_str()), (FINE, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((report["complete"].as_bool(), report["timers"].as_str()), (Some(true), Some("patient")));
     assert_eq!(report["properties"][0]["verdict"], "holds");
     let (code, out, _) = streams(&["check", "1/3pc?participants=2", "--faults=crash=1", "--property=agreement"]);
-    assert_eq!(code, UNEXPECTED);
+    assert_eq!(code, VIOLATED);
     assert!(
         out.contains("faults      crash=1") && out.contains("Stock committed order 1, but Payments aborted it"),
         "{out}"
     );
-    let (code, out, _) = streams(&["check", "2pc", "--partial-order"]);
+    let (code, out, _) = streams(&["check", "2pc", "--partial-order", "--faults=none"]);
     assert_eq!(code, FINE);
     assert!(out.contains("independent actions"), "{out}");
     assert!(out.lines().filter(|line| line.contains("eventually")).all(|line| line.starts_with('!')), "{out}");
-    let (code, out, _) = streams(&["check", "3pc", "--timers", "any", "--states", "500"]);
-    assert_eq!(code, FINE);
+    let (code, out, _) = streams(&["check", "3pc", "--timers", "any", "--states", "500", "--faults=none"]);
+    assert_eq!(code, INCOMPLETE);
     assert!(out.contains("stopped at the state limit") && out.contains("\n○ Agreement"), "{out}");
 }
 

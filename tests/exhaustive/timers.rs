@@ -64,7 +64,8 @@ fn any_is_refused_where_a_lease_would_never_expire() {
 #[test]
 fn frozen_clocks_refute_cache_convergence_but_never_prove_it() {
     let check = |link: &str, property: &str| {
-        let arguments = ["check", link, "--timers", "any", "--property", property, "--states", "20000"];
+        let arguments =
+            ["check", link, "--timers", "any", "--property", property, "--states", "20000", "--faults=none"];
         let mut out = Vec::new();
         let mut err = Vec::new();
         let code = command::main(Catalogue(CATALOGUE), &arguments.map(str::to_owned), &mut out, &mut err);

@@ -38,8 +38,7 @@ fn a_counterexample_shows_the_programs_lines() {
 #[test]
 fn model_checking_ends_although_a_program_retries_forever() {
     let check = |options: &str| {
-        let command =
-            format!("check FILE?shards=2 --faults crash=1 --property agreement --require-complete --json{options}");
+        let command = format!("check FILE?shards=2 --faults crash=1 --property agreement --json{options}");
         let (code, output) = run("commit.py", source_of("commit.py").as_bytes(), &command);
         assert_eq!(code, 0, "{output}");
         serde_json::from_str::<serde_json::Value>(&output).expect("JSON")["distinct"].as_u64().expect("a count")
@@ -98,7 +97,7 @@ fn explicit_options_say_what_they_leave_out() {
 
 #[test]
 fn a_search_that_stops_at_a_limit_has_a_short_report_and_no_violation() {
-    let command = "check --timers patient --states 2000 --require-complete FILE";
+    let command = "check --timers patient --states 2000 FILE";
     let (code, output) = run("counting.py", design("counting-poller.py").as_bytes(), command);
     assert!(code == 3 && output.lines().count() < 40, "{output}");
 }

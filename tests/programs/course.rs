@@ -3,7 +3,7 @@
 use super::*;
 use crate::command::cli;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, VIOLATED};
 use serde_json::Value;
 
 fn part(name: &str) -> String {
@@ -25,7 +25,7 @@ fn a_starter_fails_on_its_own_line_and_the_solution_passes() {
     let starter = cli(&["exercises", "2", "--lang", "zh"]).1;
     let line = 1 + starter.lines().position(|line| line.contains("(unique(),")).unwrap();
     let (code, out) = cli(&["grade", "charge-once", &folder.write("starter.py", starter)]);
-    assert!(code == UNEXPECTED && out.contains(&format!("{line} | bank.charge(unique(), amount)")), "{out}");
+    assert!(code == VIOLATED && out.contains(&format!("{line} | bank.charge(unique(), amount)")), "{out}");
     let link = Link::read(out.lines().last().unwrap().trim(), KNOWN).expect("a link");
     assert_eq!(violated(&Run::of(link.scenario)), ["charged-once"]);
 
@@ -48,7 +48,7 @@ fn a_folder_is_graded_with_a_private_workload() {
     let report: Value = serde_json::from_str(&out).unwrap_or_else(|_| panic!("{out}"));
     let grades: Vec<&Value> = report["answers"].as_array().unwrap().iter().map(|answer| &answer["grade"]).collect();
     assert_eq!(grades, ["passed", "failed", "rejected"]);
-    assert_eq!((code, &report["answers"][1]["workload"]), (UNEXPECTED, &Value::from(3)));
+    assert_eq!((code, &report["answers"][1]["workload"]), (BAD_INPUT, &Value::from(3)));
 
     let misspelt = private.write("misspelt.py", "ORDER = {}");
     for (arguments, cause) in [

@@ -2,7 +2,7 @@
 
 use crate::command::streams;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::Value;
 use std::fs;
 
@@ -28,9 +28,9 @@ fn a_block_must_fail_exactly_if_it_says_so() {
     for (text, code, expected) in [
         (PAYMENTS.to_owned(), FINE, ["fails-as-expected", "no-violation"]),
         (PAYMENTS.replace("=charged-once", ""), FINE, ["fails-as-expected", "no-violation"]),
-        (unmarked(), UNEXPECTED, ["violated", "no-violation"]),
-        (PAYMENTS.replace("=on", "=on fails"), UNEXPECTED, ["fails-as-expected", "does-not-fail"]),
-        (raises, UNEXPECTED, ["violated", "no-violation"]),
+        (unmarked(), VIOLATED, ["violated", "no-violation"]),
+        (PAYMENTS.replace("=on", "=on fails"), BAD_INPUT, ["fails-as-expected", "does-not-fail"]),
+        (raises, VIOLATED, ["violated", "no-violation"]),
         (PAYMENTS.replace("=charged-once", "=charged"), BAD_INPUT, ["invalid", "no-violation"]),
         (PAYMENTS.replace("send-key", "sent-key"), BAD_INPUT, ["fails-as-expected", "invalid"]),
     ] {
@@ -39,11 +39,14 @@ fn a_block_must_fail_exactly_if_it_says_so() {
 }
 
 #[test]
-fn a_pass_that_checks_nothing_is_incomplete() {
+fn a_pass_that_checks_nothing_fails() {
     let folder = Folder::new("incomplete");
-    let file = folder.write("a.md", unmarked().replace("return len(bank.charges) <= 1", "return \"yes\""));
-    assert_eq!(outcomes(&[&file]).0, FINE);
-    assert_eq!(outcomes(&[&file, "--require-complete"]), (INCOMPLETE, vec!["incomplete".to_owned(); 2]));
+    for (property, code, outcome) in
+        [("\"yes\"", BAD_INPUT, "invalid"), ("len(bank.charges) + 1", INCOMPLETE, "incomplete")]
+    {
+        let file = folder.write("a.md", unmarked().replace("len(bank.charges) <= 1", property));
+        assert_eq!(outcomes(&[&file, "--steps", "5000"]), (code, vec![outcome.to_owned(); 2]), "{property}");
+    }
 }
 
 #[test]
@@ -105,7 +108,7 @@ fn a_violation_in_a_tab_fails_whatever_its_title_says() {
     let titled = PAYMENTS.replace("fails=charged-once", "title=\"why it fails today\"");
     let file = folder.write("a.md", format!("=== \"Model\"\n{titled}").replace('\n', "\n    "));
     let (code, out, _) = streams(&["explore", "--github", &file]);
-    assert!(code == UNEXPECTED && out.contains(&format!("a.md,line={},", RETURN + 1)), "{out}");
+    assert!(code == VIOLATED && out.contains(&format!("a.md,line={},", RETURN + 1)), "{out}");
 }
 
 #[test]
@@ -173,7 +176,7 @@ fn reports_link_to_the_site_and_keep_a_title_as_text() {
     ]);
     let [markdown, junit] = [markdown, junit].map(|path| fs::read_to_string(path).unwrap());
     assert!(
-        code == UNEXPECTED
+        code == VIOLATED
             && out.contains("100%25”")
             && out.contains("%0ACounterexample: https://example.org/lab/#1/own?"),
         "{out}"
@@ -189,7 +192,7 @@ fn reports_link_to_the_site_and_keep_a_title_as_text() {
     let link = markdown.split("[Counterexample](<").nth(1).unwrap().split('>').next().unwrap();
     assert!(link.contains("digest=") && streams(&["source", link]).1.starts_with("\"\"\"Does a retry"), "{link}");
     let (code, out, err) = streams(&["run", link]);
-    assert!(code == UNEXPECTED && out.contains("violated  charged-once") && err.is_empty(), "{out}{err}");
+    assert!(code == VIOLATED && out.contains("violated  charged-once") && err.is_empty(), "{out}{err}");
 }
 
 #[test]
@@ -198,8 +201,8 @@ fn a_document_links_to_the_counterexample_of_a_block_that_fails() {
     let (code, out, _) = streams(&["link", &folder.write("a.md", PAYMENTS)]);
     assert_eq!(
         (code, out.lines().map(|link| streams(&["run", link]).0).collect::<Vec<_>>()),
-        (FINE, vec![UNEXPECTED, FINE])
+        (FINE, vec![VIOLATED, FINE])
     );
     let (code, _, err) = streams(&["link", &folder.write("b.md", PAYMENTS.replace("=on", "=on fails"))]);
-    assert!(code == UNEXPECTED && err.contains("b.md:40: the block is marked `fails`"), "{err}");
+    assert!(code == BAD_INPUT && err.contains("b.md:40: the block is marked `fails`"), "{err}");
 }

@@ -3,7 +3,7 @@
 use crate::command::{cli, streams};
 use crate::programs::documents::outcomes;
 use crate::programs::folder::Folder;
-use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
+use faultline::command::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 use serde_json::{Value, json};
 use std::fs;
 
@@ -25,18 +25,17 @@ fn document(info: &str, sql: &str) -> String {
 #[test]
 fn the_exit_code_is_that_of_the_chosen_level_and_properties() {
     for (command, query, options, expected) in [
-        ("explore", "", "--keep-going", UNEXPECTED),
-        ("explore", "&order=aaaabbbb", "", UNEXPECTED),
+        ("explore", "", "--keep-going", VIOLATED),
+        ("explore", "&order=aaaabbbb", "", VIOLATED),
         ("explore", "&isolation=read-committed", "--require-proof", FINE),
         ("explore", "", "--property serializable", FINE),
-        ("explore", "&isolation=read-committed", "--steps 3", FINE),
-        ("explore", "&isolation=read-committed", "--steps 3 --require-complete", INCOMPLETE),
-        ("check", "", "", UNEXPECTED),
+        ("explore", "&isolation=read-committed", "--steps 3", INCOMPLETE),
+        ("check", "", "", VIOLATED),
         ("check", "", "--set isolation=read-committed --require-proof", FINE),
-        ("check", "&isolation=read-committed", "--states 3 --require-proof", INCOMPLETE),
-        ("sweep", "", "--vary isolation=read-committed --steps 3 --require-proof", INCOMPLETE),
+        ("check", "&isolation=read-committed", "--states 3", INCOMPLETE),
+        ("sweep", "", "--vary isolation=read-committed --steps 3", INCOMPLETE),
         ("run", "&order=aaaabbbb", "", FINE),
-        ("run", "&order=aabbab", "", UNEXPECTED),
+        ("run", "&order=aabbab", "", VIOLATED),
     ] {
         let line = format!("{command} {GAP_LOCK}{query} {options}");
         let (code, output) = cli(&line.split_whitespace().collect::<Vec<_>>());
@@ -47,9 +46,9 @@ fn the_exit_code_is_that_of_the_chosen_level_and_properties() {
 #[test]
 fn a_verdict_with_a_warning_is_complete_but_no_proof() {
     let folder = Folder::new("sql-warning");
-    let file = folder.write("a.sql", ORDERS.replace("BEGIN;", ""));
+    let file = folder.write("a.sql", ORDERS.replace("BEGIN;", "").replace("COMMIT;", ""));
     for command in ["explore", "check", "sweep"] {
-        assert_eq!(cli(&[command, &file, "--require-complete"]).0, FINE, "{command}");
+        assert_eq!(cli(&[command, &file]).0, FINE, "{command}");
         assert_eq!(cli(&[command, &file, "--require-proof"]).0, INCOMPLETE, "{command}");
     }
 }
@@ -181,7 +180,7 @@ fn a_block_has_settings_and_must_fail_exactly_if_it_says_so() {
     }
 
     let (_, link) = cli(&["link", &folder.write("a.md", document("sql faultline fails", ORDERS))]);
-    assert_eq!(cli(&["run", link.trim()]).0, UNEXPECTED, "{link}");
+    assert_eq!(cli(&["run", link.trim()]).0, VIOLATED, "{link}");
 }
 
 #[test]
@@ -228,7 +227,7 @@ fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
     {
         let file = folder.write(name, text.as_bytes());
         let (code, output) = cli(&["explore", &file]);
-        assert!(code == UNEXPECTED && !output.to_lowercase().contains("verified"), "{output}");
+        assert!(code == VIOLATED && !output.to_lowercase().contains("verified"), "{output}");
         assert_eq!(output.contains("-- stand-in"), is_reproduced);
 
         let [object] = &objects(&["explore", &file])[..] else { panic!("one object") };
@@ -236,7 +235,7 @@ fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
         assert_eq!(object["verdicts"][0]["cycle"][1]["victim"], true);
 
         let link = cli(&["link", &file]).1;
-        assert_eq!(cli(&["run", link.trim()]).0, UNEXPECTED);
+        assert_eq!(cli(&["run", link.trim()]).0, VIOLATED);
         assert!(cli(&["export", link.trim(), "--as", "svg"]).1.contains("T2 is rolled back"));
         assert_eq!(cli(&["export", &file, "--as", "sql"]).0, if is_reproduced { FINE } else { BAD_INPUT });
     }

@@ -2,7 +2,7 @@
 
 use super::memory::status_bytes;
 use super::options;
-use super::{FINE, Failure, help, load_test};
+use super::{Conclusion, Failure, help, load_test};
 use clap::Command;
 use faultline_protocol::{ParameterKind, Protocol, Value};
 use faultline_scenario::Scenario;
@@ -73,7 +73,7 @@ pub(super) fn bench(
     under_load: Option<Scenario>,
     as_json: bool,
     out: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let measured = measure(scenario);
     let load = under_load.and_then(|scenario| load_test::measure(scenario, REQUESTS_MAX));
     let per_second = (f64::from(measured.events) / measured.fastest.as_secs_f64()) as u64;
@@ -99,7 +99,7 @@ pub(super) fn bench(
             },
         });
         writeln!(out, "{object}")?;
-        return Ok(FINE);
+        return Ok(Conclusion::Done);
     }
     writeln!(out, "scenario   {}", measured.link)?;
     writeln!(out, "events     {} (digest {})", measured.events, measured.digest)?;
@@ -120,7 +120,7 @@ pub(super) fn bench(
         writeln!(out, "           {}", load.memory())?;
     }
     writeln!(out, "machine    {machine}")?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 fn measure(scenario: Scenario) -> Measured {

@@ -1,7 +1,7 @@
 //! `faultline compare`: several protocols under the same seed and faults, or a named comparison.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, comparison_table, help, open_searchable};
+use super::{Conclusion, Failure, comparison_table, help, open_searchable};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_catalogue::COMPARISONS;
 use faultline_check::measure::{self, Extent, Measure, Unit};
@@ -63,7 +63,11 @@ fn comparisons() -> String {
     COMPARISONS.iter().map(|comparison| comparison.id).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn compare(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn compare(
+    catalogue: Catalogue,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let scenario = arguments.value::<String>("scenario");
     let protocols = arguments.texts("protocols");
     let seeds = arguments.number("seeds").map(|seeds| seeds as u32);
@@ -86,7 +90,7 @@ fn with_others(
     ids: &[&str],
     as_json: bool,
     out: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let others = others(catalogue, &link, ids)?;
     let original = Compared::of(Run::of(link.scenario));
     let mut all = vec![original];
@@ -101,7 +105,7 @@ fn with_others(
     } else {
         write_table(&all, out)?;
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// The protocols in the arguments, or else in the link, or else the rest of the family.

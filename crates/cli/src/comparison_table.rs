@@ -1,8 +1,9 @@
 //! `faultline compare transactions`: a named comparison as tables.
 
 use super::compare::rounded;
+use super::progress::{Progress, STEPS_PER_REPORT};
 use super::table::write_table;
-use super::{FINE, Failure};
+use super::{Conclusion, Failure};
 use faultline_export::json;
 use faultline_protocol::comparison::{Column, ComparedStrategy, Comparison, Load, Searched, Trial};
 use faultline_scenario::catalogue::Catalogue;
@@ -20,13 +21,11 @@ pub(super) fn compare_all(
     seeds: u32,
     as_json: bool,
     out: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     if let Some(searched) = comparison.searched {
         write_searched(catalogue, comparison, searched, as_json, out)?;
     }
-    let mut tabulation = Tabulation::new(comparison, seeds, Share::WHOLE, catalogue)?;
-    while !tabulation.advance(u32::MAX) {}
-    let compared = tabulation.table();
+    let compared = tabulate(comparison, seeds, catalogue)?;
     for (index, trial) in comparison.trials.iter().enumerate() {
         if as_json {
             for (strategy, load, sweep) in rows(comparison, &compared, index) {
@@ -39,7 +38,27 @@ pub(super) fn compare_all(
     if !as_json {
         writeln!(out, "{}", comparison.advice.en)?;
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
+}
+
+fn tabulate(comparison: &'static Comparison, seeds: u32, catalogue: Catalogue) -> Result<ComparisonTable, Failure> {
+    let progress = Progress::start();
+    let mut tabulation = Tabulation::new(comparison, seeds, Share::WHOLE, catalogue)?;
+    while !tabulation.advance(STEPS_PER_REPORT) {
+        progress.show(|| "Sampling each strategy".to_owned());
+    }
+    Ok(tabulation.table())
+}
+
+fn search(comparison: &'static Comparison, searched: &Searched, catalogue: Catalogue) -> Result<Vec<Cell>, Failure> {
+    let progress = Progress::start();
+    let total = searched_table::cells(comparison).count() as u64;
+    let mut cells = Vec::new();
+    for (strategy, situation) in searched_table::cells(comparison) {
+        progress.show_part("Model checking", cells.len() as u64, total, "cell");
+        cells.push(Cell::search(searched, strategy, situation, catalogue)?);
+    }
+    Ok(cells)
 }
 
 /// Searches each cell and writes it on a line of its own.
@@ -53,8 +72,8 @@ fn write_searched(
     if !as_json {
         writeln!(out, "{}", searched.title)?;
     }
-    for (strategy, situation) in searched_table::cells(comparison) {
-        let cell = Cell::search(searched, strategy, situation, catalogue)?;
+    for ((strategy, situation), cell) in searched_table::cells(comparison).zip(search(comparison, searched, catalogue)?)
+    {
         if as_json {
             let table = json::text(&searched.title);
             let strategy = json::text(&strategy.name);

@@ -1,7 +1,7 @@
 //! `faultline completions`: a shell completion script.
 
 use super::options::Parsed;
-use super::{FINE, Failure, help, program};
+use super::{Conclusion, Failure, help, program};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use clap_complete::Shell;
 use std::io::Write;
@@ -19,10 +19,10 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn completions(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn completions(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     // The generator panics on a write error, such as a closed pipe, so it writes to memory.
     let mut script = Vec::new();
     clap_complete::generate(*arguments.value::<Shell>("shell"), &mut program(), "faultline", &mut script);
     out.write_all(&script)?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

@@ -3,7 +3,7 @@
 use super::default_search::{Searched, default_request};
 use super::explore::{Options, STEPS_MAX, require_timed};
 use super::options::{self, Parsed};
-use super::{Failure, UNEXPECTED, open, steps};
+use super::{Failure, open, steps};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Diagram, Link};
@@ -26,16 +26,12 @@ pub(super) fn arguments() -> [Arg; 4] {
     ]
 }
 
-pub(super) fn search(
-    link: &Link,
-    arguments: &ArgMatches,
-    catalogue: Catalogue,
-) -> Result<DefaultSearchReport, Failure> {
+pub(super) fn search(link: &Link, arguments: &ArgMatches, catalogue: Catalogue) -> Result<Searched, Failure> {
     require_timed(&link.scenario)?;
     let mut request = default_request(link, &arguments.texts("property"))?;
     request.steps_max = arguments.number("steps").unwrap_or(STEPS_DEFAULT);
     request.keeps_going = arguments.get_flag("keep-going");
-    Ok(Searched::of(&request, catalogue)?.report)
+    Searched::of(&request, catalogue)
 }
 
 /// The counterexample that answers a default search, or else the first that it lists.
@@ -60,8 +56,8 @@ pub(super) fn figure(found: &Counterexample, searched: Link, catalogue: Catalogu
     Ok(Link { scenario, entry, at, picture, digest: None, ..searched })
 }
 
-/// Says why `export --search` writes nothing, and returns its exit code.
-pub(super) fn report_none(brief: &Brief, err: &mut dyn Write) -> Result<i32, Failure> {
+/// Says why `export --search` writes nothing.
+pub(super) fn report_none(brief: &Brief, err: &mut dyn Write) -> Result<(), Failure> {
     writeln!(err, "faultline: there is no counterexample to export\n{} {}", brief.verdict.sign(), brief.result)?;
     for sentence in brief.sentences() {
         writeln!(err, "{sentence}")?;
@@ -69,7 +65,7 @@ pub(super) fn report_none(brief: &Brief, err: &mut dyn Write) -> Result<i32, Fai
     if brief.next == Some(NextStep::SearchLonger) {
         writeln!(err, "To search longer, raise --steps")?;
     }
-    Ok(UNEXPECTED)
+    Ok(())
 }
 
 /// Prints the command that draws a search's counterexample, if it has one. Only the default search can be repeated by

@@ -1,15 +1,18 @@
 //! `faultline explore` without a choice of faults: the default search.
 
+use super::conclusion::Coverage;
 use super::explore::{Options, per_second, property};
 use super::memory::Memory;
+use super::progress::{Progress, STEPS_PER_REPORT};
 use super::verdicts::Printing;
-use super::{Failure, counterexample, verdicts};
+use super::{Conclusion, Failure, counterexample, verdicts};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::{Link, Position};
 use faultline_search::Search as _;
 use faultline_search::default_search::{DefaultSearchReport, KindCoverage, Request, STEPS_DEFAULT, Search, Status};
+use faultline_text::counted;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::time::Duration;
@@ -29,7 +32,7 @@ pub(super) fn explore(
     catalogue: Catalogue,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let link = options.link(catalogue)?;
     let searched = Searched::of(&request(&link, &options.properties, options)?, catalogue)?;
     if options.json {
@@ -38,7 +41,7 @@ pub(super) fn explore(
         searched.write(options.is_verbose, catalogue, out)?;
     }
     counterexample::suggest(counterexample::of_report(&searched.report), options, catalogue, out, err)?;
-    Ok(options.requirement.exit_code(&searched.report.verdicts, &searched.scenario))
+    searched.conclusion()
 }
 
 /// The request for these properties, or for all if there are none, with the default options.
@@ -57,12 +60,23 @@ pub(super) fn request(link: &Link, properties: &[&str], options: &Options) -> Re
     })
 }
 
+pub(super) fn show(search: &Search, progress: &Progress) {
+    progress.show(|| {
+        let states = search.statistics().map_or(0, |checker| checker.states);
+        let states = if states == 0 { String::new() } else { format!(", {}", counted(states, "state")) };
+        format!("Searching: {}{states}", counted(search.runs(), "run"))
+    });
+}
+
 impl Searched {
     pub fn of(request: &Request, catalogue: Catalogue) -> Result<Searched, Failure> {
         let memory = Memory::watch();
         let start = Instant::now();
         let mut search = Search::new(request, catalogue)?;
-        while !search.advance(u32::MAX) {}
+        let progress = Progress::start();
+        while !search.advance(STEPS_PER_REPORT) {
+            show(&search, &progress);
+        }
         let report = search.report();
         let elapsed = start.elapsed();
         let peak_memory_bytes = memory.peak_bytes();
@@ -73,6 +87,10 @@ impl Searched {
             elapsed,
             peak_memory_bytes,
         })
+    }
+
+    pub fn conclusion(&self) -> Result<Conclusion, Failure> {
+        Conclusion::of_search(&self.report.verdicts, &self.scenario, Coverage::Sampled)
     }
 
     pub fn to_json(&self) -> Value {

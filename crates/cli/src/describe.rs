@@ -1,7 +1,7 @@
 //! `faultline describe`: a protocol's nodes, parameters, properties, messages and faults.
 
 use super::options;
-use super::{FINE, Failure, help};
+use super::{Conclusion, Failure, help};
 use clap::{Arg, Command};
 use faultline_check::Property;
 use faultline_export::json::text;
@@ -36,7 +36,12 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn describe(
+    catalogue: Catalogue,
+    id: &str,
+    as_json: bool,
+    out: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let protocol = catalogue.protocol(id).or_else(|| catalogue.find(id).map(|listed| listed.protocol));
     let is_program = protocol.is_none() && id.contains(['.', '/']);
     let protocol = if is_program { Some(super::open(catalogue, id)?.scenario.protocol) } else { protocol };
@@ -50,7 +55,7 @@ pub(super) fn describe(catalogue: Catalogue, id: &str, as_json: bool, out: &mut 
     } else {
         description.write(out)?
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 struct Description {

@@ -2,7 +2,7 @@
 
 use super::options::{self, Parsed};
 use super::table::write_table;
-use super::{FINE, Failure, help, input};
+use super::{Conclusion, Failure, help, input};
 use clap::{Arg, ArgMatches, Command};
 use faultline_course::{Exercise, OWN, Shared, TRACKS, listed};
 use faultline_index::front::COURSE_FOLDER;
@@ -78,7 +78,7 @@ pub(super) fn open(name: &str) -> Result<(String, Exercise), Failure> {
     Ok((file, exercise))
 }
 
-pub(super) fn exercises(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn exercises(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let language = *arguments.value::<Language>("lang");
     let Some(name) = arguments.text("exercise") else { return list(language, arguments.get_flag("json"), out) };
     let (file, exercise) = open(name)?;
@@ -97,7 +97,7 @@ pub(super) fn exercises(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i
         Part::Link => format!("{COURSE_FOLDER}/{OWN}/#{}\n", Shared { file: Some(file), answer: None }),
     };
     out.write_all(text.as_bytes())?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// Breaks lines at spaces and after Chinese punctuation.
@@ -115,7 +115,7 @@ fn comment(text: &str) -> String {
     lines.iter().map(|line| format!("# {}", line.replace(char::is_control, " ")).trim_end().to_owned() + "\n").collect()
 }
 
-fn list(language: Language, is_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+fn list(language: Language, is_json: bool, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let mut numbers = 1..;
     let mut all = Vec::new();
     for track in &TRACKS {
@@ -135,5 +135,5 @@ fn list(language: Language, is_json: bool, out: &mut dyn Write) -> Result<i32, F
     if is_json {
         writeln!(out, "{}", json!(all))?;
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

@@ -1,11 +1,12 @@
 //! `faultline explore`: the search for a minimal set of faults that violates a property.
 
+use super::conclusion::{Coverage, Requirement};
 use super::memory::Memory;
 use super::options::{self, Parsed};
-use super::verdicts::Requirement;
+use super::progress::{self, STEPS_PER_REPORT};
 use super::{
-    Failure, checked_property, counterexample, default_search, designs, help, open_searchable, random_walk, sql,
-    verdicts,
+    Conclusion, Failure, checked_property, counterexample, default_search, designs, help, open_searchable, random_walk,
+    sql, verdicts,
 };
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_check::{Property, PropertyKind};
@@ -51,6 +52,8 @@ enum Method {
 /// The largest budget that a search may be given.
 pub(super) const STEPS_MAX: u64 = 1_000_000_000_000;
 
+/// The default budget of an exhaustive search.
+const STEPS_EXHAUSTIVE: u64 = 100_000_000;
 /// How long an exhaustive search goes on after a violation. The verdict on the protocol is known by then, and covering
 /// the whole budget for the other properties can take hours.
 const STEPS_AFTER_VIOLATION: u64 = 5_000_000;
@@ -92,7 +95,7 @@ pub(super) fn command() -> Command {
                 "The default search is the page's: every kind of fault inside the assumptions, against all properties. Planned\n\
                  and random faults come first, then the proofs. Each property is violated (✗), verified (✓), without a violation found (○)\n\
                  or not checked (!). It stops at a violation of the headline property or the first `--property`, unless `--keep-going`.\n\
-                 Exits with 1 if a property is violated. What fails only beyond the assumptions is listed, and changes no exit code.\n\
+                 Exits with 1 for ✗ and 3 for !. What fails only beyond the assumptions is listed, and changes no exit code.\n\
                  After a counterexample, it prints the `export` command that draws it on standard error, except with `--json`.\n\n\
                  For SQL, it searches every interleaving of the sessions at each of the engine's isolation levels; the chosen level\n\
                  gives the exit code. `--steps` limits the states of each search (by default {}), and `order=` is ignored.\n\
@@ -100,9 +103,9 @@ pub(super) fn command() -> Command {
                  In a Markdown file, it searches each fenced block marked `python faultline` or `sql faultline`. One that is also marked\n\
                  `fails` must have a violation. With several designs, `--json` prints one line for each. docs/guide/ci.md has the details.\n\n\
                  `--faults`, `--at-most` or `--by faults` select an exhaustive search of the chosen faults (by default crashes and\n\
-                 dropped messages) after the link's `t=`, against safety properties unless others are named. It stops\n\
-                 {STEPS_AFTER_VIOLATION} steps after its latest violation, unless `--steps` or `--require-complete` is given.\n\
-                 If it finds none, the default search checks the other properties, and a program's again, with those faults.\n\n\
+                 dropped messages) after the link's `t=`, against safety properties unless others are named. Unless `--steps` is\n\
+                 given, it stops after {STEPS_EXHAUSTIVE} steps, or {STEPS_AFTER_VIOLATION} after its latest violation. If it stops at a limit without\n\
+                 a violation, it exits with 3. If it finds none, the default search checks the other properties, and a program's again, with those faults.\n\n\
                  `--by exchanges` takes random walks in which a request and its responses are one step, which suits protocols\n\
                  that retry, such as Raft. It starts from the initial state, ignores the link's faults, and does not take\n\
                  `--faults`, `--at-most` or `--from`.\n\n{}\n\
@@ -153,10 +156,9 @@ impl<'a> Options<'a> {
     }
 
     /// The step count at which an exhaustive search stops, given that of its latest violation.
-    fn step_limit(&self, violated_at: Option<u64>) -> Option<u64> {
-        self.steps.or(violated_at
-            .filter(|_| !self.requirement.requires_complete())
-            .map(|steps| steps + STEPS_AFTER_VIOLATION))
+    fn step_limit(&self, violated_at: Option<u64>) -> u64 {
+        let after_violation = violated_at.map_or(u64::MAX, |steps| steps + STEPS_AFTER_VIOLATION);
+        self.steps.unwrap_or(after_violation.min(STEPS_EXHAUSTIVE))
     }
 
     /// The link to search.
@@ -181,7 +183,7 @@ impl<'a> Options<'a> {
         let request = Request { from: first.from, properties, ..Request::of(&Link::of(first.scenario.clone())) };
         match self.steps {
             Some(steps_max) => Request { steps_max, ..request },
-            None if self.requirement.requires_complete() => request.longer(),
+            None if self.requirement >= Requirement::Complete => request.longer(),
             None => request,
         }
     }
@@ -238,7 +240,7 @@ pub(super) fn explore(
     arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let options = Options::read(arguments);
     if designs::are_asked_for(arguments, catalogue) {
         return designs::explore(&options, arguments, catalogue, out, err);
@@ -258,20 +260,25 @@ fn exhaustively(
     catalogue: Catalogue,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let mut search = Search::new(options.request(catalogue)?);
     let parameters = search.parameters().clone();
     let memory = Memory::watch();
     let start = Instant::now();
-    let (progress, is_at_step_limit) = run(&mut search, options);
+    let line = progress::Progress::start();
+    let (progress, is_at_step_limit) = run(&mut search, options, &line);
     let found: Vec<Counterexample> = search.found().iter().map(Counterexample::of).collect();
     let mut verdicts = progress.verdicts(&parameters, &found);
     let request = options.follow_up(&parameters);
     if let Some(mut second) =
         follow_up::search(&parameters.scenario, &request, &parameters.budget, &verdicts, catalogue)
     {
-        verdicts = follow_up::merged(&parameters.scenario, verdicts, second.run());
+        while !second.advance(STEPS_PER_REPORT) {
+            default_search::show(&second, &line);
+        }
+        verdicts = follow_up::merged(&parameters.scenario, verdicts, second.verdicts());
     }
+    drop(line);
     let cost = Cost { elapsed: start.elapsed(), memory_bytes: memory.peak_bytes() };
     // The first search's sentence would contradict a violation that only the second one has found.
     let sentence = if verdicts.has_violation() && found.is_empty() {
@@ -290,28 +297,26 @@ fn exhaustively(
         writeln!(out, "{sentence}")?;
         verdicts::write(&verdicts, &parameters.scenario, catalogue, out)?;
         if is_at_step_limit && options.steps.is_none() {
-            let steps = grouped(STEPS_AFTER_VIOLATION);
-            writeln!(
-                out,
-                "Stopped {steps} steps after the last violation; --steps or --require-complete searches further"
-            )?;
+            writeln!(out, "Stopped after {} steps; a larger --steps searches further", grouped(progress.steps))?;
         }
     }
     counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
-    Ok(options.requirement.exit_code(&verdicts, &parameters.scenario))
+    let stopped_at_limit = matches!(progress.standing, SearchStatus::OutOfRuns | SearchStatus::OutOfMemory);
+    Conclusion::of_search(&verdicts, &parameters.scenario, Coverage::Exhaustive { stopped_at_limit })
 }
 
 /// Searches to the end or to the step limit, and returns whether it was the latter.
-fn run(search: &mut Search, options: &Options) -> (Progress, bool) {
+fn run(search: &mut Search, options: &Options, line: &progress::Progress) -> (Progress, bool) {
     let mut violations = 0;
     let mut violated_at = None;
     while search.run_slice(STEPS_PER_LIMIT_CHECK) == SearchStatus::Searching {
         let progress = search.progress();
+        line.show_runs(progress.runs);
         if search.found().len() > violations {
             violations = search.found().len();
             violated_at = Some(progress.steps);
         }
-        if options.step_limit(violated_at).is_some_and(|limit| progress.steps >= limit) {
+        if progress.steps >= options.step_limit(violated_at) {
             return (Progress { standing: SearchStatus::OutOfRuns, ..progress }, true);
         }
     }
@@ -379,8 +384,7 @@ mod tests {
             let arguments = command().get_matches_from([&["explore", "2pc", "--faults", "crash"], more].concat());
             [None, Some(70)].map(|violated_at| Options::read(&arguments).step_limit(violated_at))
         };
-        assert_eq!(limits(&[]), [None, Some(70 + STEPS_AFTER_VIOLATION)]);
-        assert_eq!(limits(&["--require-complete"]), [None, None]);
-        assert_eq!(limits(&["--steps", "9"]), [Some(9), Some(9)]);
+        assert_eq!(limits(&[]), [STEPS_EXHAUSTIVE, 70 + STEPS_AFTER_VIOLATION]);
+        assert_eq!(limits(&["--steps", "9"]), [9, 9]);
     }
 }

@@ -2,7 +2,7 @@
 
 use super::figure::Edits;
 use super::options::{self, Parsed};
-use super::{FINE, Failure, counterexample, help};
+use super::{Conclusion, Failure, counterexample, help};
 use clap::{ArgMatches, Command};
 use faultline_export::framed::{Framed, ImageFrame, WIDTHS_PX};
 use faultline_export::{Export, Form, carrier};
@@ -43,11 +43,11 @@ pub(super) fn command() -> Command {
              shows Live. The page's Edit figure writes the edits for `--figure` with Copy as text. The link's `lang=` selects the language. `sql` gives \
              the statements of a program's `Database`, with their results, to replay on PostgreSQL or MySQL.\n\n\
              With `--search`, it runs the default search of `explore`, and exports the counterexample: its steps, unless the \
-             link has another `picture=`. If there is none, it prints the verdict on standard error and exits with 1.\n\n\
+             link has another `picture=`. If there is none, it prints only the verdict, on standard error. It exits as `explore` does.\n\n\
              A SQL file exports as `svg`, `png`, `sql` or `json`: the run of its `order=`, or else its first counterexample, or else an example run.",
             &[
                 ("Print a Mermaid sequence diagram", "export 2pc-coordinator-dies --as mermaid"),
-                ("Search a program, and draw its counterexample", "export 1/own --search --as svg"),
+                ("Search a program, and draw its counterexample (exits with 1)", "export 1/own --search --as svg"),
                 ("Print the statements of a deadlock", "export database-gap-locks-deadlock --as sql"),
             ],
         ))
@@ -60,15 +60,17 @@ pub(super) fn search(
     arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     // Before the search, which may take a while.
     let edits = Edits::of_option(arguments)?;
 
-    let report = counterexample::search(&link, arguments, catalogue)?;
-    match counterexample::of_report(&report) {
-        Some(found) => export(counterexample::figure(found, link, catalogue)?, edits, arguments, out, err),
-        None => counterexample::report_none(&report.brief, err),
+    let searched = counterexample::search(&link, arguments, catalogue)?;
+    if let Some(found) = counterexample::of_report(&searched.report) {
+        export(counterexample::figure(found, link, catalogue)?, edits, arguments, out, err)?;
+    } else {
+        counterexample::report_none(&searched.report.brief, err)?;
     }
+    searched.conclusion()
 }
 
 pub(super) fn export(
@@ -77,7 +79,7 @@ pub(super) fn export(
     arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let link = &match edits {
         Some(edits) => edits.applied_to(link)?,
         None => link,
@@ -100,7 +102,7 @@ pub(super) fn export(
         Format::Gif => gif(&export, frame, err)?,
     };
     out.write_all(&file)?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// What a file says of its link, which `has_code` if it contains the user's program or SQL.

@@ -2,10 +2,11 @@
 
 use super::options::{self, Parsed};
 use super::program::{is_program, underlined};
+use super::progress::Progress;
 use super::steps;
 use super::table::write_table;
 use super::verdicts::Printing;
-use super::{FINE, Failure, UNEXPECTED, exercises, help, host, input};
+use super::{Conclusion, Failure, exercises, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use faultline_course::{Cost, Grade, Grader};
 use faultline_scenario::catalogue::Catalogue;
@@ -32,13 +33,13 @@ pub(super) fn command() -> Command {
         .arg(options::flag("verbose", "For a pass, also print what each workload covers, the bounds and the assumptions"))
         .arg(options::json())
         .after_help(help::notes(
-            "An answer has passed, has failed with a counterexample, is rejected because it does not compile or uses what it \
-             may not, or is undecided because its search could not finish. Exits with 1 unless every answer has passed.",
+            "An answer has passed (exit code 0), has failed with a counterexample (1), is rejected because it does not compile or \
+             uses what it may not (2), or is undecided because its search could not finish (3).",
             &[("Grade an answer", "grade charge-once answer.py")],
         ))
 }
 
-pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let name = arguments.value::<String>("exercise");
     let (_, mut exercise) = exercises::open(name)?;
     for file in arguments.texts("workload") {
@@ -46,7 +47,7 @@ pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn 
     }
     let grader = Grader::new(exercise).map_err(|why| Failure::Input(format!("“{name}” cannot be graded: {why}")))?;
     let files = arguments.texts("answers").into_iter().map(files).collect::<Result<Vec<_>, _>>()?.concat();
-    let all: Vec<Graded> = files.into_iter().map(|file| graded(&grader, file)).collect();
+    let all = grade_all(&grader, files);
     match &all[..] {
         _ if arguments.get_flag("json") => {
             let answers: Vec<Value> = all.iter().map(as_json).collect();
@@ -63,7 +64,23 @@ pub(super) fn grade(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn 
             write_table(&all.iter().map(row).map(plain).collect::<Vec<_>>(), Alignment::Left, out)?;
         }
     }
-    Ok(if all.iter().all(|it| matches!(it.grade, Grade::Passed { .. })) { FINE } else { UNEXPECTED })
+    Ok(Conclusion::worst(all.iter().map(|it| conclusion(&it.grade))))
+}
+
+fn conclusion(grade: &Grade) -> Conclusion {
+    match grade {
+        Grade::Passed { .. } => Conclusion::Unproved,
+        Grade::Undecided { .. } => Conclusion::NotChecked,
+        Grade::Failed(_) => Conclusion::Violated,
+        Grade::Rejected(_) => Conclusion::BadInput,
+    }
+}
+
+fn grade_all(grader: &Grader, files: Vec<String>) -> Vec<Graded> {
+    let progress = Progress::start();
+    let total = files.len() as u64;
+    let grade = |(done, file)| graded(grader, file, &|| progress.show_part("Grading", done, total, "answer"));
+    (0..).zip(files).map(grade).collect()
 }
 
 /// A file, or a folder's own programs by name.
@@ -82,9 +99,9 @@ fn files(path: &str) -> Result<Vec<String>, Failure> {
 }
 
 /// One unreadable file does not stop a class from being graded.
-fn graded(grader: &Grader, file: String) -> Graded {
+fn graded(grader: &Grader, file: String, report: &dyn Fn()) -> Graded {
     match input::read(&file) {
-        Ok(source) => Graded { grade: grader.grade(&source), file, source },
+        Ok(source) => Graded { grade: grader.grade_reporting(&source, &mut |_, _| report()), file, source },
         Err(why) => {
             let at = Location { line: 1, column: 0, length: 0 };
             let message = Text { en: why.clone().into(), zh: why.into() };

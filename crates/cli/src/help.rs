@@ -1,7 +1,7 @@
 //! `faultline help`, and the layout of the text that follows a command's options.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, program};
+use super::{Conclusion, Failure, program};
 use clap::{Arg, ArgMatches, Command};
 use std::io::Write;
 
@@ -26,7 +26,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn help(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn help(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     match arguments.text("command") {
         Some(name) if program().find_subcommand(name).is_none() => {
             Err(Failure::Input(format!("unknown command “{name}”; `faultline --help` lists the commands")))
@@ -36,7 +36,7 @@ pub(super) fn help(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
 }
 
 /// Prints the help of the named command, or the program's if there is no such command.
-pub(super) fn write(name: Option<&str>, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn write(name: Option<&str>, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let mut program = program();
     program.build();
     let help = match name.and_then(|name| program.find_subcommand_mut(name)) {
@@ -44,5 +44,5 @@ pub(super) fn write(name: Option<&str>, out: &mut dyn Write) -> Result<i32, Fail
         None => program.render_help(),
     };
     write!(out, "{help}")?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

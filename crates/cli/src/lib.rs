@@ -1,6 +1,6 @@
 //! The `faultline` command line (`docs/reference/cli.md`).
 //!
-//! [`main`] runs one command and returns its exit code: [`FINE`], [`UNEXPECTED`], [`BAD_INPUT`] or [`INCOMPLETE`]. It
+//! [`main`] runs one command and returns its exit code: [`FINE`], [`VIOLATED`], [`BAD_INPUT`] or [`INCOMPLETE`]. It
 //! takes its catalogue, arguments and streams as parameters, so tests call it exactly as the binary does.
 //!
 //! Start reading at `program` and `dispatch` in this file, which define the subcommands with clap and run them. Most
@@ -9,6 +9,8 @@
 //!
 //! | Module | Job |
 //! | --- | --- |
+//! | `conclusion` | what a command returns, and its exit code |
+//! | `progress` | the line that a long command shows on a terminal |
 //! | `options` | shared arguments, and typed access to the parsed ones |
 //! | `host` | file access, through the operating system or, in the npm package, through Node.js |
 //! | `program`, `sql`, `designs` | Python programs, SQL files and Markdown documents in place of a link |
@@ -17,10 +19,10 @@
 
 mod bench;
 mod check;
-mod check_program;
 mod compare;
 mod comparison_table;
 mod completions;
+mod conclusion;
 mod counterexample;
 mod default_search;
 mod describe;
@@ -43,7 +45,9 @@ mod next;
 mod options;
 mod pages;
 mod pick;
+mod pipe;
 mod program;
+mod progress;
 mod providers;
 mod random_walk;
 #[cfg(test)]
@@ -59,10 +63,12 @@ mod sweep;
 mod table;
 #[cfg(test)]
 mod tests;
+mod timed_check;
 mod unknown_parameter;
 mod verdicts;
 
 use clap::{ArgMatches, Command};
+use conclusion::{Conclusion, Requirement};
 use faultline_check::Property;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::{Catalogue, Listed};
@@ -70,26 +76,11 @@ use faultline_scenario::link::Link;
 use faultline_scenario::parsing::ParseError;
 use figure::Edits;
 use options::Parsed;
+use pipe::Pipe;
 use std::fmt;
 use std::io::{self, Write};
 
-/// Success.
-pub const FINE: i32 = 0;
-/// A property is violated, or a verdict or the digest of a link differs from the expected one.
-pub const UNEXPECTED: i32 = 1;
-/// Invalid input or an I/O error. The message is on standard error.
-pub const BAD_INPUT: i32 = 2;
-/// A search stopped at a limit without finding a violation, and `--require-complete` was given; or `--require-proof` was, and it has no proof.
-pub const INCOMPLETE: i32 = 3;
-
-/// The exit code of a search. `fails_as_incomplete` needs `--require-complete`.
-fn search_exit_code(is_violated: bool, fails_as_incomplete: bool) -> i32 {
-    match (is_violated, fails_as_incomplete) {
-        (true, _) => UNEXPECTED,
-        (false, true) => INCOMPLETE,
-        (false, false) => FINE,
-    }
-}
+pub use conclusion::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
 
 /// The definition of the whole command line.
 fn program() -> Command {
@@ -105,15 +96,12 @@ fn program() -> Command {
             exercises::command(), grade::command(), pick::command(), program::link_command(), program::source_command(), export::command(), pages::command(), bench::command(), completions::command(), help::command(),
         ])
         .after_help(help::notes(
-            "A link is the web page's URL, or the part after its `#`, such as `1/2pc?seed=7&crash=c@12ms`. Quote it in a shell.\n\
-             A program's file can take its place: `pay.py`, or `pay.py?crash=api@3ms`.\n\
-             So can a SQL file, in `explore`, `check`, `sweep`, `run`, `link` and `export`: `orders.sql?engine=mysql&isolation=read-committed`.\n\
-             \n\
-             Exit codes:\n\
-             - 0: success\n\
-             - 1: a property is violated (in a search: inside the assumptions), a result differs from the expected one, `linearizable` cannot decide, an answer does not pass `grade`, `list` finds nothing, or `export --search` finds no counterexample\n\
-             - 2: invalid input or an I/O error; the message is on standard error\n\
-             - 3: a search with `--require-complete` found no violation, but stopped at a limit or left a property not checked; with `--require-proof`, it did not verify every property",
+            &format!(
+                "A link is the web page's URL, or the part after its `#`, such as `1/2pc?seed=7&crash=c@12ms`. Quote it in a shell.\n\
+                 A program's file can take its place: `pay.py`, or `pay.py?crash=api@3ms`.\n\
+                 So can a SQL file, in `explore`, `check`, `sweep`, `run`, `link` and `export`: `orders.sql?engine=mysql&isolation=read-committed`.\n\n{}",
+                conclusion::HELP
+            ),
             &[("Crash the coordinator of two-phase commit and print the trace", "run 2pc-coordinator-dies")],
         ))
 }
@@ -156,20 +144,18 @@ impl From<Box<ParseError>> for Failure {
 
 /// Runs one command; the arguments do not include the program's own name. Returns the exit code.
 pub fn main(catalogue: Catalogue, arguments: &[String], out: &mut dyn Write, err: &mut dyn Write) -> i32 {
-    let outcome = dispatch(catalogue, arguments, out, err).and_then(|code| {
-        out.flush()?;
-        Ok(code)
+    let out = &mut Pipe(out);
+    let err = &mut Pipe(err);
+    let result = dispatch(catalogue, arguments, out, err);
+    // A command may fail after it has printed its report.
+    let flushed = out.flush().map_err(Failure::Output);
+
+    let (conclusion, requirement) = result.and_then(|result| flushed.map(|()| result)).unwrap_or_else(|failure| {
+        // If standard error cannot be written either, the exit code still reports the failure.
+        let _ = writeln!(err, "faultline: {failure}");
+        (Conclusion::BadInput, Requirement::Nothing)
     });
-    match outcome {
-        Ok(code) => code,
-        // The reader closed the pipe, as `head` does.
-        Err(Failure::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => FINE,
-        Err(failure) => {
-            // If standard error is closed too, the exit code still reports the failure.
-            let _ = writeln!(err, "faultline: {failure}");
-            BAD_INPUT
-        }
-    }
+    conclusion.exit_code(requirement)
 }
 
 fn dispatch(
@@ -177,7 +163,7 @@ fn dispatch(
     arguments: &[String],
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<(Conclusion, Requirement), Failure> {
     let mut words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     // `--json` may precede the command that it belongs to.
     if let Some(command) = words.iter().position(|word| *word != "--json") {
@@ -186,13 +172,17 @@ fn dispatch(
     // Help and version take precedence over mistakes in the other arguments, whereas clap stops at the first mistake.
     let request = words.iter().copied().find(|word| matches!(*word, "-h" | "--help" | "-V" | "--version"));
     if let Some("-h" | "--help") = request {
-        return help::write(words.iter().copied().find(|word| !word.starts_with('-')), out);
+        let command = words.iter().copied().find(|word| !word.starts_with('-'));
+        return Ok((help::write(command, out)?, Requirement::Nothing));
     }
     match program().try_get_matches_from(["faultline"].into_iter().chain(words)) {
-        Ok(matches) => execute(catalogue, &matches, out, err),
+        Ok(matches) => {
+            let (name, arguments) = matches.subcommand().expect("a command is required");
+            Ok((execute(catalogue, name, arguments, out, err)?, Requirement::read(arguments)))
+        }
         Err(_) if request.is_some() => {
             out.write_all(program().render_version().as_bytes())?;
-            Ok(FINE)
+            Ok((Conclusion::Done, Requirement::Nothing))
         }
         Err(error) => Err(Failure::Input(error.to_string().trim_start_matches("error: ").trim_end().to_owned())),
     }
@@ -200,11 +190,11 @@ fn dispatch(
 
 fn execute(
     catalogue: Catalogue,
-    matches: &ArgMatches,
+    name: &str,
+    arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
-    let (name, arguments) = matches.subcommand().expect("a command is required");
+) -> Result<Conclusion, Failure> {
     let json = || arguments.get_flag("json");
     let link = || open(catalogue, arguments.value::<String>("scenario"));
     let searchable = || open_searchable(catalogue, arguments.value::<String>("scenario"));
@@ -224,7 +214,7 @@ fn execute(
         "run" => run::run(link()?, json(), out, err),
         "next" => next::next(link()?, json(), out),
         "compare" => compare::compare(catalogue, arguments, out),
-        "sample" => sample::sample(searchable()?.scenario, arguments, out),
+        "sample" => sample::sample(searchable()?.scenario, arguments, out, err),
         "explore" => explore::explore(catalogue, arguments, out, err),
         "sweep" => sweep::sweep(&searchable()?, catalogue, arguments, out),
         "mutate" => mutate::mutate(&searchable()?, catalogue, arguments, out),

@@ -1,7 +1,8 @@
 //! `faultline linearizable`: the linearizability checker for histories recorded by other tools.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, UNEXPECTED, export, help, host, input};
+use super::progress::Progress;
+use super::{Conclusion, Failure, export, help, host, input};
 use clap::{Arg, ArgAction, ArgMatches, Command, ValueHint};
 use faultline_export::carrier;
 use faultline_export::history::{Key, file, format};
@@ -11,7 +12,7 @@ use faultline_history::{
 };
 use faultline_picture::history::{Window, write};
 use faultline_picture::svg::ColourScheme;
-use faultline_text::{Language, Text};
+use faultline_text::{Language, Text, counted};
 use serde_json::{Value, json};
 use std::io::Write;
 use std::num::NonZero;
@@ -69,7 +70,7 @@ pub(super) fn command() -> Command {
             options::json(),
         ])
         .after_help(help::notes(
-            "Exits with 1 if the history is not linearizable, or if the search gives up. With `--nil nothing`, a read of nil\n\
+            "Exits with 1 if the history is not linearizable, and with 3 if the search gives up. With `--nil nothing`, a read of nil\n\
              saw an empty register. `--nil unknown` ignores such reads, and so hides lost writes.\n\
              The output says how the file was read. Correct that with --map: `got=result` and `note=ignore` for a field,\n\
              `op:fetch=get`, `status:BUSY=fail` and `result:MISS=nil` for a word.",
@@ -77,7 +78,11 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn linearizable(
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let picture = arguments.text("picture");
     let is_png = picture.map(is_png).transpose()?;
     let (history, format) = read(arguments)?;
@@ -88,7 +93,10 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write, err: &mu
         threads: thread::available_parallelism().map_or(1, NonZero::get),
         decides_all: false,
     };
-    let report = history.check(&limits, &|_| {});
+    let progress = Progress::start();
+    let report =
+        history.check(&limits, &|count| progress.show(|| format!("Checking: {}", counted(count, "configuration"))));
+    drop(progress);
     let explanation = report.violation().map(|(key, operation)| key.object.explain(operation));
     let suggestion = history.suggestion(&report, &limits);
     let analysis = Analysis { history: &history, format, report, explanation, suggestion, limits };
@@ -100,7 +108,11 @@ pub(super) fn linearizable(arguments: &ArgMatches, out: &mut dyn Write, err: &mu
     if let Some((path, is_png)) = picture.zip(is_png) {
         host::write(path, &analysis.picture(is_png, err)?)?;
     }
-    Ok(if analysis.report.is_linearizable() == Some(true) { FINE } else { UNEXPECTED })
+    Ok(match analysis.report.is_linearizable() {
+        Some(true) => Conclusion::Done,
+        Some(false) => Conclusion::Violated,
+        None => Conclusion::NotChecked,
+    })
 }
 
 fn is_png(path: &str) -> Result<bool, Failure> {

@@ -1,7 +1,7 @@
 //! `faultline list`: the catalogue and its full-text search.
 
 use super::options;
-use super::{FINE, Failure, UNEXPECTED, help};
+use super::{Conclusion, Failure, help};
 use clap::{Arg, ArgAction, Command};
 use faultline_export::json::text;
 use faultline_index::lookup::{Chapter, Coverage, Field, Hit, Lookup, Reason, language_of};
@@ -27,11 +27,11 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     if as_json {
         let entries: Vec<String> = catalogue.scenarios().map(|listed| to_json(listed).to_string()).collect();
         writeln!(out, "[\n{}\n]", entries.join(",\n"))?;
-        return Ok(FINE);
+        return Ok(Conclusion::Done);
     }
     let width = catalogue.scenarios().map(|listed| listed.entry.id.len()).max().unwrap_or(0);
     for (family, entries) in catalogue.families() {
@@ -43,16 +43,20 @@ pub(super) fn list(catalogue: Catalogue, as_json: bool, out: &mut dyn Write) -> 
             writeln!(out, "  {:<width$}  {}, all hold{exceptions}", entry.id, protocol.id())?;
         }
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// The results of the page's search.
-pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn find(
+    catalogue: Catalogue,
+    words: &str,
+    as_json: bool,
+    out: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let lookup = Lookup::of(catalogue);
     let results = lookup.search(words);
     let matches = &results.matches;
     let related = &results.related;
-    let code = if matches.is_empty() { UNEXPECTED } else { FINE };
     let language = language_of(words);
     let say = |text: &Text| text.in_language(language).to_owned();
     let reasons = |hit: &Hit| results.reasons(hit, language);
@@ -71,7 +75,7 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
             entry.to_string()
         });
         writeln!(out, "[\n{}\n]", entries.collect::<Vec<_>>().join(",\n"))?;
-        return Ok(code);
+        return Ok(Conclusion::Done);
     }
     let colon = say(&Text::new(": ", "："));
     if let Some(admission) = results.admission() {
@@ -114,7 +118,7 @@ pub(super) fn find(catalogue: Catalogue, words: &str, as_json: bool, out: &mut d
             writeln!(out, "{:<width$}    {}{colon}{}", "", say(&field.label()), excerpt.text)?;
         }
     }
-    Ok(code)
+    Ok(Conclusion::Done)
 }
 
 fn to_json(Listed { protocol, entry }: Listed) -> Value {

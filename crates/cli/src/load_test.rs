@@ -1,7 +1,8 @@
 //! The load test of `faultline sample --requests` and `faultline bench`. It runs the same code as the page's worker.
 
 use super::memory::Memory;
-use super::{FINE, Failure};
+use super::progress::{Progress, STEPS_PER_REPORT};
+use super::{Conclusion, Failure};
 use faultline_check::chart::Chart;
 use faultline_check::measure::amount;
 use faultline_export::json;
@@ -32,21 +33,31 @@ pub(super) fn measure(scenario: Scenario, requests: u32) -> Option<Measurement> 
     let memory = Memory::watch();
     let start = Instant::now();
     let mut test = LoadTest::new(&scenario, requests)?;
-    while !test.advance(u32::MAX) {}
+    let progress = Progress::start();
+    while !test.advance(STEPS_PER_REPORT) {
+        progress.show(|| test.report().sentence().to_string());
+    }
     let report = test.report();
     let seconds = start.elapsed().as_secs_f64();
     Some(Measurement { link: Link::of(scenario).to_string(), report, seconds, peak_bytes: memory.peak_bytes() })
 }
 
 /// `faultline sample … --requests`.
-pub(super) fn sample(scenario: Scenario, requests: u32, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn sample(
+    scenario: Scenario,
+    requests: u32,
+    as_json: bool,
+    out: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let Some(measurement) = measure(scenario, requests) else {
         let message = "--requests needs a scenario whose load can be any size, such as a load balancer's";
         return Err(Failure::Input(message.to_owned()));
     };
+    let is_cut_short = measurement.report.cut_off.is_some_and(|ending| ending.is_limit());
+    let conclusion = if is_cut_short { Conclusion::NotChecked } else { Conclusion::Done };
     if as_json {
         writeln!(out, "{}", measurement.to_json())?;
-        return Ok(FINE);
+        return Ok(conclusion);
     }
     writeln!(out, "scenario  {}", measurement.link)?;
     writeln!(out, "requests  {}", measurement.report.sentence())?;
@@ -59,7 +70,7 @@ pub(super) fn sample(scenario: Scenario, requests: u32, as_json: bool, out: &mut
         let value = figure.value.map_or_else(|| "no value".to_owned(), |value| amount(value, figure.unit));
         writeln!(out, "{:<20}{value:>14}", figure.id)?;
     }
-    Ok(FINE)
+    Ok(conclusion)
 }
 
 impl Measurement {

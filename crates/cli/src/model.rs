@@ -1,12 +1,14 @@
 //! `faultline model`: model checking of a published specification.
 
 use super::options::{self, Parsed, number};
-use super::search_report::{Bounds, SearchResult, exit_code};
-use super::{Failure, help};
+use super::search_report::{Bounds, MEGABYTES_DEFAULT, SearchResult, conclusion};
+use super::{Conclusion, Failure, help};
 use clap::{Arg, ArgMatches, Command};
 use faultline_models::{CATALOGUE, ReferenceModel, SearchWith};
 use serde_json::{Map, Value};
 use std::io::Write;
+
+const STATES_DEFAULT: u32 = 100_000_000;
 
 struct Request {
     model: &'static ReferenceModel,
@@ -29,7 +31,10 @@ pub(super) fn command() -> Command {
         ])
         .args(Bounds::arguments())
         .after_help(help::notes(
-            "Explores every reachable state, and exits with 1 and a counterexample if a property is violated.",
+            &format!(
+                "Explores every reachable state, and exits with 1 and a counterexample if a property is violated, or with 3 if it\n\
+                 stops at a limit. By default those are {MEGABYTES_DEFAULT} MB, and {STATES_DEFAULT} states unless `--memory-mb` or `--seconds` is given."
+            ),
             &[("Check two-phase commit with four resource managers", "model two-phase --set rms=4")],
         ))
 }
@@ -38,9 +43,9 @@ fn models() -> String {
     CATALOGUE.iter().map(|model| model.id).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn model(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn model(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let Request { model, values, search, symmetry, bounds } = Request::read(arguments)?;
-    let result = SearchResult::measure(&bounds, |options, watch| search(&values, options, watch))
+    let result = SearchResult::measure(&bounds, |watch| search(&values, bounds.options(STATES_DEFAULT), watch))
         .map_err(|message| Failure::Input(format!("{}: {message}", model.id)))?;
     let constants = model.constants.iter().map(|constant| constant.key).zip(values);
     if bounds.json {
@@ -59,7 +64,7 @@ pub(super) fn model(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         }
         result.write(out)?;
     }
-    Ok(exit_code(&result.report, &bounds))
+    Ok(conclusion(&result.report))
 }
 
 impl Request {
@@ -102,8 +107,8 @@ fn set(model: &ReferenceModel, values: &mut [u32], setting: &str) -> Result<(), 
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::{cli, cli_with_catalogue};
-    use super::super::{BAD_INPUT, FINE, INCOMPLETE, UNEXPECTED};
+    use super::super::tests::cli;
+    use super::super::{BAD_INPUT, FINE, INCOMPLETE, VIOLATED};
     use serde_json::Value;
 
     fn json(arguments: &[&str]) -> (i32, Value) {
@@ -135,13 +140,13 @@ mod tests {
     #[test]
     fn a_violation_exits_with_1_and_a_counterexample() {
         let (code, report) = json(&["model", "ACP_NB_WRONG", "--json"]);
-        assert_eq!(code, UNEXPECTED);
+        assert_eq!(code, VIOLATED);
         let agreement = &report["properties"][0];
         assert_eq!((agreement["property"].as_str(), agreement["verdict"].as_str()), (Some("ac1"), Some("violated")));
         let last = agreement["path"].as_array().unwrap().last().unwrap();
         assert!(last.as_str().unwrap().starts_with("abortOnTimeout"));
         let (code, out, _) = cli(&["model", "acp-sb", "--set", "participants=2"]);
-        assert_eq!(code, UNEXPECTED);
+        assert_eq!(code, VIOLATED);
         assert!(out.contains("ac1    holds  always: All participants that decide reach the same decision"), "{out}");
         assert!(out.contains("ac5    violated") && out.contains("then stays in this state forever"), "{out}");
     }
@@ -149,7 +154,7 @@ mod tests {
     #[test]
     fn an_incomplete_search_reports_its_limit_and_no_verdict() {
         let (code, report) = json(&["model", "two-phase", "--states", "100", "--json"]);
-        assert_eq!((code, report["end"].as_str()), (FINE, Some("cut-off-by-states")));
+        assert_eq!((code, report["end"].as_str()), (INCOMPLETE, Some("cut-off-by-states")));
         assert_eq!((report["complete"].as_bool(), report["distinct"].as_u64()), (Some(false), Some(100)));
         assert_eq!(report["properties"][0]["verdict"], "not-judged");
         let (_, out, _) = cli(&["model", "two-phase", "--depth", "3"]);
@@ -157,15 +162,13 @@ mod tests {
     }
 
     #[test]
-    fn require_complete_fails_only_an_incomplete_search_without_a_violation() {
-        let (code, out, _) = cli(&["model", "two-phase", "--states", "100", "--require-complete"]);
+    fn a_search_that_stops_at_a_limit_exits_with_3_and_names_the_option_to_raise() {
+        let (code, out, _) = cli(&["model", "two-phase", "--set", "rms=5", "--states", "10"]);
         assert_eq!(code, INCOMPLETE);
         assert!(out.contains("  incomplete  always") && !out.contains("  holds  "), "{out}");
-        assert!(out.ends_with("no violation in 100 states, which is not a proof.\n"), "{out}");
-        let (code, out, _) = cli(&["model", "two-phase", "--require-complete"]);
+        assert!(out.contains("in 10 states, which is not a proof.") && out.ends_with("a larger --states.\n"), "{out}");
+        let (code, out, _) = cli(&["model", "two-phase"]);
         assert!(code == FINE && !out.contains("incomplete"), "{out}");
-        assert_eq!(cli(&["model", "ACP_NB_WRONG", "--require-complete"]).0, UNEXPECTED);
-        assert_eq!(cli_with_catalogue(&["check", "2pc", "--states", "10", "--require-complete"]).0, INCOMPLETE);
     }
 
     #[test]

@@ -1,15 +1,17 @@
 //! `faultline mutate`: which of a program's safeguards its properties depend on.
 
+use super::conclusion::Coverage;
 use super::explore::STEPS_MAX;
 use super::options::{self, Parsed};
-use super::{Failure, help, program, search_exit_code, verdicts};
+use super::progress::{Progress, STEPS_PER_REPORT};
+use super::{Conclusion, Failure, help, program, verdicts};
 use clap::{ArgMatches, Command};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_search::Verdicts;
 use faultline_search::default_search::{Request, STEPS_DEFAULT};
-use faultline_search::mutation::{Mutation, MutationReport, Safeguard};
+use faultline_search::mutation::{Mutation, MutationReport, Outcome, Safeguard};
+use faultline_search::{Verdict, Verdicts};
 use serde_json::{Value, json};
 use std::io::Write;
 
@@ -23,7 +25,7 @@ pub(super) fn command() -> Command {
              difference, because their variant is verified, and those without which no violation was found.\n\
              A safeguard is a `durable`, a switch that is on, a condition, a retry, an exception handler, a transaction,\n\
              a `wait_until`, or an option such as `for_update`. The link's faults are ignored.\n\
-             Exits with 1 if the unchanged program violates a property.",
+             Exits with 1 if the unchanged program violates a property, and with 3 if a property of it or of a variant is not checked.",
             &[("See what the fixed payment example relies on", "mutate '1/own?send-key=on' --steps 5000")],
         ))
 }
@@ -33,10 +35,19 @@ pub(super) fn mutate(
     catalogue: Catalogue,
     arguments: &ArgMatches,
     out: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let request = Request { steps_max: arguments.number("steps").unwrap_or(STEPS_DEFAULT), ..Request::of(link) };
     let mut mutation = Mutation::new(&request, catalogue)?;
-    while !mutation.advance(u32::MAX) {}
+    let progress = Progress::start();
+    while !mutation.advance(STEPS_PER_REPORT) {
+        let safeguards = &mutation.report().safeguards;
+        let done = safeguards.iter().filter(|safeguard| safeguard.outcome != Outcome::Pending).count();
+        match safeguards.len() {
+            0 => progress.show(|| "Searching the unchanged program".to_owned()),
+            total => progress.show_part("Mutating", done as u64, total as u64, "safeguard"),
+        }
+    }
+    drop(progress);
     let report = mutation.report();
     let none = Verdicts::default();
     let original = report.original.as_ref().unwrap_or(&none);
@@ -55,11 +66,18 @@ pub(super) fn mutate(
         }
         write(report, out)?;
     }
-    if !original.has_violation() {
-        program::refuse_unmodelled(&link.scenario)?;
+
+    let unchanged = Conclusion::of_search(original, &link.scenario, Coverage::Sampled)?;
+    Ok(unchanged.max(Conclusion::worst(report.safeguards.iter().map(conclusion))))
+}
+
+/// A variant is meant to fail, so its violation is an answer like any other.
+fn conclusion(safeguard: &Safeguard) -> Conclusion {
+    match &safeguard.outcome {
+        Outcome::Undecided(row) if row.verdict == Verdict::NoViolationFound => Conclusion::OutOfBudget,
+        Outcome::Undecided(_) | Outcome::Pending => Conclusion::NotChecked,
+        Outcome::Needed(_) | Outcome::NoDifference(_) | Outcome::Unreached => Conclusion::Done,
     }
-    let is_incomplete = !original.is_complete() || report.count("undecided") > 0;
-    Ok(search_exit_code(original.has_violation(), is_incomplete && arguments.get_flag("require-complete")))
 }
 
 fn write(report: &MutationReport, out: &mut dyn Write) -> Result<(), Failure> {

@@ -1,7 +1,7 @@
 //! `faultline next`: the events that can happen next at a link's time, and the outcome of each.
 
 use super::options;
-use super::{FINE, Failure, help};
+use super::{Conclusion, Failure, help};
 use clap::Command;
 use faultline_export::json::text;
 use faultline_scenario::Scenario;
@@ -24,7 +24,7 @@ pub(super) fn command() -> Command {
 }
 
 /// Prints each event with a link to the run in which it happens next, paused at that point.
-pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     if link.scenario.schedule.is_some() {
         return Err(Failure::Input(
             "this link fixes an interleaving, so its next event is already chosen; use a link to a timed run"
@@ -63,5 +63,5 @@ pub(super) fn next(link: Link, as_json: bool, out: &mut dyn Write) -> Result<i32
     if left_out > 0 && !as_json {
         writeln!(out, "{left_out} more events are due later.")?;
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

@@ -52,11 +52,14 @@ pub(super) fn json() -> Arg {
 }
 
 pub(super) fn require_complete() -> Arg {
-    flag("require-complete", "Exit with 3 if the search finds no violation but is incomplete")
+    flag(
+        "require-complete",
+        "Also exit with 3 if a sampled search runs out of budget before it has tried its planned runs",
+    )
 }
 
 pub(super) fn require_proof() -> Arg {
-    flag("require-proof", "Exit with 3 if the search finds no violation but does not verify every property")
+    flag("require-proof", "Also exit with 3 if the search finds no violation but does not verify every property")
 }
 
 pub(super) fn scenario() -> Arg {
@@ -84,7 +87,7 @@ pub(super) fn property() -> Arg {
 }
 
 pub(super) fn faults() -> Arg {
-    option("faults", "BUDGET", "The faults to inject, such as `crash=1,drop=2`")
+    option("faults", "BUDGET", "The faults to inject, such as `crash=1,drop=2`, or `none`")
 }
 
 /// The syntax of [`faults`], for the help.

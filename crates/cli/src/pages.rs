@@ -1,6 +1,6 @@
 //! `faultline pages`: writes the static pages of a built site.
 
-use super::{Failure, help, options};
+use super::{Conclusion, Failure, help, options};
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use faultline_scenario::catalogue::Catalogue;
 use std::io::Write;
@@ -19,7 +19,7 @@ pub(super) fn command() -> Command {
 }
 
 #[cfg(not(target_family = "wasm"))]
-pub(super) fn pages(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn pages(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let folder = std::path::Path::new(options::Parsed::value::<String>(arguments, "folder"));
     let base = arguments.get_one::<String>("base").cloned();
     let written = match arguments.get_one::<String>("only") {
@@ -27,10 +27,10 @@ pub(super) fn pages(catalogue: Catalogue, arguments: &ArgMatches, out: &mut dyn 
         None => faultline_site::write(catalogue, folder, base.as_deref()),
     };
     writeln!(out, "{}", written.map_err(|error| Failure::Input(error.to_string()))?)?;
-    Ok(super::FINE)
+    Ok(Conclusion::Done)
 }
 
 #[cfg(target_family = "wasm")]
-pub(super) fn pages(_: Catalogue, _: &ArgMatches, _: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn pages(_: Catalogue, _: &ArgMatches, _: &mut dyn Write) -> Result<Conclusion, Failure> {
     Err(Failure::Input("the npm package cannot write a site's pages; use the native command line".to_owned()))
 }

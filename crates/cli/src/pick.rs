@@ -1,7 +1,7 @@
 //! `faultline pick`: the routing decisions of a load balancing algorithm.
 
 use super::options::{self, Parsed, number};
-use super::{FINE, Failure, help, input, providers};
+use super::{Conclusion, Failure, help, input, providers};
 use clap::{Arg, ArgMatches, Command, ValueHint};
 use faultline_components::balancing::algorithms::{AlgorithmInput, MAGLEV_SIZE_MAX, is_prime};
 use faultline_components::balancing::{Algorithm, Balancer, Fleet, Picker, Request, Settings};
@@ -59,7 +59,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let algorithm = *arguments.value::<Algorithm>("algorithm");
     let fleet = arguments.value::<Fleet>("providers").clone();
     let mut settings = Settings::default();
@@ -83,7 +83,7 @@ pub(super) fn pick(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, F
             router.route((1..=requests).map(|number| number.to_string()), out)?;
         }
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// `table-size=7`.

@@ -1,10 +1,10 @@
 //! Programs on the command line: `.py` files in place of links, `faultline link` and `faultline source`.
 
-use super::{FINE, Failure, help, input, options};
+use super::{Conclusion, Failure, help, input, options};
 use clap::Command;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, Location, Warning, code_of, link_of_source, unmodelled};
+use faultline_scenario::program::{Error, InputError, Location, Warning, code_of, link_of_source};
 use faultline_scenario::run::Run;
 use faultline_search::default_search::Coverage;
 use faultline_sim::show::Panel;
@@ -28,18 +28,18 @@ pub(super) fn source_command() -> Command {
         ))
 }
 
-pub(super) fn link(link: &Link, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn link(link: &Link, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     writeln!(out, "{link}")?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
-pub(super) fn source(link: &Link, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn source(link: &Link, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let protocol = link.scenario.protocol;
     let source = protocol
         .source()
         .ok_or_else(|| Failure::Input(format!("{} is built in, so its link carries no program", protocol.id())))?;
     out.write_all(source.text().as_bytes())?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 pub(super) fn is_program(file: &str) -> bool {
@@ -91,11 +91,15 @@ pub(super) fn write_warnings(warnings: &[Warning], scenario: &Scenario, out: &mu
     Ok(())
 }
 
-/// Fails if a run of the program has used something that the components do not model.
-pub(super) fn refuse_unmodelled(scenario: &Scenario) -> Result<(), Failure> {
-    match unmodelled(scenario) {
-        Some(Warning { line, message, .. }) => Err(Failure::Input(format!("line {line}: {message}"))),
-        None => Ok(()),
+/// Fails if a program has an input error.
+pub(super) fn refuse(error: Option<InputError>) -> Result<(), Failure> {
+    error.map_or(Ok(()), |error| Err(Failure::Input(explained(&error))))
+}
+
+pub(super) fn explained(error: &InputError) -> String {
+    match error.line() {
+        Some(line) => format!("line {line}: {}", error.advice()),
+        None => format!("{}. {}", error.problem(), error.advice()),
     }
 }
 

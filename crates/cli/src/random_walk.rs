@@ -1,7 +1,9 @@
 //! `faultline explore --by exchanges`: random walks in which one RPC round is one step.
 
+use super::conclusion::Coverage;
 use super::explore::{Options, input_error, property};
-use super::{Failure, counterexample, open_searchable, verdicts};
+use super::progress::{Progress, STEPS_PER_REPORT};
+use super::{Conclusion, Failure, counterexample, open_searchable, verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
@@ -48,10 +50,15 @@ pub(super) fn explore(
     catalogue: Catalogue,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let mut search = Search::new(request(options, catalogue)?);
     let start = Instant::now();
-    let verdicts = search.run();
+    let progress = Progress::start();
+    while !search.advance(STEPS_PER_REPORT) {
+        progress.show_runs(search.report().runs);
+    }
+    drop(progress);
+    let verdicts = search.verdicts();
     let seconds = start.elapsed().as_secs_f64();
     let report = search.report();
     let scenario = &search.parameters().scenario;
@@ -77,5 +84,5 @@ pub(super) fn explore(
         verdicts::write(&verdicts, scenario, catalogue, out)?;
     }
     counterexample::suggest(counterexample::first(&verdicts), options, catalogue, out, err)?;
-    Ok(options.requirement.exit_code(&verdicts, scenario))
+    Conclusion::of_search(&verdicts, scenario, Coverage::Sampled)
 }

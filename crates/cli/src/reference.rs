@@ -1,7 +1,7 @@
 //! The generator of `docs/reference/cli.md`, and a test that runs every example in it and in the help.
 
 use super::tests::{cli_with_catalogue, is_hint};
-use super::{BAD_INPUT, FINE, UNEXPECTED, help, program};
+use super::{BAD_INPUT, FINE, VIOLATED, help, program};
 use clap::{Arg, Command};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -65,7 +65,7 @@ fn notes(command: &Command) -> String {
 fn examples(text: &str) -> Vec<(String, i32)> {
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
     let example = |pair: &[&str]| {
-        let code = if pair[0].ends_with("(exits with 1)") { UNEXPECTED } else { FINE };
+        let code = if pair[0].ends_with("(exits with 1)") { VIOLATED } else { FINE };
         Some((pair[1].strip_prefix("faultline ")?.to_owned(), code))
     };
     lines.windows(2).filter_map(example).collect()
@@ -117,7 +117,7 @@ fn every_command_has_an_example_and_every_example_runs() {
             // This needs a built site, so here it only gets as far as reading it. The browser tests run it on one.
             assert!(code == BAD_INPUT && err.contains("index.html cannot be read"), "{line}: {err}");
         } else {
-            let has_hint = words[0] == "explore" && expected == UNEXPECTED;
+            let has_hint = words[0] == "explore" && expected == VIOLATED;
             let is_quiet = if has_hint { is_hint(&err) } else { err.is_empty() };
             assert_eq!((code, is_quiet, out.is_empty()), (expected, true, false), "{line}: {err}");
         }

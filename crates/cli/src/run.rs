@@ -1,15 +1,16 @@
 //! `faultline run`: one scenario with its trace and its verdicts.
 
 use super::options;
-use super::{FINE, Failure, UNEXPECTED, help, program};
+use super::{Conclusion, Failure, help, program};
 use clap::Command;
 use faultline_check::Verdict;
 use faultline_export::json;
 use faultline_scenario::catalogue::Listed;
 use faultline_scenario::link::{Link, mismatch};
-use faultline_scenario::program::warnings;
+use faultline_scenario::program::{InputError, warnings};
 use faultline_scenario::run::Run;
 use faultline_scenario::transcript::transcript;
+use faultline_scenario::untriggered::untriggered;
 use faultline_scenario::window::outlook;
 use std::io::Write;
 
@@ -18,9 +19,9 @@ pub(super) fn command() -> Command {
         .about("Simulate a scenario and print its trace, verdicts and digest")
         .args([options::scenario_or_sql(), options::json()])
         .after_help(help::notes(
-            "Exits with 1 if a property is violated, or if the digest differs from the link's. An unchanged catalogue scenario\n\
-             is compared with its expected verdicts instead: it exits with 0 if they match, even if one is a violation.\n\
-             `not-yet` and `not-seen` are not violations. `--json` prints one object per line.\n\n\
+            "Exits with 1 if a property is violated; `not-yet` and `not-seen` are not violations. Otherwise it exits with 3 if\n\
+             the run is not the one that was asked for: a fault never triggered, a limit of the simulator cut it short, or its\n\
+             digest differs from the link's. `--json` prints one object per line.\n\n\
              For SQL, it runs the one interleaving that `order=` gives, and prints each statement's result and locks.",
             &[
                 ("Run a scenario from the catalogue", "run 2pc-coordinator-dies"),
@@ -30,7 +31,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn Write) -> Result<Conclusion, Failure> {
     if let Some(warning) = link.warning() {
         writeln!(err, "faultline: {warning}.")?;
     }
@@ -46,27 +47,33 @@ pub(super) fn run(link: Link, as_json: bool, out: &mut dyn Write, err: &mut dyn 
             writeln!(out, "{outlook}")?;
         }
     }
-    let mut code = FINE;
+
+    let is_faithful =
+        is_as_recorded(&run, &link, original, err)? && !run.ending.is_limit() && untriggered(&run).next().is_none();
+    if run.verdicts.iter().any(|result| matches!(result.verdict, Verdict::Violated { .. })) {
+        return Ok(Conclusion::Violated);
+    }
+    program::refuse(InputError::of_run(&link.scenario))?;
+    Ok(if is_faithful { Conclusion::Done } else { Conclusion::NotChecked })
+}
+
+/// Compares a run with the link's digest and the catalogue's verdicts, and reports each difference.
+fn is_as_recorded(run: &Run, link: &Link, original: Option<Listed>, err: &mut dyn Write) -> Result<bool, Failure> {
+    let mut is_same = true;
     for result in &run.verdicts {
-        let expected = original.and_then(|listed| listed.expected(result.property.id));
-        if let Some(expected) = expected.filter(|expected| expected.word() != result.verdict.word()) {
-            let id = result.property.id;
-            let actual = result.verdict.word();
-            let expected = expected.word();
+        let id = result.property.id;
+        let actual = result.verdict.word();
+        let expected = original.and_then(|listed| listed.expected(id)).map(|expected| expected.word());
+        if let Some(expected) = expected.filter(|expected| *expected != actual) {
             writeln!(err, "faultline: unexpected verdict for {id}: expected “{expected}”, got “{actual}”.")?;
-            code = UNEXPECTED;
-        } else if expected.is_none() && matches!(result.verdict, Verdict::Violated { .. }) {
-            code = UNEXPECTED;
+            is_same = false;
         }
     }
     if let Some(mismatch) = link.digest.and_then(|digest| mismatch(digest, run.digest)) {
         writeln!(err, "faultline: {mismatch}.")?;
-        code = UNEXPECTED;
+        is_same = false;
     }
-    if code == FINE {
-        program::refuse_unmodelled(&link.scenario)?;
-    }
-    Ok(code)
+    Ok(is_same)
 }
 
 /// The catalogue scenario whose expected verdicts apply; `None` if the link modifies the run, or names a sandbox.

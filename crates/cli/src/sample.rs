@@ -1,14 +1,17 @@
 //! `faultline sample`: a seed sweep or a load test of one scenario.
 
 use super::options::{self, Parsed};
-use super::{FINE, Failure, UNEXPECTED, help, load_test};
+use super::progress::{Progress, STEPS_PER_REPORT};
+use super::{Conclusion, Failure, help, load_test, program};
 use clap::{ArgMatches, Command};
 use faultline_check::measure::amount;
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
+use faultline_scenario::program::{InputError, warnings};
 use faultline_search::load_test::REQUESTS_MAX;
 use faultline_search::seed_sweep::{Quantiles, SEEDS_MAX, Sampling, Spread, SweepResults, Tally, advice};
+use faultline_text::counted;
 use serde_json::{Value, json};
 use std::io::Write;
 use web_time::Instant;
@@ -37,15 +40,22 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn sample(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn sample(
+    scenario: Scenario,
+    arguments: &ArgMatches,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Conclusion, Failure> {
     let as_json = arguments.get_flag("json");
     if let Some(requests) = arguments.number("requests") {
         return load_test::sample(scenario, requests as u32, as_json, out);
     }
     let seeds = arguments.number("seeds").map_or(SEEDS_DEFAULT, |seeds| seeds as u32);
+    let warnings = warnings(&scenario, false);
+    program::write_warnings(&warnings, &scenario, err)?;
+
     let start = Instant::now();
-    let mut sampling = Sampling::new(scenario.clone(), seeds);
-    while !sampling.advance(u32::MAX) {}
+    let sampling = run(&scenario, seeds);
     let sweep = sampling.results();
     let seconds = start.elapsed().as_secs_f64();
     if as_json {
@@ -53,8 +63,25 @@ pub(super) fn sample(scenario: Scenario, arguments: &ArgMatches, out: &mut dyn W
     } else {
         write_table(&scenario, &sweep, seconds, out)?;
     }
-    let failed = sweep.properties.iter().any(|tally| tally.violated > 0);
-    Ok(if failed { UNEXPECTED } else { FINE })
+
+    if sweep.properties.iter().any(|tally| tally.violated > 0) {
+        return Ok(Conclusion::Violated);
+    }
+    program::refuse(InputError::of_search(&scenario))?;
+    let cut_short = sampling.runs_at_limit();
+    if cut_short > 0 {
+        writeln!(err, "faultline: a limit of the simulator cut {} short.", counted(cut_short.into(), "run"))?;
+    }
+    Ok(if cut_short > 0 || !warnings.is_empty() { Conclusion::NotChecked } else { Conclusion::Unproved })
+}
+
+fn run(scenario: &Scenario, seeds: u32) -> Sampling {
+    let progress = Progress::start();
+    let mut sampling = Sampling::new(scenario.clone(), seeds);
+    while !sampling.advance(STEPS_PER_REPORT) {
+        progress.show_part("Sampling", sampling.done().into(), seeds.into(), "seed");
+    }
+    sampling
 }
 
 /// The link to the first run that violates the property, if one does.
@@ -96,6 +123,9 @@ fn write_table(scenario: &Scenario, sweep: &SweepResults, seconds: f64, out: &mu
         if let Some(link) = first_failure(scenario, tally) {
             writeln!(out, "    {link}")?;
         }
+    }
+    if sweep.properties.iter().all(|tally| tally.violated == 0) {
+        writeln!(out, "\nNo violation found, but this is not a proof for other seeds or faults.")?;
     }
     if let Some(advice) = advice(scenario) {
         writeln!(out, "\n! {advice}\n    faultline explore <file>")?;

@@ -2,8 +2,8 @@
 
 use super::memory::Memory;
 use super::options::{self, Parsed, number_option};
-use super::verdicts::Requirement;
-use super::{Failure, host, search_exit_code, steps};
+use super::progress::Progress;
+use super::{Conclusion, Failure, host, steps};
 use clap::{Arg, ArgMatches};
 use faultline_check::search::{End, Finding, Identity, Options, Outcome, Path, Report, Watch};
 use faultline_scenario::catalogue::Catalogue;
@@ -18,17 +18,22 @@ const THREADS_MAX: u64 = 1_024;
 /// The most steps of a path that are printed: the last ones.
 const STEPS_PRINTED: usize = 60;
 
+/// The untimed model checker's memory limit, unless `--memory-mb` is given.
+pub(super) const MEGABYTES_DEFAULT: u64 = 512;
+
 /// The search limits and output options.
 pub(super) struct Bounds {
-    pub options: Options,
-    pub time_max: Duration,
-    pub requirement: Requirement,
+    options: Options,
+    states_max: Option<u32>,
+    pub memory_bytes_max: Option<u64>,
+    start: Instant,
+    time_max: Duration,
     pub json: bool,
 }
 
 impl Bounds {
     /// The options that [`Bounds::read`] reads.
-    pub fn arguments() -> [Arg; 9] {
+    pub fn arguments() -> [Arg; 8] {
         [
             number_option("states", 1, Options::STATES_MAX.into(), "Stop after this many distinct states"),
             number_option("depth", 1, u32::MAX.into(), "Stop at this depth"),
@@ -36,33 +41,55 @@ impl Bounds {
             number_option("seconds", 1, SECONDS_MAX, "Stop after this many seconds"),
             number_option("threads", 1, THREADS_MAX, "The number of threads [default: one per core]"),
             options::flag("exact", "Compare whole states instead of 64-bit fingerprints"),
-            options::require_complete(),
             options::require_proof(),
             options::json(),
         ]
     }
 
-    pub fn has_time_limit(&self) -> bool {
-        self.time_max.as_secs() < SECONDS_MAX
+    /// Whether the user has given a limit that takes the place of the default limit on work.
+    pub fn limits_work(&self) -> bool {
+        self.time_max.as_secs() < SECONDS_MAX || self.memory_bytes_max.is_some() || self.states_max.is_some()
+    }
+
+    /// All of a command's searches share the time limit.
+    pub fn is_out_of_time(&self) -> bool {
+        self.start.elapsed() >= self.time_max
+    }
+
+    pub fn states_max(&self, default: u32) -> u32 {
+        self.states_max.unwrap_or(if self.limits_work() { Options::STATES_MAX } else { default })
+    }
+
+    /// For the untimed model checker.
+    pub fn options(&self, states_default: u32) -> Options {
+        Options {
+            states_max: self.states_max(states_default),
+            memory_bytes_max: self.memory_bytes_max.unwrap_or(MEGABYTES_DEFAULT * 1_000_000),
+            ..self.options.clone()
+        }
     }
 
     pub fn read(arguments: &ArgMatches) -> Bounds {
         let unbounded = Options::default();
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let options = Options {
-            states_max: arguments.number("states").map_or(unbounded.states_max, |states| states as u32),
             depth_max: arguments.number("depth").map_or(unbounded.depth_max, |depth| depth as u32),
-            memory_bytes_max: arguments
-                .number("memory-mb")
-                .map_or(unbounded.memory_bytes_max, |megabytes| megabytes * 1_000_000),
             exact: arguments.get_flag("exact"),
             threads: arguments
                 .number("threads")
                 .filter(|_| host::HAS_THREADS)
                 .map_or(cores, |threads| threads as usize),
+            ..unbounded
         };
         let time_max = Duration::from_secs(arguments.number("seconds").unwrap_or(SECONDS_MAX));
-        Bounds { options, time_max, requirement: Requirement::read(arguments), json: arguments.get_flag("json") }
+        Bounds {
+            options,
+            states_max: arguments.number("states").map(|states| states as u32),
+            memory_bytes_max: arguments.number("memory-mb").map(|megabytes| megabytes * 1_000_000),
+            start: Instant::now(),
+            time_max,
+            json: arguments.get_flag("json"),
+        }
     }
 }
 
@@ -83,29 +110,38 @@ pub(super) struct Replay {
     pub order_only: bool,
 }
 
-/// A violation takes precedence over an incomplete search.
-pub(super) fn exit_code<S>(report: &Report<S>, bounds: &Bounds) -> i32 {
-    search_exit_code(has_violation(report), bounds.requirement.requires_complete() && hit_limit(report.end))
+/// Of a specification, whose `sometimes` properties say that it does something useful, and so must be reached.
+pub(super) fn conclusion<S>(report: &Report<S>) -> Conclusion {
+    if has_violation(report) {
+        Conclusion::Violated
+    } else if hit_limit(report.end) {
+        Conclusion::NotChecked
+    } else {
+        Conclusion::Done
+    }
 }
 
 fn has_violation<S>(report: &Report<S>) -> bool {
     report.findings.iter().any(|finding| finding.outcome.is_broken())
 }
 
-fn hit_limit(end: End) -> bool {
+pub(super) fn hit_limit(end: End) -> bool {
     !matches!(end, End::Complete | End::Decided)
 }
 
 impl SearchResult {
-    /// Runs `search` within the limits, and measures it.
+    /// Runs `search` within the time limit, shows its progress, and measures it.
     pub fn measure<E>(
         bounds: &Bounds,
-        search: impl FnOnce(Options, &mut Watch) -> Result<Report<()>, E>,
+        search: impl FnOnce(&mut Watch) -> Result<Report<()>, E>,
     ) -> Result<SearchResult, E> {
         let memory = Memory::watch();
         let start = Instant::now();
-        let mut watch = |_| (start.elapsed() >= bounds.time_max).then_some(End::Time);
-        let report = search(bounds.options.clone(), &mut watch)?;
+        let progress = Progress::start();
+        let report = search(&mut |status| {
+            progress.show_states(status.distinct);
+            bounds.is_out_of_time().then_some(End::Time)
+        })?;
         let elapsed = start.elapsed();
         let peak_memory_bytes = memory.peak_bytes();
         Ok(SearchResult { report, elapsed, peak_memory_bytes, threads: bounds.options.threads, replays: Vec::new() })
@@ -155,8 +191,25 @@ impl SearchResult {
         if hit_limit(self.report.end) && !has_violation(&self.report) {
             let states = self.report.distinct;
             writeln!(out, "\nThe search is incomplete: no violation in {states} states, which is not a proof.")?;
+            self.write_advice(out)?;
         }
         Ok(())
+    }
+
+    /// Names the option that raises the limit at which the search stopped, if it did.
+    pub fn write_advice(&self, out: &mut dyn Write) -> Result<(), Failure> {
+        let option = match self.report.end {
+            End::States => "--states",
+            End::Depth => "--depth",
+            End::Memory => "--memory-mb",
+            End::Time => "--seconds",
+            End::Complete | End::Decided | End::Cancelled => return Ok(()),
+        };
+        Ok(writeln!(
+            out,
+            "The model checker {}. Make the model smaller, or give a larger {option}.",
+            covered(self.report.end)
+        )?)
     }
 
     pub fn write_statistics(&self, out: &mut dyn Write) -> Result<(), Failure> {

@@ -1,7 +1,7 @@
 //! `faultline shop`: the capacity analysis of a shop design.
 
 use super::options;
-use super::{FINE, Failure, help};
+use super::{Conclusion, Failure, help};
 use clap::{Arg, Command};
 use faultline_export::json;
 use faultline_shop::{
@@ -31,7 +31,7 @@ pub(super) fn command() -> Command {
 }
 
 /// Analyses the design in a link, or in a bare query.
-pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let link = match argument.split_once('#').map_or(argument, |(_, fragment)| fragment) {
         link if link.split('?').next() == Some(PATH) => link.to_owned(),
         query => format!("{PATH}?{query}"),
@@ -42,7 +42,7 @@ pub(super) fn shop(argument: &str, as_json: bool, out: &mut dyn Write) -> Result
     } else {
         write(&findings, out)?
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 fn write(findings: &Findings, out: &mut dyn Write) -> Result<(), Failure> {

@@ -2,13 +2,14 @@
 
 use super::explore::{STEPS_MAX, property};
 use super::options::{self, Parsed};
+use super::progress::{Progress, STEPS_PER_REPORT};
 use super::table::write_table;
-use super::verdicts::Requirement;
-use super::{Failure, help, search_exit_code};
+use super::{Conclusion, Failure, help, program};
 use clap::{ArgAction, ArgMatches, Command};
 use faultline_export::json;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
+use faultline_scenario::program::InputError;
 use faultline_scenario::{Scenario, alias};
 use faultline_search::share::Share;
 use faultline_search::sweep::{
@@ -35,7 +36,7 @@ pub(super) fn command() -> Command {
         .after_help(help::notes(
             "Without `--vary` it varies the design's main timeouts. Besides a parameter, KEY may be `outage`: the longest\n\
              pause, delay or partition. With `pause`, `delay` or `partition`, only that fault is injected, once.\n\
-             Exits with 1 if the property is violated in any cell.\n\n\
+             Exits with 1 if the property is violated in any cell, and otherwise with 3 if a cell is not checked, or none applies.\n\n\
              For SQL, KEY is `isolation` (the default), `engine`, `faults` or `index.LINE`. Without `--property`, a cell\n\
              names the first property that is violated. `--steps` counts states, as in `explore`.",
             &[(
@@ -50,7 +51,7 @@ pub(super) fn sweep(
     catalogue: Catalogue,
     arguments: &ArgMatches,
     out: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let mut request = Request::of(link);
     request.steps_max = arguments.number("steps").unwrap_or(request.steps_max);
     if let Some(id) = arguments.text("property") {
@@ -61,25 +62,37 @@ pub(super) fn sweep(
             arguments.texts("vary").into_iter().map(|text| axis(text, &link.scenario)).collect::<Result<_, _>>()?;
     }
     let mut sweep = Sweep::new(&request, Share::WHOLE, catalogue)?;
-    while !sweep.advance(u32::MAX) {}
-    report(sweep.grid(), &request.axes, arguments, out)
+    let progress = Progress::start();
+    while !sweep.advance(STEPS_PER_REPORT) {
+        let done = sweep.grid().count(|outcome| *outcome != Outcome::Pending);
+        progress.show_part("Sweeping", done as u64, sweep.grid().cells.len() as u64, "cell");
+    }
+    drop(progress);
+    report(sweep.grid(), &request.axes, arguments, out)?;
+
+    let cells = sweep.grid().cells.iter().filter_map(|cell| conclusion(&cell.outcome));
+    let conclusion = cells.max().unwrap_or(Conclusion::NotChecked);
+    if conclusion != Conclusion::Violated {
+        program::refuse(InputError::of_search(&link.scenario))?;
+    }
+    Ok(conclusion)
 }
 
-/// Prints a finished sweep, and returns its exit code.
-pub(super) fn report(grid: &Grid, axes: &[Axis], arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
-    if arguments.get_flag("json") {
-        writeln!(out, "{}", to_json(grid, axes))?;
-    } else {
-        write_grid(grid, axes, out)?;
+/// `None` for a cell that does not apply.
+fn conclusion(outcome: &Outcome) -> Option<Conclusion> {
+    match outcome {
+        Outcome::Refused(_) => None,
+        Outcome::Verified(_) => Some(Conclusion::Done),
+        Outcome::Complete { .. } => Some(Conclusion::Unproved),
+        Outcome::Incomplete { .. } => Some(Conclusion::OutOfBudget),
+        Outcome::Pending | Outcome::Untriggered(_) | Outcome::NotChecked(_) => Some(Conclusion::NotChecked),
+        Outcome::Violated(_) => Some(Conclusion::Violated),
     }
-    let is_violated = grid.count(|outcome| matches!(outcome, Outcome::Violated(_))) > 0;
-    let requirement = Requirement::read(arguments);
-    let falls_short = |cell: &Cell| match cell.outcome {
-        Outcome::Incomplete { .. } | Outcome::Untriggered(_) => requirement.requires_complete(),
-        Outcome::Complete { .. } => requirement == Requirement::Proof,
-        _ => false,
-    };
-    Ok(search_exit_code(is_violated, grid.cells.iter().any(falls_short)))
+}
+
+/// Prints a finished sweep.
+pub(super) fn report(grid: &Grid, axes: &[Axis], arguments: &ArgMatches, out: &mut dyn Write) -> Result<(), Failure> {
+    if arguments.get_flag("json") { Ok(writeln!(out, "{}", to_json(grid, axes))?) } else { write_grid(grid, axes, out) }
 }
 
 fn axis(text: &str, scenario: &Scenario) -> Result<Axis, Failure> {
@@ -113,6 +126,9 @@ fn write_grid(grid: &Grid, axes: &[Axis], out: &mut dyn Write) -> Result<(), Fai
         lines.push([row.cloned().unwrap_or_default()].into_iter().chain(labels).collect());
     }
     write_table(&lines, Alignment::Left, out)?;
+    if grid.count(|outcome| matches!(outcome, Outcome::Complete { .. } | Outcome::Incomplete { .. })) > 0 {
+        writeln!(out, "\nA cell without a violation is not a proof unless it reads “verified”.")?;
+    }
     for (values, cell) in points(grid) {
         let point = axes.iter().zip(values).map(|(axis, value)| format!("{}={value}", axis.key));
         writeln!(out, "\n{}: {}\n    {}", point.collect::<Vec<_>>().join(" "), cell.outcome.sentence(), cell.link)?;
@@ -125,7 +141,9 @@ fn to_json(grid: &Grid, axes: &[Axis]) -> Value {
         let (verdict, faults) = match &cell.outcome {
             Outcome::Violated(found) => ("violated", Some(&found.run.added)),
             Outcome::Complete { .. } | Outcome::Verified(_) => ("not-violated", None),
-            Outcome::Pending | Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("not-judged", None),
+            Outcome::Pending | Outcome::Incomplete { .. } | Outcome::Untriggered(_) | Outcome::NotChecked(_) => {
+                ("not-judged", None)
+            }
             Outcome::Refused(_) => ("not-applicable", None),
         };
         let why = json::text(&cell.outcome.sentence());

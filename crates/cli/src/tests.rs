@@ -45,7 +45,7 @@ fn list_finds_scenarios_by_words() {
     assert_eq!(code, FINE);
     assert!(out.starts_with("errand-lost"), "{out}");
     let (code, out, _) = cli(&["list", "submarine"]);
-    assert_eq!(code, UNEXPECTED);
+    assert_eq!(code, FINE);
     assert!(out.contains("No scenario mentions “submarine”"), "{out}");
 }
 
@@ -55,7 +55,7 @@ fn list_shows_match_reasons_and_related_results() {
     assert!(code == FINE && out.contains("lockWatchdogTimeout"), "{out}");
     let (code, out, _) = cli_with_catalogue(&["list", "PBFT", "--json"]);
     let results: Value = serde_json::from_str(&out).unwrap();
-    assert_eq!((code, &results[0]["match"]), (UNEXPECTED, &"related".into()), "{out}");
+    assert_eq!((code, &results[0]["match"]), (FINE, &"related".into()), "{out}");
 }
 
 #[test]
@@ -66,12 +66,11 @@ fn list_starts_with_the_chapter_and_answers_in_the_language_of_the_query() {
 }
 
 #[test]
-fn run_exits_with_1_for_a_violation_that_the_catalogue_does_not_expect() {
+fn run_exits_with_1_for_any_violation_and_with_3_if_a_fault_never_triggers() {
     for (link, expected) in [
-        ("1/redis-lock?work=40s&until=5min", UNEXPECTED),
-        ("redis-lock-pause", FINE),
-        ("1/redis-lock-pause?t=1s", FINE),
-        ("1/redis-lock-pause?until=61s", UNEXPECTED),
+        ("1/redis-lock?work=40s&until=5min", VIOLATED),
+        ("redis-lock-pause", VIOLATED),
+        ("1/2pc?drop=c:abort.1:p1", INCOMPLETE),
         ("1/2pc?crash=c@after:commit.1:p1&until=5s", FINE),
     ] {
         let (code, _, err) = cli_with_catalogue(&["run", link]);
@@ -90,7 +89,7 @@ fn an_unknown_parameter_suggests_similar_ones() {
 #[test]
 fn links_set_and_vary_accept_aliases() {
     assert_eq!(cli(&["run", "errand?timeout=50ms"]), cli(&["run", "errand?patience=50ms"]));
-    assert_eq!(cli(&["check", "errand", "--set", "timeout=50ms", "--states", "10"]).0, FINE);
+    assert_eq!(cli(&["check", "errand", "--set", "timeout=50ms", "--states", "10"]).0, INCOMPLETE);
     assert!(cli(&["describe", "errand"]).1.contains("patience (or timeout)"));
     let sweep = |vary| cli_with_catalogue(&["sweep", "idempotent-request", "--vary", vary, "--steps", "1000"]);
     let aliased = sweep("strategy=row-first");
@@ -129,17 +128,17 @@ fn ids_and_links_give_the_same_run() {
 }
 
 #[test]
-fn an_unexpected_verdict_exits_with_1() {
+fn an_unexpected_verdict_that_is_no_violation_exits_with_3() {
     let (code, _, err) = cli(&["run", "errand-wrong"]);
-    assert_eq!(code, UNEXPECTED);
+    assert_eq!(code, INCOMPLETE);
     assert!(err.contains("unexpected verdict for answered: expected “holds”, got “not-seen”"), "{err}");
     assert_eq!(cli(&["run", "1/errand-wrong?seed=3"]).0, FINE, "a modified run has no expected verdicts");
 }
 
 #[test]
-fn a_digest_mismatch_exits_with_1() {
+fn a_digest_mismatch_exits_with_3() {
     let (code, _, err) = cli(&["run", "1/errand?model=1&digest=00000000"]);
-    assert_eq!(code, UNEXPECTED);
+    assert_eq!(code, INCOMPLETE);
     assert!(err.contains("version 1 of the model") && err.contains("digest 00000000"), "{err}");
 }
 
@@ -295,7 +294,7 @@ fn a_load_test_sends_the_given_number_of_requests() {
 }
 
 #[test]
-fn a_closed_pipe_is_not_an_error() {
+fn a_closed_pipe_changes_no_exit_code() {
     struct Closed;
     impl Write for Closed {
         fn write(&mut self, _: &[u8]) -> io::Result<usize> {
@@ -309,6 +308,8 @@ fn a_closed_pipe_is_not_an_error() {
         let arguments: Vec<String> = line.split(' ').map(str::to_owned).collect();
         assert_eq!(main(CATALOGUE, &arguments, &mut Closed, &mut Vec::new()), FINE, "{line}");
     }
+    let violated = ["model", "ACP_NB_WRONG"].map(str::to_owned);
+    assert_eq!(main(CATALOGUE, &violated, &mut Closed, &mut Closed), VIOLATED);
 }
 
 #[test]

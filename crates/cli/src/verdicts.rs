@@ -1,7 +1,6 @@
 //! The verdicts of a search, as text and as JSON. Every command that searches reports them alike.
 
-use super::{Failure, program, search_exit_code, steps};
-use clap::ArgMatches;
+use super::{Failure, program, steps};
 use faultline_export::json;
 use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
@@ -16,45 +15,6 @@ use std::io::Write;
 
 /// Longer titles do not widen the column.
 const TITLE_WIDTH_MAX: usize = 60;
-
-/// What a search without a violation must achieve in order to exit with 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Requirement {
-    Nothing,
-    Complete,
-    Proof,
-}
-
-impl Requirement {
-    pub fn read(arguments: &ArgMatches) -> Requirement {
-        if arguments.get_flag("require-proof") {
-            Requirement::Proof
-        } else if arguments.get_flag("require-complete") {
-            Requirement::Complete
-        } else {
-            Requirement::Nothing
-        }
-    }
-
-    pub fn requires_complete(self) -> bool {
-        self >= Requirement::Complete
-    }
-
-    pub fn is_met(self, verdicts: &Verdicts, scenario: &Scenario) -> bool {
-        match self {
-            Requirement::Nothing => true,
-            Requirement::Complete => verdicts.is_complete(),
-            Requirement::Proof => verdicts.headline(scenario).0 == Verdict::Verified,
-        }
-    }
-
-    pub fn exit_code(self, verdicts: &Verdicts, scenario: &Scenario) -> i32 {
-        if !verdicts.has_violation() && faultline_scenario::program::unmodelled(scenario).is_some() {
-            return super::BAD_INPUT;
-        }
-        search_exit_code(verdicts.has_violation(), !self.is_met(verdicts, scenario))
-    }
-}
 
 /// How a command prints a search that has a short form.
 #[derive(Clone, Copy)]

@@ -134,7 +134,7 @@ impl Grader {
     }
 
     /// Reports the workload that is being searched, and how much of its budget is used, in percent.
-    pub(crate) fn grade_reporting(&self, answer: &str, report: &mut dyn FnMut(usize, u8)) -> Grade {
+    pub fn grade_reporting(&self, answer: &str, report: &mut dyn FnMut(usize, u8)) -> Grade {
         let misfit =
             |why: &Text| say!("The given code cannot use your answer: {why}", "题目的代码无法使用你的答案：{why:#}");
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {

@@ -184,6 +184,20 @@ impl System {
         statements.unwrap_or_default().into_iter().chain(mismatches).chain(vacuous).collect()
     }
 
+    /// The warning about a property that returns something like `condition, "message"`, in its source or in all runs so far.
+    pub fn non_boolean_property(&self, lints: &Lints) -> Option<Error> {
+        if lints.non_boolean_result.is_some() {
+            return lints.non_boolean_result.clone();
+        }
+
+        let returns_tuple = |probe: &PropertyProbe| {
+            probe.result_type.get().is_some_and(|class| class == "tuple") && !probe.has_decided.load(Relaxed)
+        };
+        let mut properties = self.module.properties.iter().zip(&self.probes.properties);
+        let (property, probe) = properties.find(|(_, probe)| returns_tuple(probe))?;
+        Some(warning(property.at, self.vacuity(property, probe, lints)?))
+    }
+
     fn vacuity(&self, property: &Property, probe: &PropertyProbe, lints: &Lints) -> Option<Text> {
         let name = &property.name;
         if let Some(class) = probe.result_type.get().filter(|_| !probe.has_decided.load(Relaxed)) {

@@ -130,6 +130,15 @@ impl System {
         self.code_of(node).iter().any(|op| matches!(op, Op::Park))
     }
 
+    /// Whether one of the program's own nodes has a `main` or an action.
+    pub fn has_entry_point(&self) -> bool {
+        let mut own =
+            (0..self.nodes.len() as u8).map(|node| self.class(node)).filter(|class| class.component.is_none());
+        own.any(|class| {
+            !class.actions.is_empty() || class.methods.iter().any(|(name, _)| self.module.name(*name) == "main")
+        })
+    }
+
     /// Whether `main` is the only task that a node can have.
     pub fn has_only_main(&self, node: u8) -> bool {
         let class = self.class(node);

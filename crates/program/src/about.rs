@@ -9,8 +9,8 @@ pub const SUMMARY: Text = Text::new(
 );
 
 pub const NO_PROPERTIES: Text = Text::new(
-    "This program has no @always or @eventually property, so a search can find only run-time errors.",
-    "该程序没有 @always 或 @eventually 性质，搜索只能发现运行时错误。",
+    "This program has no @always or @eventually property, so no search can pass. One can still find run-time errors.",
+    "该程序没有 @always 或 @eventually 性质，搜索不可能通过，只能发现运行时错误。",
 );
 
 /// The last is about `Database`.

@@ -223,6 +223,15 @@ impl Source for Compiled {
         system.observed_warnings(self.lints()).into_iter().map(|it| warnings::of(&system.module, it)).collect()
     }
 
+    fn has_entry_point(&self, values: &Values) -> bool {
+        self.valid_instance(values).system.has_entry_point()
+    }
+
+    fn non_boolean_property(&self, values: &Values) -> Option<Warning> {
+        let system = &self.valid_instance(values).system;
+        Some(warnings::of(&system.module, system.non_boolean_property(self.lints())?))
+    }
+
     fn mutants(&self, values: &Values) -> Vec<Mutant> {
         let arguments = parameters::arguments(&self.declared, values);
         let is_off = |name: &str| {

@@ -77,6 +77,14 @@ pub trait Source {
     fn observed_warnings(&self, _values: &Values) -> Vec<Warning> {
         Vec::new()
     }
+    /// Whether a node of its own has a `main` or an action.
+    fn has_entry_point(&self, _values: &Values) -> bool {
+        true
+    }
+    /// The first property that counts as true because its result is no boolean.
+    fn non_boolean_property(&self, _values: &Values) -> Option<Warning> {
+        None
+    }
     /// One for each safeguard that these parameters leave on.
     fn mutants(&self, _values: &Values) -> Vec<Mutant> {
         Vec::new()

@@ -3,7 +3,7 @@
 use crate::fault_injection::Counterexample;
 use faultline_check::{Property, PropertyKind};
 use faultline_scenario::Scenario;
-use faultline_scenario::program::{NO_ERRORS, Warning, warnings};
+use faultline_scenario::program::{InputError, NO_ERRORS, Warning, warnings};
 use faultline_text::{Text, counted, grouped, say};
 use serde::{Deserialize, Serialize};
 
@@ -152,7 +152,7 @@ impl Row {
         Row::new(property, Verdict::NotChecked, not_checked(why), false)
     }
 
-    pub(crate) fn never_reached(property: &Property) -> Row {
+    fn never_reached(property: &Property) -> Row {
         Row::new(property, Verdict::Violated, Text::new("never reached", "不可达"), true)
     }
 
@@ -202,13 +202,13 @@ impl Verdicts {
         for row in rows.iter_mut() {
             row.doubt(scenario, &warnings);
         }
+        if let Some(error) = InputError::of_run(scenario) {
+            withdraw_all_but_refuted(scenario, &mut rows, &error.problem());
+        }
         let left_out = skipped(scenario, &rows).into_iter().collect();
 
         if scenario.protocol.source().is_some_and(|source| source.warning().is_some()) {
-            let why = Text::new(
-                "the program has no @always or @eventually property",
-                "该程序没有 @always 或 @eventually 性质",
-            );
+            let why = InputError::NoProperty.problem();
             let title = Text::new("The design's guarantees", "设计应满足的性质");
             rows.push(Row::titled(String::new(), title, Verdict::NotChecked, not_checked(&why), false));
         }
@@ -280,6 +280,16 @@ impl Verdicts {
     /// Whether every property was checked as far as planned.
     pub fn is_complete(&self) -> bool {
         self.rows.iter().all(|row| row.is_complete)
+    }
+}
+
+/// Only a run that violates a property says anything about a program with an input error.
+fn withdraw_all_but_refuted(scenario: &Scenario, rows: &mut [Row], why: &Text) {
+    for row in rows {
+        let is_reachability = scenario.property(&row.property).is_ok_and(|it| it.kind == PropertyKind::Sometimes);
+        if row.verdict != Verdict::Violated || is_reachability {
+            row.withdraw(why);
+        }
     }
 }
 

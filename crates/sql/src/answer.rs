@@ -105,6 +105,9 @@ pub struct Finding {
     /// Whether that warning is about the model, and not about the SQL.
     #[serde(default)]
     pub is_in_doubt: bool,
+    /// Whether that warning says that the SQL contradicts itself, so that the verdict is no pass.
+    #[serde(default)]
+    pub is_unchecked: bool,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,

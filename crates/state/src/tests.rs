@@ -188,6 +188,17 @@ fn avoiding_a_fault_is_no_fix() {
 }
 
 #[test]
+fn a_program_that_runs_nothing_gets_no_tick() {
+    let source = "class A(Node):\n    n = 0\n    def mian(self):\n        self.n = 1\na = A()\n@always\ndef ok():\n    return a.n < 2\n";
+    for (source, expected) in
+        [(source.to_owned(), PropertyStatus::Undecided), (source.replace("mian", "main"), PropertyStatus::Holds)]
+    {
+        let opened = page(&format!("1/own?code={}", faultline_scenario::program::code_of(&source).unwrap()));
+        assert_eq!(headline(&opened).asked.standing, expected);
+    }
+}
+
+#[test]
 fn a_fix_may_cost_another_property() {
     assert_eq!(group(&page("1/leader-follower-degraded"), "Never fall back to async"), Purpose::Fix);
 }

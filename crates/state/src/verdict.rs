@@ -2,6 +2,7 @@
 
 use super::{partial_run, words};
 use faultline_check::{PropertyKind, Verdict};
+use faultline_scenario::program::InputError;
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::untriggered::untriggered;
 use faultline_sim::trace::EventIndex;
@@ -43,6 +44,11 @@ fn is_untested(run: &Run, result: &PropertyVerdict) -> bool {
     at_end(result) == PropertyStatus::Holds && untriggered(run).next().is_some()
 }
 
+/// Whether a property may hold only because of a mistake in the program, such as that it runs nothing.
+fn is_vacuous(run: &Run, result: &PropertyVerdict) -> bool {
+    at_end(result) == PropertyStatus::Holds && InputError::of_run(&run.scenario).is_some()
+}
+
 /// The status of a satisfied property, by its kind.
 fn held(result: &PropertyVerdict) -> PropertyStatus {
     if result.property.kind == PropertyKind::Sometimes { PropertyStatus::Seen } else { PropertyStatus::Holds }
@@ -55,6 +61,7 @@ pub fn at(run: &Run, result: &PropertyVerdict, cursor: EventIndex) -> (PropertyS
         Verdict::Violated { at, why } if *at <= cursor => {
             (PropertyStatus::Violated, words::VIOLATED, Some(why.clone()))
         }
+        Verdict::Holds if ended && is_vacuous(run, result) => (PropertyStatus::Undecided, words::NOT_CHECKED, None),
         Verdict::Holds if ended && is_untested(run, result) => (PropertyStatus::Undecided, words::HOLDS_UNTESTED, None),
         Verdict::Holds if ended => (held(result), word(result), None),
         Verdict::NotYet { why } if ended => (PropertyStatus::Open, words::NOT_BY_THE_END, Some(why.clone())),
@@ -70,6 +77,7 @@ pub fn outcome(run: &Run, result: &PropertyVerdict) -> (PropertyStatus, &'static
         PropertyStatus::Holds if partial_run::is_begun(run) => {
             (PropertyStatus::Undecided, const { &words::INCOMPLETE })
         }
+        _ if is_vacuous(run, result) => (PropertyStatus::Undecided, const { &words::INPUT_ERROR }),
         _ if is_untested(run, result) => (PropertyStatus::Undecided, const { &words::INCONCLUSIVE }),
         status => (status, run.verdict_text(result, run.len().saturating_sub(1))),
     }

@@ -122,6 +122,8 @@ words! {
     HOLDS: "holds", "成立";
     HOLDS_UNTESTED: "holds, but a fault never triggered", "成立，但有故障未触发";
     INCONCLUSIVE: "Inconclusive: a fault never triggered", "无法下结论：有故障未触发";
+    NOT_CHECKED: "not checked: the program has an input error", "未检查：程序有输入错误";
+    INPUT_ERROR: "Not checked: the program has an input error", "未检查：程序有输入错误";
     INCOMPLETE: "No verdict yet: the run is incomplete", "尚无结论：运行未完成";
     VIOLATED: "violated", "不成立";
     NOT_BROKEN_YET: "not violated yet", "尚未被违反";

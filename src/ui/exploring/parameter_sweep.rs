@@ -61,7 +61,7 @@ fn cell(app: &AppContext, Cell { link, outcome }: &Cell) -> Html {
         Outcome::Violated(_) => ("violated", "✕ "),
         Outcome::Complete { .. } => ("complete", "○ "),
         Outcome::Verified(_) => ("verified", "✓ "),
-        Outcome::Incomplete { .. } | Outcome::Untriggered(_) => ("incomplete", ""),
+        Outcome::Incomplete { .. } | Outcome::Untriggered(_) | Outcome::NotChecked(_) => ("incomplete", ""),
         Outcome::Pending | Outcome::Refused(_) => return html! { <td class="muted" {title}>{ label }</td> },
     };
     html! {

@@ -4,7 +4,7 @@ use super::find::{Design, Program};
 use super::mark::Expected;
 use super::open::{Findings, Opened, links_in};
 use crate::explore::Options;
-use crate::{BAD_INPUT, FINE, Failure, INCOMPLETE, UNEXPECTED};
+use crate::{Conclusion, FINE, Failure, Requirement};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::program::NO_ERRORS;
 use faultline_search::verdicts::Row;
@@ -19,7 +19,7 @@ pub(super) const BEFORE_LINK: &str = "\nCounterexample: ";
 pub(super) enum Outcome {
     NoViolation,
     FailsAsExpected,
-    /// No violation was found, but the search did not finish, left a property not checked, or lacks a required proof.
+    /// No violation was found, but something was not checked, or the search falls short of what was required.
     Incomplete,
     /// It is marked `fails`, and does not.
     DoesNotFail,
@@ -40,6 +40,7 @@ pub(super) struct Checked {
     /// The file with the line of its block, or the link.
     pub place: String,
     pub title: String,
+    pub conclusion: Conclusion,
     pub outcome: Outcome,
     /// The short form of its verdict, in one line.
     pub summary: String,
@@ -67,15 +68,6 @@ impl Outcome {
             Outcome::Invalid => "invalid",
         }
     }
-
-    pub fn exit_code(self, requires_complete: bool) -> i32 {
-        match self {
-            Outcome::Incomplete if requires_complete => INCOMPLETE,
-            Outcome::NoViolation | Outcome::FailsAsExpected | Outcome::Incomplete => FINE,
-            Outcome::DoesNotFail | Outcome::Violated => UNEXPECTED,
-            Outcome::Invalid => BAD_INPUT,
-        }
-    }
 }
 
 impl Expected {
@@ -98,22 +90,35 @@ impl Expected {
     }
 }
 
-/// The outcome, and a sentence about it.
-fn outcome_of(findings: &Findings, expected: &Expected) -> (Outcome, String) {
-    let Findings { verdicts, brief, .. } = findings;
-    let summary = brief.sentences().fold(brief.result.to_string(), |all, next| format!("{all} {next}"));
-    match (expected.found(verdicts), expected) {
-        (Some(Row { title, .. }), _) => {
-            (Outcome::FailsAsExpected, format!("It fails as expected: “{title}” is violated."))
-        }
-        (None, Expected::Violation(_)) if verdicts.rows.iter().all(|row| row.counterexample.is_none()) => {
-            (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned())
-        }
-        _ if verdicts.has_violation() => (Outcome::Violated, summary),
-        _ if !verdicts.is_complete() => (Outcome::Incomplete, summary),
-        _ if findings.meets_requirement => (Outcome::NoViolation, summary),
-        _ => (Outcome::Incomplete, format!("Not verified. {summary}")),
+/// The conclusion about a block that is marked `fails`, given that of a search which has not found that violation.
+pub(super) fn without_expected_violation(search: Conclusion) -> Conclusion {
+    match search {
+        // The mark is wrong.
+        Conclusion::Done | Conclusion::Unproved | Conclusion::BadInput => Conclusion::BadInput,
+        Conclusion::OutOfBudget | Conclusion::NotChecked => Conclusion::NotChecked,
+        Conclusion::Violated => Conclusion::Violated,
     }
+}
+
+/// The conclusion, the outcome that names it, and a sentence about it.
+fn outcome_of(findings: &Findings, expected: &Expected, requirement: Requirement) -> (Conclusion, Outcome, String) {
+    let Findings { verdicts, brief, .. } = findings;
+    if let Some(Row { title, .. }) = expected.found(verdicts) {
+        return (Conclusion::Done, Outcome::FailsAsExpected, format!("It fails as expected: “{title}” is violated."));
+    }
+
+    let must_fail = matches!(expected, Expected::Violation(_));
+    let conclusion = if must_fail { without_expected_violation(findings.conclusion) } else { findings.conclusion };
+    let summary = brief.sentences().fold(brief.result.to_string(), |all, next| format!("{all} {next}"));
+    let (outcome, summary) = match conclusion {
+        Conclusion::Violated => (Outcome::Violated, summary),
+        Conclusion::BadInput => (Outcome::DoesNotFail, "It is marked `fails`, but no violation was found.".to_owned()),
+        _ if conclusion.exit_code(requirement) == FINE => (Outcome::NoViolation, summary),
+        _ if must_fail => (Outcome::Incomplete, format!("It is marked `fails`. {summary}")),
+        Conclusion::Unproved => (Outcome::Incomplete, format!("Not verified. {summary}")),
+        _ => (Outcome::Incomplete, summary),
+    };
+    (conclusion, outcome, summary)
 }
 
 impl Checked {
@@ -127,8 +132,9 @@ impl Checked {
             file: file.cloned(),
             place: if fence == 0 { name.clone() } else { format!("{name}:{fence}") },
             title: String::new(),
+            conclusion: Conclusion::BadInput,
             outcome: Outcome::Invalid,
-            summary: "It cannot be searched.".to_owned(),
+            summary: "It has an input error.".to_owned(),
             searched: None,
             details: String::new(),
             steps: Vec::new(),
@@ -183,8 +189,8 @@ impl Checked {
             link.insert_str(0, &site);
         }
 
-        (self.outcome, self.summary) = outcome_of(&findings, &program.expected);
-        self.annotate(&findings, program.fence.max(1), options.requirement.requires_complete());
+        (self.conclusion, self.outcome, self.summary) = outcome_of(&findings, &program.expected, options.requirement);
+        self.annotate(&findings, program.fence.max(1));
         self.details = findings.brief.details().to_string();
         self.title = findings.title;
         self.steps = findings.steps;
@@ -194,12 +200,11 @@ impl Checked {
         Ok(())
     }
 
-    fn annotate(&mut self, findings: &Findings, first_line: usize, requires_complete: bool) {
+    fn annotate(&mut self, findings: &Findings, first_line: usize) {
         let Findings { verdicts, lines, shift, .. } = findings;
         let mut add = |is_error, line, message| self.annotations.push(Annotation { is_error, line, message });
         match self.outcome {
-            Outcome::DoesNotFail => add(true, first_line, self.summary.clone()),
-            Outcome::Incomplete => add(requires_complete, first_line, self.summary.clone()),
+            Outcome::DoesNotFail | Outcome::Incomplete => add(true, first_line, self.summary.clone()),
             Outcome::Violated => {
                 for (row, line) in verdicts.rows.iter().zip(lines).filter(|(row, _)| row.verdict == Verdict::Violated) {
                     let title = &row.title;

@@ -11,9 +11,9 @@ mod reports;
 
 use super::explore::Options;
 use super::options::{self, Parsed};
-use super::{FINE, Failure, UNEXPECTED, host};
+use super::{Conclusion, Failure, host};
 use crate::figure::Edits;
-use check::{Checked, Outcome};
+use check::{Checked, Outcome, without_expected_violation};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
 use find::{Design, Found};
@@ -72,7 +72,7 @@ pub(super) fn explore(
     catalogue: Catalogue,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     if !options.is_default_search() {
         return Err(Failure::Input(
             "documents, folders, several designs and reports need the default search; leave out --faults, --at-most, --by and --from".to_owned(),
@@ -84,7 +84,7 @@ pub(super) fn explore(
         if is_github { without_workflow_commands(text) } else { text.to_owned() }
     };
     let Found { designs, skipped, .. } = designs_in(&arguments.texts("scenario"), catalogue)?;
-    let mut results = Results { all: Vec::new(), skipped, requires_complete: options.requirement.requires_complete() };
+    let mut results = Results { all: Vec::new(), skipped, requirement: options.requirement };
     for design in designs {
         let checked = Checked::of(&design, options, arguments.text("base"), catalogue);
         let Checked { place, title, outcome, summary, text, json, .. } = &checked;
@@ -121,7 +121,7 @@ pub(super) fn explore(
     if let Some(file) = arguments.text("junit") {
         host::write(file, results.junit().as_bytes())?;
     }
-    Ok(results.exit_code())
+    Ok(Conclusion::worst(results.all.iter().map(|checked| checked.conclusion)))
 }
 
 /// Prints the link of each block of a document. Only a block that is marked `fails` is searched.
@@ -130,7 +130,7 @@ pub(super) fn links(
     catalogue: Catalogue,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     let mut found = Found::default();
     found.add(document, catalogue);
     let Found { designs, figures: mut programs, .. } =
@@ -151,9 +151,11 @@ pub(super) fn links(
         }
 
         let opened = program.open(catalogue).map_err(|failure| program.located(failure))?;
-        let link = match program.expected {
-            Expected::NoViolation => Some(opened.link()),
-            Expected::Violation(_) => opened.counterexample(&program.expected, catalogue)?,
+        let (link, conclusion) = match program.expected {
+            Expected::NoViolation => (Some(opened.link()), Conclusion::Done),
+            Expected::Violation(_) => {
+                opened.counterexample(&program.expected, catalogue).map_err(|failure| program.located(failure))?
+            }
         };
         let Some(link) = link else {
             writeln!(
@@ -161,7 +163,7 @@ pub(super) fn links(
                 "{}:{}: the block is marked `fails`, but no such counterexample was found",
                 program.file, program.fence
             )?;
-            return Ok(UNEXPECTED);
+            return Ok(without_expected_violation(conclusion));
         };
 
         match Edits::in_program(&program.file, program.fence, &program.source)?
@@ -171,5 +173,5 @@ pub(super) fn links(
             None => writeln!(out, "{link}")?,
         }
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

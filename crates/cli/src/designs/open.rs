@@ -7,12 +7,12 @@ use super::find::Program;
 use super::mark::{Expected, Syntax};
 use crate::default_search::{Searched, default_request, request};
 use crate::explore::Options;
-use crate::program::diagnostic;
-use crate::{Failure, open_searchable, sql, steps};
+use crate::program::{diagnostic, explained};
+use crate::{Conclusion, Failure, open_searchable, sql, steps};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, code_of, link_of_source, marks, unmodelled};
+use faultline_scenario::program::{Error, InputError, code_of, link_of_source, marks};
 use faultline_search::Verdicts;
 use faultline_search::brief::Brief;
 use faultline_search::verdicts::Row;
@@ -35,6 +35,8 @@ pub(super) struct Compiled {
     shift: usize,
     /// The `code` of the link, and that of the program alone. The digests of both are the same.
     codes: Option<[&'static str; 2]>,
+    /// `None` for a link.
+    file: Option<String>,
 }
 
 /// The result of a search.
@@ -42,7 +44,7 @@ pub(super) struct Findings {
     pub title: String,
     pub brief: Brief,
     pub verdicts: Verdicts,
-    pub meets_requirement: bool,
+    pub conclusion: Conclusion,
     /// For each row, the line of the file to annotate.
     pub lines: Vec<Option<usize>>,
     /// What is still to be added to the lines of warnings.
@@ -85,7 +87,7 @@ impl Program {
         let padded = code(&("\n".repeat(padding) + &self.source))?;
         let link = Link::read(&link_of_source(&self.source, padded, &self.query), catalogue)
             .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))?;
-        Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]) })
+        Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]), file: Some(self.file.clone()) })
     }
 }
 
@@ -94,7 +96,12 @@ impl Opened {
         if sql::is_named(link) {
             return Opened::of_sql(sql::Design::open(link)?);
         }
-        Ok(Opened::Scenario(Box::new(Compiled { link: open_searchable(catalogue, link)?, shift: 0, codes: None })))
+        Ok(Opened::Scenario(Box::new(Compiled {
+            link: open_searchable(catalogue, link)?,
+            shift: 0,
+            codes: None,
+            file: None,
+        })))
     }
 
     fn of_sql(design: sql::Design) -> Result<Opened, Failure> {
@@ -120,19 +127,26 @@ impl Opened {
         spelled.map(String::as_str).or(expected.property())
     }
 
-    /// The link of the expected counterexample, if a search with the default options finds it.
-    pub fn counterexample(&self, expected: &Expected, catalogue: Catalogue) -> Result<Option<String>, Failure> {
+    /// The link of the expected counterexample, if a search with the default options finds it, and that search's conclusion.
+    pub fn counterexample(
+        &self,
+        expected: &Expected,
+        catalogue: Catalogue,
+    ) -> Result<(Option<String>, Conclusion), Failure> {
         let property = self.property(expected);
-        let verdicts = match self {
+        let (verdicts, conclusion) = match self {
             Opened::Scenario(compiled) => {
-                compiled.verdicts(&Searched::of(&default_request(&compiled.link, property.as_slice())?, catalogue)?)
+                let searched = Searched::of(&default_request(&compiled.link, property.as_slice())?, catalogue)?;
+                (compiled.verdicts(&searched), searched.conclusion()?)
             }
             Opened::Sql { design, .. } => {
                 let design = design.clone().with_properties(property.as_slice());
-                sql::Searched::of(&design, sql::one_level(None), &mut |_| None)?.verdicts
+                let searched = sql::Searched::of(&design, sql::one_level(None))?;
+                let conclusion = searched.conclusion();
+                (searched.verdicts, conclusion)
             }
         };
-        Ok(expected.found(&verdicts).and_then(|row| Some(row.counterexample.clone()?.link)))
+        Ok((expected.found(&verdicts).and_then(|row| Some(row.counterexample.clone()?.link)), conclusion))
     }
 
     pub fn search(&self, expected: &Expected, options: &Options, catalogue: Catalogue) -> Result<Findings, Failure> {
@@ -145,7 +159,7 @@ impl Opened {
 }
 
 fn search_sql(design: &sql::Design, options: &Options) -> Result<Findings, Failure> {
-    let searched = sql::Searched::of(design, sql::budget(options.steps), &mut |_| None)?;
+    let searched = sql::Searched::of(design, sql::budget(options.steps))?;
     let mut text = Vec::new();
     searched.write(options.is_verbose, &mut text)?;
 
@@ -153,7 +167,7 @@ fn search_sql(design: &sql::Design, options: &Options) -> Result<Findings, Failu
         title: searched.title(),
         brief: searched.brief(),
         verdicts: searched.verdicts.clone(),
-        meets_requirement: searched.meets(options.requirement),
+        conclusion: searched.conclusion(),
         lines: searched.lines(),
         shift: 0,
         steps: (1..).zip(searched.steps()).map(|(number, step)| (Some(number), step.to_string())).collect(),
@@ -166,9 +180,8 @@ impl Compiled {
     fn search(&self, properties: &[&str], options: &Options, catalogue: Catalogue) -> Result<Findings, Failure> {
         let searched = Searched::of(&request(&self.link, properties, options)?, catalogue)?;
         let verdicts = &searched.report.verdicts;
-        if let Some(error) = unmodelled(&self.link.scenario).filter(|_| !verdicts.has_violation()) {
-            let line = self.shift + usize::from(error.line);
-            return Err(Failure::Lines(vec![(line, format!("line {line}: {}", error.message))]));
+        if let Some(error) = InputError::of_search(&self.link.scenario).filter(|_| !verdicts.has_violation()) {
+            return Err(self.refusal(&error, verdicts));
         }
 
         let mut text = Vec::new();
@@ -183,7 +196,7 @@ impl Compiled {
             title: self.link.scenario.protocol.name().to_string(),
             brief: searched.report.brief.clone(),
             verdicts: self.verdicts(&searched),
-            meets_requirement: options.requirement.is_met(verdicts, &self.link.scenario),
+            conclusion: searched.conclusion()?,
             lines: verdicts.rows.iter().map(|row| self.line_of(row)).collect(),
             shift: self.shift,
             steps: run
@@ -195,6 +208,23 @@ impl Compiled {
             json: serde_json::from_str(&self.unpadded(&searched.to_json().to_string()))
                 .expect("only a code has changed"),
         })
+    }
+
+    /// A warning often has the line of a mistake that is about the whole program, such as a misspelled `main`.
+    fn refusal(&self, error: &InputError, verdicts: &Verdicts) -> Failure {
+        let (line, message) = match (error.line(), verdicts.warnings.first()) {
+            (Some(line), _) => (line, error.advice().to_string()),
+            (None, Some(warning)) => (warning.line, format!("{}. {}", error.problem(), warning.message)),
+            (None, None) => return Failure::Input(explained(error)),
+        };
+        let line = self.shift + usize::from(line);
+        Failure::Lines(vec![(
+            line,
+            match &self.file {
+                Some(file) => format!("{file}:{line}: {message}"),
+                None => format!("line {line}: {message}"),
+            },
+        )])
     }
 
     fn verdicts(&self, searched: &Searched) -> Verdicts {

@@ -2,7 +2,7 @@
 
 use super::check::{Checked, Outcome};
 use super::find::{Reason, Skipped};
-use crate::FINE;
+use crate::{Conclusion, FINE, Requirement};
 use faultline_search::Verdict;
 use faultline_search::markdown::step_list;
 use faultline_search::verdicts::{BEYOND, NOT_CHECKED, Row};
@@ -13,20 +13,12 @@ use maud::{PreEscaped, html};
 pub(super) struct Results {
     pub all: Vec<Checked>,
     pub skipped: Vec<Skipped>,
-    pub requires_complete: bool,
+    pub requirement: Requirement,
 }
 
 impl Results {
     fn is_failure(&self, checked: &Checked) -> bool {
-        checked.outcome.exit_code(self.requires_complete) != FINE
-    }
-
-    pub fn exit_code(&self) -> i32 {
-        self.all
-            .iter()
-            .map(|checked| checked.outcome)
-            .max()
-            .map_or(FINE, |worst| worst.exit_code(self.requires_complete))
+        checked.conclusion.exit_code(self.requirement) != FINE
     }
 
     /// "3 designs: 2 without a violation, 1 violated. Not checked: 1 quoted example".
@@ -167,10 +159,11 @@ fn markdown_link(name: &str, link: &str) -> String {
 }
 
 fn markdown_section(
-    Checked { place, title, outcome, summary, searched, details, steps, text, .. }: &Checked,
+    Checked { place, title, conclusion, outcome, summary, searched, details, steps, text, .. }: &Checked,
 ) -> String {
     let sign = match outcome {
-        Outcome::NoViolation | Outcome::FailsAsExpected => "✓",
+        Outcome::NoViolation if *conclusion != Conclusion::Done => Verdict::NoViolationFound.sign(),
+        Outcome::NoViolation | Outcome::FailsAsExpected => Verdict::Verified.sign(),
         Outcome::Incomplete => Verdict::NotChecked.sign(),
         Outcome::DoesNotFail | Outcome::Violated | Outcome::Invalid => Verdict::Violated.sign(),
     };
@@ -237,7 +230,7 @@ mod tests {
     #[test]
     fn a_long_summary_leaves_out_whole_results_and_counts_them() {
         let skipped = (0..10).map(|_| Skipped { reason: Reason::Example, message: "Z".repeat(1000) }).collect();
-        let summary = Results { all: Vec::new(), skipped, requires_complete: false }.markdown(3500);
+        let summary = Results { all: Vec::new(), skipped, requirement: Requirement::Nothing }.markdown(3500);
         assert!(summary.len() <= 3500 && summary.contains("leaves out 7 results"), "{summary}");
         assert_eq!(summary.matches('Z').count(), 3000);
     }

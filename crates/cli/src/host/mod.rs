@@ -1,4 +1,4 @@
-//! The files that commands read and write: through the operating system, or through Node.js in the npm package.
+//! The files and the terminal of a command: through the operating system, or through Node.js in the npm package.
 
 #[cfg_attr(target_family = "wasm", path = "node.rs")]
 #[cfg_attr(not(target_family = "wasm"), path = "native.rs")]
@@ -7,7 +7,7 @@ mod system;
 use super::Failure;
 use std::path::Path;
 
-pub(super) use system::{HAS_THREADS, read};
+pub(super) use system::{HAS_THREADS, has_terminal, read, write_to_terminal};
 
 /// A file or a folder in a folder.
 pub(super) struct Entry {

@@ -1,7 +1,7 @@
-//! The operating system's files.
+//! The operating system's files and terminal.
 
 use std::fs::{self, File};
-use std::io::{self, Read};
+use std::io::{self, IsTerminal, Read, Write};
 use std::path::Path;
 
 pub const HAS_THREADS: bool = true;
@@ -27,4 +27,14 @@ pub fn entries(folder: &str) -> io::Result<Vec<(String, bool)>> {
     let described =
         |entry: fs::DirEntry| Ok((entry.file_name().to_string_lossy().into_owned(), entry.file_type()?.is_dir()));
     fs::read_dir(folder)?.map(|entry| described(entry?)).collect()
+}
+
+/// Whether standard error is a terminal.
+pub fn has_terminal() -> bool {
+    io::stderr().is_terminal()
+}
+
+pub fn write_to_terminal(text: &str) {
+    // A terminal that has gone must not end the command.
+    let _ = io::stderr().write_all(text.as_bytes());
 }

@@ -1,4 +1,4 @@
-//! The files of Node.js. `npm/lib/host.js` throws its errors as strings.
+//! The files and the terminal of Node.js. `npm/lib/host.js` throws its errors as strings.
 
 use std::io;
 use wasm_bindgen::JsValue;
@@ -19,10 +19,15 @@ mod script {
         /// The name of a folder ends in a slash.
         #[wasm_bindgen(catch)]
         pub fn entries(folder: &str) -> Result<Vec<String>, JsValue>;
+        /// Whether standard error is a terminal.
+        #[wasm_bindgen(js_name = hasTerminal)]
+        pub fn has_terminal() -> bool;
+        #[wasm_bindgen(catch, js_name = writeToTerminal)]
+        pub fn write_to_terminal(text: &str) -> Result<(), JsValue>;
     }
 }
 
-pub use script::is_folder;
+pub use script::{has_terminal, is_folder};
 
 fn error(thrown: JsValue) -> io::Error {
     io::Error::other(thrown.as_string().unwrap_or_default())
@@ -41,4 +46,9 @@ pub fn write(path: &str, bytes: &[u8]) -> io::Result<()> {
 pub fn entries(folder: &str) -> io::Result<Vec<(String, bool)>> {
     let described = |name: String| (name.trim_end_matches('/').to_owned(), name.ends_with('/'));
     Ok(script::entries(folder).map_err(error)?.into_iter().map(described).collect())
+}
+
+pub fn write_to_terminal(text: &str) {
+    // A terminal that has gone must not end the command.
+    let _ = script::write_to_terminal(text);
 }

@@ -4,7 +4,7 @@ mod execute;
 mod format;
 mod serial;
 
-use super::{FINE, Failure, help, input};
+use super::{Conclusion, Failure, help, input};
 use clap::{Arg, Command};
 use execute::Checked;
 use format::Schedule;
@@ -20,7 +20,7 @@ pub(super) fn command() -> Command {
         ))
 }
 
-pub(super) fn schedule(file: &str, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn schedule(file: &str, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let text = input::read(file).map_err(Failure::Input)?;
     let name = input::display_name(file);
     let mut schedules = Vec::new();
@@ -54,5 +54,5 @@ pub(super) fn schedule(file: &str, out: &mut dyn Write) -> Result<i32, Failure> 
         serde_json::to_writer(&mut *out, &schedule).map_err(std::io::Error::from)?;
         writeln!(out)?;
     }
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }

@@ -46,6 +46,7 @@ pub(super) fn checked(searched: &Searched, limit: End) -> Value {
             "kind": PropertyKind::Always.word(),
             "title": row.title.en,
             "verdict": match finding.verdict {
+                _ if finding.is_unchecked => "not-judged",
                 Verdict::Violated => "violated",
                 Verdict::Verified => "holds",
                 Verdict::NoViolationFound => "not-judged",

@@ -2,18 +2,18 @@
 
 mod design;
 mod json;
-mod progress;
 mod search;
 mod sweep;
 mod text;
 
-use crate::check_program::{BUDGET_FACTOR, LONGER, MEMORY_BYTES_DEFAULT};
 use crate::explore::Options;
 use crate::export::{self, Format};
 use crate::options::Parsed;
+use crate::progress::Progress;
 use crate::search_report::Bounds;
+use crate::timed_check::{BUDGET_FACTOR, LONGER, MEMORY_BYTES_DEFAULT};
 use crate::verdicts::Printing;
-use crate::{FINE, Failure, counterexample, search_exit_code};
+use crate::{Conclusion, Failure, counterexample};
 use clap::ArgMatches;
 use clap::parser::ValueSource;
 use faultline_check::search::End;
@@ -24,7 +24,6 @@ use faultline_sql::answer::Run;
 use faultline_sql::{Answer, Budget, Link, Verdict};
 use faultline_text::Language;
 use std::io::Write;
-use web_time::Instant;
 
 pub(super) use design::{Design, Origin};
 pub(super) use search::{Searched, budget, one_level};
@@ -68,10 +67,10 @@ pub(super) fn explore(
     arguments: &ArgMatches,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<i32, Failure> {
+) -> Result<Conclusion, Failure> {
     refuse_options(&["faults", "at-most", "from", "by"], arguments)?;
     let design = open(arguments)?.with_properties(&options.properties);
-    let searched = progress::shown(|watch| Searched::of(&design, budget(options.steps), watch))?;
+    let searched = Searched::of(&design, budget(options.steps))?;
 
     if options.json {
         writeln!(out, "{}", searched.to_json())?;
@@ -82,10 +81,10 @@ pub(super) fn explore(
     if searched.verdicts.has_violation() {
         counterexample::suggest_search(options, out, err)?;
     }
-    Ok(searched.exit_code(options.requirement))
+    Ok(searched.conclusion())
 }
 
-pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     refuse_options(&["faults", "timers", "partial-order", "symmetry", "exact", "depth"], arguments)?;
     let mut design = open(arguments)?.with_properties(&arguments.texts("property"));
     for setting in arguments.texts("set") {
@@ -97,17 +96,17 @@ pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
     let states_default = u64::from(Budget::COMMAND_LINE.states) * BUDGET_FACTOR;
     let states = arguments.number("states").unwrap_or(states_default);
     let mut budget = one_level(Some(states));
-    budget.memory_bytes =
-        arguments.number("memory-mb").map_or(MEMORY_BYTES_DEFAULT, |_| bounds.options.memory_bytes_max);
+    budget.memory_bytes = bounds.memory_bytes_max.unwrap_or(MEMORY_BYTES_DEFAULT);
 
-    let start = Instant::now();
-    let is_late = || start.elapsed() >= bounds.time_max;
-    let searched = progress::shown(|show| {
-        Searched::of(&design, budget, &mut |progress| show(progress).or(is_late().then_some(End::Time)))
+    let progress = Progress::start();
+    let searched = Searched::watched(&design, budget, &mut |status| {
+        progress.show_states(status.distinct);
+        bounds.is_out_of_time().then_some(End::Time)
     })?;
+    drop(progress);
     let limit = match searched.answer.is_out_of_memory {
         true => End::Memory,
-        false if is_late() => End::Time,
+        false if bounds.is_out_of_time() => End::Time,
         false => End::States,
     };
 
@@ -117,10 +116,10 @@ pub(super) fn check(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         writeln!(out, "{}", searched.title())?;
         text::write_search(&searched, Printing { is_verbose: arguments.get_flag("verbose"), longer: LONGER }, out)?;
     }
-    Ok(searched.exit_code(bounds.requirement))
+    Ok(searched.conclusion())
 }
 
-pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let design = open(arguments)?;
     let answer = design.replay()?;
 
@@ -129,25 +128,25 @@ pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Fa
     } else {
         text::write_replay(&design, &answer, out)?;
     }
-    Ok(search_exit_code(answer.verdict() == Verdict::Violated, false))
+    Ok(if answer.verdict() == Verdict::Violated { Conclusion::Violated } else { Conclusion::Done })
 }
 
-pub(super) fn link(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn link(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let design = open(arguments)?;
     // A link must not open on an error.
     design.replay()?;
     writeln!(out, "{design}")?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// It need not parse: the reader may want to fix it.
-pub(super) fn source(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn source(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     out.write_all(open(arguments)?.link.source.as_bytes())?;
-    Ok(FINE)
+    Ok(Conclusion::Done)
 }
 
 /// Exports what the page shows for the link: the run of its `order`, or else the result of a search.
-pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn Write) -> Result<i32, Failure> {
+pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn Write) -> Result<Conclusion, Failure> {
     let format = *arguments.value::<Format>("as");
     if !matches!(format, Format::Png | Format::Text(Form::Picture | Form::Sql | Form::Json)) {
         return Err(Failure::Input("SQL has no export in this format; use --as svg, png, sql or json".into()));
@@ -158,16 +157,23 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
     }
 
     let mut design = open(arguments)?;
+    let mut conclusion = Conclusion::Done;
     let answer = if arguments.get_flag("search") {
         let narrowed = design.with_properties(&arguments.texts("property"));
-        let searched = progress::shown(|watch| Searched::of(&narrowed, budget(arguments.number("steps")), watch))?;
+        let searched = Searched::of(&narrowed, budget(arguments.number("steps")))?;
+        conclusion = searched.conclusion();
         if !searched.verdicts.has_violation() {
-            return counterexample::report_none(&searched.brief(), err);
+            counterexample::report_none(&searched.brief(), err)?;
+            return Ok(conclusion);
         }
         design = searched.design;
         searched.answer
     } else {
-        design.answer(&design.link.options, budget(None), &mut |_| None)?
+        let progress = Progress::start();
+        design.answer(&design.link.options, budget(None), &mut |status| {
+            progress.show_states(status.distinct);
+            None
+        })?
     };
 
     let (address, frame) = export::address_and_frame(&design.to_string(), true, arguments, err)?;
@@ -183,7 +189,7 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         _ => figure()?.into_bytes(),
     };
     out.write_all(&file)?;
-    Ok(FINE)
+    Ok(conclusion)
 }
 
 fn figure(design: &Design, answer: &Answer, address: &str, source: Option<&Source>) -> Result<String, Failure> {

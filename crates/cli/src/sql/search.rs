@@ -3,8 +3,9 @@
 use super::design::Design;
 use super::{json, shown_run, text};
 use crate::memory::Memory;
-use crate::verdicts::{Printing, Requirement};
-use crate::{Failure, search_exit_code};
+use crate::progress::Progress;
+use crate::verdicts::Printing;
+use crate::{Conclusion, Failure};
 use faultline_check::search::Watch;
 use faultline_scenario::program::Warning;
 use faultline_search::brief::{Brief, NextStep};
@@ -49,7 +50,15 @@ pub(crate) fn one_level(states: Option<u64>) -> Budget {
 }
 
 impl Searched {
-    pub fn of(design: &Design, budget: Budget, watch: &mut Watch) -> Result<Searched, Failure> {
+    pub fn of(design: &Design, budget: Budget) -> Result<Searched, Failure> {
+        let progress = Progress::start();
+        Searched::watched(design, budget, &mut |status| {
+            progress.show_states(status.distinct);
+            None
+        })
+    }
+
+    pub fn watched(design: &Design, budget: Budget, watch: &mut Watch) -> Result<Searched, Failure> {
         // A link that is copied from the page has the order of one run, which is not meant to limit the search.
         let mut design = design.clone();
         design.link.options.order = None;
@@ -72,7 +81,11 @@ impl Searched {
         let answer = &self.answer;
         let headline = answer.headline();
         let is_doubtful = headline.is_some_and(|it| it.has_warning && it.verdict == sql::Verdict::Verified);
-        let verdict = if is_doubtful { Verdict::NoViolationFound } else { verdict(answer.verdict()) };
+        let verdict = match headline {
+            Some(finding) if finding.is_unchecked => Verdict::NotChecked,
+            _ if is_doubtful => Verdict::NoViolationFound,
+            _ => verdict(answer.verdict()),
+        };
         let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
 
         let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
@@ -83,22 +96,23 @@ impl Searched {
         brief.scope.push(answer.scope.clone());
         brief.scope.extend(self.verdicts.left_out_sentences().take(1));
         let next = if answer.is_out_of_memory { NextStep::Change(SMALLER_WORKLOAD) } else { NextStep::SearchLonger };
-        brief.next = (!self.verdicts.is_complete()).then_some(next);
+        brief.next = answer.findings.iter().any(|it| it.verdict == sql::Verdict::NoViolationFound).then_some(next);
         brief.omitted = answer.details();
         brief
     }
 
-    pub fn meets(&self, requirement: Requirement) -> bool {
-        match requirement {
-            Requirement::Nothing => true,
-            Requirement::Complete => self.verdicts.is_complete(),
+    /// The search is exhaustive, so one that is incomplete has stopped at a limit.
+    pub fn conclusion(&self) -> Conclusion {
+        if self.verdicts.has_violation() {
+            Conclusion::Violated
+        } else if !self.verdicts.is_complete() {
+            Conclusion::NotChecked
+        } else if self.answer.findings.iter().any(|it| it.has_warning) {
             // A warning says that a violation may be hidden.
-            Requirement::Proof => self.verdicts.is_complete() && !self.answer.findings.iter().any(|it| it.has_warning),
+            Conclusion::Unproved
+        } else {
+            Conclusion::Done
         }
-    }
-
-    pub fn exit_code(&self, requirement: Requirement) -> i32 {
-        search_exit_code(self.verdicts.has_violation(), !self.meets(requirement))
     }
 
     /// For each row, the line in the file of its counterexample's decisive statement.
@@ -167,6 +181,7 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     let states = counted(answer.states, "state");
     let number = grouped(answer.states);
     let detail = match finding.verdict {
+        _ if finding.is_unchecked => Text::new("not checked: the SQL has a warning", "未检查：SQL 有警告"),
         sql::Verdict::Verified if finding.has_warning => {
             say!("verified, with a warning: {states}", "已验证，但有警告：{number} 个状态")
         }
@@ -189,13 +204,14 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     Row {
         property: id.clone(),
         title: say!("{id}", "{id}"),
-        verdict: verdict(finding.verdict),
+        verdict: if finding.is_unchecked { Verdict::NotChecked } else { verdict(finding.verdict) },
         detail,
         counterexample: finding.counterexample.as_ref().map(counterexample),
         threshold: None,
-        verified_faults: (finding.verdict == sql::Verdict::Verified).then_some(design.link.options.faults as u8),
+        verified_faults: (finding.verdict == sql::Verdict::Verified && !finding.is_unchecked)
+            .then_some(design.link.options.faults as u8),
         any_faults: false,
         exceptions: Text::NONE,
-        is_complete: finding.verdict != sql::Verdict::NoViolationFound,
+        is_complete: finding.verdict != sql::Verdict::NoViolationFound && !finding.is_unchecked,
     }
 }

@@ -3,16 +3,17 @@
 use super::design::Design;
 use super::search::{Searched, one_level};
 use crate::options::Parsed;
-use crate::verdicts::Requirement;
-use crate::{FINE, Failure, INCOMPLETE};
+use crate::progress::Progress;
+use crate::{Conclusion, Failure};
 use clap::ArgMatches;
+use faultline_search::Verdict;
 use faultline_search::default_search::ExplainedCounterexample;
 use faultline_search::sweep::{Axis, Cell, Grid, Outcome, VALUES_MAX};
 use faultline_sql::{Answer, Engine, engine_word, level_word, levels};
 use faultline_text::{Text, say};
 use std::io::Write;
 
-pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, Failure> {
+pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let mut design = super::open(arguments)?.with_properties(arguments.text("property").as_slice());
     design.link.options.order = None;
     let answer = design.replay()?;
@@ -28,7 +29,15 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
     }
 
     let budget = one_level(arguments.number("steps"));
-    let searches: Vec<_> = points.iter().map(|point| Searched::of(point, budget, &mut |_| None)).collect();
+    let progress = Progress::start();
+    let mut searches = Vec::new();
+    for (done, point) in (0..).zip(&points) {
+        searches.push(Searched::watched(point, budget, &mut |_| {
+            progress.show_part("Sweeping", done, points.len() as u64, "cell");
+            None
+        }));
+    }
+    drop(progress);
 
     let properties: Vec<&str> = answer.findings.iter().map(|finding| finding.property.as_str()).collect();
     let labelled =
@@ -42,13 +51,11 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<i32, 
         cells: points.iter().zip(&searches).map(|(point, search)| cell(point, search)).collect(),
     };
 
-    let requirement = Requirement::read(arguments);
+    crate::sweep::report(&grid, &axes, arguments, out)?;
     // SQL that the model refuses for one engine may still run on it, so that cell is not checked.
-    let is_met = searches.iter().all(|search| search.as_ref().is_ok_and(|it| it.meets(requirement)));
-    match crate::sweep::report(&grid, &axes, arguments, out)? {
-        FINE if !is_met && requirement.requires_complete() => Ok(INCOMPLETE),
-        code => Ok(code),
-    }
+    Ok(Conclusion::worst(
+        searches.iter().map(|search| search.as_ref().map_or(Conclusion::NotChecked, Searched::conclusion)),
+    ))
 }
 
 fn axes(given: &[&str], answer: &Answer) -> Result<Vec<Axis>, Failure> {
@@ -101,6 +108,7 @@ fn outcome(Searched { answer, verdicts, .. }: &Searched) -> Outcome {
     }
     match answer.headline().and_then(|finding| verdicts.row(&finding.property)) {
         Some(row) if verdicts.is_complete() => Outcome::Verified(row.detail.clone()),
+        Some(row) if row.verdict == Verdict::NotChecked => Outcome::NotChecked(row.detail.clone()),
         // Each state ends a different partial run.
         _ => Outcome::Incomplete { runs: answer.states },
     }

@@ -6,7 +6,7 @@ use super::*;
 fn explore_links_to_a_counterexample() {
     let (code, out, err) =
         cli_with_catalogue(&["explore", "3pc", "--property", "agreement,irrevocable", "--faults=crash:c=1", "--json"]);
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert_eq!((code, err.as_str()), (VIOLATED, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!((&report["standing"], &report["covered_at_most"]), (&"covered".into(), &1.into()));
     for number in ["runs", "candidates", "steps", "states", "seconds", "runs_per_second"] {
@@ -18,7 +18,7 @@ fn explore_links_to_a_counterexample() {
     let result: Vec<Value> = lines(&run).into_iter().filter(|line| line["property"] == "agreement").collect();
     assert_eq!((&result[0]["verdict"], &result[0]["at_event"]), (&"violated".into(), &agreement["at_event"]));
     let (code, out, _) = cli_with_catalogue(&["explore", "3pc", "--faults", "crash:c=1"]);
-    assert_eq!(code, UNEXPECTED);
+    assert_eq!(code, VIOLATED);
     assert!(out.contains("violated      agreement\n    + crash=c@after:pre-commit.1:p1\n"), "{out}");
 }
 
@@ -26,10 +26,10 @@ fn explore_links_to_a_counterexample() {
 fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
     let limited = |steps| {
         let faults = "crash:c=1,drop=2";
-        cli_with_catalogue(&["explore", "3pc", "--faults", faults, "--steps", steps, "--require-complete"])
+        cli_with_catalogue(&["explore", "3pc", "--faults", faults, "--steps", steps])
     };
     let (code, out, err) = limited("5000");
-    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
+    assert!(code == VIOLATED && is_hint(&err), "{code}: {err}");
     assert!(out.contains("violated      agreement\n") && out.contains("\n○ Validity: "), "{out}");
     assert!(out.contains("Incomplete: ") && out.contains("all runs with at most "), "{out}");
     assert_eq!(limited("1").0, INCOMPLETE);
@@ -39,7 +39,7 @@ fn explore_stops_at_its_step_limit_with_the_counterexamples_so_far() {
 fn explore_reports_its_coverage() {
     let (code, out, err) = cli_with_catalogue(&["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1"]);
     // The chosen crash is inside the assumptions, and without a restart it blocks the databases.
-    assert!(code == UNEXPECTED && is_hint(&err), "{code}: {err}");
+    assert!(code == VIOLATED && is_hint(&err), "{code}: {err}");
     assert!(out.contains("violated      nobody-stays-in-doubt\n"), "{out}");
 
     let safety = ["explore", "1/2pc?until=5s", "--faults", "crash", "--at-most", "1", "--property", "agreement"];
@@ -61,15 +61,15 @@ fn a_bare_explore_searches_the_whole_run_and_keeps_the_keys_of_the_exhaustive_se
     };
     let (code, default) = report(&[]);
     let (_, exhaustive) = report(&["--faults", "partition=1"]);
-    assert_eq!((code, &default["properties"][0]["verdict"]), (UNEXPECTED, &"violated".into()));
+    assert_eq!((code, &default["properties"][0]["verdict"]), (VIOLATED, &"violated".into()));
     assert!(exhaustive.as_object().unwrap().keys().all(|key| default.get(key).is_some()), "{default}");
 }
 
 #[test]
-fn an_incomplete_explore_exits_with_3_on_request() {
+fn a_sampled_search_without_a_violation_passes_as_no_proof_unless_its_plan_is_required() {
     let limited = ["explore", "2pc", "--property", "agreement", "--steps", "1000"];
     let (code, out, _) = cli_with_catalogue(&limited);
-    assert_eq!((code, out.starts_with("○ Incomplete")), (FINE, true), "{out}");
+    assert_eq!((code, out.starts_with("○ Incomplete") && out.contains("not a proof")), (FINE, true), "{out}");
     assert_eq!(cli_with_catalogue(&[&limited[..], &["--require-complete"]].concat()).0, INCOMPLETE);
 }
 
@@ -80,8 +80,8 @@ fn sweep_gives_a_verdict_and_a_link_for_each_cell() {
     let (code, out, err) = cli_with_catalogue(&sweep);
     let report: Value = serde_json::from_str(&out).unwrap_or_else(|_| panic!("{err}"));
     let [short, long] = &report["cells"].as_array().unwrap()[..] else { panic!("{out}") };
-    assert_eq!((code, &short["verdict"], long["verdict"] == "violated"), (UNEXPECTED, &"violated".into(), false));
-    assert_eq!(cli_with_catalogue(&["run", short["link"].as_str().unwrap()]).0, UNEXPECTED);
+    assert_eq!((code, &short["verdict"], long["verdict"] == "violated"), (VIOLATED, &"violated".into(), false));
+    assert_eq!(cli_with_catalogue(&["run", short["link"].as_str().unwrap()]).0, VIOLATED);
     let (code, _, err) = cli_with_catalogue(&["sweep", "redis-lock", "--vary", "leese"]);
     assert_eq!((code, err.contains("leese")), (BAD_INPUT, true), "{err}");
 }
@@ -121,7 +121,7 @@ fn explore_walks_by_exchanges() {
         "--json",
     ];
     let (code, out, err) = cli_with_catalogue(&walk);
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert_eq!((code, err.as_str()), (VIOLATED, ""));
     let report: Value = serde_json::from_str(&out).unwrap();
     let (_, run, _) = cli_with_catalogue(&["run", report["properties"][0]["link"].as_str().unwrap()]);
     assert!(run.contains("violated  one-leader"), "{run}");
@@ -142,7 +142,7 @@ fn explore_walks_by_exchanges() {
 fn sample_reports_costs_and_violations() {
     let link = "1/2pc?latency-model=long-tailed&refuse=p2&mistake=reopen-after-abort&until=5s";
     let (code, out, err) = cli_with_catalogue(&["sample", link, "--seeds", "150", "--json"]);
-    assert_eq!((code, err.as_str()), (UNEXPECTED, ""));
+    assert_eq!((code, err.as_str()), (VIOLATED, ""));
     let sweep: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(sweep["seeds"], 150);
     let costs = sweep["costs"].as_array().unwrap();

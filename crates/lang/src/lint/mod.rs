@@ -15,6 +15,8 @@ use faultline_text::Text;
 /// What the source alone shows. Runs show more: see [`System::observed_warnings`](crate::System::observed_warnings).
 pub struct Lints {
     pub warnings: Vec<Error>,
+    /// The first of them about a property whose result is no boolean.
+    pub(crate) non_boolean_result: Option<Error>,
     /// The names of the properties that only say that some fields keep their initial values.
     pub(crate) flag_properties: Vec<String>,
 }
@@ -29,13 +31,15 @@ impl Lints {
         remove_views(&mut block, &module);
 
         let mut warnings = Vec::new();
-        properties::check(&block, &mut warnings);
+        properties::check_results(&block, &mut warnings);
+        let non_boolean_result = warnings.first().cloned();
+        properties::check_loops(&block, &mut warnings);
         statements::check(&block, &mut warnings);
         redis::check(&block, &mut warnings);
         warnings.append(&mut unused);
         literals::check(&block, &mut warnings);
 
-        Lints { warnings: in_order(warnings), flag_properties: properties::flags(&block) }
+        Lints { warnings: in_order(warnings), non_boolean_result, flag_properties: properties::flags(&block) }
     }
 }
 

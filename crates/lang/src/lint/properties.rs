@@ -24,10 +24,11 @@ pub fn truthy_part(condition: &Expression) -> Option<&Expression> {
     }
 }
 
-pub fn check(program: &Block, warnings: &mut Vec<Error>) {
+/// Results that are no booleans.
+pub fn check_results(program: &Block, warnings: &mut Vec<Error>) {
     for statement in all(program).flat_map(|property| statements(&property.body)) {
-        match &statement.kind {
-            StatementKind::Return(Some(result)) => match truthy_part(result).map(|part| (&part.form, part.at)) {
+        if let StatementKind::Return(Some(result)) = &statement.kind {
+            match truthy_part(result).map(|part| (&part.form, part.at)) {
                 Some((Form::Comprehension(..), at)) => caution!(
                     warnings,
                     at,
@@ -41,14 +42,23 @@ pub fn check(program: &Block, warnings: &mut Vec<Error>) {
                     "性质应返回 True 或 False，而这个值总会被当作真。要附带说明，请写成“assert 条件, 说明”。"
                 ),
                 None => {}
-            },
-            StatementKind::For { body, .. } if body.last().is_some_and(always_returns) && !continues(body) => caution!(
+            }
+        }
+    }
+}
+
+pub fn check_loops(program: &Block, warnings: &mut Vec<Error>) {
+    for statement in all(program).flat_map(|property| statements(&property.body)) {
+        if let StatementKind::For { body, .. } = &statement.kind
+            && body.last().is_some_and(always_returns)
+            && !continues(body)
+        {
+            caution!(
                 warnings,
                 statement.at,
                 "This loop returns at its first element, so the others are never checked. Use all(…).",
                 "这个循环在第一个元素处就返回了，其余元素不会被检查。请使用 all(…)。"
-            ),
-            _ => {}
+            );
         }
     }
 }

@@ -1,6 +1,9 @@
 //! Scenarios of programs that users write (`docs/reference/language.md`).
 
+mod input_error;
 pub mod marks;
+
+pub use input_error::InputError;
 
 use crate::Scenario;
 use crate::catalogue::Catalogue;
@@ -123,11 +126,6 @@ pub fn with_current_connections(mut scenario: Scenario) -> Scenario {
         scenario.values.set(CONNECTION_MODEL, CURRENT_MODEL);
     }
     scenario
-}
-
-/// What a user's program has used so far that the components do not model. That is an error in the input.
-pub fn unmodelled(scenario: &Scenario) -> Option<Warning> {
-    scenario.own_source()?.unmodelled(&scenario.values)
 }
 
 /// The number and text of each line that no run of this program and its parameters has reached so far. Empty for a

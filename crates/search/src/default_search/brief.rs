@@ -9,7 +9,7 @@ use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_program::ProgramNode;
 use faultline_scenario::assumptions::Breach;
-use faultline_scenario::program::{NO_ERRORS, Warning, unmodelled, unreached_lines};
+use faultline_scenario::program::{InputError, NO_ERRORS, unreached_lines};
 use faultline_scenario::words::{instant, span};
 use faultline_sim::fault::Fault;
 use faultline_text::{Text, counted, grouped, say};
@@ -114,10 +114,8 @@ impl Search {
 
     fn negative_result(&self, verdicts: &Verdicts) -> Brief {
         let (verdict, _) = verdicts.headline(&self.setup.scenario);
-        if let Some(Warning { line, message, .. }) = unmodelled(&self.setup.scenario) {
-            let result =
-                say!("Input error: line {line} is not modelled.", "输入有误：第 {line} 行使用了未建模的功能。");
-            return Brief { next: Some(NextStep::Change(message)), ..Brief::new(Verdict::NotChecked, result) };
+        if let Some(error) = InputError::of_search(&self.setup.scenario).filter(|_| !verdicts.has_violation()) {
+            return refusal(&error, verdicts);
         }
 
         let worst = verdicts.rows.iter().find(|row| row.verdict == verdict).map(|row| (&row.title, &row.detail));
@@ -145,8 +143,8 @@ impl Search {
                 Text::new("No violation found, but this is not a proof.", "未发现反例，但这不是证明。")
             }
             _ => Text::new(
-                "Incomplete: no violation found before the budget ran out.",
-                "搜索未完成：预算用完之前未发现反例。",
+                "Incomplete: no violation found before the budget ran out. This is not a proof.",
+                "搜索未完成：预算用完之前未发现反例，但这不是证明。",
             ),
         };
 
@@ -307,6 +305,14 @@ impl Search {
         ];
         parts.into_iter().filter(|(is_there, _)| *is_there).map(|(_, noun)| noun).collect()
     }
+}
+
+fn refusal(error: &InputError, verdicts: &Verdicts) -> Brief {
+    let problem = error.problem();
+    let result = say!("Input error: {problem}.", "输入有误：{problem:#}。");
+    // A warning often has the line of a mistake that is about the whole program, such as a misspelled `main`.
+    let scope = verdicts.warning_sentences().take(1).filter(|_| error.line().is_none()).collect();
+    Brief { scope, next: Some(NextStep::Change(error.advice())), ..Brief::new(Verdict::NotChecked, result) }
 }
 
 fn proved_faults(is_unlimited: bool, count: u8) -> Text {

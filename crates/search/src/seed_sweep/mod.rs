@@ -31,6 +31,7 @@ pub struct Sampling {
     run_in_progress: Option<IncrementalRun>,
     done: u32,
     cut: u32,
+    runs_at_limit: u32,
     events: u64,
     costs: Vec<Cost>,
     tallies: Vec<Tally>,
@@ -96,6 +97,7 @@ impl Sampling {
             run_in_progress: None,
             done: 0,
             cut: 0,
+            runs_at_limit: 0,
             events: 0,
             costs: Vec::new(),
             timeline: None,
@@ -138,6 +140,7 @@ impl Sampling {
 
         self.done += 1;
         self.cut += u32::from(run.ending != Ending::Quiescent);
+        self.runs_at_limit += u32::from(run.ending.is_limit());
         self.events += u64::from(run.len());
 
         for (index, measure) in run.measures().into_iter().enumerate() {
@@ -165,6 +168,16 @@ impl Sampling {
                 }
             }
         }
+    }
+
+    /// How many seeds are done.
+    pub fn done(&self) -> u32 {
+        self.done
+    }
+
+    /// How many runs a limit of the simulator has cut short.
+    pub fn runs_at_limit(&self) -> u32 {
+        self.runs_at_limit
     }
 
     /// The results so far.

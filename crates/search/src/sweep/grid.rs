@@ -43,6 +43,8 @@ pub enum Outcome {
     },
     /// No violation, but one of the scenario's own faults never triggers with these values. The text says why.
     Untriggered(Text),
+    /// The search says nothing about the property. The text says why.
+    NotChecked(Text),
     /// The protocol does not accept these values, or does not promise the property with them.
     Refused(Text),
     /// For every run inside the assumptions. The text names any exceptions, and says how many states that took.
@@ -58,6 +60,7 @@ impl Outcome {
             Outcome::Complete { .. } => Text::new("none found", "未发现"),
             Outcome::Incomplete { .. } => Text::new("incomplete", "未完成"),
             Outcome::Untriggered(_) => Text::new("not triggered", "故障未触发"),
+            Outcome::NotChecked(_) => Text::new("not checked", "未检查"),
             Outcome::Refused(_) => Text::new("n/a", "不适用"),
             Outcome::Verified(_) => Text::new("verified", "已验证"),
         }
@@ -90,7 +93,9 @@ impl Outcome {
                 let zh = grouped(*runs);
                 say!("Incomplete: no violation in {en}", "搜索未完成：运行 {zh} 次，未发现反例")
             }
-            Outcome::Untriggered(why) | Outcome::Refused(why) | Outcome::Verified(why) => why.clone(),
+            Outcome::Untriggered(why) | Outcome::NotChecked(why) | Outcome::Refused(why) | Outcome::Verified(why) => {
+                why.clone()
+            }
         }
     }
 }
@@ -173,6 +178,13 @@ impl Grid {
                 "{}有 {some} 组配置没有触发场景自带的故障。",
                 line.zh
             ),
+        };
+
+        let line = match self.count(|outcome| matches!(outcome, Outcome::NotChecked(_))) {
+            0 => line,
+            some => {
+                say!("{line} In {some}, the property was not checked.", "{}有 {some} 组配置未能检查该性质。", line.zh)
+            }
         };
 
         match self.count(|outcome| matches!(outcome, Outcome::Pending | Outcome::Incomplete { .. })) {

@@ -168,8 +168,12 @@ fn finish(cell: &mut Cell, report: &DefaultSearchReport) {
             cell.link.clone_from(&counterexample.run.link);
             Outcome::Violated(counterexample.clone())
         }
+        None if report.brief.verdict == Verdict::NotChecked => match report.untriggered.clone() {
+            Some(why) => Outcome::Untriggered(why),
+            None => Outcome::NotChecked(report.brief.result.clone()),
+        },
         None if row.verdict == Verdict::Verified => Outcome::Verified(row.detail.clone()),
         None if report.is_complete() => Outcome::Complete { runs: report.runs },
-        None => report.untriggered.clone().map_or(Outcome::Incomplete { runs: report.runs }, Outcome::Untriggered),
+        None => Outcome::Incomplete { runs: report.runs },
     };
 }

@@ -7,7 +7,7 @@ use crate::answer::Note;
 use crate::run::{Design, Outcome, StatementReport, Trace};
 use crate::search::Property;
 use crate::workload::Session;
-use faultline_database::Engine;
+use faultline_database::{Engine, Statement};
 use faultline_text::{Text, say};
 
 const IGNORED_REFERENCE: Text = Text::new(
@@ -66,6 +66,17 @@ impl<'d> Caveats<'d> {
         };
         let text = &doubt?.text;
         Some(say!("{answer}. {text}", "{answer:#}。{text:#}"))
+    }
+
+    /// Why a pass says nothing about the transactions that the file means.
+    pub fn contradiction(&self) -> Option<Text> {
+        let sessions = &self.design.sessions;
+        let session = sessions.iter().find(|session| sessions.len() > 1 && commits_without_begin(session))?;
+        let name = words::session_name(&session.name);
+        Some(say!(
+            "Not checked: a COMMIT of {name} has no BEGIN, so each statement before it ran as a transaction of its own. Add BEGIN, or remove the COMMIT.",
+            "未检查：{name:#}的 COMMIT 之前没有 BEGIN，所以此前每条语句都是独立的事务。请加上 BEGIN，或删除这条 COMMIT。"
+        ))
     }
 
     pub fn omission(&self, property: Property) -> Option<Text> {
@@ -144,6 +155,17 @@ impl Ineffective {
             "按目前的数据不会，但单独执行会话时，{statement:#}匹配不到任何记录。如果本应匹配，请补上初始数据。"
         ))
     }
+}
+
+/// Whether a `COMMIT` follows several statements that are in no transaction.
+fn commits_without_begin(session: &Session) -> bool {
+    let mut transactions =
+        session.commands.split_inclusive(|it| matches!(it.statement, Statement::Commit | Statement::Rollback));
+    transactions.any(|commands| {
+        commands.last().is_some_and(|it| it.statement == Statement::Commit && !it.is_added())
+            && !commands.iter().any(|it| matches!(it.statement, Statement::Begin(_)))
+            && commands.iter().filter(|it| it.query().is_some()).count() > 1
+    })
 }
 
 fn autocommit(design: &Design) -> Option<Text> {

@@ -20,7 +20,8 @@ pub(super) fn of(
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let omission = caveats.omission(property);
+    let contradiction = caveats.contradiction();
+    let omission = contradiction.clone().or_else(|| caveats.omission(property));
     let warning = match conclusion {
         Conclusion::Holds => omission.clone().or_else(|| caveats.doubt(property)),
         _ => None,
@@ -64,6 +65,7 @@ pub(super) fn of(
         sentence,
         has_warning: warning.is_some(),
         is_in_doubt: warning.is_some() && omission.is_none(),
+        is_unchecked: warning.is_some() && contradiction.is_some(),
         counterexample,
         other_levels: Vec::new(),
         cause: cause.map(|cause| cause.text()),
@@ -83,6 +85,7 @@ pub(crate) fn deadlock(sentence: Text, run: Run) -> Finding {
         sentence,
         has_warning: false,
         is_in_doubt: false,
+        is_unchecked: false,
         counterexample: Some(run),
         other_levels: Vec::new(),
         cause: None,
