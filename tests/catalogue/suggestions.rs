@@ -246,7 +246,11 @@ mod release {
             let opened = page(&format!("1/{id}"));
             let first = offered(&opened);
             for missing in listed.entry.suggestions.iter().filter(|it| first.iter().all(|(name, _)| *name != it.name)) {
-                wrong.push(format!("{id}: “{}” is not offered", missing.name));
+                let run = &opened.bench.run;
+                let change = read(run, suggested_at(run, run.story().decisive), missing);
+                if change.is_some_and(|change| flaw(run, &change).is_none()) {
+                    wrong.push(format!("{id}: “{}” applies, but is not offered", missing.name));
+                }
             }
 
             for (taken, change) in first {

@@ -60,9 +60,7 @@ pub fn may_apply(run: &Run, fault: &Fault) -> bool {
             outages(run, *node).all(|(_, to)| to.is_some_and(|to| to <= at))
         }
         Fault::Restart { node, .. } => outages(run, *node).any(|(from, to)| from <= at && to.is_none()),
-        Fault::Pause { node, .. } | Fault::Intervention { node, .. } => {
-            !outages(run, *node).any(|(from, to)| from < at && to.is_none_or(|to| at < to))
-        }
+        Fault::Pause { node, .. } => !outages(run, *node).any(|(from, to)| from < at && to.is_none_or(|to| at < to)),
         Fault::Partition { groups, .. } => !faults.iter().any(|other| match other {
             Fault::Partition { groups: own, one_way: false, at: from, lasting } => {
                 own == groups && *from <= at && lasting.is_none_or(|lasting| at < *from + lasting)

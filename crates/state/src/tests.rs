@@ -157,6 +157,13 @@ fn a_crash_needs_a_node_that_is_up_and_a_restart_one_that_is_down() {
 }
 
 #[test]
+fn a_suggestion_is_offered_only_if_it_changes_the_run() {
+    let name = "Disable deduplication".to_owned();
+    assert!(!open_offers(&page("1/notify-reconciled")).contains(&name));
+    assert!(open_offers(&page("1/2pc-coordinator-dies-decided")).contains(&"Lose the commit record".to_owned()));
+}
+
+#[test]
 fn a_setting_that_was_changed_back_is_offered_again() {
     let name = "Write with fencing tokens";
     let set = |choice| ScenarioEdit::Set("fencing", Value::Choice(choice));
