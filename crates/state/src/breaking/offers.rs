@@ -46,7 +46,8 @@ pub fn offers(player: &PlayerState, trials: &[Trial]) -> Vec<Offer> {
     for Verb { name, change } in default_faults(player) {
         let faults = || offers.iter().filter(|offer| offer.purpose == Purpose::Break && offer.change.is_some());
         let is_known = faults().filter_map(|offer| offer.change.as_ref()).any(|known| is_same(known, &change));
-        if faults().count() < FAULTS_MIN && !is_known && may_apply(&player.run, &change) {
+        let is_suggested = suggestions.iter().any(|suggestion| suggestion.name == name);
+        if faults().count() < FAULTS_MIN && !is_known && !is_suggested && may_apply(&player.run, &change) {
             offers.push(Offer { name, purpose: Purpose::Break, change: Some(change) });
         }
     }

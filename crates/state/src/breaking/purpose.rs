@@ -158,7 +158,7 @@ fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Optio
 
 fn differs(before: &Run, after: &Run) -> bool {
     let verdicts = |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
-    before.digest != after.digest || verdicts(before) != verdicts(after)
+    before.digest != after.digest || verdicts(before) != verdicts(after) || before.measures() != after.measures()
 }
 
 /// A suggestion's purpose, if it is clear without a simulation.
