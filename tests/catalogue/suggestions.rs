@@ -230,10 +230,7 @@ mod release {
         let injects = matches!(change, ScenarioEdit::Add(_) | ScenarioEdit::Faults(_));
         if partial_run::is_begun(&after) {
             None
-        } else if after.digest == before.digest
-            && verdicts(&after) == verdicts(before)
-            && after.measures() == before.measures()
-        {
+        } else if !purpose::differs(before, &after) {
             Some("changes nothing")
         } else {
             (injects && untriggered(&after).count() > untriggered(before).count())

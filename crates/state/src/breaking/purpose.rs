@@ -156,9 +156,15 @@ fn applied(player: &PlayerState, now: Instant, suggestion: &Suggestion) -> Optio
     (is_triggered && differs(before, &after)).then_some(after)
 }
 
-fn differs(before: &Run, after: &Run) -> bool {
+/// Whether an edit has changed anything that the page shows.
+pub fn differs(before: &Run, after: &Run) -> bool {
     let verdicts = |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
-    before.digest != after.digest || verdicts(before) != verdicts(after) || before.measures() != after.measures()
+    // The same messages may leave the nodes in other states, such as with other locks.
+    let has_other_state = || before.story().steps.iter().any(|event| before.scene(*event) != after.scene(*event));
+    before.digest != after.digest
+        || verdicts(before) != verdicts(after)
+        || before.measures() != after.measures()
+        || has_other_state()
 }
 
 /// A suggestion's purpose, if it is clear without a simulation.

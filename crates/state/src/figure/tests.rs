@@ -41,14 +41,16 @@ fn a_name_survives_a_change_of_the_run_but_not_another_link() {
 
 #[test]
 fn the_address_keeps_the_edits_while_the_unedited_figure_is_shown() {
-    let hidden = titled("1/2pc-coordinator-dies").after(Action::HideEdits(true)).unwrap();
+    let renamed = with(&page("1/2pc-coordinator-dies"), Annotation::Rename("c".into(), OURS));
+    let has_name = |state: &State| state.bench.run.topology.renamed.iter().any(|(_, name)| *name == OURS);
+    let hidden = renamed.after(Action::HideEdits(true)).unwrap();
     let changed = hidden.after(Action::Change(ScenarioEdit::Seed(9))).unwrap();
     for state in [&hidden, &changed] {
         assert!(state.bench.run.figure_edits().is_none());
-        assert_eq!(page(&address::of(state)).bench.title(), Text::same("Ours"));
-        assert_eq!(state.after(Action::HideEdits(false)).unwrap().bench.title(), Text::same("Ours"));
+        assert!(has_name(&page(&address::of(state))));
+        assert!(has_name(&state.after(Action::HideEdits(false)).unwrap()));
     }
-    assert_eq!(changed.after(Action::Undo).unwrap().bench.title(), Text::same("Ours"));
+    assert!(has_name(&changed.after(Action::Undo).unwrap()));
 
     let elsewhere = hidden.after(Action::Visit("1/2pc-all-yes".into())).unwrap();
     assert!(!address::of(&elsewhere).contains("figure.edits"));
