@@ -225,8 +225,6 @@ mod release {
     fn flaw(before: &Run, change: &ScenarioEdit) -> Option<&'static str> {
         let Ok(edited) = edit(before, change) else { return Some("is refused") };
         let after = partial_run::begin(edited.scenario);
-        let verdicts =
-            |run: &Run| run.verdicts.iter().map(|it| (it.property.id, it.verdict.word())).collect::<Vec<_>>();
         let injects = matches!(change, ScenarioEdit::Add(_) | ScenarioEdit::Faults(_));
         if partial_run::is_begun(&after) {
             None
