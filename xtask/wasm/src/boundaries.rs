@@ -22,6 +22,8 @@ const OF_LANGUAGE: &str = " of language";
 /// Starts a section like `[carve-out sql/shared]`. Its chunk has what these modules would otherwise need from `later`. What
 /// they would need from `language` goes into `common`. Unlike a feature, it adds nothing to `linked`.
 const CARVE_OUT: &str = "[carve-out ";
+/// An empty section, which asks for a chunk of what other code would otherwise borrow from the chunks of protocols.
+const BORROWED: &str = "[borrowed]";
 
 #[derive(Default)]
 pub struct Boundaries {
@@ -32,6 +34,7 @@ pub struct Boundaries {
     extensions: BTreeMap<String, Vec<String>>,
     language_extensions: Vec<String>,
     carve_outs: BTreeMap<String, Vec<String>>,
+    pub has_borrowed: bool,
 }
 
 impl Boundaries {
@@ -57,6 +60,10 @@ impl Boundaries {
                 (FRONT, _) => section = Some(&mut boundaries.front),
                 (LINKED, _) => section = Some(&mut boundaries.linked),
                 (LATER, _) => section = Some(&mut boundaries.later),
+                (BORROWED, _) => {
+                    boundaries.has_borrowed = true;
+                    section = None;
+                }
                 _ if line.starts_with('[') => return Err(format!("modules.txt: `{line}` is not a section.")),
                 (path, Some(section)) => section.push(path.to_owned()),
                 _ => return Err(format!("modules.txt: `{line}` comes before the first section.")),

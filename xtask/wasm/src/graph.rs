@@ -196,6 +196,20 @@ impl Graph {
         self.reach(self.roots.iter().copied(), is_boundary)
     }
 
+    /// The symbols reachable from the roots without calling one protocol's own entry point, however short it is.
+    pub fn outside_protocols(&self) -> HashSet<Symbol> {
+        let mut reached = HashSet::new();
+        let mut stack = self.roots.clone();
+        while let Some(symbol) = stack.pop() {
+            // The compiler merges identical methods, and names the result after one of their protocols.
+            let is_of_one = |id| names::entry_point(self.name(id)).is_some() && self.address_takers(id).len() <= 1;
+            if !symbol.function().is_some_and(is_of_one) && reached.insert(symbol) {
+                stack.extend(self.used_by(symbol));
+            }
+        }
+        reached
+    }
+
     /// The symbols reachable from these without crossing a boundary.
     pub fn reach(&self, from: impl IntoIterator<Item = Symbol>, is_boundary: impl Fn(&str) -> bool) -> HashSet<Symbol> {
         self.reach_beyond(HashSet::new(), from, is_boundary)

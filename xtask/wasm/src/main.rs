@@ -11,8 +11,7 @@
 //! by table index, because thousands of names would add to the initial load. Mutable data stays in the main module, so
 //! loading a chunk twice is harmless. Panic locations are in `later`; an earlier panic is printed without one.
 //!
-//! A small shared chunk is merged into `linked`. A catalogue program's link also loads `language` and all chunks but
-//! other programs', because the VM shares generic code with them.
+//! A small shared chunk is merged into `linked`. A catalogue program's link also loads `language` and `later`.
 //!
 //! Only main modules go through `wasm-opt`: it does not make chunks smaller after compression. It sorts functions by
 //! names that put the implementations of a method side by side.
@@ -28,14 +27,18 @@
 //! | one per catalogue program | its source and texts |
 //! | one per family or component | what several protocols need and nothing else does |
 //! | `linked` | what any run behind a link needs beyond the front page; all other chunks depend on it |
+//! | `borrowed` | what protocols share with `later` or `language` |
 //! | `language` | the playground's compiler and VM |
 //! | `database` | the engines and the panel of `Database` |
 //! | `proofs`, `mutants` | proofs for any number of faults; mutation testing |
 //! | `coverage` | a search's warnings and unreached lines |
 //! | `sql` | the SQL page, without the parser and the checker |
+//! | `searches` | the searches, for a page without a worker |
+//! | `lookup` | the index of the front page's search field |
+//! | `shop`, `comparison` | those pages |
 //! | `later` | everything else |
 //!
-//! `database`, `proofs`, `mutants`, `coverage` and `sql` are *extensions*, which only some programs or pages need.
+//! Those from `database` to `comparison` are *extensions*, which only some programs or pages need.
 //!
 //! # The worker's chunks
 //!

@@ -24,6 +24,8 @@ const LANGUAGE: usize = 2;
 const FIXED_CHUNKS: [&str; 3] = ["linked", "later", "language"];
 /// What a carve-out shares with the language, so that its users do not download the compiler and the VM.
 const COMMON: &str = "common";
+/// What protocols share with `later` or `language`, so that neither calls into the chunk of a protocol that is not running.
+const BORROWED: &str = "borrowed";
 
 /// The compiler and the VM, and the crates that run them.
 const PROGRAM_CRATES: [&str; 3] = ["faultline_lang", "faultline_program", "faultline_abstraction"];
@@ -116,6 +118,10 @@ impl Plan {
                 needs[user].extend(homes.iter().filter(|chunk| is_needed(&self.chunks[**chunk])));
             }
         }
+        let borrowed = self.chunks.iter().position(|name| name == BORROWED);
+        for user in [LATER, LANGUAGE] {
+            needs[user].extend(borrowed);
+        }
         for (needs, name) in needs.iter_mut().zip(&self.chunks) {
             needs.extend((boundaries.extends_language(name) || name.starts_with(names::PROGRAMS)).then_some(LANGUAGE));
         }
@@ -170,6 +176,8 @@ struct Users {
     every_protocol: HashSet<Symbol>,
     /// Needed for each protocol, by folder.
     protocols: BTreeMap<String, HashSet<Symbol>>,
+    /// Needed at some time by other code than a protocol. Empty unless the list asks for [`BORROWED`].
+    outside_protocols: HashSet<Symbol>,
     /// Needed for each feature.
     features: BTreeMap<String, HashSet<Symbol>>,
     /// Needed for each carve-out.
@@ -215,6 +223,7 @@ impl Users {
             without_extensions: boundaries.extensions().map(without).collect(),
             features: features.into_iter().map(feature_needs).collect(),
             every_protocol,
+            outside_protocols: if boundaries.has_borrowed { graph.outside_protocols() } else { HashSet::new() },
             protocols: entry_points.into_iter().map(|(folder, entry_points)| (folder, needs(entry_points))).collect(),
             without_programs: graph.main_module(|name| PROGRAM_CRATES.iter().any(|it| names::is_in(name, it))),
         }
@@ -264,6 +273,7 @@ impl Users {
                 carve_out.map_or(FIXED_CHUNKS[LATER], |(name, _)| name).to_owned()
             }
             0 => FIXED_CHUNKS[LANGUAGE].to_owned(),
+            _ if self.outside_protocols.contains(&symbol) => BORROWED.to_owned(),
             _ => common(&users).or_else(|| names::shared_folder(name)).unwrap_or(FIXED_CHUNKS[LINKED].to_owned()),
         }
     }

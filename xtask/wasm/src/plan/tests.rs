@@ -37,6 +37,26 @@ fn every_protocol_but_the_front_pages_gets_a_chunk_without_being_listed() {
 }
 
 #[test]
+fn later_never_calls_into_a_protocols_chunk() {
+    let program = || {
+        Program::calling(&[LEASE, RAFT, "export::svg"])
+            .function(LEASE, &[])
+            .function(RAFT, &[Call("util::sort"), Call("util::majority")])
+            .function("export::svg", &[Call("util::sort")])
+            .large("util::sort", &[])
+            .function("util::majority", &[])
+    };
+    assert_eq!(program().plan("[later]\nexport\n").chunk_of("util::sort"), "consensus/raft");
+
+    let planned = program().plan("[borrowed]\n[later]\nexport\n");
+    assert_eq!(["util::sort", "util::majority"].map(|name| planned.chunk_of(name)), ["borrowed", "consensus/raft"]);
+    for chunk in ["later", "consensus/raft"] {
+        assert_eq!(planned.dependencies(chunk), ["linked", "borrowed"]);
+    }
+    assert_eq!(planned.dependencies("locks/lease"), ["linked"]);
+}
+
+#[test]
 fn shared_code_goes_to_the_family_the_component_or_linked() {
     let planned = Program::calling(&[LEASE, FENCING, RAFT])
         .function(LEASE, &[Call("util::expire"), Call("util::sort")])
