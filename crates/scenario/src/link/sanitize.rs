@@ -261,7 +261,9 @@ impl Sanitized {
     fn normalize_path(&mut self, catalogue: Catalogue) {
         let ends = self.position_of(&['?']).unwrap_or(self.chars.len());
         let path = to_string(&self.chars[..ends]);
-        if catalogue.find(&path).is_some() || catalogue.protocol(&path).is_some() {
+        // Looking for what is no ID would load every protocol's chunk.
+        let may_be_id = !path.contains('/');
+        if may_be_id && (catalogue.protocol(&path).is_some() || catalogue.find(&path).is_some()) {
             let from = self.chars.first().map_or(0, |ch| ch.from);
             let version = VERSION.chars().chain(['/']).map(|value| Char { value, from, to: from });
             self.chars.splice(..0, version);
