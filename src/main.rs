@@ -8,7 +8,13 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {
     wasm_bindgen_futures::spawn_local(async {
-        ui::chunks::load_for(&ui::environment::fragment()).await;
+        // The user may go to another link meanwhile.
+        loop {
+            let fragment = ui::environment::fragment();
+            if ui::chunks::load_for(&fragment).await && fragment == ui::environment::fragment() {
+                break;
+            }
+        }
         yew::Renderer::<ui::app::App>::new().render();
     });
 }

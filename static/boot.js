@@ -65,12 +65,6 @@
     observer.observe(root, { childList: true, subtree: true, attributes: true });
   }
 
-  // On the front page the app loads its chunks on the first input (src/ui/chunks.rs), which may come before it listens.
-  const wake = () => whenPresent("#flow [data-written]", () => dispatchEvent(new Event("pointermove")));
-  if (front.test(location.hash)) {
-    for (const type of ["pointerdown", "pointermove", "focusin"]) addEventListener(type, wake, { once: true });
-  }
-
   /** Scrolls to a section of the front page. A phone has a group of topics closed at first. */
   function reveal(section) {
     section.querySelector(":scope > .open-family[aria-expanded=false]")?.click();
@@ -82,13 +76,11 @@
   const [, sought] = /^[?](search|topics|incidents)$/.exec(location.search) ?? [];
   if (sought) {
     history.replaceState(history.state, "", location.pathname + location.hash);
-    wake();
     whenPresent(`#${sought}`, reveal);
   }
 
   // A history entry keeps what was typed into the search field (src/ui/page/contents.rs).
   if (typeof history.state === "string" && front.test(location.hash)) {
-    wake();
     whenPresent("#topics .summary, #topics .runs", () => document.getElementById("search").scrollIntoView());
   }
 
@@ -137,15 +129,17 @@
   const keeper = new URL("sw.js", document.currentScript.src || location);
 
   // The build has divided the page (docs/internals/decisions/0004-code-splitting.md), and named the parts here in the order of their numbers,
-  // each with the numbers of those that it needs: "linked later+0 redis-lock+0". Their files are named after the module's.
+  // each with the numbers of those that it needs, and a protocol with its number of scenarios: "linked later+0 redis-lock:31+0".
+  // Their files are named after the module's.
   const list = (document.querySelector("meta[name=faultline-parts]")?.content ?? "").split(" ").filter(Boolean);
   const parts = list.map((part, number) => {
-    const [name, ...needs] = part.split("+");
-    return { name, file: wasm.replace("_bg.wasm", `_${number}.wasm`), needs };
+    const [head, ...needs] = part.split("+");
+    const [name, count] = head.split(":");
+    return { name, scenarios: count && Number(count), file: wasm.replace("_bg.wasm", `_${number}.wasm`), needs };
   });
+  const protocols = parts.filter(({ scenarios }) => scenarios);
+  for (const protocol of protocols) protocol.mention = new RegExp(`(^|[/=, ]|%2[CF]|%3D)${protocol.name}`);
 
-  // Where the service worker (static/sw.js) answers for this page, everything is at hand, and must not be asked for later: a
-  // request that is waited for does not reach it.
   let keepers;
   try {
     keepers = navigator.serviceWorker;
@@ -157,66 +151,135 @@
   // An address that says no more than this takes ways that first runs were seen to take (tests/browser/record.mjs).
   const plain = /^(1\/[^?]+)([?](embed=1|t=0us|lang=(en|zh)|&)+)?$/;
 
-  /** The parts that an address needs at once: a plain run its protocols'. One that says more may need anything, and a
-   * comparison runs all protocols: all of them, but the language only if it may hold a program. */
-  function wanted(address) {
-    const said = front.test(address) ? "" : address.replace(/^#/, "");
-    const isNamed = ({ name }) => name === "linked" || new RegExp(`[/=,]${name}`).test(address);
-    const isOptional = (part) => whole(part).some(({ name }) => /^(language|database|sql)$/.test(name));
-    if (isKept || /^1\/(talk|compare)/.test(said)) return parts;
-    const isProgram = /^1\/own/.test(said) || parts.filter(isNamed).some(isOptional);
-    const ofProgram = /^1\/sql/.test(said) ? ["database"] : /^1\/own/.test(said) ? ["language", "database"] : ["language"];
-    if (isProgram) return parts.filter((part) => ofProgram.includes(part.name) || isNamed(part) || !isOptional(part));
-    if ((!plain.test(said) && said) || /^1\/(history|shop)/.test(said)) return parts.filter((part) => !isOptional(part));
-    if (!said) return [];
-    return parts.filter(isNamed).flatMap(whole);
+  // These keys only choose how a first run is shown, and need no other part.
+  const display = /^((embed|readonly|loop)=1|(t|play|lang|theme)=.*|picture=(steps|timeline)|only=messages|)$/;
+
+  /** What the pages without a catalogue run need, besides `later`. */
+  const pages = { own: ["language", "database"], sql: ["sql", "database"], history: [], shop: ["shop"], compare: ["comparison"], talk: [] };
+  /** The front page's sandbox is in the main module, but not what explains or edits it. */
+  const frontProtocol = "redis-lock";
+
+  /** The parts for a need (src/ui/chunks.rs), each after those that it needs. */
+  function wanted(need) {
+    const called = (...names) => parts.filter(({ name }) => names.includes(name));
+    const named = (text) => protocols.filter(({ mention }) => mention.test(text));
+    // The build cannot tell which of the catalogue's programs use a database.
+    const withEngine = (part) => (part.name.startsWith("database-") ? [part, ...called("database")] : part);
+    const withNeeds = (...some) => [...new Set(some.flat().flatMap(withEngine).flatMap(whole))];
+    if (!need.startsWith("#")) {
+      const own = /^#?(1\/?)?([?]|$)/.test(location.hash) ? called(frontProtocol) : [];
+      return withNeeds(called("later", ...need.split(" ")), own, need.includes("*") ? protocols : named(need));
+    }
+
+    if (front.test(need)) return [];
+    const link = need.slice(1);
+    const [, id = ""] = /^1\/([\w-]*)/.exec(link) ?? [];
+    const own = named(/^(1\/?)?([?]|$)/.test(link) ? frontProtocol : id);
+    // The error page suggests the nearest of all scenarios.
+    if (!own.length && !Object.hasOwn(pages, id)) return withNeeds(called("later"), protocols);
+    const ofProgram = /[/=]own\b/.test(link) ? pages.own : [];
+    const needed = withNeeds(own, named(link), called(...(pages[id] ?? []), ...ofProgram));
+    const [, ...keys] = link.split(/[?&]/);
+    const isFirstRun = own.length && keys.every((key) => display.test(key)) && !needed.some(({ name }) => name === "language");
+    return isFirstRun ? needed : withNeeds(needed, called("later"));
   }
 
   let isReloading = false;
   let hasUserText = false;
   for (const type of ["input", "paste", "drop"]) addEventListener(type, () => (hasUserText = true), { capture: true });
 
-  /** After a file has failed to load: if a deployment has replaced it, reloads the page or offers to. */
+  /** After a file has failed to load: if a deployment has replaced it, reloads the page or offers to, and returns true. */
   async function recover(file, isEssential = true) {
-    if (!glue) return;
+    if (!glue) return false;
     const index = await fetch(new URL(".", keeper), { cache: "no-cache" }).then((response) => response.text()).catch(() => "");
     const hash = /-[0-9a-f]{8,}/.exec(file)?.[0] ?? "";
-    if (isReloading || !index.includes("faultline-module") || index.includes(hash)) return;
+    if (isReloading || !index.includes("faultline-module") || index.includes(hash)) return isReloading;
 
     // A cache may serve the old page again, so one reload never leads to another.
     const isFirstLoad = /navigate|back_forward/.test(performance.getEntriesByType("navigation")[0]?.type);
     isReloading = isEssential && isFirstLoad && !hasUserText;
-    if (isReloading) return location.reload();
-    await parsed;
-    offerReload();
+    if (isReloading) location.reload();
+    else await parsed.then(offerReload);
+    return true;
+  }
+
+  const say = (english, chinese) => (/^zh/.test(root.lang) ? chinese : english);
+  const button = (textContent, onclick) => Object.assign(document.createElement("button"), { className: "button", textContent, onclick });
+
+  function showNotice(id, role, ...content) {
+    const notice = Object.assign(document.createElement("p"), { id });
+    notice.setAttribute("role", role);
+    notice.append(...content);
+    // A modal dialog would cover it.
+    (document.querySelector("dialog[open]") ?? document.body).prepend(notice);
+    return notice;
   }
 
   function offerReload() {
     if (document.getElementById("updated")) return;
-    const [sentence, label] = /^zh/.test(root.lang)
-      ? ["Faultline 已更新。请先复制尚未保存的文本，再刷新页面。", "刷新"]
-      : ["Faultline has been updated. Copy any unsaved text, then reload.", "Reload"];
-    const button = Object.assign(document.createElement("button"), { className: "button", textContent: label, onclick: () => location.reload() });
-    const notice = Object.assign(document.createElement("p"), { id: "updated" });
-    notice.setAttribute("role", "alert");
-    notice.append(sentence, button);
     document.getElementById("failure")?.remove();
-    // A modal dialog would cover it.
-    (document.querySelector("dialog[open]") ?? document.body).prepend(notice);
+    const sentence = say("Faultline has been updated. Copy any unsaved text, then reload.", "Faultline 已更新。请先复制尚未保存的文本，再刷新页面。");
+    showNotice("updated", "alert", sentence, button(say("Reload", "刷新"), () => location.reload()));
   }
+
+  const tick = () => new Promise((resolve) => setTimeout(resolve));
+  /** Resolves once the user has gone to another link, and the app has heard of it. */
+  const nextLink = () => new Promise((resolve) => addEventListener("hashchange", resolve, { once: true })).then(tick);
+  const unavailable = () => say(
+    "This part of Faultline could not be downloaded. Offline, only what you have used before is available.",
+    "这部分内容下载失败。离线时只能使用之前用过的内容。",
+  );
+
+  /** Matches once the app has rendered. */
+  const started = ".app:not(.first-frame), .presenting";
+
+  let question;
+  /** Says that a download has failed. Resolves to whether to retry; all that have failed meanwhile get the same answer. */
+  function askToRetry() {
+    question ??= parsed.then(async () => {
+      let answer;
+      const answered = new Promise((resolve) => (answer = resolve));
+      const buttons = [button(say("Retry", "重试"), () => answer(true))];
+      // Before the app has started there is nothing to go back to.
+      if (document.querySelector(started)) buttons.push(button(say("Cancel", "取消"), () => answer(false)));
+      const notice = showNotice("unavailable", "alert", unavailable(), ...buttons);
+      addEventListener("online", () => answer(true), { once: true });
+      nextLink().then(() => answer(false));
+      const isRetried = await answered;
+      notice.remove();
+      question = undefined;
+      return isRetried;
+    });
+    return question;
+  }
+
+  let waiting = 0;
+  /** Says that the page is loading while the user waits for this. The style sheet delays the notice, so that it does not flash. */
+  function announced(work) {
+    if (!waiting++) showNotice("loading", "status", say("Loading…", "正在加载…"));
+    return work.finally(() => --waiting || document.getElementById("loading")?.remove());
+  }
+
+  // Any style sheet, whether this file or the app has added it.
+  addEventListener("error", async ({ target }) => {
+    const file = target.rel === "stylesheet" && target.getAttribute("href");
+    if (!file || isLeft || (await recover(file)) || !(await askToRetry())) return;
+    target.removeAttribute("href");
+    target.setAttribute("href", file);
+  }, { capture: true });
 
   let styles;
   /** Loads the style sheets that the front page does without; resolves once each has come or failed. */
   function styled() {
     const template = document.getElementById("later-styles");
-    const settled = (link) => new Promise((resolve) => (link.onload = link.onerror = resolve)).then(({ type }) => {
-      if (type === "error") recover(link.getAttribute("href"));
-    });
+    const settled = (link) => new Promise((resolve) => (link.onload = link.onerror = resolve));
     styles ??= Promise.all([...template.content.querySelectorAll("link")].map(settled));
     template?.replaceWith(template.content);
     return styles;
   }
-  if (!front.test(location.hash)) styled();
+  // A page that is not divided never waits for input, so it has them from the start.
+  const needsStyles = (need) => !parts.length || !need.startsWith("#") || !front.test(need);
+  if (needsStyles(location.hash || "#")) styled();
 
   /** A part after all that it needs. */
   const whole = (part) => [...part.needs.map((number) => parts[number]), part];
@@ -268,34 +331,188 @@
   }
 
   const ahead = Promise.all([module, preface(location.hash).catch(() => {})]);
-  const compile = (file) => WebAssembly.compileStreaming(fetch(file, { priority: "low" }));
-  const begin = (part) => (part.module ??= ahead.then(() => compile(part.file)).catch(() => null));
+  async function compile(file) {
+    const response = await fetch(file, { priority: "low" });
+    if (!response.ok) throw new Error(`${file}: ${response.status}`);
+    // A host that does not know WebAssembly's media type keeps a part from being compiled while it comes.
+    if (response.headers.get("Content-Type") === "application/wasm") return WebAssembly.compileStreaming(response);
+    return WebAssembly.compile(await response.arrayBuffer());
+  }
+  /** Resolves to a part's module, or to nothing if its download has failed; the next call then tries again. */
+  function begin(part) {
+    part.module ??= ahead.then(() => compile(part.file)).catch(() => (part.module = undefined));
+    return part.module;
+  }
+
+  /** The main module's exports, once it runs. */
+  let rest;
+  const arrivalsOfParts = new EventTarget();
 
   // A part uses the memory and the tables of the rest by their names, and its functions by their places.
-  function enter(part, module, rest) {
+  function enter(part, module) {
+    if (part.isThere) return;
     const get = (_, name) => rest[name] ?? rest.functions.get(+name);
-    if (!part.isThere) new WebAssembly.Instance(module, { rest: new Proxy({}, { get }) });
+    new WebAssembly.Instance(module, { rest: new Proxy({}, { get }) });
     part.isThere = true;
+    arrivalsOfParts.dispatchEvent(new Event("part"));
+  }
+
+  const has = (need) => !parts.length || wanted(need).every(({ isThere }) => isThere);
+
+  /** Downloads and instantiates parts without blocking; resolves to whether all have come. */
+  async function attempt(needed, withStyles) {
+    const missing = needed.filter(({ isThere }) => !isThere);
+    // A connection may fail once.
+    const coming = missing.map(async (part) => (await begin(part)) ?? begin(part));
+    const [modules] = await Promise.all([Promise.all(coming), withStyles && styled()]);
+    // A part must not run without the data of those before it.
+    if (modules.includes(undefined)) return false;
+    missing.forEach((part, index) => enter(part, modules[index]));
+    // The browser may draw between the making of modules and what runs in them.
+    await tick();
+    return true;
+  }
+
+  /** Loads what the user is waiting for, until it has come or they give up. */
+  async function load(need) {
+    for (;;) {
+      const work = attempt(wanted(need), needsStyles(need));
+      if (await (has(need) ? work : announced(work))) return true;
+      // A page that has been left cannot load a part, so nothing may run in it until it is shown again.
+      if (isLeft) await new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
+      // A link stays in the address for the reload.
+      else if (await recover(wasm)) return need.startsWith("#") && nextLink().then(() => false);
+      else if (!(await askToRetry())) return false;
+    }
   }
 
   // The browser waits meanwhile. A request that is waited for gives text only: this charset keeps every byte.
-  function enterNow(part, rest) {
+  function enterNow(part) {
     if (part.isThere) return;
     const request = new XMLHttpRequest();
     request.open("GET", part.file, false);
     request.overrideMimeType("text/plain; charset=x-user-defined");
     request.send();
     if (request.status !== 200) throw new Error(`${part.file}: ${request.status}`);
-    enter(part, new WebAssembly.Module(Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0))), rest);
+    enter(part, new WebAssembly.Module(Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0))));
   }
 
-  // A connection may fail once.
-  function insist(part, rest) {
-    try {
-      enterNow(part, rest);
-    } catch {
-      enterNow(part, rest);
+  // Rust cannot be suspended, so only a blocking dialog can offer to retry. A connection may fail once.
+  function insist(part) {
+    for (let failures = 0; ; failures += 1) {
+      try {
+        return enterNow(part);
+      } catch (error) {
+        if (failures > 0 && !confirm(`${unavailable()}${say(" Retry?", "是否重试？")}`)) throw error;
+      }
     }
+  }
+
+  // Input waits for the parts that handle it. These controls work without any, and a link loads its own.
+  const selfContained = `a[href], summary, #play, .transport > button, #scrubber, #show-steps, #show-timeline, #theme, #language, #search, .open-family,
+    .front :is(#proceed, [id^=try-]), .first-frame *, #unavailable *, #updated *`;
+  const controls = "button, input, select, textarea, label, svg, [tabindex='0']";
+
+  /** The need of input to an element; nothing if it has none. */
+  function needOf(element) {
+    if (!rest || !element.closest?.(controls) || element.closest(selfContained)) return undefined;
+    return element.closest("[data-needs]")?.dataset.needs ?? "";
+  }
+
+  let isReplaying = false;
+  /** A queue of events that wait for their parts. Each is replayed in a task of its own, so that the app renders in between. */
+  function eventQueue() {
+    let last;
+    let length = 0;
+    return {
+      mustHold: (need) => !isReplaying && (length > 0 || !has(need)),
+      hold(need, replay) {
+        length += 1;
+        last = Promise.all([has(need) || load(need), last]).then(async ([isLoaded]) => {
+          isReplaying = true;
+          if (isLoaded) replay();
+          isReplaying = false;
+          await tick();
+          length -= 1;
+        });
+      },
+    };
+  }
+
+  /** A function that dispatches a copy of an input event. */
+  function replayOf(event) {
+    const { target, type, clientX, clientY } = event;
+    const { value } = target;
+    const copy = new event.constructor(type, event);
+    const isInPicture = target.closest?.("#flow");
+    return () => {
+      if (type === "keydown") return document.activeElement.dispatchEvent(copy);
+      if (/input|change/.test(type) && target.value !== value) target.value = value;
+      // A picture that plays replaces its elements.
+      const replacement = isInPicture && !target.isConnected && document.elementFromPoint(clientX, clientY)?.closest("#flow *");
+      (replacement || target).dispatchEvent(copy);
+    };
+  }
+
+  const input = eventQueue();
+  /** The start of a touch, which is input only if it does not turn into scrolling. */
+  let touch;
+  function holdInput(event) {
+    const { type, target, key } = event;
+    if (isReplaying || (type === "keydown" && /^(Tab|Shift|Control|Alt|Meta)$/.test(key))) return;
+    const isShortcut = rest && key === "?" && target.id !== "search";
+    const need = touch?.need ?? needOf(target) ?? (isShortcut ? "" : undefined);
+    if (need === undefined || !(touch || input.mustHold(need))) return;
+
+    event.stopImmediatePropagation();
+    // The replay has the effect of a click, and the picture takes the keys that would scroll.
+    if (type === "click" || (target.id === "flow" && /^( |Arrow|Home|End|Page)/.test(key))) event.preventDefault();
+    const isHover = /enter|leave|focus|blur|wheel/.test(type) || (type === "pointermove" && !event.buttons);
+    if (isHover) return;
+
+    const replay = replayOf(event);
+    if (type === "pointerdown" && event.pointerType === "touch") touch ??= { need, replays: [] };
+    if (!touch) return input.hold(need, replay);
+    touch.replays.push(replay);
+    if (type === "pointerup") touch.replays.forEach((each) => input.hold(need, each));
+    if (type === "pointerup" || type === "pointercancel") touch = undefined;
+  }
+  const pointerTypes = ["down", "move", "up", "cancel", "enter", "leave"].map((name) => `pointer${name}`);
+  for (const type of [...pointerTypes, "click", "keydown", "input", "change", "focus", "blur", "wheel"]) {
+    addEventListener(type, holdInput, { capture: true });
+  }
+
+  // A host's commands to an embed (src/ui/embedding/order.rs) keep their order while one waits for the parts of its link.
+  const commands = eventQueue();
+  const linkLengthMax = 64 * 1024;
+  addEventListener("message", (event) => {
+    const { data, origin, source } = event;
+    if (!rest || source !== parent || data?.faultline !== 1) return;
+    const hasLink = ["load", "return"].includes(data.do) && typeof data.link === "string" && data.link.length <= linkLengthMax;
+    const need = hasLink ? `#${data.link.split("#").pop()}` : "#";
+    if (!commands.mustHold(need)) return;
+    event.stopImmediatePropagation();
+    commands.hold(need, () => dispatchEvent(new MessageEvent("message", { data, origin, source })));
+  });
+
+  /** How long the pointer or the focus must rest on a control or a link to start its download, in milliseconds. */
+  const intentDelay = 80;
+  let intent;
+  for (const type of ["pointerover", "focusin"]) {
+    addEventListener(type, ({ target, pointerType }) => {
+      const link = target.closest?.("a[href^='#1/']");
+      const need = link && rest ? link.getAttribute("href") : needOf(target);
+      if (need === intent?.need || pointerType === "touch") return;
+      clearTimeout(intent?.timer);
+      intent = need === undefined || has(need) ? undefined : { need, timer: setTimeout(prefetch, intentDelay, need) };
+    });
+  }
+  async function prefetch(need) {
+    // A failure is reported only if the user then asks for it.
+    if (!(await attempt(wanted(need), true))) return;
+    // A button previews its effect under the pointer or the focus, which it has missed.
+    const waited = document.querySelector("button:hover, button:focus");
+    if (waited && needOf(waited) === need) waited.dispatchEvent(new Event(waited.matches(":hover") ? "pointerenter" : "focus"));
   }
 
   // A file that is dropped is read by the page (src/ui/sharing/import.rs), once it can: no browser opens it instead.
@@ -305,10 +522,51 @@
   });
   addEventListener("drop", (event) => {
     dropped = event.dataTransfer?.files[0];
-    if (dropped) event.preventDefault();
+    if (!dropped) return;
+    event.preventDefault();
+    if (rest && self === top) load("");
+  });
+  addEventListener("paste", ({ clipboardData }) => {
+    if (!rest || self !== top || has("") || !clipboardData?.files[0]) return;
+    dropped = clipboardData.files[0];
+    load("");
   });
 
-  // What src/ui/chunks.rs calls. Without an address, all parts are wanted.
+  /** Has the service worker (static/sw.js) cache what the page and its workers have used, and will use. */
+  async function keepUsedFiles() {
+    await keepers.register(keeper);
+    const registration = await keepers.ready;
+    const reportAll = () => registration.active.postMessage({ files: [...usedFiles], module: new URL(wasm, location).href });
+    reportAll();
+    // An updated service worker has not heard the report.
+    if (isKept) keepers.addEventListener("controllerchange", reportAll);
+    report = (files) => registration.active.postMessage({ files });
+  }
+
+  const usedFiles = new Set();
+  let report;
+  function noteUsed(addresses) {
+    const files = addresses.filter((address) => !usedFiles.has(address));
+    files.forEach((file) => usedFiles.add(file));
+    if (files.length) report?.(files);
+  }
+
+  const mayKeep = self === top && parts.length > 0 && Boolean(keepers);
+  if (mayKeep) {
+    new PerformanceObserver((list) => noteUsed(list.getEntries().map(({ name }) => name))).observe({ type: "resource", buffered: true });
+    new BroadcastChannel("faultline-used").onmessage = ({ data }) => noteUsed(data);
+    whenPresent(started, () => keepUsedFiles().catch(() => {}));
+  }
+
+  /** A request that is waited for does not reach the service worker, so the parts that it has are loaded in advance. */
+  async function loadCachedParts() {
+    const cached = await Promise.all(parts.map(({ file }) => caches.match(file, { ignoreVary: true })));
+    const usable = parts.filter((part) => whole(part).every((needed) => cached[parts.indexOf(needed)]));
+    await attempt([...new Set(usable.flatMap(whole))], usable.length > 0);
+  }
+
+  let start;
+  // What src/ui/chunks.rs calls.
   globalThis.faultlineParts = {
     /** The file that was dropped last, once. */
     takeDropped() {
@@ -316,41 +574,32 @@
       dropped = undefined;
       return file;
     },
-    async load(address, rest) {
-      const needed = address === undefined ? parts : wanted(address);
-      needed.forEach(begin);
-      if (address === undefined || !front.test(address)) await styled();
-      try {
-        for (const part of needed) {
-          const module = await part.module;
-          // A host that does not know WebAssembly's media type keeps a part from being compiled while it comes.
-          if (module) enter(part, module, rest);
-          else insist(part, rest);
-        }
-        // The browser may draw between the making of modules and what runs in them.
-        await new Promise((resolve) => setTimeout(resolve));
-      } catch {
-        // A page that has been left cannot load a part, so nothing may run in it until it is shown again.
-        if (isLeft) await new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
-        recover(wasm);
-        return false;
-      }
-      // All of the page has come: it is kept for times without a network; frames keep nothing.
-      if (self === top && parts.length && needed === parts) keepers?.register(keeper).catch(() => {});
-      return true;
+    async load(need, exports) {
+      rest ??= exports;
+      start ??= mayKeep && isKept ? loadCachedParts().catch(() => {}) : Promise.resolve();
+      const [isLoaded] = await Promise.all([load(need), start]);
+      return isLoaded;
     },
+    has,
+    whenLoaded: (need) => new Promise((resolve) => {
+      const check = () => has(need) && resolve();
+      arrivalsOfParts.addEventListener("part", check);
+      check();
+      if (dropped) load(need);
+    }),
+    scenarioCount: (id) => protocols.find(({ name }) => name === id)?.scenarios,
     reportFailure: (file) => void recover(file, false),
-    loadNow(number, rest) {
+    loadNow(number) {
       styled();
       try {
-        for (const part of whole(parts[number])) insist(part, rest);
+        whole(parts[number]).forEach(insist);
       } catch (error) {
         recover(wasm);
         throw Object.assign(new Error(error.message), { name: "MissingPart" });
       }
     },
   };
-  wanted(location.hash).forEach(begin);
+  wanted(location.hash || "#").forEach(begin);
 
   // Whatever goes wrong, the visitor reads a sentence and not an empty page.
   function fail(english, chinese, error) {

@@ -1,6 +1,5 @@
 //! The root component: the application state and its bindings to the browser.
 
-use super::chunks::{Loaded, use_chunks};
 use super::comparison::ComparisonPage;
 use super::context::{AppContext, Dialog, Dispatcher, Store};
 use super::deferred::{Content, Deferred};
@@ -27,7 +26,7 @@ use faultline_state::shared::Shared;
 use faultline_state::{Action, Browser, Route, State, address, words};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -90,11 +89,6 @@ pub fn App() -> Html {
         }
     });
 
-    let loaded = use_chunks(match state.place {
-        Route::Front => false,
-        // A run from outside the catalogue may need any chunk.
-        _ => !state.bench.playing || state.bench.entry.is_none(),
-    });
     let app = AppContext { state: state.clone(), dispatcher, playhead: (*playhead).clone(), breakpoint: *breakpoint };
     use_player(&app);
     use_jobs(&app);
@@ -102,19 +96,24 @@ pub fn App() -> Html {
     {
         let app = app.clone();
         use_effect(move || {
-            match loaded {
-                Loaded::Required => {}
-                // The host may send any command, so the embed reports "ready" only once loading has finished.
-                _ if app.state.frame.embedded => embedding::sync(&host, &app),
-                Loaded::Some => {}
-                Loaded::All => import::install(&app.dispatcher),
+            if app.state.frame.embedded {
+                embedding::sync(&host, &app);
             }
         });
     }
+    use_effect_with((state.frame.embedded, app.dispatcher.clone()), |(is_embedded, dispatcher)| {
+        if !is_embedded {
+            let dispatcher = dispatcher.clone();
+            spawn_local(async move {
+                chunks::input_handlers_loaded().await;
+                import::install(&dispatcher);
+            });
+        }
+    });
     let notice = use_notice(&app);
     let help = use_help(&app);
     let page = match &state.place {
-        Route::Front => front(&app, loaded == Loaded::All),
+        Route::Front => front(&app),
         Route::Scenario => html! { <ScenarioPage app={app.clone()} /> },
         Route::Comparison(comparison) => {
             html! { <ComparisonPage app={app.clone()} comparison={*comparison} /> }
@@ -141,17 +140,30 @@ pub fn App() -> Html {
 }
 
 thread_local! {
-    /// How many followed links are waiting for their chunks. Until then the state is that of the page being left.
-    static VISITS_PENDING: Cell<u32> = const { Cell::new(0) };
+    /// The followed link that is waiting for its chunks. Until then the state is that of the page being left.
+    static PENDING_VISIT: RefCell<Option<Rc<str>>> = const { RefCell::new(None) };
 }
 
-/// Navigates to a URL fragment once the chunks it needs have loaded.
-fn visit(dispatcher: Dispatcher, fragment: String) {
-    VISITS_PENDING.set(VISITS_PENDING.get() + 1);
+fn is_visit_pending() -> bool {
+    PENDING_VISIT.with_borrow(Option::is_some)
+}
+
+/// Navigates to a URL fragment once the chunks it needs have loaded, unless another link has been followed by then.
+pub fn visit(dispatcher: Dispatcher, fragment: String) {
+    let visit: Rc<str> = Rc::from(fragment.as_str());
+    PENDING_VISIT.set(Some(visit.clone()));
     spawn_local(async move {
-        chunks::load_for(&fragment).await;
-        VISITS_PENDING.set(VISITS_PENDING.get() - 1);
-        dispatcher.emit(Action::Visit(fragment));
+        let is_loaded = chunks::load_for(&fragment).await;
+        let latest = PENDING_VISIT.with_borrow_mut(|pending| pending.take_if(|pending| Rc::ptr_eq(pending, &visit)));
+        if latest.is_none() {
+            return;
+        }
+
+        if is_loaded {
+            dispatcher.emit(Action::Visit(fragment));
+        } else {
+            environment::write_fragment(&address::of(&dispatcher.state()), false);
+        }
     });
 }
 
@@ -176,7 +188,7 @@ fn use_url_sync(state: &Shared<State>) {
     let latest = use_mut_ref(|| None::<Shared<State>>);
     use_effect_with(state.clone(), move |state| {
         let before = latest.replace(Some(state.clone()));
-        if VISITS_PENDING.get() > 0 {
+        if is_visit_pending() {
             return;
         }
         let has = |same: fn(&State, &State) -> bool| before.as_ref().is_some_and(|before| same(before, state));
@@ -221,7 +233,7 @@ fn write_url_debounced(pending: PendingWrite, latest: Latest, fragment: String, 
         *pending.borrow_mut() = None;
         let state = latest.borrow().clone();
         // Don't overwrite the URL if the user has navigated away.
-        let Some(state) = state.filter(|_| environment::fragment() == fragment && VISITS_PENDING.get() == 0) else {
+        let Some(state) = state.filter(|_| environment::fragment() == fragment && !is_visit_pending()) else {
             return;
         };
         if state.bench.playing || is_searching(&state) || awaited.is_some_and(|awaited| awaited == state) {

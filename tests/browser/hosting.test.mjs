@@ -24,7 +24,6 @@ test("the documented header is the policy that the page carries, and changes not
       const visit = await open(browser, site.url + path, { serviceWorkers: "allow" });
       await started(visit.page);
       await visit.page.locator("#flow").waitFor();
-      await visit.page.mouse.move(40, 40);
       await until(visit.page, "the service worker is active", () =>
         visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated"));
       visit.assertQuiet();

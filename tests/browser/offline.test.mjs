@@ -1,4 +1,4 @@
-// After a first visit the page works without a network, under any path; a new version takes over whole.
+// What was used works without a network, under any path, and the rest says that it is missing; a new version takes over whole.
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
@@ -6,8 +6,8 @@ import { cp, mkdtemp, readFile, readdir, rename, rm, writeFile } from "node:fs/p
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { launch, open, started } from "./lib/browser.mjs";
-import { chunkFiles } from "./lib/chunks.mjs";
-import { address, follow, question, section } from "./lib/laboratory.mjs";
+import { cachedFiles, protocolFiles } from "./lib/chunks.mjs";
+import { address, follow, question } from "./lib/laboratory.mjs";
 import { dist, serve } from "./lib/server.mjs";
 import { idle, until } from "./lib/wait.mjs";
 
@@ -17,11 +17,9 @@ before(async () => {
 });
 after(() => browser?.close());
 
-/** Opens the front page and moves the mouse, upon which the rest of the app loads. */
 async function visiting(site, options = {}) {
   const visit = await open(browser, site.url, { serviceWorkers: "allow", reducedMotion: "reduce", ...options });
   await started(visit.page);
-  await visit.page.mouse.move(40, 40);
   return visit;
 }
 
@@ -31,11 +29,15 @@ const untilInPage = (page, what, holds, argument) => until(page, what, () => pag
 /** Copies the app without the static pages, which are most of the site. */
 const copyApp = (folder) => cp(dist, folder, { recursive: true, filter: (path) => !["s", "learn", "manual"].includes(relative(dist, path)) });
 
-/** Resolves once everything is kept and served by the service worker. */
+/** Resolves once the service worker has the index and all that the page has fetched. */
 const kept = (page) =>
   untilInPage(page, "the page is kept", async () => {
     const { active, scope } = (await navigator.serviceWorker.getRegistration()) ?? {};
-    return active?.state === "activated" && Boolean(navigator.serviceWorker.controller) && Boolean(await caches.match(scope));
+    if (active?.state !== "activated" || !navigator.serviceWorker.controller) return false;
+    const glue = document.querySelector("link[rel=modulepreload]").href.split("/").pop();
+    const files = performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => !name.endsWith("/"));
+    const responses = await Promise.all(files.map((file) => caches.match(file)));
+    return responses.every(Boolean) && (await (await caches.match(scope))?.text())?.includes(glue);
   });
 
 const versions = (page) => page.evaluate(() => caches.keys());
@@ -43,12 +45,18 @@ const module = (page) => page.locator("link[rel=modulepreload]").evaluate(({ hre
 const uncaught = ({ complaints }) => complaints.filter((complaint) => complaint.startsWith("Uncaught"));
 
 for (const under of ["/", "/talks/lab/"]) {
-  test(`under ${under} the page works without a network: another scenario, a search, a scenario's own page`, async () => {
+  test(`under ${under} what was used works without a network: another scenario, a search, a scenario's own page`, async () => {
     const site = await serve({ under });
     try {
       const visit = await visiting(site);
       const { page } = visit;
-      await started(page);
+      await follow(page, "1/3pc-all-yes");
+      await question(page).filter({ hasText: /third round/ }).waitFor();
+      await follow(page, "1/2pc?mistake=prepared-timeout-commit&t=0ms&view=explore");
+      await page.locator("#explore-start").click();
+      await page.locator(".trial").waitFor();
+      await follow(page, "1/");
+      await page.locator("#topics").waitFor();
       await kept(page);
       assert.deepEqual((await versions(page)).map((name) => name.startsWith(`faultline ${site.url} `)), [true]);
       site.down = true;
@@ -77,27 +85,45 @@ for (const under of ["/", "/talks/lab/"]) {
   });
 }
 
-test("nothing is kept before the rest of the page has come, and never by a frame", async () => {
+test("a scenario's page that was opened once works offline, and another protocol says that it is missing", async () => {
+  const site = await serve();
+  try {
+    const visit = await open(browser, `${site.url}s/2pc-coordinator-dies/`, { serviceWorkers: "allow", reducedMotion: "reduce" });
+    const { page } = visit;
+    await started(page);
+    await kept(page);
+    const cached = await cachedFiles(page);
+    assert.deepEqual([...protocolFiles()].filter(([, file]) => cached.includes(`/${file}`)).map(([name]) => name), ["2pc"]);
+    assert.deepEqual(cached.filter((path) => path.includes("worker")), []);
+
+    site.down = true;
+    await page.reload();
+    await started(page);
+    await question(page).filter({ hasText: /coordinator/ }).waitFor();
+    assert.equal(await page.locator("#unavailable").count(), 0);
+    await follow(page, "1/3pc-all-yes");
+    await page.locator("#unavailable", { hasText: /Offline, only what you have used/ }).waitFor();
+    site.down = false;
+    await page.getByRole("button", { name: "Retry" }).click();
+    await question(page).filter({ hasText: /third round/ }).waitFor();
+    assert.deepEqual(uncaught(visit), []);
+    await visit.close();
+  } finally {
+    await site.close();
+  }
+});
+
+test("a frame keeps nothing", async () => {
   const frame = (site) => `<!doctype html><title>A post</title><link rel="icon" href="data:,"><iframe name="run" width="720" height="480" src="${site}#1/2pc-coordinator-dies?embed=1"></iframe>`;
   const site = await serve({ files: { "/post.html": frame("/") }, policy: null });
   try {
     const visit = await open(browser, `${site.url}post.html`, { serviceWorkers: "allow", reducedMotion: "reduce" });
     await visit.page.frameLocator("iframe").locator("#flow").waitFor();
-    await untilInPage(visit.page, "all parts came", () => frames[0].performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".wasm")).length >= 3);
     await idle(visit.page.frame("run"));
     assert.equal(await visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
+    assert.deepEqual(await versions(visit.page), []);
     visit.assertQuiet();
     await visit.close();
-
-    const first = await open(browser, site.url, { serviceWorkers: "allow", reducedMotion: "no-preference" });
-    await started(first.page);
-    await first.page.mouse.move(40, 40);
-    await kept(first.page);
-    const asked = (ending) => site.requests.findIndex(({ path }) => path.endsWith(ending));
-    const last = chunkFiles().get("later");
-    assert.ok(asked("sw.js") > asked(last), "what comes later had not come yet");
-    first.assertQuiet();
-    await first.close();
   } finally {
     await site.close();
   }
@@ -109,10 +135,7 @@ async function renewed(folder) {
   const [, hash] = names.map((name) => /^page-([0-9a-f]+)\.js$/.exec(name)).find(Boolean);
   const other = [...hash].reverse().join("");
   const anew = (text) => text.replaceAll(hash, other);
-  for (const name of ["index.html", "sw.js"]) {
-    const text = anew(await readFile(join(folder, name), "utf8"));
-    await writeFile(join(folder, name), text.replace(/version ?= ?"(\w+)"/, 'version = "new$1"'));
-  }
+  await writeFile(join(folder, "index.html"), anew(await readFile(join(folder, "index.html"), "utf8")));
   for (const name of names.filter((name) => name.includes(hash))) await rename(join(folder, name), join(folder, anew(name)));
   return other;
 }
@@ -124,34 +147,32 @@ test("a new version takes over at once and whole, and what an open page still ne
   try {
     const visit = await visiting(site);
     const old = visit.page;
-    await started(old);
+    await follow(old, "1/2pc-all-yes");
+    await old.locator(".suggestions").waitFor();
     await kept(old);
-    const [before] = await versions(old);
+    const before = new URL(await module(old)).pathname;
     const hash = await renewed(folder);
 
     const page = await visit.context.newPage();
     await page.goto(site.url);
     await started(page);
     assert.ok((await module(page)).includes(hash), "the visitor has a network, and an old page");
-    // An installed worker waits while the old one is busy, which would still answer a reload with the old page.
-    await untilInPage(page, "the new version has taken over", async () => {
-      if ((await caches.keys()).length < 2) return false;
-      const { installing, waiting, active } = await navigator.serviceWorker.getRegistration();
-      return !installing && !waiting && active.state === "activated";
-    });
-    assert.ok((await versions(page)).includes(before), "the open page may still want a part");
+    await follow(page, "1/3pc-all-yes");
+    await question(page).filter({ hasText: /third round/ }).waitFor();
+    await kept(page);
+    assert.ok((await cachedFiles(page)).includes(before), "the open page may still want a part");
     site.down = true;
     await page.reload();
     await started(page);
     assert.ok((await module(page)).includes(hash), "half of one version, half of another");
-    await follow(page, "1/3pc-all-yes");
-    await question(page).filter({ hasText: /./ }).waitFor();
+    await question(page).filter({ hasText: /third round/ }).waitFor();
 
     await old.close();
     site.down = false;
     await page.reload();
     await started(page);
-    await untilInPage(page, "what nobody needs is forgotten", async (before) => !(await caches.keys()).includes(before), before);
+    await until(page, "what nobody needs is forgotten", async () => !(await cachedFiles(page)).includes(before));
+    assert.ok((await cachedFiles(page)).includes(new URL(await module(page)).pathname));
     assert.equal((await versions(page)).length, 1);
     assert.deepEqual(uncaught(visit), []);
     await visit.close();
@@ -161,22 +182,28 @@ test("a new version takes over at once and whole, and what an open page still ne
   }
 });
 
-test("what does not fit together is not kept", async () => {
+test("an index of another version is not kept, and the caches of earlier service workers are deleted", async () => {
   const folder = await mkdtemp(join(tmpdir(), "offline-"));
   await copyApp(folder);
-  // As if the site were renewed between the list and the index.
-  const list = await readFile(join(folder, "sw.js"), "utf8");
-  await writeFile(join(folder, "sw.js"), list.replace(/"page-[0-9a-f]+\.js"/, '"page-0123456789abcdef.js"'));
   const site = await serve({ root: folder });
   try {
-    const visit = await visiting(site);
-    // The installation opens its cache first, and a failed one leaves no worker.
-    await untilInPage(visit.page, "the installation has ended", async () => {
-      if ((await caches.keys()).length === 0) return false;
-      const registration = await navigator.serviceWorker.getRegistration();
-      return !registration?.installing && !registration?.waiting;
-    });
-    assert.equal(await visit.page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active ?? null), null);
+    const visit = await open(browser, "about:blank", { origins: [site.origin], serviceWorkers: "allow", reducedMotion: "reduce" });
+    const { page } = visit;
+    // As if the site were renewed between the page and the service worker's request for the index.
+    const index = await readFile(join(folder, "index.html"), "utf8");
+    await page.route(site.url, (route) => route.fulfill({ contentType: "text/html", body: index }), { times: 1 });
+    await writeFile(join(folder, "index.html"), index.replace(/page-[0-9a-f]+/g, "page-0123456789abcdef"));
+    await page.goto(site.url);
+    await until(page, "both attempts have ended", () => site.requests.filter(({ path }) => path === "/").length === 2);
+    await idle(page);
+    assert.ok(!(await cachedFiles(page)).includes("/"));
+
+    await writeFile(join(folder, "index.html"), index);
+    await page.evaluate((name) => caches.open(name), `faultline ${site.url} 0123456789abcdef`);
+    await page.reload();
+    await kept(page);
+    await page.reload();
+    await until(page, "one cache is left", async () => (await versions(page)).length === 1);
     await visit.close();
   } finally {
     await site.close();

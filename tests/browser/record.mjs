@@ -45,12 +45,18 @@ function hurry(times) {
   window.setTimeout = (then, ms, ...rest) => wait(then, ms / times, ...rest);
 }
 
+/** The instrumented page has no chunks, but must not run what waits for input. */
+function withoutInput() {
+  let parts;
+  const set = (value) => (parts = { ...value, whenLoaded: () => new Promise(() => {}) });
+  Object.defineProperty(window, "faultlineParts", { get: () => parts, set });
+}
+
 /** Visits an address until its first run has ended, and returns the names of the functions that were called. */
 async function visit(browser, url, { times, ...look }) {
   const { page, close } = await open(browser, "about:blank", { reducedMotion: "no-preference", ...look });
   try {
-    // The part that never comes.
-    await page.route("**/*_0.wasm", () => {});
+    await page.addInitScript(withoutInput);
     await page.addInitScript(hurry, times);
     await page.goto(url);
     await started(page);
@@ -61,12 +67,12 @@ async function visit(browser, url, { times, ...look }) {
       // A try stops by itself at its result.
       if ((await page.locator(".live-guide.is-result").count()) === 0) await page.locator("#play").dispatchEvent("click");
     } else if (look.reducedMotion !== "reduce") {
-      // Unlike a real click, this is no input that loads the other chunks.
+      // Unlike a real click, this calls no pointer handler.
       await page.locator("#play").dispatchEvent("click");
       await playing(page, true, RUN_MS_MAX);
     }
     await playing(page, false, RUN_MS_MAX);
-    // What the end itself draws. The withheld part keeps the page from ever being idle.
+    // What the end itself draws.
     await frames(page, 60);
     return await page.evaluate(async () => {
       const glue = await import(document.querySelector("link[rel=modulepreload]").href);

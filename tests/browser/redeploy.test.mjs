@@ -89,7 +89,7 @@ test("after typing, the app only offers to reload", () =>
     await page.waitForLoadState();
     await started(page);
     await page.locator("body").dispatchEvent("input");
-    await page.mouse.move(40, 40);
+    await page.locator("#share").click();
     await page.locator("#updated").waitFor();
     assert.equal(loads(), 1);
   }));

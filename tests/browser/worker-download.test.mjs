@@ -4,12 +4,13 @@ import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { chunkFiles } from "./lib/chunks.mjs";
+import { cachedFiles, chunkFiles } from "./lib/chunks.mjs";
 import { laboratory } from "./lib/laboratory.mjs";
 import { answered, concluded } from "./lib/search.mjs";
 import { brotli, dist, serve } from "./lib/server.mjs";
 import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
+import { until } from "./lib/wait.mjs";
 
 const BROTLI_KB_MAX = 775;
 /** A program's default search also needs the abstraction. */
@@ -101,10 +102,16 @@ test("if a chunk of the worker cannot be loaded, the page searches on the main t
     assert.ok(requests.some(isChunk));
   }));
 
-test("offline, the worker gets its chunks from the service worker", () =>
+test("offline, the worker gets the chunks that it has used from the service worker", () =>
   onOwnSite("1/idempotent-request?way=charge-first", async ({ page, complaints }, site) => {
-    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
+    await search(page);
+    await until(page, "what was used is cached", async () => {
+      const cached = await cachedFiles(page);
+      return cached.includes("/") && site.requests.every(({ path }) => !isOfWorker(path) || cached.includes(path));
+    });
     site.down = true;
+    await page.goto("about:blank");
+    await page.goto(`${site.url}#1/idempotent-request?way=charge-first`);
     assert.match(await search(page), /^Counterexample found/);
     assert.match(await page.locator(".verdict-line").innerText(), /charged twice/);
     assert.equal(page.workers().length, 1, "the page did not fall back to the main thread");

@@ -68,15 +68,12 @@ pub fn finish(staging: &Path, edition: Edition) -> Outcome {
         Edition::Test => vec!["--sample-cards"],
         Edition::Public { base } => base.map_or_else(Vec::new, |base| vec!["--base", base]),
     };
-    minify::minify(staging, |name| name.ends_with(".css") || name.starts_with("boot-") || name == "fault-line.js")?;
+    let is_script = |name: &str| name.starts_with("boot-") || ["fault-line.js", "sw.js"].contains(&name);
+    minify::minify(staging, |name| name.ends_with(".css") || is_script(name))?;
 
     say("Writing the chapters, the scenarios' pages and preview cards, and the single-file page");
     let folders = [staging, &target().join("cards"), &split::unsplit_folder()];
     run(Program::Publish.command().args(folders).args(options))?;
-    // Only now, because `publish` fills in its placeholders.
-    minify::minify(staging, |name| name == "sw.js")?;
-
-    // After the offline cache's list is written, which leaves it out as it does the chapters.
     write_manual(staging)
 }
 

@@ -2,8 +2,8 @@
 //! subsets of the faces in `crates/raster`, as `data:` URLs, because an SVG image may load no file.
 //!
 //! Every build writes these Latin and symbol subsets into `image-fonts.css`, with their licence beside it. The page
-//! downloads that file, 120 KB with gzip, when it first makes an image. It is not in the offline cache or the
-//! single-file page, which use the browser's fonts.
+//! downloads that file, 120 KB with gzip, when it first makes an image. It is not in the single-file page, which
+//! uses the browser's fonts.
 
 use crate::files;
 use crate::process::Outcome;

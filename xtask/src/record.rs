@@ -7,9 +7,6 @@ use crate::tools::Program;
 use crate::{browser, build, files};
 use std::path::Path;
 
-/// The only chunk of the instrumented page. It never arrives, so that only the initial load is recorded.
-const NEVER: &str = "later";
-
 pub fn record() -> Outcome {
     let browser = browser::prepare()?;
     build::build(None)?;
@@ -42,5 +39,5 @@ fn instrument(site: &Path) -> Outcome {
     let page = files::read_text(&index)?;
     let (head, list) = page.split_once(&format!("{CHUNKS_META}\"")).ok_or("The built page lists no chunks.")?;
     let (_, tail) = list.split_once('"').ok_or("The built page lists no chunks.")?;
-    files::write(&index, format!("{head}{CHUNKS_META}\"{NEVER}\"{tail}"))
+    files::write(&index, format!("{head}{CHUNKS_META}\"\"{tail}"))
 }

@@ -28,11 +28,15 @@ impl Shell {
             .map_err(|error| Failure::Input(format!("pages: {} cannot be read: {error}", index.display())))?;
         let page = without_first_frame(&page);
 
-        // The build names a protocol's chunk after its folder, but links name the protocol by its ID.
+        // The build names a protocol's chunk after its folder, but links name the protocol by its ID. The front page
+        // shows its number of scenarios without loading it.
         let renamed = |chunk: &str| {
             let (name, needs) = chunk.split_at(chunk.find('+').unwrap_or(chunk.len()));
             let protocol = catalogue.0.iter().find(|protocol| protocol.folder() == name);
-            format!("{}{needs}", protocol.map_or(name, |protocol| protocol.id()))
+            match protocol {
+                Some(protocol) => format!("{}:{}{needs}", protocol.id(), protocol.entries().len()),
+                None => chunk.to_owned(),
+            }
         };
         let listed = between(&page, CHUNKS, "\"")?;
         let chunks: Vec<String> = listed[CHUNKS.len()..listed.len() - 1].split(' ').map(renamed).collect();

@@ -63,7 +63,8 @@ fn the_index_is_idempotent() {
     write_page(ALL, &built.0, "index").unwrap();
     let index = built.read("index.html");
     assert_eq!(index.matches("class=\"app first-frame\"").count(), 2);
-    assert!(index.contains("content=\"linked redis-lock+0\""), "{index}");
+    let count = ALL.protocol("redis-lock").unwrap().entries().len();
+    assert!(index.contains(&format!("content=\"linked redis-lock:{count}+0\"")), "{index}");
     assert_eq!(built.read("first.css"), SHEETS);
     write_page(ALL, &built.0, "index").unwrap();
     assert_eq!(built.read("index.html"), index);

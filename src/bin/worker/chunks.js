@@ -6,6 +6,8 @@
 const needs = [];
 /** @type {Set<number>} */
 const loaded = new Set();
+/** Tells `static/boot.js` which files to keep for offline use. The service worker may not have seen them. */
+const usedFiles = new BroadcastChannel("faultline-used");
 
 /** @param {number} number */
 function download(number) {
@@ -15,6 +17,8 @@ function download(number) {
   request.responseType = "arraybuffer";
   request.send();
   if (request.status !== 200) throw new Error(`status ${request.status}`);
+  const files = [location.href, "worker.js", "worker_bg.wasm", `worker_${number}.wasm`];
+  usedFiles.postMessage(files.map((file) => new URL(file, location.href).href));
   return new WebAssembly.Module(request.response);
 }
 

@@ -7,6 +7,7 @@ mod model_checked;
 mod table;
 mod timeline;
 
+use super::chunks::use_chunks;
 use super::context::AppContext;
 use super::environment;
 use super::jobs::runner::{JobEvent, JobRunner};
@@ -62,7 +63,8 @@ pub fn ComparisonPage(ComparisonPageProps { app, comparison }: &ComparisonPagePr
             move || runner.shut_down()
         });
     }
-    let searched = comparison.0.searched.is_some().then(|| {
+    let protocols = || comparison.0.ways.iter().map(|strategy| strategy.protocol).collect::<Vec<_>>().join(" ");
+    let searched = use_chunks(comparison.0.searched.map(|_| protocols())).then(|| {
         html! { <model_checked::ModelCheckedTable key={comparison.0.id} app={app.clone()} comparison={*comparison} /> }
     });
     let comparison = comparison.0;

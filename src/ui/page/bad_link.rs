@@ -1,10 +1,11 @@
 //! The error page for an invalid link: the error and its position, a suggested fix, and the closest scenario. The link
 //! stays in the URL and in an editable field.
 
+use crate::ui::chunks::use_chunks;
 use crate::ui::context::AppProps;
 use crate::ui::environment;
 use faultline_state::address::{self, CATALOGUE};
-use faultline_state::{Action, Route, words};
+use faultline_state::{Route, words};
 use faultline_text::Text;
 use faultline_text::say;
 use std::ops::Range;
@@ -17,13 +18,16 @@ const SHOWN_BYTES: usize = 600;
 
 #[component]
 pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
+    let suggested = if let Route::Trouble { problem, .. } = &app.state.place { problem.nearest } else { None };
+    let suggested = suggested.or_else(|| CATALOGUE.protocols().next().map(|protocol| protocol.id()));
+    let has_nearest = use_chunks(suggested.map(str::to_owned));
     let Route::Trouble { text, problem } = &app.state.place else { return Html::default() };
     let visit = {
         let dispatcher = app.dispatcher.clone();
         move |text: &str| {
             let text = text.trim().rsplit_once('#').map_or(text.trim(), |(_, after)| after).to_owned();
             environment::write_fragment(&text, true);
-            dispatcher.emit(Action::Visit(text));
+            crate::ui::app::visit(dispatcher.clone(), text);
         }
     };
     let likely = problem.instead.as_ref().and_then(|instead| {
@@ -44,7 +48,8 @@ pub fn BadLinkPage(AppProps { app }: &AppProps) -> Html {
             visit(&field.value());
         }
     });
-    let nearest = problem.nearest.and_then(|id| CATALOGUE.find(id)).or_else(|| CATALOGUE.scenarios().next());
+    let find_nearest = || problem.nearest.and_then(|id| CATALOGUE.find(id)).or_else(|| CATALOGUE.scenarios().next());
+    let nearest = has_nearest.then(find_nearest).flatten();
     let [before, wrong, after] = around(text, problem.range.clone());
     html! {
         <main class="page">

@@ -3,12 +3,13 @@
 //! The header of a static page links to the search field with `?search`. The history entry keeps the query, so Back
 //! returns to the results. If nothing at all is found, the page lists the topics.
 //!
-//! The index is built on the first search, in steps between keystrokes. Its code and data are not in the initial load.
+//! The index is built on the first search, in steps between keystrokes. It needs every protocol's chunk.
 
-use super::catalogue::scenario_list::all;
+use super::all_scenarios::all_scenarios;
 use super::catalogue::search_results::SearchResults;
-use super::subjects::{families, jump_links};
+use super::subjects::{families, jump_links, listed_ids};
 use super::visited::Visited;
+use crate::ui::chunks::{WHOLE_CATALOGUE, use_chunks};
 use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use faultline_index::front::{SOUGHT, TOPICS};
@@ -32,8 +33,6 @@ pub struct ContentsProps {
     pub language: Language,
     pub dispatcher: Dispatcher,
     pub unfolded: Unfolded,
-    /// Whether all chunks have loaded. Scenarios are listed only then.
-    pub has_all_chunks: bool,
 }
 
 /// A component, so that it does not re-render at every step of the front page's run.
@@ -43,6 +42,9 @@ pub fn Contents(contents: &ContentsProps) -> Html {
     let query = use_state_eq(environment::kept_query);
     let opened = use_state_eq(|| OPENED.get());
     let visited = use_memo((), |()| Visited::stored());
+    let has_results = use_chunks((!query.is_empty()).then(|| format!("lookup {WHOLE_CATALOGUE}")));
+    let has_subject = use_chunks(contents.unfolded.subject.and_then(listed_ids));
+    let has_protocol = use_chunks(contents.unfolded.protocol.map(str::to_owned));
     let field = use_node_ref();
     let update_query = {
         let query = query.clone();
@@ -93,15 +95,15 @@ pub fn Contents(contents: &ContentsProps) -> Html {
                 </header>
                 // A stable wrapper, so that the search field is not recreated when the results change.
                 <div>
-                    if contents.has_all_chunks && !query.is_empty() {
+                    if has_results {
                         <SearchResults language={contents.language} query={(*query).clone()}
-                            fallback={families(contents, &visited, *opened, &toggle)} />
+                            fallback={families(contents, &visited, *opened, has_subject, &toggle)} />
                     } else {
-                        { families(contents, &visited, *opened, &toggle) }
+                        { families(contents, &visited, *opened, has_subject, &toggle) }
                     }
                 </div>
             </nav>
-            if contents.has_all_chunks { { all(contents, *opened >> ALL_SCENARIOS & 1 == 1, toggle.reform(|_| ALL_SCENARIOS)) } }
+            { all_scenarios(contents, *opened >> ALL_SCENARIOS & 1 == 1, has_protocol, toggle.reform(|_| ALL_SCENARIOS)) }
         </>
     }
 }

@@ -25,8 +25,7 @@ use faultline_text::say;
 use faultline_text::{Language, Text};
 use yew::prelude::*;
 
-/// The front page. It lists scenarios once all chunks have loaded.
-pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
+pub fn front(app: &AppContext) -> Html {
     html! {
         <main class="page front">
             <div class="hero">
@@ -34,8 +33,7 @@ pub fn front(app: &AppContext, has_all_chunks: bool) -> Html {
                 { live(app) }
             </div>
             <Deferred content={Content::Static(app.clone(), ways)} />
-            <Contents language={app.language()} dispatcher={app.dispatcher.clone()} unfolded={app.state.unfolded}
-                {has_all_chunks} />
+            <Contents language={app.language()} dispatcher={app.dispatcher.clone()} unfolded={app.state.unfolded} />
             <Deferred content={Content::Static(app.clone(), tools)} />
         </main>
     }

@@ -1,5 +1,6 @@
 //! The pages: the front page with its table of contents, the scenario page, and the error page for invalid links.
 
+mod all_scenarios;
 pub mod bad_link;
 pub mod bar;
 pub mod catalogue;

@@ -27,8 +27,15 @@ pub fn jump_links(language: Language) -> Html {
     }
 }
 
-/// On a phone, only the groups that have a bit in `opened` show their cards.
-pub fn families(contents: &ContentsProps, visited: &Visited, opened: u32, toggle: &Callback<usize>) -> Html {
+/// On a phone, only the groups that have a bit in `opened` show their cards. The unfolded card lists its scenarios once
+/// they are loaded.
+pub fn families(
+    contents: &ContentsProps,
+    visited: &Visited,
+    opened: u32,
+    is_loaded: bool,
+    toggle: &Callback<usize>,
+) -> Html {
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
     let here = visited.current_subject().map(|(number, _)| number);
     let mut all = numbered();
@@ -39,12 +46,17 @@ pub fn families(contents: &ContentsProps, visited: &Visited, opened: u32, toggle
                 { group_button(format!("open-family-{index}"), translate(&group.title), opened >> index & 1 == 1, toggle.reform(move |_| index)) }
                 <ol>
                     { for all.by_ref().take(group.subjects.len()).map(|(number, subject)| {
-                        card(contents, visited, number, subject, here == Some(number))
+                        card(contents, visited, number, subject, here == Some(number), is_loaded)
                     }) }
                 </ol>
             </section>
         }) }
     }
+}
+
+/// The IDs of the scenarios that a subject's card lists.
+pub fn listed_ids(number: usize) -> Option<String> {
+    numbered().find(|(other, _)| *other == number).map(|(_, subject)| subject.scenarios.join(" "))
 }
 
 /// On a phone it covers a group's heading, and opens what follows it.
@@ -63,7 +75,14 @@ pub fn beginning(subject: &Subject, language: Language) -> String {
     chapter(subject, language).unwrap_or_else(|| address::of_scenario(&subject.answer()))
 }
 
-fn card(contents: &ContentsProps, visited: &Visited, number: usize, subject: &'static Subject, is_here: bool) -> Html {
+fn card(
+    contents: &ContentsProps,
+    visited: &Visited,
+    number: usize,
+    subject: &'static Subject,
+    is_here: bool,
+    is_loaded: bool,
+) -> Html {
     let is_read = visited.has_read(subject);
     let translate = |text: &Text| text.in_language(contents.language).to_owned();
     let unfolded = contents.unfolded;
@@ -87,8 +106,8 @@ fn card(contents: &ContentsProps, visited: &Visited, number: usize, subject: &'s
                 <a class="to-sandbox" href={address::of_scenario(id)} aria-label={translate(&sandbox_of(subject))}>{ translate(&SANDBOX) }</a>
             }
             <button class="unfold" id={format!("unfold-{number}")} aria-expanded={is_open.to_string()}
-                aria-label={translate(&runs_of(subject))} {onclick} />
-            if is_open && contents.has_all_chunks { <SubjectScenarios contents={contents.clone()} {number} /> }
+                aria-label={translate(&runs_of(subject))} data-needs={subject.scenarios.join(" ")} {onclick} />
+            if is_open && is_loaded { <SubjectScenarios contents={contents.clone()} {number} /> }
         </li>
     }
 }

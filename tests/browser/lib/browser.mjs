@@ -127,7 +127,7 @@ export async function started(page) {
   const said = await page.waitForFunction(() => {
     const failure = document.getElementById("failure");
     if (failure) return { failure: failure.textContent };
-    return document.body.querySelector(":scope > :not(noscript, script, .first-frame)") && {};
+    return document.body.querySelector(":scope > :not(noscript, script, .first-frame, #loading, #unavailable)") && {};
   });
   const { failure } = await said.jsonValue();
   if (failure) throw new Error(`The page did not start. It says: ${failure}`);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { open, started } from "./browser.mjs";
+import { loadInputHandlers } from "./chunks.mjs";
 
 /** Opens a link (what stands after the `#`) in an empty profile, still, so that nothing plays by itself. */
 /** Opens every group of the front page's topics, which a phone lists closed. */
@@ -15,8 +16,7 @@ export async function openGroups(page) {
 export async function laboratory(browser, site, link = "", options = {}) {
   const visit = await open(browser, `${site.url}#${link}`, { reducedMotion: "reduce", warm: site.cache && site.url, ...options });
   await started(visit.page);
-  // The front page loads the rest of the app on the first input.
-  await visit.page.dispatchEvent("body", "pointermove");
+  await loadInputHandlers(visit.page);
   return visit;
 }
 

@@ -53,7 +53,7 @@ export async function filesIn(folder) {
  * - `files`: pages that exist only here, by path: { "/post.html": "<!doctype html>…" }.
  * - `policy`: the content-security policy that goes with everything; `null` for none.
  * - `headers`: further headers.
- * - `compress`: answers with Brotli or gzip, where the browser accepts it. A benchmark gets the best compression, done
+ * - `compress`: answers with Brotli or gzip, where the browser accepts it, or only with "gzip". A benchmark gets the best compression, done
  *   before the first request, so that nobody measures how long it takes.
  * - `cache`: lets the browser cache everything, so that `requests` misses repeated ones. Not in a benchmark.
  *
@@ -115,7 +115,7 @@ export async function serve({
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
 
     const accepted = request.headers["accept-encoding"] ?? "";
-    const encoding = !compress ? null : /\bbr\b/.test(accepted) ? "br" : /\bgzip\b/.test(accepted) ? "gzip" : null;
+    const encoding = !compress ? null : compress !== "gzip" && /\bbr\b/.test(accepted) ? "br" : /\bgzip\b/.test(accepted) ? "gzip" : null;
     if (encoding && status === 200) {
       const name = path.endsWith("/") ? path + "index.html" : path;
       if (!ready.has(name)) ready.set(name, await compressed(path));

@@ -1,7 +1,7 @@
 //! Completes a built page for publication, and packs the result for other sites.
 //!
 //! - `publish <built page> <card cache> <unsplit page> [--base <URL> | --sample-cards]` adds the static pages, their
-//!   preview cards, the single-file page and the service worker's file list.
+//!   preview cards and the single-file page.
 //! - `publish package <published folder> <archive>` writes the zip archive.
 //! - `publish embed <published folder> <folder>` copies the app alone.
 //! - `publish package-embed <that folder> <archive>` writes its zip archive, which has a size limit.
@@ -9,7 +9,6 @@
 mod cards;
 mod compress;
 mod embed;
-mod offline;
 mod package;
 mod palette;
 mod single;
@@ -60,9 +59,8 @@ fn main() -> ExitCode {
 }
 
 fn publish(folder: &Path, cache: &Path, unsplit: &Path, base: Option<&str>, coverage: Coverage) -> Outcome<String> {
-    // These two describe the app alone, so they come before the static pages.
+    // It has the app alone, so it comes before the static pages.
     single::write(folder, unsplit)?;
-    offline::write(folder)?;
     let cards = Cards::new(folder, cache, coverage)?;
     let pages = faultline_site::write_with(Catalogue(CATALOGUE), folder, base, &|listed, run| cards.write(listed, run));
     let pages = pages.map_err(|failure| failure.to_string())?;

@@ -4,6 +4,7 @@
 mod pool;
 mod sliced;
 
+use crate::ui::chunks;
 use crate::ui::environment::now_ms;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
@@ -21,6 +22,7 @@ use pool::WorkerPool;
 use sliced::SlicedTask;
 use std::cell::RefCell;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 /// The length of a time slice on the main thread, in wall-clock milliseconds.
@@ -77,9 +79,27 @@ struct RunningTask {
     inquiry: u32,
     task: Task,
     /// Runs the task on the main thread if there is no worker.
-    _slices: Option<SlicedTask>,
+    _slices: Option<SlicedTaskSlot>,
     /// Indexed by worker.
     shares: Vec<WorkerShare>,
+}
+
+/// Empty while the task waits for its code. Dropping it cancels the task.
+type SlicedTaskSlot = Rc<RefCell<Option<SlicedTask>>>;
+
+fn begin_sliced(inquiry: u32, task: Task, on_event: Callback<JobEvent>) -> SlicedTaskSlot {
+    let slot = SlicedTaskSlot::default();
+    let wanted = Rc::downgrade(&slot);
+    spawn_local(async move {
+        let is_loaded = chunks::load_searches().await;
+        let Some(slot) = wanted.upgrade() else { return };
+        if is_loaded {
+            slot.replace(Some(SlicedTask::begin(inquiry, task, on_event)));
+        } else {
+            on_event.emit(JobEvent::TaskLost { inquiry });
+        }
+    });
+    slot
 }
 
 /// One worker's share of a task.
@@ -182,7 +202,7 @@ impl JobRunner {
                     shares.push(WorkerShare { known: None, took_micros: 0, _watchdog: Some(self.watchdog()) });
                 }
             }
-            _ => slices = Some(SlicedTask::begin(inquiry, task.clone(), state.on_event.clone())),
+            _ => slices = Some(begin_sliced(inquiry, task.clone(), state.on_event.clone())),
         }
         state.running = Some(RunningTask { number, inquiry, task, _slices: slices, shares });
     }

@@ -1,20 +1,16 @@
 //! Scenario lists, with each scenario's question, thumbnail and verdict. Only the listed scenarios are simulated, one
 //! at a time and in slices between other work.
 
+use crate::ui::chunks::use_chunks;
 use crate::ui::environment::now_ms;
 use crate::ui::icon::glyph;
-use crate::ui::page::contents::ContentsProps;
-use crate::ui::page::subjects::group_button;
 use crate::ui::page::thumbnail::thumbnail;
-use faultline_index::subjects::subject_of;
 use faultline_picture::thumbnail::Thumbnail;
-use faultline_protocol::Protocol;
-use faultline_scenario::catalogue::Listed;
+use faultline_scenario::catalogue::{Listed, scenarios_of};
 use faultline_scenario::run::{IncrementalRun, Run};
 use faultline_sim::driver::Limits;
 use faultline_state::address::{self, CATALOGUE};
-use faultline_state::{Action, Unfolded, verdict};
-use faultline_text::say;
+use faultline_state::verdict;
 use faultline_text::{Language, Text};
 use gloo::timers::callback::Interval;
 use std::rc::Rc;
@@ -94,7 +90,8 @@ pub struct ScenarioThumbnailProps {
 /// The thumbnail of a single scenario.
 #[component]
 pub fn ScenarioThumbnail(ScenarioThumbnailProps { id }: &ScenarioThumbnailProps) -> Html {
-    let listed = CATALOGUE.find(id);
+    let is_loaded = use_chunks(Some((*id).to_owned()));
+    let listed = is_loaded.then(|| CATALOGUE.find(id)).flatten();
     let known = use_outcomes(listed.as_slice());
     html! { <span class="picture">if let Some(summary) = listed.and_then(|listed| summary_of(&known, &listed)) { { thumbnail(&summary.picture) } }</span> }
 }
@@ -109,7 +106,7 @@ pub struct RunsProps {
 /// The scenarios of a protocol.
 #[component]
 pub fn Runs(RunsProps { language, protocol }: &RunsProps) -> Html {
-    let shown: Vec<Listed> = CATALOGUE.scenarios().filter(|listed| listed.protocol.id() == *protocol).collect();
+    let shown: Vec<Listed> = CATALOGUE.protocol(protocol).into_iter().flat_map(scenarios_of).collect();
     let known = use_outcomes(&shown);
     let line = |listed: &Listed| {
         entry(*language, listed, &known, listed.entry.question.in_language(*language).into(), Html::default())
@@ -135,43 +132,5 @@ pub(super) fn entry(language: Language, listed: &Listed, known: &Summaries, ques
                 </span>
             </a>
         </li>
-    }
-}
-
-pub fn scenario_count(protocol: &str) -> usize {
-    CATALOGUE.protocol(protocol).map_or(0, |protocol| protocol.entries().len())
-}
-
-/// The ID of the button that expands a protocol's scenarios.
-pub fn protocol_button_id(protocol: &str) -> String {
-    format!("all-{protocol}")
-}
-
-/// All scenarios, grouped by protocol. One group is expanded at a time.
-pub fn all(contents: &ContentsProps, is_open: bool, toggle: Callback<MouseEvent>) -> Html {
-    let ContentsProps { language, dispatcher, unfolded, .. } = contents;
-    let count = CATALOGUE.scenarios().count();
-    let title = say!("All {count} scenarios", "全部 {count} 个场景").in_language(*language).to_owned();
-    let protocol_button = |protocol: &'static dyn Protocol| {
-        let id = protocol.id();
-        let is_open = unfolded.protocol == Some(id);
-        let unfolded = Unfolded { protocol: (!is_open).then_some(id), ..*unfolded };
-        let subject = subject_of(id);
-        let name = subject.map_or_else(|| protocol.name(), |(_, subject)| subject.name.clone());
-        html! {
-            <>
-                <button id={protocol_button_id(id)} aria-expanded={is_open.to_string()} onclick={dispatcher.on(move |_: MouseEvent| Action::Unfold(unfolded))}>
-                    { name.in_language(*language) }<span>{ format!(" {}", protocol.entries().len()) }</span>
-                </button>
-                if is_open { <Runs language={*language} protocol={id} /> }
-            </>
-        }
-    };
-    html! {
-        <section class="all" id="scenarios" tabindex="-1">
-            <h2>{ title.clone() }</h2>
-            { group_button("open-scenarios".to_owned(), title, is_open || unfolded.protocol.is_some(), toggle) }
-            <div class="chapters">{ for CATALOGUE.protocols().map(protocol_button) }</div>
-        </section>
     }
 }

@@ -1,7 +1,8 @@
 //! The list in an expanded subject card: its key scenarios, its comparison, and a button for all its scenarios.
 
-use super::scenario_list::{protocol_button_id, scenario_count};
+use crate::ui::chunks::scenario_count;
 use crate::ui::environment;
+use crate::ui::page::all_scenarios::protocol_button_id;
 use crate::ui::page::contents::ContentsProps;
 use crate::ui::page::visited::Visited;
 use faultline_catalogue::COMPARISONS;
@@ -36,8 +37,8 @@ pub fn SubjectScenarios(SubjectScenariosProps { contents, number }: &SubjectScen
             // Wait until the list has rendered.
             Timeout::new(0, move || environment::go_to(&protocol_button_id(protocol))).forget();
         });
-        let count = scenario_count(protocol);
-        html! { <li><button class="all-of" {onclick}>{ translate(&say!("All {count} scenarios", "全部 {count} 个场景")) }</button></li> }
+        let count = CATALOGUE.protocol(protocol).map_or(0, scenario_count);
+        html! { <li><button class="all-of" data-needs={protocol} {onclick}>{ translate(&say!("All {count} scenarios", "全部 {count} 个场景")) }</button></li> }
     });
     html! {
         <ul>

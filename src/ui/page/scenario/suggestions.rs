@@ -11,7 +11,7 @@ use crate::ui::{environment, scheduler};
 use faultline_state::breaking::offers::{Offer, offers};
 use faultline_state::breaking::purpose::{self, Purpose, Trial};
 use faultline_state::scheduling::Command;
-use faultline_state::{Action, Section, partial_run, words};
+use faultline_state::{Action, ScenarioEdit, Section, partial_run, words};
 use faultline_text::Text;
 use gloo::timers::callback::Timeout;
 use std::rc::Rc;
@@ -170,6 +170,7 @@ fn suggestion_row(app: &AppContext, offer: &Offer, last: Option<&Text>) -> Html 
 fn offer_button(app: &AppContext, offer: &Offer, class: Classes, sign: Option<Html>) -> Option<Html> {
     let change = offer.change.clone()?;
     let name = app.text(&offer.name);
+    let needs = if let ScenarioEdit::Protocol(protocol) = &change { Some(protocol.id()) } else { None };
     let tried = change.clone();
     let title = offer.name.clone();
     let dispatcher = app.dispatcher.clone();
@@ -184,7 +185,7 @@ fn offer_button(app: &AppContext, offer: &Offer, class: Classes, sign: Option<Ht
     let onpointerleave = app.dispatcher.on(|_: PointerEvent| Action::Preview(None));
     let onblur = app.dispatcher.on(|_: FocusEvent| Action::Preview(None));
     Some(html! {
-        <button {class} title={name.clone()} {onclick} {onpointerenter} {onpointerleave} {onfocus} {onblur}>
+        <button {class} title={name.clone()} data-needs={needs} {onclick} {onpointerenter} {onpointerleave} {onfocus} {onblur}>
             { sign }<span>{ name }</span>
         </button>
     })

@@ -1,5 +1,6 @@
 //! What goes with a pair: the choice of another protocol, the faults that did not carry over, and the measures of both runs.
 
+use crate::ui::chunks::use_chunks;
 use crate::ui::environment;
 use crate::ui::faults::targets::FLOW_ID;
 use crate::ui::views::{ViewContext, ViewProps, measures};
@@ -29,9 +30,11 @@ pub fn SideBySide(props: &ViewProps) -> Html {
     let costs = use_memo((ctx.run.clone(), ctx.compared.clone()), |(run, other)| {
         [run].into_iter().chain(other).map(|run| run.measures()).collect::<Vec<_>>()
     });
+    let family = CATALOGUE.iter().filter(|other| other.family() == ctx.run.scenario.protocol.family());
+    let has_family = use_chunks(Some(family.map(|other| other.id()).collect::<Vec<_>>().join(" ")));
     html! {
         <div class="compare">
-            { choose(ctx) }
+            if has_family { { choose(ctx) } }
             if let Some(other) = &ctx.compared {
                 { draw_window(ctx, other, &outlooks) }
                 { draw_omitted(ctx, other, &*omissions) }
