@@ -6,7 +6,7 @@ use super::{
     Theme, VERSION, beside, faults_of,
 };
 use crate::assumed::{self, Assumed};
-use crate::catalogue::Catalogue;
+use crate::catalogue::{Catalogue, scenarios_of};
 use crate::figure_edits::encoding::ENCODED_MAX;
 use crate::notation::{FAULTS, Notation, is_fault_key};
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
@@ -103,7 +103,9 @@ fn read_link(whole: InputSlice, catalogue: Catalogue) -> Read<Link> {
     };
     match query {
         Some(query) if !query.text().is_empty() => read_query(&mut link, query, catalogue).map_err(|mut bad| {
-            bad.nearest = near(id.text());
+            // Searching for the nearest would load every protocol's chunk, even if a tracking parameter is the only error.
+            let named = listed.or_else(|| scenarios_of(protocol?).next());
+            bad.nearest = named.map(|listed| listed.entry.id).or_else(|| near(id.text()));
             bad
         })?,
         _ => {}
