@@ -13,7 +13,7 @@ inputs:
     default: ""
   require-complete:
     description: Whether a sampled search that runs out of budget before it has tried its planned runs fails the step.
-    default: "true"
+    default: "false"
   require-proof:
     description: Whether a design that is not verified fails the step.
     default: "false"

@@ -126,7 +126,7 @@ fn every_report_names_the_examples_that_are_not_checked() {
 }
 
 #[test]
-fn only_a_file_with_a_design_can_fail_a_folder() {
+fn only_a_file_that_may_have_a_design_can_fail_a_folder() {
     const GBK: &[u8] = b"# \xd6\xd0\xce\xc4\n";
     let folder = Folder::new("unrelated");
     let root = folder.0.display().to_string();
@@ -136,9 +136,12 @@ fn only_a_file_with_a_design_can_fail_a_folder() {
     folder.write("inline.py", "@always_inline\ndef f(): pass\n");
     folder.write("retry.py", "from retries import (\n    eventually,\n)\n@eventually(3)\ndef f(): pass\n");
     let large = folder.write("large.md", vec![0; (16 << 20) + 1]);
-    #[cfg(unix)]
-    std::os::unix::fs::symlink("absent", folder.0.join("dangling.md")).unwrap();
     assert_eq!(outcomes(&[&root, "--require-complete"]).0, FINE);
+    #[cfg(unix)]
+    {
+        std::os::unix::fs::symlink("absent", folder.0.join("dangling.md")).unwrap();
+        assert_eq!(outcomes(&[&root]).0, INCOMPLETE);
+    }
 
     let (code, _, err) = streams(&["explore", &large]);
     assert!(code == BAD_INPUT && err.contains("limit of 16 MiB"), "{err}");

@@ -16,7 +16,7 @@ use crate::figure::Edits;
 use check::{Checked, Outcome, without_expected_violation};
 use clap::{Arg, ArgMatches};
 use faultline_scenario::catalogue::Catalogue;
-use find::{Design, Found};
+use find::{Design, Found, Reason};
 use github::without_workflow_commands;
 use mark::Expected;
 use mark::Syntax;
@@ -121,7 +121,11 @@ pub(super) fn explore(
     if let Some(file) = arguments.text("junit") {
         host::write(file, results.junit().as_bytes())?;
     }
-    Ok(Conclusion::worst(results.all.iter().map(|checked| checked.conclusion)))
+
+    // What cannot be read may have a design.
+    let unread = results.skipped.iter().filter(|skipped| skipped.reason == Reason::Unreadable);
+    let conclusions = results.all.iter().map(|checked| checked.conclusion);
+    Ok(Conclusion::worst(conclusions.chain(unread.map(|_| Conclusion::NotChecked))))
 }
 
 /// Prints the link of each block of a document. Only a block that is marked `fails` is searched.
