@@ -202,6 +202,7 @@ fn a_program_that_runs_nothing_gets_no_tick() {
     {
         let opened = page(&format!("1/own?code={}", faultline_scenario::program::code_of(&source).unwrap()));
         assert_eq!(headline(&opened).asked.standing, expected);
+        assert_eq!(opened.bench.run.outline().verdict().is_some(), expected == PropertyStatus::Holds);
     }
 }
 

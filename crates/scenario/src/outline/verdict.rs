@@ -2,6 +2,7 @@
 
 use super::{Ending, Source};
 use crate::figures::{LOAD_EVENTS_MIN, answering, named};
+use crate::program::InputError;
 use crate::run::PropertyVerdict;
 use crate::untriggered::{untriggered, warning};
 use faultline_check::{PropertyKind, Verdict};
@@ -119,13 +120,15 @@ impl Source<'_> {
         if self.run.failed()?.property.kind == PropertyKind::Eventually { None } else { Some(violation) }
     }
 
-    /// `None` if a pass would say nothing, because a fault never triggered or the run was cut short.
+    /// `None` if a pass would say nothing, because a fault never triggered, the run was cut short or the program has an
+    /// input error.
     pub fn ending_of(self, result: &PropertyVerdict) -> Option<Ending> {
         match result.verdict {
             Verdict::Violated { .. } => Some(Ending::Violated),
             Verdict::NotYet { .. } => Some(Ending::Unmet),
             Verdict::Holds if result.property.kind == PropertyKind::Sometimes => Some(Ending::Reached),
             _ if untriggered(self.run).next().is_some() || self.run.ending.is_limit() => None,
+            _ if InputError::of_run(&self.run.scenario).is_some() => None,
             Verdict::Holds => Some(Ending::Holds),
             Verdict::NotSeen => self.annotations.results.as_ref().map(|_| Ending::Measured),
         }

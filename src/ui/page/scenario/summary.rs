@@ -2,6 +2,7 @@
 
 use crate::ui::context::AppContext;
 use faultline_check::Verdict;
+use faultline_scenario::program::InputError;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::words::instant;
@@ -34,6 +35,7 @@ fn Summary(RunProps { run, language }: &RunProps) -> Html {
             explained().or_else(|| Some(say!("At {at}: {why}.", "{at} 时：{why:#}。")))
         }
         Verdict::NotYet { why } => explained().or_else(|| Some(say!("At the end: {why}.", "运行结束时：{why:#}。"))),
+        Verdict::Holds if InputError::of_run(&run.scenario).is_some() => None,
         Verdict::Holds
             if is_settled && run.origin().is_none() && !is_begun(run) && untriggered(run).next().is_none() =>
         {
