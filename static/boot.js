@@ -1,4 +1,4 @@
-// Starts the page. Everything else is Rust: this file is what cannot be, and stays small enough to read at a glance.
+// Starts the page, and loads its parts when they are needed (src/ui/chunks.rs). Everything else is Rust.
 (function () {
   "use strict";
 
