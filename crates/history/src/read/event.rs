@@ -97,6 +97,7 @@ pub struct Event<'a> {
 /// A start time, and an end time if there is one.
 pub type Period = (Time, Option<Time>);
 
+#[allow(clippy::large_enum_variant, reason = "none is stored, and a box would cost an allocation for each operation")]
 pub enum Entry<'a> {
     Invocation {
         process: Cow<'a, str>,
