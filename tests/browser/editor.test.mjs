@@ -36,6 +36,8 @@ test("all errors appear beside their lines, and a warning withdraws the pass", a
     await page.locator(".message.line-warning", { hasText: "always counts as true" }).waitFor();
     await edit(page, (broken) => broken.replace("def main", "def mian"));
     await page.locator(".message.line-warning", { hasText: "is named main" }).waitFor();
+    await edit(page, () => source.replace("<= 1", ">= 0").replace(/@eventually[^]*/, ""));
+    await page.locator(".message.line-warning", { hasText: "same result in every state" }).waitFor();
     await page.locator("#default-search").click();
     await page.locator("#result[aria-busy=false] h2:not([data-verdict=verified])").waitFor();
     await openDetails(page);
