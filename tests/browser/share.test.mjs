@@ -244,6 +244,7 @@ test("a phone's own sheet comes first, where there is one", async () => {
   await page.evaluate(() => { navigator.share = async (data) => { globalThis.sent = data; }; });
   await started(page);
   await page.locator("#share").tap();
+  await page.locator("#send").waitFor();
   assert.deepEqual(await page.locator("dialog.sharing > .acts > *").allInnerTexts(), ["发给…", "复制链接", "复制图片", "保存图片"]);
   await page.locator("#send.first").tap();
   const { title, url } = await page.evaluate(() => globalThis.sent);
