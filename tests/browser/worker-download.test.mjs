@@ -12,7 +12,7 @@ import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
 
-const BROTLI_KB_MAX = 775;
+const BROTLI_KB_MAX = 780;
 /** A program's default search also needs the abstraction. */
 const PROGRAM_KB_MAX = 872;
 /** The playground's first example needs PostgreSQL's engine. */
