@@ -9,6 +9,7 @@ use faultline::scenario::catalogue::Catalogue;
 use faultline_course::{TRACKS, numbered};
 
 const READMES: [&str; 2] = [include_str!("../../README.md"), include_str!("../../README.zh-CN.md")];
+const BENCHMARKS: &str = include_str!("../../docs/internals/benchmarks.md");
 
 /// The first code block in this language.
 fn block<'a>(readme: &'a str, language: &str) -> &'a str {
@@ -73,14 +74,25 @@ fn the_figures_of_the_readmes_are_those_of_their_sources() {
     let counts = [protocols, incidents, scenarios, catalogue.sandboxes().count(), CHAPTERS.len()];
     let course = [numbered().count(), TRACKS.len()];
 
-    let corpus = numbers(after(include_str!("../../docs/internals/benchmarks.md"), "Bugs found in the held-out half"));
+    let corpus = numbers(after(BENCHMARKS, "Bugs found in the held-out half"));
     let found = corpus[0];
     let held_out = corpus[1];
 
-    let limits = include_str!("../browser/page.test.mjs");
-    let first_paint_kb = numbers(after(limits, "const staticMax = { brotli:"))[0];
-    let first_load_kb = numbers(after(limits, "const interactiveMax = { brotli:"))[0];
-    let downloads = [first_paint_kb, first_load_kb];
+    // In megabytes with one decimal, which are two numbers.
+    let download = |visit: &str| {
+        let tenths = (numbers(&after(BENCHMARKS, visit).replace(',', ""))[0] + 50) / 100;
+        [tenths / 10, tenths % 10]
+    };
+    let first_paint_kb = numbers(after(BENCHMARKS, "| First paint |"))[2];
+    let downloads = [
+        &download("| The front page, untouched |")[..],
+        &[first_paint_kb],
+        &download("| The same after a tap on a node |"),
+        &download("| A scenario's page |"),
+        &download("| The same after the default search |"),
+    ]
+    .concat();
+    assert_eq!(download("| An iframe or an element, untouched"), download("| A scenario's page |"));
 
     assert_eq!(figures(READMES[0], "## Figures"), [&counts[..], &course, &[found, held_out], &downloads].concat());
     assert_eq!(figures(READMES[1], "## 关键数据"), [&counts[..], &course, &[held_out, found], &downloads].concat());
