@@ -69,4 +69,4 @@ pub use system::{
 pub use view::{View, ViewKind};
 
 /// The version of the language. It changes only if a released program would behave differently.
-pub const VERSION: u16 = 1;
+pub const VERSION: u16 = 2;
