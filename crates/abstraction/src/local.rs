@@ -3,6 +3,9 @@
 //! A handler and its fsync are one step. In the simulator, neither a property nor another node learns of a handler before
 //! its fsync completes, and a power loss before that leaves what a crash before the handler would, except that used IDs
 //! stay used and a Redis failover stays known.
+//!
+//! The exception is a durable change that follows a send. One more guess then decides whether the node *stops* at that
+//! [stage](faultline_lang::Stage), where it stays until it crashes. If it would go on instead, the whole step covers that.
 
 use crate::clocks;
 use crate::design::{Design, Reduction};
@@ -13,7 +16,7 @@ use crate::ordering;
 use crate::table::{Encoding, Table};
 use crate::transactions;
 use faultline_check::IdMap;
-use faultline_lang::{Call, Component, Event, Packed, Process, Snapshot, Symbol, Timer, TurnReport};
+use faultline_lang::{Call, Component, Event, Memory, Packed, Process, Snapshot, Stage, Symbol, Timer, TurnReport};
 use smallvec::SmallVec;
 
 pub type LocalId = u32;
@@ -72,6 +75,8 @@ pub struct Local {
     pub node: u8,
     pub process: Process,
     pub disk: Packed,
+    /// Its fields, if it has stopped in the middle of an event. Its process is then down already.
+    pub stopped: Option<Memory>,
     /// The first state that invariants cannot tell from this one.
     pub view: LocalId,
     /// One bit for each node that waits for one of its tasks.
@@ -124,7 +129,7 @@ impl Local {
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {
-        self.process.memory().map_or(Snapshot::Down { disk: &self.disk }, Snapshot::Up)
+        self.process.memory().or(self.stopped.as_ref()).map_or(Snapshot::Down { disk: &self.disk }, Snapshot::Up)
     }
 }
 
@@ -152,7 +157,7 @@ impl Locals {
         let mut process = Process::new(&design.system, node);
         // It cannot hold that many, so it discards nothing.
         process.retries_max = renumbers.then_some(u8::MAX);
-        self.intern(node, process, design.system.nodes[usize::from(node)].initial_disk.clone(), None)
+        self.intern(node, process, design.system.nodes[usize::from(node)].initial_disk.clone(), None, None)
     }
 
     /// The reaction if every guess is false.
@@ -199,8 +204,17 @@ impl Locals {
             return self.detach(id, message);
         }
 
-        let (mut process, report) = self.run(id, input, outcomes);
+        let (mut process, mut report) = self.run(id, input, outcomes);
+        let mut stopped = self.states[id].stopped.clone().filter(|_| input != Input::Crash);
+        let stage = self.guess_stage(id, &process, &mut report, outcomes);
         self.note_obstacle(id, input, outcomes, &process, &report);
+        if let Some(Stage { sent, disk, memory }) = stage {
+            process.crash();
+            report.sends.truncate(sent);
+            report.disk = Some(disk);
+            stopped = Some(memory);
+        }
+
         let guesses = report.guesses.count.min(GUESSES_MAX);
         let is_private = !report.uses_shared_state && process.error().is_none();
 
@@ -220,15 +234,30 @@ impl Locals {
             self.messages.intern(&self.design, node, to, message.renumbered(number))
         });
         let sends = sends.collect();
-        let local = self.intern(node, process, report.disk.unwrap_or_else(|| disk.clone()), Some((id, input)));
+        let local = self.intern(node, process, report.disk.unwrap_or_else(|| disk.clone()), stopped, Some((id, input)));
 
         let reaction = Reaction { local, ended, sends, guesses, is_private };
         self.reactions.insert((id, input, outcomes), reaction.clone());
         reaction
     }
 
+    /// The stage at which an event stops, if any. That matters only if a crash can follow, or an invariant can tell.
+    fn guess_stage(&self, id: LocalId, process: &Process, report: &mut TurnReport, outcomes: u32) -> Option<Stage> {
+        let Design { system, observed, .. } = &self.design;
+        let node = self.states[id].node;
+        let view = |memory| system.packed_fields(node, Snapshot::Up(memory), observed);
+
+        for stage in &std::mem::take(&mut report.stages) {
+            let matters = self.design.role(node).can_crash || view(&stage.memory) != process.memory().and_then(view);
+            if matters && guess(report, outcomes) {
+                return Some(stage.clone());
+            }
+        }
+        None
+    }
+
     fn detach(&mut self, id: LocalId, statement: MessageId) -> Reaction {
-        let Local { node, process, disk, .. } = &self.states[id];
+        let Local { node, process, disk, stopped, .. } = &self.states[id];
         let Envelope { from, message, .. } = &self.messages[statement];
         let node = *node;
         let from = *from;
@@ -236,7 +265,7 @@ impl Locals {
         let detached = process.detach(&self.design.system, from, message).unwrap_or_else(|| message.clone());
 
         let input = Input::Detach(statement);
-        let local = self.intern(node, process, disk.clone(), Some((id, input)));
+        let local = self.intern(node, process, disk.clone(), stopped.clone(), Some((id, input)));
         let sends = SmallVec::from_slice(&[self.messages.intern_detached(&self.design, from, node, detached)]);
         self.reactions.entry((id, input, 0)).or_insert(Reaction { sends, ..Reaction::silent(local) }).clone()
     }
@@ -337,7 +366,14 @@ impl Locals {
         };
     }
 
-    fn intern(&mut self, node: u8, mut process: Process, disk: Packed, origin: Option<(LocalId, Input)>) -> LocalId {
+    fn intern(
+        &mut self,
+        node: u8,
+        mut process: Process,
+        disk: Packed,
+        stopped: Option<Memory>,
+        origin: Option<(LocalId, Input)>,
+    ) -> LocalId {
         let steps = process.forget_age(&self.design.system);
         if self.design.uses(Reduction::TaskOrder) && !self.design.role(node).has_ordered_tasks {
             process.sort_tasks(&self.design.system);
@@ -349,20 +385,30 @@ impl Locals {
             call.number
         });
 
-        let encoding = encode(node, &process, &disk);
+        let seen = stopped.as_ref().map(|memory| self.observed_part(node, memory));
+        let encoding = encode(node, &process, &disk, seen.as_ref());
         self.spend(HANDLER_WORK + (encoding.0.len() / BYTES_PER_WORK) as u64 + u64::from(steps / STEPS_PER_WORK));
         if let Some(id) = self.states.find(&encoding) {
             return id;
         }
 
-        let ids = self.ids_of(node, &process, &disk);
-        let id = self.states.add(encoding, Local { node, process, disk, view: 0, callers, ids, origin });
+        let ids = self.ids_of(node, &process, &disk, seen.as_ref());
+        let id = self.states.add(encoding, Local { node, process, disk, stopped, view: 0, callers, ids, origin });
         self.states[id].view = self.view_of(id);
         id
     }
 
+    /// All that matters of a stopped node's fields.
+    fn observed_part(&mut self, node: u8, memory: &Memory) -> Packed {
+        let fields = self.design.system.packed_fields(node, Snapshot::Up(memory), &self.design.observed);
+        if fields.is_none() {
+            self.obstacle.get_or_insert(Obstacle::Size);
+        }
+        fields.unwrap_or_default()
+    }
+
     /// Those of the state that is added next.
-    fn ids_of(&mut self, node: u8, process: &Process, disk: &Packed) -> Ids {
+    fn ids_of(&mut self, node: u8, process: &Process, disk: &Packed, stopped: Option<&Packed>) -> Ids {
         if !self.design.uses(Reduction::Ids) {
             return Ids::none(self.states.values().len() as u32);
         }
@@ -370,7 +416,7 @@ impl Locals {
         // A bound counts the IDs that it holds, but which they are follows from the rest of the state.
         let mut process = process.clone();
         process.hold_ids(u8::MAX.unbounded_shr(process.held_ids().count_zeros()));
-        Ids::of(encode(node, &process, disk), &mut self.shapes)
+        Ids::of(encode(node, &process, disk, stopped), &mut self.shapes)
     }
 
     fn view_of(&mut self, id: LocalId) -> LocalId {
@@ -387,11 +433,19 @@ impl Locals {
     }
 }
 
-fn encode(node: u8, process: &Process, disk: &Packed) -> Encoding {
+/// Makes one more guess after those of an event's handler.
+fn guess(report: &mut TurnReport, outcomes: u32) -> bool {
+    let position = report.guesses.count;
+    report.guesses.count = position.saturating_add(1);
+    outcomes.unbounded_shr(position.into()) & 1 == 1
+}
+
+fn encode(node: u8, process: &Process, disk: &Packed, stopped: Option<&Packed>) -> Encoding {
     let mut encoding = Encoding(Vec::with_capacity(128));
     encoding.0.push(node);
     process.identify(&mut encoding);
     disk.identify(&mut encoding);
+    stopped.into_iter().for_each(|fields| fields.identify(&mut encoding));
     encoding
 }
 

@@ -168,7 +168,8 @@ impl Sites {
             && up.process.unique_ids() == down.process.unique_ids();
 
         let can_start_early = down.view == up.view && is_free;
-        let can_crash_late = before.is_up() && down.view == before.view && self.has_usual_tasks(before);
+        let can_crash_late =
+            (before.is_up() || before.stopped.is_some()) && down.view == before.view && self.has_usual_tasks(before);
         design.uses(Reduction::Restarts)
             && (can_start_early || can_crash_late)
             && start.guesses == 0
@@ -207,7 +208,9 @@ impl Sites {
         let local = &self.locals.states[contents.local];
         let node = local.node;
         let role = self.locals.design.role(node);
-        let can_crash = role.can_crash;
+        if local.stopped.is_some() {
+            return Vec::from_iter(self.crash(contents.local));
+        }
         if !local.is_up() {
             let inputs =
                 [Input::Start].into_iter().chain(self.locals.design.can_skip_ids(node).then_some(Input::SkipId));
@@ -233,12 +236,16 @@ impl Sites {
                 self.locals.design.nodes().for_each(|client| self.serve(contents, client, &mut choices));
             }
         }
-        if can_crash {
-            let down = self.locals.react(contents.local, Input::Crash).local;
-            let start = self.starts_at_once(down, contents.local).then_some(Input::Start);
-            choices.push([Input::Crash].into_iter().chain(start).collect());
-        }
+        choices.extend(self.crash(contents.local));
         choices
+    }
+
+    /// `None` for a reliable node.
+    fn crash(&mut self, local: LocalId) -> Option<Inputs> {
+        self.locals.design.role(self.locals.states[local].node).can_crash.then_some(())?;
+        let down = self.locals.react(local, Input::Crash).local;
+        let start = self.starts_at_once(down, local).then_some(Input::Start);
+        Some([Input::Crash].into_iter().chain(start).collect())
     }
 
     /// The ways in which a task's wait can end.

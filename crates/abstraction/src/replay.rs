@@ -36,6 +36,8 @@ struct Node {
     synced: Instant,
     crashed: Instant,
     timers: Vec<(Timer, Instant)>,
+    /// The latest message that it has sent, while it is stopped in the middle of an event.
+    stopped_after: Option<usize>,
 }
 
 struct Schedule<'a> {
@@ -60,6 +62,7 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
         synced: Instant::START,
         crashed: Instant::START,
         timers: Vec::new(),
+        stopped_after: None,
     };
     let nodes = all.clone().map(node).collect();
 
@@ -82,7 +85,10 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
     }
 
     let end = schedule.latest();
-    all.for_each(|node| schedule.hold_timers(node, end));
+    for node in all {
+        schedule.hold_stage(node, end);
+        schedule.hold_timers(node, end);
+    }
     schedule.hold_messages(end);
     Suspect { properties, faults: schedule.faults, end, wait: schedule.wait, clock: schedule.clock, line }
 }
@@ -111,7 +117,7 @@ impl Schedule<'_> {
         let at = match input {
             Input::Start if acted.is_none() => ready,
             Input::Start => self.inject(self.latest(), |place| Fault::Restart { node: id, place }),
-            Input::Crash => self.inject(self.latest(), |place| Fault::Crash { node: id, place }),
+            Input::Crash => self.crash(node),
             Input::Action(action) => {
                 let actions = &self.locals.design.instance.actions;
                 let key = actions.iter().find(|(own, _)| own.0 == action).map_or("", |(_, key)| *key);
@@ -146,6 +152,28 @@ impl Schedule<'_> {
     fn inject(&mut self, at: Instant, fault: impl Fn(InjectionPoint) -> Fault) -> Instant {
         self.faults.push(fault(InjectionPoint::At(at)));
         at
+    }
+
+    fn crash(&mut self, node: u8) -> Instant {
+        let at = self.latest();
+        let stopped_after = &mut self.nodes[usize::from(node)].stopped_after;
+
+        // A datagram outlasts its sender, whereas a connection must stay open until its message has arrived.
+        let place = match stopped_after.take_if(|flight| !self.flights[*flight].is_connected) {
+            Some(flight) => InjectionPoint::After(Anchor::Sends(self.flights[flight].name)),
+            None => InjectionPoint::At(at),
+        };
+        self.hold_stage(node, at + GAP);
+        self.faults.push(Fault::Crash { node: NodeId(node), place });
+        at
+    }
+
+    /// Pauses a node that has stopped in the middle of an event.
+    fn hold_stage(&mut self, node: u8, until: Instant) {
+        let Some(flight) = self.nodes[usize::from(node)].stopped_after.take() else { return };
+        let Flight { name, sent, .. } = self.flights[flight];
+        let place = InjectionPoint::After(Anchor::Sends(name));
+        self.faults.push(Fault::Pause { node: NodeId(node), place, lasting: until.since(sent) });
     }
 
     /// When everything so far has happened and could have arrived.
@@ -257,6 +285,10 @@ impl Schedule<'_> {
         node.acted = Some(at);
         if input == Input::Crash {
             node.crashed = at;
+        }
+
+        if after.stopped.is_some() {
+            node.stopped_after = (self.flights.len() + reaction.sends.len()).checked_sub(1);
         }
 
         let sent = node.synced.max(at);

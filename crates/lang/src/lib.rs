@@ -54,7 +54,7 @@ pub use interface::Interface;
 pub use library::Component;
 pub use lint::Lints;
 pub use process::{
-    Body, Call, Event, Identity, Memory, Message, Process, Task, Timer, TimerKind, TurnReport, Uncaught, Wait,
+    Body, Call, Event, Identity, Memory, Message, Process, Stage, Task, Timer, TimerKind, TurnReport, Uncaught, Wait,
 };
 pub use property::Failure;
 pub use runtime::format::excerpt;

@@ -21,8 +21,8 @@ const MODELLED: &[Text] = &[
         "程序节点之间的调用可能丢失、重复或乱序；对内置组件的调用走连接池，因此超时的请求仍可能被执行，甚至晚于之后的请求。",
     ),
     Text::new(
-        "Durable fields are synced to disk before the node sends anything more.",
-        "持久化字段刷盘之后，节点才会继续发送消息。",
+        "Sends and durable changes keep the program's order: a change is synced before any later message leaves.",
+        "发送消息和持久化修改按代码顺序执行：修改刷盘之后，后面的消息才会发出。",
     ),
     Text::new(
         "Database rolls back a client's transaction 30 s after a partition cuts it off, even if it is idle. With its default settings, a real server keeps the locks for hours, until TCP keepalive or an idle timeout ends the session.",

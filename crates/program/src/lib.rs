@@ -17,6 +17,7 @@
 //! | [`specification`] | a program read as a specification, to compare its state count with TLC's |
 
 mod about;
+mod batch;
 mod compiled;
 mod contents;
 pub mod database;

@@ -113,7 +113,10 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
     let mut sends: Vec<(String, bool, Vec<NodeId>)> = Vec::new();
     for effect in context.effects() {
         match effect.kind {
-            StepKind::Write(_) => all.push(say!("writes its changes to disk", "把修改写入磁盘")),
+            StepKind::Write(_) => {
+                all.extend(sends.drain(..).map(|sent| sending(context, sent)));
+                all.push(say!("writes its changes to disk", "把修改写入磁盘"));
+            }
             StepKind::Send(index) if sends.len() <= LISTED_MAX => {
                 let message = context.trace.message(index);
                 let what = picture::message(system, message).unwrap_or_default().0;
@@ -133,19 +136,21 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
             _ => {}
         }
     }
-    all.extend(sends.into_iter().map(|(what, is_request, receivers)| {
-        match (is_request, &receivers[..], receivers.len()) {
-            (true, [to], _) => {
-                let callee = context.name(*to);
-                say!("calls {callee}.{what}", "调用 {callee}.{what}")
-            }
-            (false, [to], _) => {
-                let to = name_of(context, *to);
-                say!("returns {what} to {to}", "向 {to:#} 返回 {what}")
-            }
-            (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),
-        }
-    }));
+    all.extend(sends.into_iter().map(|sent| sending(context, sent)));
     all.dedup();
     all
+}
+
+fn sending(context: &EventContext, (what, is_request, receivers): (String, bool, Vec<NodeId>)) -> Text {
+    match (is_request, &receivers[..], receivers.len()) {
+        (true, [to], _) => {
+            let callee = context.name(*to);
+            say!("calls {callee}.{what}", "调用 {callee}.{what}")
+        }
+        (false, [to], _) => {
+            let to = name_of(context, *to);
+            say!("returns {what} to {to}", "向 {to:#} 返回 {what}")
+        }
+        (.., count) => say!("sends {what} to {count} nodes", "向 {count} 个节点发送 {what}"),
+    }
 }

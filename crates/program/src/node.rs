@@ -1,8 +1,10 @@
 //! A program's process as a node of the simulator, with its disk.
 //!
-//! Changed durable fields are written and synced before anything more leaves the node. Observers see a handler's changes
-//! from that moment, so a handler is atomic to them.
+//! Writes and sends keep the program's order: a changed durable field is synced before any later message leaves the node,
+//! and is written only once the earlier ones have left. Observers see a handler's changes when they are on disk, so it is
+//! atomic to them unless a durable change follows a send.
 
+use crate::batch::Batch;
 use crate::description::render::Presentation;
 use crate::names::Kinds;
 use crate::parameters::Connections;
@@ -11,8 +13,8 @@ use crate::payload::{Hashing, Item, call_id};
 use crate::preemption::PREEMPT;
 use crate::properties::{at_limit, unmodelled};
 use faultline_lang::{
-    Call, Changes, Component, Error, Event, Memory, Packed, Preemption, Process, Snapshot, Symbol, System, Task,
-    TurnReport, Wait,
+    Call, Changes, Component, Error, Event, Memory, Message, Packed, Preemption, Process, Snapshot, Symbol, System,
+    Task, TurnReport, Wait,
 };
 use faultline_sim::calls::CallId;
 use faultline_sim::clock::LocalTime;
@@ -26,6 +28,7 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use std::any::Any;
+use std::collections::VecDeque;
 use std::sync::{Arc, OnceLock};
 
 /// A program with one set of parameter values.
@@ -80,6 +83,8 @@ pub struct ProgramNode {
     visible: Option<Memory>,
     /// For each fsync in progress, what they will see once it completes.
     syncing: Vec<Memory>,
+    /// What follows the messages that wait for those fsyncs.
+    waiting: VecDeque<Batch>,
     /// The limit of the interpreter that has stopped it.
     limit: Option<Arc<Text>>,
     /// The rest describes the latest event, and is no part of the node's identity.
@@ -105,6 +110,7 @@ impl ProgramNode {
             unsynced: Vec::new(),
             visible: None,
             syncing: Vec::new(),
+            waiting: VecDeque::new(),
             limit: None,
             has_changed: true,
             report: None,
@@ -168,6 +174,9 @@ impl ProgramNode {
         for fields in [&mut self.disk, &mut self.written].into_iter().chain(&mut self.unsynced) {
             fields.times_mut().iter_mut().for_each(&mut visit);
         }
+        for Batch { record, memory, .. } in &mut self.waiting {
+            record.iter_mut().flat_map(Packed::times_mut).chain(memory.times_mut()).for_each(&mut visit);
+        }
     }
 
     fn is_observed(&self) -> bool {
@@ -175,10 +184,10 @@ impl ProgramNode {
     }
 
     fn reveal(&mut self, memory: Option<Memory>) {
-        self.has_changed =
-            !self.visible.as_ref().zip(memory.as_ref()).is_some_and(|(old, new)| old.has_same_fields(new));
+        let is_same = self.visible.as_ref().zip(memory.as_ref()).is_some_and(|(old, new)| old.has_same_fields(new));
         self.visible = memory;
-        if self.has_changed {
+        if !is_same {
+            self.has_changed = true;
             self.shown.take();
             // A catalogue program declares its cards.
             if let Some(memory) = self.visible.as_ref().filter(|_| self.instance.own_presentation().is_none()) {
@@ -189,7 +198,7 @@ impl ProgramNode {
 
     fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
         let report = self.process.handle_memoised(&self.instance.system, event, now.wall.as_micros());
-        let Instance { system, kinds, first_limit, first_unmodelled, .. } = &*self.instance;
+        let Instance { system, first_limit, first_unmodelled, .. } = &*self.instance;
         if let Some(error) = self.process.error().filter(|_| self.process.is_at_limit()) {
             let name = &system.names[usize::from(self.me)];
             let limit = if report.is_unmodelled { unmodelled(name, error) } else { at_limit(name, error) };
@@ -199,39 +208,70 @@ impl ProgramNode {
             first_limit.get_or_init(|| limit.clone());
             self.limit = Some(Arc::new(limit));
         }
-        let is_component = |node| system.component(node).is_some();
-        let sends = report.sends.iter().cloned().map(|(to, message)| {
-            // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
-            let is_request = matches!(message.body, faultline_lang::Body::Request { .. });
-            let connected = is_component(if is_request { to } else { self.me });
-            Effect::Send { to: NodeId(to), payload: Arc::new(Item::Message(kinds.get(&message), message)), connected }
-        });
+
+        let is_held_up = !self.waiting.is_empty();
+        let mut sent = 0;
+        for stage in &report.stages {
+            self.enqueue(Some(&stage.disk), &report.sends[sent..stage.sent], stage.memory.clone());
+            sent = stage.sent;
+        }
+        if let Some(memory) = self.process.memory().cloned() {
+            self.enqueue(report.disk.as_ref(), &report.sends[sent..], memory);
+        }
+
+        self.has_changed = false;
+        let start = effects.len();
+        if !is_held_up {
+            self.release(effects);
+        }
+
+        // A timer that is cancelled after an fsync could fire in the meantime.
         let timers = report.timers.iter().map(|(timer, duration)| match (Arc::new(Item::Timer(*timer)), duration) {
             (timer, Some(micros)) => Effect::Set { timer, after: Span::micros(*micros) },
             (timer, None) => Effect::Cancel { timer },
         });
-        let record = report.disk.as_ref().filter(|fields| **fields != self.written).cloned();
-        let must_sync = record.is_some() || (!self.syncing.is_empty() && sends.len() > 0);
-        if must_sync {
-            // A timer that is cancelled late could fire in the meantime.
-            effects.extend(timers);
-            effects.extend(record.clone().map(|fields| Effect::Write { record: Arc::new(Item::Record(fields)) }));
-            effects.extend([Effect::Fsync].into_iter().chain(sends));
-        } else {
-            effects.extend(sends.chain(timers));
-        }
-        self.has_changed = false;
-        if let Some(record) = record {
-            self.written = record;
-        }
+        let sends = effects[start..].iter().take_while(|effect| matches!(effect, Effect::Send { .. })).count();
+        effects.splice(start + sends..start + sends, timers);
+
         self.report = Some(report);
         self.reports = self.reports.wrapping_add(1);
-        let memory = self.process.memory().cloned();
-        match (must_sync, self.syncing.last_mut().zip(memory.clone())) {
-            (true, _) => self.syncing.extend(memory),
-            (false, Some((last, memory))) => *last = memory,
-            (false, None) => self.reveal(memory),
+    }
+
+    fn enqueue(&mut self, disk: Option<&Packed>, sends: &[(u8, Message)], memory: Memory) {
+        let record = disk.filter(|fields| **fields != self.written).cloned();
+        if let Some(record) = &record {
+            self.written = record.clone();
         }
+
+        let batch = Batch { record, sends: sends.to_vec(), memory };
+        match self.waiting.back_mut() {
+            Some(last) if batch.is_empty() => last.memory = batch.memory,
+            _ => self.waiting.push_back(batch),
+        }
+    }
+
+    /// Turns the waiting batches into effects, up to the first that needs an fsync.
+    fn release(&mut self, effects: &mut Vec<Effect>) {
+        while let Some(Batch { record, sends, memory }) = self.waiting.pop_front() {
+            let must_sync = record.is_some() || (!self.syncing.is_empty() && !sends.is_empty());
+            effects.extend(record.map(|fields| Effect::Write { record: Arc::new(Item::Record(fields)) }));
+            effects.extend(must_sync.then_some(Effect::Fsync));
+            effects.extend(sends.into_iter().map(|(to, message)| self.send(to, message)));
+
+            match self.syncing.last_mut() {
+                _ if must_sync => return self.syncing.push(memory),
+                Some(last) => *last = memory,
+                None => self.reveal(Some(memory)),
+            }
+        }
+    }
+
+    fn send(&self, to: u8, message: Message) -> Effect {
+        // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
+        let is_request = matches!(message.body, faultline_lang::Body::Request { .. });
+        let connected = self.system().component(if is_request { to } else { self.me }).is_some();
+        let payload = Arc::new(Item::Message(self.instance.kinds.get(&message), message));
+        Effect::Send { to: NodeId(to), payload, connected }
     }
 }
 
@@ -277,13 +317,18 @@ impl Node for ProgramNode {
         }
     }
 
-    fn synced(&mut self, _now: Now, count: usize, _effects: &mut Vec<Effect>) {
+    fn synced(&mut self, _now: Now, count: usize, effects: &mut Vec<Effect>) {
         if let Some(fields) = self.unsynced.drain(..count.min(self.unsynced.len())).next_back() {
             self.disk = fields;
         }
+
+        self.has_changed = false;
         if !self.syncing.is_empty() {
             let memory = self.syncing.remove(0);
             self.reveal(Some(memory));
+        }
+        if self.syncing.is_empty() {
+            self.release(effects);
         }
     }
 
@@ -304,6 +349,7 @@ impl Node for ProgramNode {
         self.limit = None;
         self.process.crash();
         self.syncing.clear();
+        self.waiting.clear();
         self.reveal(None);
     }
 
@@ -315,6 +361,7 @@ impl Node for ProgramNode {
         if self.visible.is_none() || !self.syncing.is_empty() {
             [&self.disk].into_iter().chain(&self.unsynced).for_each(|fields| fields.identify(identity));
             self.visible.iter().chain(&self.syncing).for_each(|memory| memory.identify_fields(identity));
+            self.waiting.iter().for_each(|batch| batch.identify(identity));
         }
     }
 
@@ -328,6 +375,11 @@ impl Node for ProgramNode {
 
     fn renumber_calls(&mut self, next: u32, renumbered: &mut dyn FnMut(CallId) -> u32) {
         self.process.renumber_calls(next, &mut |call| renumbered(call_id(call)));
+        for (_, message) in self.waiting.iter_mut().flat_map(|batch| &mut batch.sends) {
+            if let Some(call) = message.call() {
+                *message = message.clone().renumbered(renumbered(call_id(call)));
+            }
+        }
     }
 
     fn responses_awaited(&self, from: NodeId) -> usize {

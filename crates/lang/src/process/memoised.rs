@@ -109,7 +109,9 @@ impl KnownTurn {
         let KnownTurn { after, report, server_before, .. } = self;
         let memory = after.memory.iter().map(|memory| &memory.packed);
         let sent = report.sends.iter().filter_map(|(_, message)| contents(message));
-        let packed = memory.chain(&report.disk).chain(sent).map(|it| it.bytes.len() + size_of_val(&it.times[..]));
+        let stages = report.stages.iter().flat_map(|stage| [&stage.disk, &stage.memory.packed]);
+        let packed =
+            memory.chain(&report.disk).chain(sent).chain(stages).map(|it| it.bytes.len() + size_of_val(&it.times[..]));
         let servers = after.server.iter().chain(server_before).map(|it| it.encoding.bytes.len() * SERVER_BYTES_FACTOR);
 
         let lists = size_of_val(&after.tasks[..]) + size_of_val(&report.sends[..]);

@@ -10,10 +10,12 @@ mod message;
 pub(crate) mod pipeline;
 mod pool;
 mod queue;
+mod stages;
 mod turn;
 mod untimed;
 
 pub use message::{Body, Call, Message};
+pub use stages::Stage;
 
 use crate::bytecode::Symbol;
 use crate::database::preemption::Preemption;
@@ -143,6 +145,8 @@ pub struct TurnReport {
     pub timers: Vec<(Timer, Option<u64>)>,
     /// The durable fields, if the node has any and code has run.
     pub disk: Option<Packed>,
+    /// Where a durable change has followed a send, in order.
+    pub stages: Vec<Stage>,
     /// The lines that ran, each once, the latest last.
     pub lines: Vec<u16>,
     pub uncaught: Option<Uncaught>,

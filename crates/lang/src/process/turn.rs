@@ -159,6 +159,7 @@ impl Turn<'_> {
         // Every task waits now, so only the size of the state can exceed the steps or the depth.
         machine.heap.runs_own_task = false;
         self.pack(machine)?;
+        self.report.end_stages();
         self.forget_loop_values(machine)
     }
 
@@ -278,6 +279,7 @@ impl Turn<'_> {
 
     /// Runs a task until it waits or ends.
     pub fn run(&mut self, machine: &mut Machine, index: usize, mut input: Option<Outcome<Value>>) -> Result<()> {
+        self.note_stage(&machine.heap).map_err(between_tasks(machine))?;
         let me = self.process.me;
         let task = &mut self.process.tasks[index];
         let is_parked = matches!(std::mem::replace(&mut task.wait, Wait::Ready), Wait::Condition);
@@ -478,7 +480,11 @@ impl Host for Turn<'_> {
     fn trap(&mut self, heap: &mut Heap, trap: Trap) -> Outcome<Option<Value>> {
         match trap {
             Trap::Call { receiver, method, arguments, line } => {
-                return self.call(heap, receiver, method, arguments, line);
+                let result = self.call(heap, receiver, method, arguments, line);
+                if !matches!(result, Ok(None)) {
+                    self.note_stage(heap)?;
+                }
+                return result;
             }
             Trap::Builtin("assume", _) => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
             Trap::Builtin("print", arguments) => self.print(heap, arguments),

@@ -258,6 +258,10 @@ impl Turn {
         None
     }
 
+    pub fn has_sent(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step.kind, StepKind::Send(_)))
+    }
+
     fn apply(&mut self, effect: Effect) {
         let local = &mut self.local;
         match effect {

@@ -49,7 +49,7 @@ pub(super) enum Extent {
     /// Up to this many sends and writes.
     Partly(u8),
     UpToFsync,
-    /// Including its fsyncs and what follows them.
+    /// Including its fsyncs and what follows them, until it has sent something: another node can act on that first.
     Whole,
 }
 
@@ -380,7 +380,7 @@ impl Tables {
             return turn.perform(effects.into()).map(|interrupted| (turn, Some(interrupted)));
         }
         turn.perform(usize::MAX);
-        while stimulus.extent == Extent::Whole && turn.handle(Input::Sync).is_some() {
+        while stimulus.extent == Extent::Whole && !turn.has_sent() && turn.handle(Input::Sync).is_some() {
             turn.perform(usize::MAX);
         }
         Some((turn, None))
