@@ -231,7 +231,7 @@ def released():
 fn an_expiry_time_that_is_read_or_replicated_gives_no_proof() {
     let plain = after_set("sleep(seconds(3))", "True");
     let sources = [
-        after_set("sleep(seconds(3))", "redis.pttl('k') != seconds(10)"),
+        after_set("sleep(seconds(3))", "redis.pttl('k') != 10_000"),
         after_set("for key in range(8):;     redis.set(key, 1, px=seconds(10))", "True"),
         rewritten(&plain, "return client.holds", "return len(redis.expires) < 2"),
         rewritten(&plain, "assume(", "replica = Redis(replica_of=redis)\nassume("),

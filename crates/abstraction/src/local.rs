@@ -129,7 +129,8 @@ impl Local {
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {
-        self.process.memory().or(self.stopped.as_ref()).map_or(Snapshot::Down { disk: &self.disk }, Snapshot::Up)
+        let memory = self.process.memory().or(self.stopped.as_ref());
+        memory.map_or_else(|| self.process.snapshot_down(&self.disk), Snapshot::Up)
     }
 }
 

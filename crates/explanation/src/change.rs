@@ -27,7 +27,7 @@ impl FieldChange {
 
     /// Every field and entry that a node starts with, as if it had just been set.
     pub fn initial(node: &ProgramNode) -> Vec<FieldChange> {
-        let fields = Recorded::fields(node.system(), node.me, node.system().initial(node.me)).into_iter();
+        let fields = Recorded::fields(node.system(), node.me, Snapshot::Initial).into_iter();
         fields
             .flat_map(|(name, value)| {
                 FieldChange::between(&Place::new(node.me, name), &Recorded::Dict(Vec::new()), &value)

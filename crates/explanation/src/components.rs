@@ -61,13 +61,18 @@ pub fn method<'a>(system: &'a System, message: &Message) -> &'a str {
 
 pub fn access(system: &System, request: &Message) -> Option<Access> {
     let node = request.name.to.0;
-    let mut place = match (system.component(node)?, argument(system, request, "table")) {
-        (Component::Database, Some(Recorded::Text(table))) => Place::new(node, &table),
-        (Component::Redis, _) => Place::new(node, KEYS),
+    let (mut place, parameters): (_, &[&str]) = match (system.component(node)?, argument(system, request, "table")) {
+        (Component::Database, Some(Recorded::Text(table))) => (Place::new(node, &table), &["key"]),
+        (Component::Redis, _) => (Place::new(node, KEYS), &["name", "names"]),
         _ => return None,
     };
 
-    place.keys.extend(argument(system, request, "key"));
+    // A command with several keys is about them all.
+    let mut keys = arguments(system, request);
+    keys.retain(|(name, _)| parameters.contains(name));
+    if keys.len() == 1 {
+        place.keys.push(keys.remove(0).1);
+    }
     Some(Access { place, is_read: system.is_read(Item::message(&*request.payload)?, node) })
 }
 

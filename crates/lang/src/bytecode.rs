@@ -123,6 +123,10 @@ pub enum Op {
     Jump(Target),
     /// Pops a value, and jumps if its truth equals the flag.
     JumpIf(bool, Target),
+    /// Pushes whether the top value is false here and true with redis-py.
+    IsAmbiguous,
+    /// Pops such a value, an expression's result if it is true, and that if it is false. Pushes the result, which must be the same.
+    Agree,
     New(Kind),
     /// These three pop an element, a key and a value, or an iterable, and add them to the collection below.
     Add,
@@ -184,6 +188,8 @@ pub struct Function {
     pub has_result: bool,
     /// The parameters after this many, not counting `self`, are keywords. Only a component's method has any.
     pub positional_max: usize,
+    /// Whether its last parameter is a tuple of all further arguments. Only a method of `Redis` has one.
+    pub is_variadic: bool,
     pub locals: usize,
     pub code: Vec<Instruction>,
     /// For each instruction, the set of locals that may be read after it.
@@ -217,10 +223,17 @@ impl Function {
             parameters,
             is_method,
             positional_max: usize::MAX,
+            is_variadic: false,
             locals: 0,
             code: Vec::new(),
             live: Vec::new(),
         }
+    }
+
+    /// The parameter of each bound argument of a method.
+    pub(crate) fn bound_parameters(&self) -> impl Iterator<Item = &(Symbol, Option<u16>)> {
+        let further = self.parameters.last().filter(|_| self.is_variadic);
+        self.parameters.iter().skip(1).chain(further.into_iter().cycle())
     }
 }
 

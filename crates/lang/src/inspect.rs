@@ -99,7 +99,7 @@ impl Inspector<'_, '_> {
 impl Observed {
     fn of(heap: &Heap, value: Value) -> Observed {
         let of = |value: &Value| Observed::of(heap, *value);
-        match (value, heap.items(value)) {
+        match (value.unmarked(), heap.items(value)) {
             (Value::None | Value::Unset, _) => Observed::None,
             (Value::Bool(flag), _) => Observed::Bool(flag),
             (Value::Int(number), _) => Observed::Int(number),

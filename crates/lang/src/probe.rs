@@ -10,7 +10,7 @@ use crate::lint::{Lints, warning};
 use crate::runtime::heap::Heap;
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::value::{Kind, Value};
-use crate::system::System;
+use crate::system::{Snapshot, System};
 use faultline_text::{Text, say};
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
@@ -113,8 +113,7 @@ impl PropertyProbe {
 }
 
 impl System {
-    /// Notes a positional argument that lands on one of a component's switches. Real clients order their options differently:
-    /// the third argument of redis-py's `set` is a TTL.
+    /// Notes a positional argument that lands on one of a component's switches. Real clients may order their options differently.
     pub(crate) fn observe_options(&self, heap: &Heap, function: &Function, positional: &[Value], line: u16) {
         for ((option, default), value) in function.parameters.iter().skip(1).zip(positional) {
             let is_switch = default.is_some_and(|it| matches!(self.globals[usize::from(it)], Value::Bool(_)));
@@ -125,13 +124,9 @@ impl System {
             let method = self.module.name(function.name);
             let option = self.module.name(*option);
             let class = heap.type_name(*value);
-            let fix = match method {
-                "set" => Text::new("For a TTL, write ex= or px=", "要设置 TTL，请写 ex= 或 px="),
-                _ => Text::new("Pass options by name", "请用关键字参数传递选项"),
-            };
             let message = say!(
-                "This passes a value of type {class} as the option “{option}” of {method}(), which is True or False. {fix}.",
-                "这里把 {class} 类型的值传给了 {method}() 的选项“{option}”，而它只能是 True 或 False。{fix:#}。"
+                "This passes a value of type {class} as the option “{option}” of {method}(), which is True or False. Pass options by name.",
+                "这里把 {class} 类型的值传给了 {method}() 的选项“{option}”，而它只能是 True 或 False。请用关键字参数传递选项。"
             );
             self.probes.misplaced_option.get_or_init(|| warning(Location { line, column: 0, length: 0 }, message));
         }
@@ -146,7 +141,7 @@ impl System {
     pub fn initial_warnings(&self) -> Vec<Error> {
         let is_given = |(index, property): &(usize, &Property)| {
             property.kind == PropertyKind::Sometimes
-                && self.evaluate(*index, &|node| self.initial(node), &mut { limits::STEPS }).is_ok()
+                && self.evaluate(*index, &|_| Snapshot::Initial, &mut { limits::STEPS }).is_ok()
         };
         let warn = |(_, Property { name, at, .. }): (usize, &Property)| {
             let message = say!(
@@ -232,7 +227,7 @@ impl System {
         let module = &self.module;
         let mut heap = self.heap(limits::STEPS);
         let initial =
-            self.field_index(node, field).map(|index| self.unpack_fields(&mut heap, node, self.initial(node))[index]);
+            self.field_index(node, field).map(|index| self.unpack_fields(&mut heap, node, Snapshot::Initial)[index]);
         let is_container = matches!(initial, Ok(Value::Object(_)));
         let is_write = |op| match op {
             Op::SetField(name) => name == field,

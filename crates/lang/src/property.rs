@@ -178,6 +178,7 @@ impl System {
             for node in &self.observed_nodes[index] {
                 match snapshot(*node) {
                     Snapshot::Up(memory) => memory.identify_fields(key),
+                    Snapshot::Initial => key.number(1),
                     Snapshot::Down { disk } => {
                         key.number(0);
                         disk.identify(key);

@@ -16,13 +16,13 @@
 
 use crate::compiler::Compilation;
 use crate::error::Location;
-use crate::syntax::ast::{Block, Expression, Form, Statement, StatementKind};
+use crate::syntax::ast::{Argument, Block, Expression, Form, Statement, StatementKind};
 use crate::syntax::lexer::{Kind, Token};
 use crate::syntax::walk::{expressions, statements};
 use faultline_text::{Text, say};
 
 /// The keyword arguments that are safeguards, each with the value that turns it off.
-const OPTIONS: [(&str, &str); 14] = [
+const OPTIONS: [(&str, &str); 16] = [
     ("for_update", "False"),
     ("for_share", "False"),
     ("for_no_key_update", "False"),
@@ -31,6 +31,8 @@ const OPTIONS: [(&str, &str); 14] = [
     ("isolation", "None"),
     ("unique", "[]"),
     ("nx", "False"),
+    ("xx", "False"),
+    ("gt", "False"),
     ("persist", "False"),
     ("where", "None"),
     ("minimum", "None"),
@@ -135,6 +137,10 @@ impl Finder<'_> {
             ("max", [kept, _]) if matches!(&kept.value.form, Form::Attribute(owner, _) if owner.name() == Some("self")) =>
             {
                 self.replace(start, self.find(start + 2, &[","]) + 1, "(", without(name));
+            }
+            ("set", [_, _, Argument { keyword: None, value }, ..]) if !matches!(value.form, Form::None) => {
+                let from = self.find(self.find(start + 2, &[","]) + 1, &[","]) + 1;
+                self.replace(from, self.find(from, &[",", ")"]), "None", without("ex"));
             }
             ("delete_if", [_, _]) => {
                 let text = format!("delete({}", self.text(start + 2, self.find(start + 2, &[","])));

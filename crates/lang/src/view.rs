@@ -127,7 +127,7 @@ impl System {
         let mut errors = Vec::new();
         let most = limits::VIEWS;
         for (index, declaration) in self.declared_views().take(most + 1).enumerate() {
-            let View { error, is_transient, .. } = self.view(declaration, &|node| self.initial(node), 0);
+            let View { error, is_transient, .. } = self.view(declaration, &|_| Snapshot::Initial, 0);
             let too_many = || {
                 let message = say!("At most {most} views fit. Remove one.", "最多显示 {most} 个视图。请删除一个。");
                 Error::new(declaration.at, message)
@@ -197,7 +197,7 @@ impl Type {
         const STEPS: usize = 8;
         heap.spend(STEPS)?;
 
-        Ok(match (self, value) {
+        Ok(match (self, value.unmarked()) {
             (_, Value::None) => Observed::None,
             (Type::Label, _) => Observed::Text(heap.shown(value)),
             (Type::Int, _) | (Type::Many(_), Value::Int(_)) => Observed::Int(heap.int(value)?),

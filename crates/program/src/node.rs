@@ -140,7 +140,7 @@ impl ProgramNode {
     }
 
     pub fn snapshot(&self) -> Snapshot<'_> {
-        self.visible.as_ref().map_or(Snapshot::Down { disk: &self.disk }, Snapshot::Up)
+        self.visible.as_ref().map_or_else(|| self.process.snapshot_down(&self.disk), Snapshot::Up)
     }
 
     /// The fields in memory, including changes that are not on disk yet.

@@ -26,7 +26,7 @@ impl Past {
     /// The latest change of each shown field.
     pub fn changes(&self, system: &System, node: u8) -> &[Changes] {
         self.changes.get_or_init(|| {
-            let before = self.earlier.as_ref().map_or(system.initial(node), |earlier| Snapshot::Up(&earlier.memory));
+            let before = self.earlier.as_ref().map_or(Snapshot::Initial, |earlier| Snapshot::Up(&earlier.memory));
             let mut all = system.changes(node, before, Snapshot::Up(&self.memory));
             let earlier = self.earlier.as_ref().map_or(&[][..], |earlier| earlier.changes(system, node));
             for (own, earlier) in all.iter_mut().zip(earlier).filter(|(own, _)| own.is_empty()) {

@@ -89,6 +89,7 @@ pub fn message(system: &System, message: &Message) -> Option<(String, String)> {
     let method = system.module.name(sent.method);
     let content = system.content(sent, message.name.to.0);
     let has_result = match system.component(message.name.from.0) {
+        Some(Component::Redis) => true,
         Some(_) => matches!(method, "get" | "read"),
         None => system.module.has_result(sent.method),
     };

@@ -9,7 +9,7 @@ use crate::{about, database, names, narration, picture, properties, views};
 use faultline_check::Property;
 use faultline_check::measure::{Finished, Measure, traffic};
 use faultline_components::timing::{LATENCY_MODEL, LatencyModel};
-use faultline_lang::{Error, normalize};
+use faultline_lang::{Error, Snapshot, normalize};
 use faultline_protocol::annotation::AnnotationTable;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_protocol::card::{Card, MessageLabel};
@@ -178,7 +178,7 @@ impl Protocol for Program {
         }
         let Some(condition) = self.description().and_then(|it| find(it.parameters, key)?.applies) else { return true };
         let instance = self.compiled().valid_instance(values);
-        let initial = |node| instance.system.initial(node);
+        let initial = |_| Snapshot::Initial;
         instance.own_presentation().is_none_or(|it| it.renderer(&instance.system, &initial).is_true(condition))
     }
 

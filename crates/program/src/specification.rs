@@ -40,7 +40,7 @@ impl Specification {
         let Some(memory) = process.memory().filter(|_| process.error().is_none()) else { return false };
         let snapshot = |node: u8| match node {
             0 => Snapshot::Up(memory),
-            _ => Snapshot::Down { disk: &self.system.nodes[usize::from(node)].initial_disk },
+            _ => Snapshot::Initial,
         };
         self.system.module.properties.iter().enumerate().all(|(index, property)| {
             property.kind != PropertyKind::Always

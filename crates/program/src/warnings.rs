@@ -6,8 +6,7 @@
 //! - a comparison with only one outcome; a string or a `where` column that nothing produces;
 //! - a statement that has no effect or cannot be reached; a definition that nothing uses, such as a misspelled `main`;
 //! - a local that was meant to be a field; a field that hides `name`, `number` or `peers`;
-//! - the result of a call with `wait=False`; a Redis result that is used as redis-py returns it; an option that
-//!   `Database` does not have.
+//! - the result of a call with `wait=False`; an option that `Database` does not have.
 //!
 //! In any run: a positional argument that lands on a component's switch, such as `nx`, and is no boolean.
 //!

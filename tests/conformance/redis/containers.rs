@@ -15,8 +15,9 @@ enum Returns {
     Same,
     Boolean,
     Dict,
-    /// A list, or a tuple that is `None` if the response is empty.
     List,
+    /// A list of members with their scores.
+    Pairs,
     /// A set, whose order the server does not define.
     Set,
     /// A TTL, which is compared in hundreds of seconds.
@@ -30,12 +31,13 @@ fn random_call(choices: &mut Choices) -> (String, String, Returns) {
     let [h, l, z, s, other] = ["h", "l", "z", "s", "5"].map(&mut key);
     let [word, field] = [["a", "b", "10", "9"], ["f", "F", "-1", "1"]].map(|all| choices.one_of(&all));
     let [n, m] = [(); 2].map(|()| choices.below(7) as i64 - 3);
+    let option = choices.one_of(&["nx", "xx", "gt", "lt"]);
     let time = n * 1_000;
     let all = [
-        (format!("hset('{h}', '{field}', '{word}')"), format!("HSET {h} {field} {word}"), Boolean),
+        (format!("hset('{h}', '{field}', '{word}')"), format!("HSET {h} {field} {word}"), Same),
         (format!("hget('{h}', '{field}')"), format!("HGET {h} {field}"), Same),
         (format!("hgetall('{h}')"), format!("HGETALL {h}"), Dict),
-        (format!("hdel('{h}', '{field}')"), format!("HDEL {h} {field}"), Boolean),
+        (format!("hdel('{h}', '{field}')"), format!("HDEL {h} {field}"), Same),
         (format!("hincrby('{h}', '{field}', {n})"), format!("HINCRBY {h} {field} {n}"), Same),
         (format!("lpush('{l}', '{word}')"), format!("LPUSH {l} {word}"), Same),
         (format!("rpush('{l}', '{word}')"), format!("RPUSH {l} {word}"), Same),
@@ -43,34 +45,53 @@ fn random_call(choices: &mut Choices) -> (String, String, Returns) {
         (format!("lpop('{l}')"), format!("LPOP {l}"), Same),
         (format!("rpop('{other}')"), format!("RPOP {other}"), Same),
         (format!("lmove('{other}', '{l}')"), format!("LMOVE {other} {l} LEFT RIGHT"), Same),
-        (format!("lrem('{l}', '{word}')"), format!("LREM {l} 0 {word}"), Same),
+        (format!("lmove('{l}', '{l}', 'RIGHT', 'LEFT')"), format!("LMOVE {l} {l} RIGHT LEFT"), Same),
+        (format!("lpush('{l}', '{word}', 'a', 'b')"), format!("LPUSH {l} {word} a b"), Same),
+        (format!("lpop('{l}', {n})"), format!("LPOP {l} {n}"), List),
+        (format!("rpop('{l}', {n})"), format!("RPOP {l} {n}"), List),
+        (format!("lrem('{l}', {n}, '{word}')"), format!("LREM {l} {n} {word}"), Same),
         (format!("lrange('{l}', {n}, {m})"), format!("LRANGE {l} {n} {m}"), List),
         (format!("llen('{l}')"), format!("LLEN {l}"), Same),
-        (format!("zadd('{z}', '{word}', {n})"), format!("ZADD {z} {n} {word}"), Boolean),
-        (format!("zadd('{z}', '{word}', {n}, nx=True)"), format!("ZADD {z} NX {n} {word}"), Boolean),
-        (format!("zrem('{z}', '{word}')"), format!("ZREM {z} {word}"), Boolean),
+        (format!("zadd('{z}', {{'{word}': {n}, 'c': {m}}})"), format!("ZADD {z} {n} {word} {m} c"), Same),
+        (format!("zadd('{z}', {{'{word}': {n}}}, {option}=True)"), format!("ZADD {z} {option} {n} {word}"), Same),
+        (format!("zadd('{z}', {{'c': {n}}}, {option}=True, ch=True)"), format!("ZADD {z} {option} CH {n} c"), Same),
+        (format!("zrem('{z}', '{word}', 'c')"), format!("ZREM {z} {word} c"), Same),
         (format!("zscore('{z}', '{word}')"), format!("ZSCORE {z} {word}"), Same),
         (format!("zrangebyscore('{z}', {n}, {m})"), format!("ZRANGEBYSCORE {z} {n} {m}"), List),
-        (format!("zrangebyscore('{z}', high={n}, limit={m})"), format!("ZRANGEBYSCORE {z} -inf {n} LIMIT 0 {m}"), List),
-        (format!("zpopmin('{z}')"), format!("ZPOPMIN {z}"), List),
+        (format!("zrangebyscore('{z}', '({n}', '({m}')"), format!("ZRANGEBYSCORE {z} ({n} ({m}"), List),
+        (format!("zrangebyscore('{z}', '-inf', 9, {n}, {m})"), format!("ZRANGEBYSCORE {z} -inf 9 LIMIT {n} {m}"), List),
+        (
+            format!("zrangebyscore('{z}', {n}, '+inf', withscores=True)"),
+            format!("ZRANGEBYSCORE {z} {n} +inf WITHSCORES"),
+            Pairs,
+        ),
+        (format!("zpopmin('{z}')"), format!("ZPOPMIN {z}"), Pairs),
+        (format!("zpopmin('{z}', {n})"), format!("ZPOPMIN {z} {n}"), Pairs),
+        (format!("delete('{other}', '{h}')"), format!("DEL {other} {h}"), Same),
+        (format!("exists('{other}', '{l}', '{l}')"), format!("EXISTS {other} {l} {l}"), Same),
+        (format!("hset('{h}', mapping={{'{field}': 1, 'g': 2}})"), format!("HSET {h} {field} 1 g 2"), Same),
+        (format!("hdel('{h}', '{field}', 'g')"), format!("HDEL {h} {field} g"), Same),
+        (format!("sadd('{s}', '{word}', 'a')"), format!("SADD {s} {word} a"), Same),
+        (format!("srem('{s}', '{word}', 'b')"), format!("SREM {s} {word} b"), Same),
+        (format!("expire('{other}', {time}, xx=True)"), format!("EXPIRE {other} {time} XX"), Boolean),
         (format!("zcard('{z}')"), format!("ZCARD {z}"), Same),
-        (format!("delete('{other}')"), format!("DEL {other}"), Boolean),
+        (format!("delete('{other}')"), format!("DEL {other}"), Same),
         (format!("incr('{other}')"), format!("INCR {other}"), Same),
         (format!("decr('{other}')"), format!("DECR {other}"), Same),
         (format!("incrby('{other}', {n})"), format!("INCRBY {other} {n}"), Same),
         (format!("decrby('{other}', {n})"), format!("DECRBY {other} {n}"), Same),
-        (format!("exists('{other}')"), format!("EXISTS {other}"), Boolean),
+        (format!("exists('{other}')"), format!("EXISTS {other}"), Same),
         (format!("setnx('{other}', '{word}')"), format!("SETNX {other} {word}"), Boolean),
-        (format!("set('{other}', '{word}', ex={time})"), format!("SET {other} {word} EX {time}"), Boolean),
+        (format!("set('{other}', '{word}', {time})"), format!("SET {other} {word} EX {time}"), Boolean),
         (format!("set('{other}', '{word}', xx=True)"), format!("SET {other} {word} XX"), Boolean),
         (format!("setex('{other}', {time}, '{word}')"), format!("SETEX {other} {time} {word}"), Boolean),
         (format!("expire('{other}', {time})"), format!("EXPIRE {other} {time}"), Boolean),
         (format!("expire('{other}', {time}, nx=True)"), format!("EXPIRE {other} {time} NX"), Boolean),
         (format!("ttl('{other}')"), format!("TTL {other}"), Seconds),
-        (format!("sadd('{s}', '{word}')"), format!("SADD {s} {word}"), Boolean),
-        (format!("sadd('{other}', '{word}')"), format!("SADD {other} {word}"), Boolean),
-        (format!("srem('{s}', '{word}')"), format!("SREM {s} {word}"), Boolean),
-        (format!("sismember('{s}', '{word}')"), format!("SISMEMBER {s} {word}"), Boolean),
+        (format!("sadd('{s}', '{word}')"), format!("SADD {s} {word}"), Same),
+        (format!("sadd('{other}', '{word}')"), format!("SADD {other} {word}"), Same),
+        (format!("srem('{s}', '{word}')"), format!("SREM {s} {word}"), Same),
+        (format!("sismember('{s}', '{word}')"), format!("SISMEMBER {s} {word}"), Same),
         (format!("smembers('{s}')"), format!("SMEMBERS {s}"), Set),
         (format!("scard('{s}')"), format!("SCARD {s}"), Same),
     ];
@@ -112,7 +133,6 @@ fn containers_counters_and_expiries_agree_with_the_server() {
             let (call, result) = match (returns, &response) {
                 (Returns::Boolean, Response::Integer(count)) => (format!("redis.{call}"), boolean(*count == 1)),
                 (Returns::Boolean, Response::Simple(_)) => (format!("redis.{call}"), boolean(true)),
-                (Returns::Boolean, Response::Nil) => (format!("redis.{call}"), boolean(false)),
                 (Returns::Set, Response::Array(members)) => {
                     let mut members: Vec<String> = members.iter().map(literal).collect();
                     members.sort();
@@ -124,7 +144,12 @@ fn containers_counters_and_expiries_agree_with_the_server() {
                 (Returns::Dict, _) => {
                     (format!("[str(it) for pair in redis.{call}.items() for it in pair]"), literal(&response))
                 }
-                (Returns::List, _) => (format!("[str(it) for it in redis.{call} or []]"), literal(&response)),
+                (Returns::List, Response::Array(_)) => {
+                    (format!("[str(it) for it in redis.{call}]"), literal(&response))
+                }
+                (Returns::Pairs, _) => {
+                    (format!("[str(it) for pair in redis.{call} for it in pair]"), literal(&response))
+                }
                 _ => (format!("redis.{call}"), literal(&response)),
             };
             recording.push_call(call, result);

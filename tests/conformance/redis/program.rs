@@ -25,7 +25,7 @@ def conforms():
     for step, model in enumerate(client.results):
         real = RESULTS[step]
         if isinstance(real, tuple):
-            assert model is not None and real[0] <= model <= real[1], f"step {step}: {model}, not in {real}"
+            assert real[0] <= model <= real[1], f"step {step}: {model}, not in {real}"
         else:
             assert str(model) == str(real), f"step {step}: {model}, not {real}"
     return len(client.results) == len(RESULTS)
@@ -73,13 +73,15 @@ pub fn boolean(value: bool) -> String {
 fn result(command: &Command, response: &Response) -> String {
     match (command, response) {
         (_, Response::Error(_)) => "'Failed'".to_owned(),
-        (Command::Set { .. }, response) => boolean(*response != Response::Nil),
+        (_, Response::Nil) => "None".to_owned(),
+        (Command::Set { .. }, _) => boolean(true),
         (Command::Get { .. }, Response::Text(text)) => format!("'{text}'"),
-        (Command::Get { .. }, Response::Nil) | (Command::Pttl { .. }, Response::Integer(..0)) => "None".to_owned(),
-        (Command::Pttl { .. }, Response::Integer(left)) => {
-            format!("(ms({}), ms({}))", (left - TTL_TOLERANCE_MS).max(0), left + TTL_TOLERANCE_MS)
+        (Command::Pttl { .. }, Response::Integer(left @ 0..)) => {
+            format!("({}, {})", (left - TTL_TOLERANCE_MS).max(0), left + TTL_TOLERANCE_MS)
         }
-        (Command::Incr { .. }, Response::Integer(value)) => value.to_string(),
+        (Command::Incr { .. } | Command::Del { .. } | Command::Pttl { .. }, Response::Integer(value)) => {
+            value.to_string()
+        }
         (_, Response::Integer(count)) => boolean(*count == 1),
         _ => panic!("{command:?} got {response:?}"),
     }

@@ -105,16 +105,22 @@ fn declaration(name: &str, entry: &Entry, is_method: bool) -> Outcome<String> {
         format!("{SOURCE}: `{}` is no signature. Declare it in xtask/manual/src/stubs.rs.", entry.code)
     })?;
     Ok(if is_method {
-        format!("def {name}({}{CALL_OPTIONS}) -> Any", [vec!["self".to_owned()], parameters].concat().join(", "))
+        // What follows `*values` is a keyword already.
+        let is_variadic = parameters.last().is_some_and(|last| last.starts_with('*'));
+        let options = if is_variadic { CALL_OPTIONS.replace(" *,", "") } else { CALL_OPTIONS.to_owned() };
+        format!("def {name}({}{options}) -> Any", [vec!["self".to_owned()], parameters].concat().join(", "))
     } else {
         format!("def {name}({}) -> Any", parameters.join(", "))
     })
 }
 
-/// `key` or `key=default`.
+/// `key`, `key=default` or `*keys`.
 fn parameter(written: &str) -> Option<String> {
     let (name, default) = written.split_once('=').map_or((written, ""), |(name, _)| (name, " = ..."));
-    name.chars().all(|letter| letter.is_ascii_lowercase() || letter == '_').then(|| format!("{name}: Any{default}"))
+    name.trim_start_matches('*')
+        .chars()
+        .all(|letter| letter.is_ascii_lowercase() || letter == '_')
+        .then(|| format!("{name}: Any{default}"))
 }
 
 fn documented(declaration: &str, entry: &Entry, indentation: &str) -> String {

@@ -3,9 +3,10 @@
 use super::Compiler;
 use super::scope::Definition;
 use super::view::VIEW_AT_TOP_LEVEL;
-use crate::bytecode::{Op, Site};
+use crate::bytecode::{Class, Op, Site};
 use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
+use crate::library::{Component, redis};
 use crate::process::pipeline;
 use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::{Exception, ExceptionKind};
@@ -453,6 +454,15 @@ impl crate::Module {
         if function.is_method {
             arguments.take_options(self);
         }
+
+        let is_of_redis =
+            |class: &Class| class.component == Some(Component::Redis) && class.method(function.name) == Some(index);
+        if self.classes.iter().any(is_of_redis)
+            && let Some(rewrite) = redis::misshapen(self.name(function.name), &arguments)
+        {
+            return Err(Error::new(at, rewrite));
+        }
+
         match arguments.bind(self, function) {
             Err(Exception::Fatal(message)) => {
                 let clause = self.database().and_then(|class| unmodelled::clause(self, class, index, &site.keywords));

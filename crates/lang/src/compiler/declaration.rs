@@ -6,6 +6,7 @@ use super::scope::{Definition, assigned};
 use crate::bytecode::{Class, FieldDeclaration, Function, Op, Property, PropertyKind};
 use crate::error::{Location, Result};
 use crate::library::Component;
+use crate::library::redis::VARIADIC;
 use crate::limits;
 use crate::runtime::arguments::CALL_OPTIONS;
 use crate::runtime::value::Value;
@@ -94,10 +95,6 @@ fn not_a_member(statement: &Statement) -> Result<()> {
 
 impl<'a> Compiler<'a> {
     pub(super) fn program(&mut self, library: &'a [(Component, Block)], program: &'a [Statement]) -> Result<()> {
-        if !library.is_empty() {
-            self.module.symbols = Compiler::first_symbols(library, program);
-        }
-
         // Everything is declared before any body is compiled, so that a body can use a name from further down.
         let components =
             library.iter().flat_map(|(component, block)| block.iter().map(|statement| (Some(*component), statement)));
@@ -127,31 +124,6 @@ impl<'a> Compiler<'a> {
         std::mem::take(&mut self.body).finish(&mut top_level);
         self.module.functions.push(top_level);
         Ok(())
-    }
-
-    /// The symbols of the methods that released programs have, in their released order.
-    fn first_symbols(library: &'a [(Component, Block)], program: &'a [Statement]) -> Vec<String> {
-        let mut scratch = Compiler::default();
-        library.iter().flat_map(|(component, _)| component.released_names()).for_each(|name| _ = scratch.intern(name));
-        // The errors are found again by the real declarations.
-        for statement in program.iter() {
-            scratch.attempt(&mut |this| this.declare(statement, None));
-        }
-
-        let declared = scratch.module.symbols.len();
-        for (component, block) in library {
-            for statement in block.iter() {
-                _ = scratch.declare(statement, Some(*component))
-            }
-        }
-
-        let mut symbols = scratch.module.symbols;
-        for added in Component::ADDED_NAMES.split(' ') {
-            if let Some(position) = symbols[declared..].iter().position(|name| name == added) {
-                symbols.remove(declared + position);
-            }
-        }
-        symbols
     }
 
     fn declare(&mut self, statement: &'a Statement, component: Option<Component>) -> Result<()> {
@@ -209,7 +181,13 @@ impl<'a> Compiler<'a> {
         }
         let transaction = function.parameters.iter().skip(1).position(|(it, _)| self.is_library && it.text == "_tx");
         let positional_max = transaction.unwrap_or(usize::MAX);
-        self.module.functions.push(Function { positional_max, ..Function::new(symbol, parameters, is_method) });
+        let is_variadic =
+            self.is_library && function.parameters.last().is_some_and(|(it, _)| VARIADIC.contains(&&*it.text));
+        self.module.functions.push(Function {
+            positional_max,
+            is_variadic,
+            ..Function::new(symbol, parameters, is_method)
+        });
 
         let Some(decorator) = &function.decorator else { return Ok(index) };
         let kind = match (&*decorator.text, is_method) {

@@ -84,15 +84,16 @@ impl Compiler<'_> {
             Form::Binary(operator, operands) => self.operation(&**operands, at, Op::Binary(*operator))?,
             Form::Logical(is_or, operands) => {
                 let end = self.label();
-                self.expression(&operands[0])?;
+                self.condition(form, &operands[0], end)?;
                 self.emit(&[Op::Copy(0), Op::JumpIf(*is_or, end), Op::Pop]);
                 self.expression(&operands[1])?;
                 self.place(end);
             }
             Form::Compare(first, rest) => self.comparisons(first, rest, at)?,
             Form::Conditional(parts) => {
-                let otherwise = self.branch(&parts[0], false)?;
-                let end = self.label();
+                let [otherwise, end] = [(); 2].map(|()| self.label());
+                self.condition(form, &parts[0], end)?;
+                self.emit(&[Op::JumpIf(false, otherwise)]);
                 self.operation(&parts[1..2], at, Op::Jump(end))?;
                 self.place(otherwise);
                 self.expression(&parts[2])?;

@@ -1,6 +1,7 @@
 //! From a syntax tree to bytecode. It resolves names, and reports every error that needs no run.
 
 mod advice;
+mod ambiguity;
 mod call;
 mod declaration;
 mod emit;

@@ -50,7 +50,7 @@ impl Heap<'_> {
         let parts =
             self.contents(value).iter().map(|item| self.datum_at(*item, depth + 1)).collect::<Outcome<Vec<_>>>()?;
 
-        Ok(match (value, self.kind(value)) {
+        Ok(match (value.unmarked(), self.kind(value)) {
             (Value::Bool(flag), _) => Datum::Bool(flag),
             (Value::Int(number), _) => Datum::Int(number),
             (Value::Duration(micros), _) => Datum::Duration(micros),

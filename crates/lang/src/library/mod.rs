@@ -1,6 +1,6 @@
 //! The built-in components. They are written in the language, and compiled into the programs that name them.
 
-mod released;
+pub(crate) mod redis;
 
 /// A built-in class of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,209 +14,234 @@ class Redis(Node):
             self._peer.psync(wait=False)
         self._changed(None)
 
-    def get(self, key):
-        key = self._spelling(key, self.data)
+    # The commands have redis-py's signatures. A last parameter called names, keys or values stands for *names, *keys or *values.
+    # stored() marks a result that redis-py would return as a string.
+    def get(self, name):
+        name = self._spelling(name, self.data)
         self._expire()
-        return self.data.get(key)
+        return stored(self.data.get(name))
 
-    def set(self, key, value, nx=False, px=None, ex=None, xx=False):
-        key = self._spelling(key, self.data)
+    def set(self, name, value, ex=None, px=None, nx=False, xx=False):
+        name = self._spelling(name, self.data)
         self._check_writable()
         if (ex is not None and px is not None) or (nx and xx):
             raise Failed("ERR syntax error")
         px = self._milliseconds(px) if ex is None else self._seconds(ex)
         if px is not None and px <= ms(0):
             raise Failed("ERR invalid expire time in 'set' command")
-        if nx if key in self.data else xx:
-            return False
-        self.data[key] = value
-        self.expires.pop(key, None)
+        if nx if name in self.data else xx:
+            return None
+        self.data[name] = value
+        self.expires.pop(name, None)
         if px is not None:
-            self.expires[key] = now() + px
+            self.expires[name] = now() + px
         return self._changed(True)
 
-    def incr(self, key, by=1, px=None):
-        key = self._spelling(key, self.data)
-        self._check_writable()
-        value = self._integer(self.data.get(key, 0))
-        if px is not None and key not in self.data:
-            self.expires[key] = now() + self._milliseconds(px)
-        self.data[key] = value + by
-        return self._changed(value + by)
+    def setnx(self, name, value):
+        return bool(self.set(name, value, nx=True))
 
-    def delete(self, key):
-        key = self._spelling(key, self.data)
-        self._check_writable()
-        if key not in self.data:
-            return False
-        self._remove(key)
-        return self._changed(True)
+    def setex(self, name, time, value):
+        return self.set(name, value, ex=time)
 
-    def pexpire(self, key, px):
-        key = self._spelling(key, self.data)
-        self._check_writable()
-        if key not in self.data:
-            return False
-        self.expires[key] = now() + self._milliseconds(px)
-        return self._changed(True)
-
-    def pttl(self, key):
-        key = self._spelling(key, self.data)
+    def exists(self, names):
         self._expire()
-        return self.expires[key] - now() if key in self.expires else None
+        return sum(self._spelling(name, self.data) in self.data for name in names)
 
-    def delete_if(self, key, value):
-        return str(self.get(key)) == str(value) and self.delete(key)
-
-    def expire_if(self, key, value, px):
-        return str(self.get(key)) == str(value) and self.pexpire(key, px)
-
-    def hset(self, key, field, value):
-        fields = self._writable(key, {})
-        field = self._spelling(field, fields)
-        is_new = field not in fields
-        fields[field] = value
-        return self._store(key, fields, is_new)
-
-    def hget(self, key, field):
-        fields = self._container(key, {})
-        return fields.get(self._spelling(field, fields))
-
-    def hgetall(self, key):
-        return self._container(key, {})
-
-    def hdel(self, key, field):
-        fields = self._writable(key, {})
-        field = self._spelling(field, fields)
-        existed = field in fields
-        fields.pop(field, None)
-        return self._store(key, fields, existed)
-
-    def hincrby(self, key, field, by=1):
-        fields = self._writable(key, {})
-        field = self._spelling(field, fields)
-        fields[field] = self._integer(fields.get(field, 0)) + by
-        return self._store(key, fields, fields[field])
-
-    def lpush(self, key, value):
-        items = [value] + self._writable(key, [])
-        return self._store(key, items, len(items))
-
-    def rpush(self, key, value):
-        items = self._writable(key, []) + [value]
-        return self._store(key, items, len(items))
-
-    def lpop(self, key):
-        items = self._writable(key, [])
-        return self._store(key, items, items.pop(0) if items else None)
-
-    def rpop(self, key):
-        items = self._writable(key, [])
-        return self._store(key, items, items.pop() if items else None)
-
-    def lmove(self, source, destination):
-        source = self._spelling(source, self.data)
-        destination = self._spelling(destination, self.data)
-        if self._writable(source, []):
-            items = self._container(destination, [])
-            items.append(self.data[source].pop(0))
-            self.data[destination] = items
-            return self._store(source, self.data[source], items[-1])
-
-    def lrem(self, key, value):
-        items = self._writable(key, [])
-        kept = [item for item in items if str(item) != str(value)]
-        return self._store(key, kept, len(items) - len(kept))
-
-    def lrange(self, key, start=0, stop=-1):
-        return self._container(key, [])[start:stop + 1 or None]
-
-    def llen(self, key):
-        return len(self._container(key, []))
-
-    def zadd(self, key, member, score, nx=False):
-        pairs = self._pairs(self._writable(key, set()))
-        member = self._spelling(member, [own for score, own in pairs])
-        old = {pair for pair in pairs if pair[1] == member}
-        return self._store(key, pairs if old and nx else pairs - old | {(score, member)}, not old)
-
-    def zrem(self, key, member):
-        pairs = self._pairs(self._writable(key, set()))
-        member = self._spelling(member, [own for score, own in pairs])
-        kept = {pair for pair in pairs if pair[1] != member}
-        return self._store(key, kept, len(kept) < len(pairs))
-
-    def zscore(self, key, member):
-        pairs = self._pairs(self._container(key, set()))
-        member = self._spelling(member, [own for score, own in pairs])
-        return next((score for score, own in pairs if own == member), None)
-
-    def zrangebyscore(self, key, low=None, high=None, limit=None):
-        if limit is not None and limit < 0:
-            limit = None
-        if low == "-inf":
-            low = None
-        if high in ("+inf", "inf"):
-            high = None
-        pairs = self._ranked(key)
-        return [own for score, own in pairs if (low is None or low <= score) and (high is None or score <= high)][:limit]
-
-    def zpopmin(self, key):
-        pairs = self._pairs(self._writable(key, set()))
-        for score, member in self._ranked(key):
-            return self._store(key, pairs - {(score, member)}, (member, score))
-
-    def zcard(self, key):
-        return len(self._pairs(self._container(key, set())))
-
-    def decr(self, key, by=1):
-        return self.incr(key, -by)
-
-    def incrby(self, key, amount):
-        return self.incr(key, amount)
-
-    def decrby(self, key, amount):
-        return self.incr(key, -amount)
-
-    def exists(self, key):
-        self._expire()
-        return self._spelling(key, self.data) in self.data
-
-    def setnx(self, key, value):
-        return self.set(key, value, nx=True)
-
-    def setex(self, key, time, value):
-        return self.set(key, value, ex=time)
-
-    def expire(self, key, time, nx=False):
+    def delete(self, names):
         self._check_writable()
-        return not (nx and self._spelling(key, self.data) in self.expires) and self.pexpire(key, self._seconds(time))
+        size = len(self.data)
+        for name in names:
+            name = self._spelling(name, self.data)
+            if name in self.data:
+                self._remove(name)
+        return self._changed(size - len(self.data)) if len(self.data) < size else 0
 
-    def ttl(self, key):
-        left = self.pttl(key)
-        if left is None:
-            return -1 if self.exists(key) else -2
-        return (left // ms(1) + 500) // 1000
+    def incr(self, name, amount=1, px=None):
+        name = self._spelling(name, self.data)
+        self._check_writable()
+        value = self._sum(self.data.get(name, 0), amount)
+        if px is not None and name not in self.data:
+            self.expires[name] = now() + self._milliseconds(px)
+        self.data[name] = value
+        return self._changed(int(value))
 
-    def sadd(self, key, member):
-        members = self._members(self._writable(key, set()))
-        member = self._member(member, members)
-        return self._store(key, members | {member}, member not in members)
+    def decr(self, name, amount=1):
+        return self.incr(name, -self._integer(amount))
 
-    def srem(self, key, member):
-        members = self._members(self._writable(key, set()))
-        member = self._member(member, members)
-        return self._store(key, members - {member}, member in members)
+    def incrby(self, name, amount=1):
+        return self.incr(name, amount)
 
-    def sismember(self, key, member):
-        members = self.smembers(key)
-        return self._member(member, members) in members
+    def decrby(self, name, amount=1):
+        return self.decr(name, amount)
 
-    def smembers(self, key):
-        return self._members(self._container(key, set()))
+    def pexpire(self, name, time, nx=False, xx=False):
+        name = self._spelling(name, self.data)
+        self._check_writable()
+        if nx and xx:
+            raise Failed("ERR NX and XX, GT or LT options at the same time are not compatible")
+        if name not in self.data or (nx if name in self.expires else xx):
+            return False
+        self.expires[name] = now() + self._milliseconds(time)
+        return self._changed(True)
 
-    def scard(self, key):
-        return len(self.smembers(key))
+    def expire(self, name, time, nx=False, xx=False):
+        return self.pexpire(name, self._seconds(time), nx, xx)
+
+    def pttl(self, name):
+        name = self._spelling(name, self.data)
+        self._expire()
+        if name in self.expires:
+            return (self.expires[name] - now()) // ms(1)
+        return -1 if name in self.data else -2
+
+    def ttl(self, name):
+        left = self.pttl(name)
+        return left if left < 0 else (left + 500) // 1000
+
+    def delete_if(self, name, value):
+        return str(self.get(name)) == str(value) and self.delete(name) == 1
+
+    def expire_if(self, name, value, px):
+        return str(self.get(name)) == str(value) and self.pexpire(name, px)
+
+    def hset(self, name, key=None, value=None, mapping=None):
+        fields = self._writable(name, {})
+        size = len(fields)
+        if key is not None:
+            fields[self._spelling(key, fields)] = value
+        for key, value in (mapping or {}).items():
+            fields[self._spelling(key, fields)] = value
+        return self._store(name, fields, len(fields) - size)
+
+    def hget(self, name, key):
+        fields = self._container(name, {})
+        return stored(fields.get(self._spelling(key, fields)))
+
+    def hgetall(self, name):
+        return {stored(key): stored(value) for key, value in self._container(name, {}).items()}
+
+    def hdel(self, name, keys):
+        fields = self._writable(name, {})
+        size = len(fields)
+        for key in keys:
+            fields.pop(self._spelling(key, fields), None)
+        return self._store(name, fields, size - len(fields))
+
+    def hincrby(self, name, key, amount=1):
+        fields = self._writable(name, {})
+        key = self._spelling(key, fields)
+        fields[key] = self._sum(fields.get(key, 0), amount)
+        return self._store(name, fields, int(fields[key]))
+
+    def lpush(self, name, values):
+        items = list(reversed(values)) + self._writable(name, [])
+        return self._store(name, items, len(items))
+
+    def rpush(self, name, values):
+        items = self._writable(name, []) + list(values)
+        return self._store(name, items, len(items))
+
+    def lpop(self, name, count=None):
+        return self._pop(name, count, 0)
+
+    def rpop(self, name, count=None):
+        return self._pop(name, count, -1)
+
+    def lmove(self, first_list, second_list, src="LEFT", dest="RIGHT"):
+        if src.upper() not in ("LEFT", "RIGHT") or dest.upper() not in ("LEFT", "RIGHT"):
+            raise Failed("ERR syntax error")
+        source = self._writable(first_list, [])
+        if not source:
+            return None
+        destination = self._container(second_list, [])
+        item = source.pop(0 if src.upper() == "LEFT" else -1)
+        destination.insert(0 if dest.upper() == "LEFT" else len(destination), item)
+        self.data[self._spelling(second_list, self.data)] = destination
+        return self._store(first_list, source, stored(item))
+
+    def lrem(self, name, count, value):
+        count = self._integer(count)
+        items = self._writable(name, [])
+        found = [index for index, item in enumerate(items) if str(item) == str(value)]
+        found = found[count:] if count < 0 else found[:count or None]
+        return self._store(name, [item for index, item in enumerate(items) if index not in found], len(found))
+
+    def lrange(self, name, start=0, end=-1):
+        return [stored(item) for item in self._container(name, [])[self._integer(start):self._integer(end) + 1 or None]]
+
+    def llen(self, name):
+        return len(self._container(name, []))
+
+    def sadd(self, name, values):
+        members = self._members(self._writable(name, set()))
+        size = len(members)
+        for value in values:
+            members.add(self._member(value, members))
+        return self._store(name, members, len(members) - size)
+
+    def srem(self, name, values):
+        members = self._members(self._writable(name, set()))
+        size = len(members)
+        for value in values:
+            members.discard(self._member(value, members))
+        return self._store(name, members, size - len(members))
+
+    def sismember(self, name, value):
+        members = self._members(self._container(name, set()))
+        return int(self._member(value, members) in members)
+
+    def smembers(self, name):
+        return {stored(member) for member in self._members(self._container(name, set()))}
+
+    def scard(self, name):
+        return len(self._members(self._container(name, set())))
+
+    # The client refuses incr, which is here for the positions of gt and lt.
+    def zadd(self, name, mapping, nx=False, xx=False, ch=False, incr=False, gt=False, lt=False):
+        if not mapping or (nx and xx) or bool(nx) + bool(gt) + bool(lt) > 1:
+            raise Failed("ERR syntax error")
+        pairs = self._pairs(self._writable(name, set()))
+        count = 0
+        for member, score in mapping.items():
+            score = int(score) if isinstance(score, str) else score
+            old = self._find(member, pairs)
+            if old is None and not xx:
+                pairs.add((score, member))
+                count += 1
+            elif old and not nx and not (gt and score <= old[0]) and not (lt and score >= old[0]):
+                pairs = pairs - {old} | {(score, old[1])}
+                count += bool(ch and score != old[0])
+        return self._store(name, pairs, count)
+
+    def zrem(self, name, values):
+        pairs = self._pairs(self._writable(name, set()))
+        members = [own for score, own in pairs]
+        removed = [self._spelling(value, members) for value in values]
+        kept = {pair for pair in pairs if pair[1] not in removed}
+        return self._store(name, kept, len(pairs) - len(kept))
+
+    def zscore(self, name, value):
+        pair = self._find(value, self._pairs(self._container(name, set())))
+        return pair and pair[0]
+
+    def zrangebyscore(self, name, min="-inf", max="+inf", start=None, num=None, withscores=False):
+        pairs = [pair for pair in self._ranked(name) if self._is_within(pair[0], min, True) and self._is_within(pair[0], max, False)]
+        if start is not None:
+            start, num = self._integer(start), self._integer(num)
+            pairs = [] if start < 0 else pairs[start:None if num < 0 else start + num]
+        return [(stored(member), score) if withscores else stored(member) for score, member in pairs]
+
+    def zpopmin(self, name, count=None):
+        count = self._count(count)
+        pairs = self._pairs(self._writable(name, set()))
+        lowest = self._ranked(name)[:count]
+        if not lowest:
+            return []
+        kept = {pair for pair in pairs if pair[1] not in [member for score, member in lowest]}
+        return self._store(name, kept, [(stored(member), score) for score, member in lowest])
+
+    def zcard(self, name):
+        return len(self._pairs(self._container(name, set())))
 
     # The caller's node answers this one itself.
     def pipeline(self, transaction=True): pass
@@ -277,11 +302,22 @@ class Redis(Node):
             raise Failed("ERR value is not an integer")
         return value
 
+    # A counter that was stored as a string stays one.
+    def _sum(self, value, amount):
+        total = self._integer(value) + self._integer(amount)
+        return str(total) if isinstance(value, str) else total
+
+    def _count(self, count):
+        count = 1 if count is None else self._integer(count)
+        if count < 0:
+            raise Failed("ERR value is out of range, must be positive")
+        return count
+
     def _seconds(self, time):
-        return seconds(time) if isinstance(time, int) else time
+        return seconds(self._integer(time)) if isinstance(time, int) or isinstance(time, str) else time
 
     def _milliseconds(self, time):
-        return ms(time) if isinstance(time, int) else time
+        return ms(self._integer(time)) if isinstance(time, int) or isinstance(time, str) else time
 
     # To Redis, 7 and "7" are one key, field or member. It keeps the form in which it was first stored.
     def _spelling(self, key, data):
@@ -318,6 +354,32 @@ class Redis(Node):
 
     def _member(self, member, container):
         return self._spelling(str(member) if isinstance(member, tuple) else member, container)
+
+    def _pop(self, key, count, end):
+        most = self._count(count)
+        items = self._writable(key, [])
+        popped = [stored(items.pop(end)) for item in items[:most]]
+        if count is None:
+            return self._store(key, items, popped[0] if popped else None)
+        return self._store(key, items, popped if popped or items else None)
+
+    def _find(self, member, pairs):
+        member = self._spelling(member, [own for score, own in pairs])
+        return next((pair for pair in pairs if pair[1] == member), None)
+
+    # "(" excludes the bound itself.
+    def _is_within(self, score, bound, is_lower):
+        is_open = False
+        if isinstance(bound, str):
+            is_open, bound = bound.startswith("("), bound.removeprefix("(")
+            if bound.endswith("inf"):
+                return is_lower == (bound == "-inf")
+            bound = int(bound)
+        if bound == 0 and not isinstance(score, int):
+            # A real timestamp is positive.
+            return is_lower
+        low, high = (bound, score) if is_lower else (score, bound)
+        return low < high if is_open else low <= high
 
     def _ranked(self, key):
         return sorted(self._pairs(self._container(key, set())), key=lambda pair: (pair[0], str(pair[1])))

@@ -3,7 +3,6 @@
 mod definitions;
 pub(crate) mod literals;
 mod properties;
-mod redis;
 mod statements;
 
 use crate::bytecode::Module;
@@ -35,7 +34,6 @@ impl Lints {
         let non_boolean_result = warnings.first().cloned();
         properties::check_loops(&block, &mut warnings);
         statements::check(&block, &mut warnings);
-        redis::check(&block, &mut warnings);
         warnings.append(&mut unused);
         literals::check(&block, &mut warnings);
 

@@ -3,10 +3,10 @@
 use super::database::{self, Input};
 use super::turn::{Turn, between_tasks};
 use super::{Body, Call, Message, Quorum, TimerKind, Wait};
-use crate::bytecode::{Class, Symbol};
+use crate::bytecode::Symbol;
 use crate::database::unmodelled;
 use crate::error::{Location, Result};
-use crate::library::{Component, default_timeout};
+use crate::library::{Component, default_timeout, redis};
 use crate::limits;
 use crate::runtime::arguments::{Arguments, Values};
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
@@ -116,32 +116,17 @@ impl Turn<'_> {
         }
     }
 
-    /// Binds at the caller, so that a mistake is reported on its line.
-    fn bind(&self, heap: &Heap, callee: u8, method: Symbol, arguments: &Arguments, line: u16) -> Outcome<Values> {
-        let module = &*self.system.module;
-        let class = self.system.class(callee);
-
-        let mut values = self.bind_in(heap, class, method, arguments, line)?;
-
-        // Dropping omitted arguments keeps released digests. It loses nothing: the callee takes a missing one as
-        // omitted.
-        let released = self.system.component(callee).and_then(|it| it.released_parameters(module.name(method)));
-        while values.len() > released.unwrap_or(usize::MAX) && values.last() == Some(&Value::Unset) {
-            values.pop();
-        }
-        Ok(values)
-    }
-
-    /// One value for each parameter of a class's method.
-    pub(super) fn bind_in(
+    /// One value for each parameter of a method. It binds at the caller, so that a mistake is reported on its line.
+    pub(super) fn bind(
         &self,
         heap: &Heap,
-        class: &Class,
+        callee: u8,
         method: Symbol,
         arguments: &Arguments,
         line: u16,
     ) -> Outcome<Values> {
         let module = &*self.system.module;
+        let class = self.system.class(callee);
         // A real client has more commands and options than a component, so a missing one is no mistake of the design.
         let index = match class.find_method(module, method, Location::START) {
             Ok(index) => index,
@@ -149,6 +134,10 @@ impl Turn<'_> {
             Err(error) => return Err(Exception::fatal(error.message)),
         };
         let function = &module.functions[usize::from(index)];
+        let is_redis = class.component == Some(Component::Redis);
+        if is_redis && let Some(rewrite) = redis::misshapen(module.name(method), arguments) {
+            return Err(heap.unmodelled(rewrite));
+        }
         if class.component.is_some() {
             self.system.observe_options(heap, function, &arguments.positional, line);
         }
@@ -160,6 +149,10 @@ impl Turn<'_> {
                 let is_database = class.component == Some(Component::Database);
                 let clause = is_database.then(|| unmodelled::clause(module, class, index, &keywords)).flatten();
                 Err(heap.unmodelled(clause.unwrap_or(*mismatch)))
+            }
+            Ok(values) if is_redis => {
+                redis::check(module, heap, function, &values)?;
+                Ok(values.into_iter().map(Value::unmarked).collect())
             }
             bound => bound,
         }
@@ -266,6 +259,10 @@ impl Turn<'_> {
             Body::Failure { kind, message, .. } => {
                 let message = only(heap, message);
                 Err(heap.raise(*kind, message))
+            }
+            // A real server takes any string, so a value that the model cannot handle is no mistake of the design.
+            Body::Misuse { message, .. } if self.system.component(from) == Some(Component::Redis) => {
+                Err(heap.unmodelled(message.clone()))
             }
             Body::Misuse { message, .. } => Err(Exception::fatal(message.clone())),
             Body::Request { .. } | Body::SwitchMaster { .. } => Ok(Value::None),

@@ -165,6 +165,6 @@ impl System {
 
     pub(crate) fn parameters_of(&self, request: &Message, to: u8) -> impl Iterator<Item = &(Symbol, Option<u16>)> {
         let function = self.class(to).method(request.method);
-        function.into_iter().flat_map(|function| &self.module.functions[usize::from(function)].parameters[1..])
+        function.into_iter().flat_map(|function| self.module.functions[usize::from(function)].bound_parameters())
     }
 }

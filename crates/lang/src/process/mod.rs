@@ -23,7 +23,7 @@ use crate::error::Error;
 use crate::limits;
 use crate::runtime::heap::UsedTime;
 use crate::runtime::pack::Packed;
-use crate::system::System;
+use crate::system::{Snapshot, System};
 use database::Server;
 use faultline_database::{Database, Effects, Guesses, Session};
 use pool::Pool;
@@ -264,6 +264,12 @@ impl Process {
         self.pool = Pool::default();
         self.error = None;
         self.is_at_limit = false;
+        self.has_started = true;
+    }
+
+    /// Its fields while it is not running, which are also those that it starts with.
+    pub fn snapshot_down<'a>(&self, disk: &'a Packed) -> Snapshot<'a> {
+        if self.has_started { Snapshot::Down { disk } } else { Snapshot::Initial }
     }
 
     pub fn memory(&self) -> Option<&Memory> {

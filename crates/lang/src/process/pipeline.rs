@@ -8,6 +8,7 @@ use crate::limits;
 use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
+use crate::runtime::pack::Destination;
 use crate::runtime::value::{Kind, Value};
 use crate::system::System;
 use faultline_text::Text;
@@ -70,11 +71,9 @@ impl Turn<'_> {
             ))),
             MULTI | "pipeline" => {}
             name => {
-                let mut values = self.bind_in(heap, self.system.class(redis), method, &arguments, line)?;
-                let released = Component::released_queued_parameters(name).unwrap_or(usize::MAX);
-                while values.len() > released && values.last() == Some(&Value::Unset) {
-                    values.pop();
-                }
+                // The command keeps its arguments as they are now.
+                let values = heap.pack(&self.bind(heap, redis, method, &arguments, line)?, Destination::Message)?;
+                let values = heap.unpack(&values);
                 let command = [heap.string(name)?].into_iter().chain(values).collect();
                 let command = heap.object(Kind::Tuple, command)?;
                 heap.items_mut(pipeline)?.push(command);

@@ -23,7 +23,7 @@ const BOUND: u32 = 1 << 22;
 const REDIS_READS: &str =
     "get exists ttl pttl hget hgetall lrange llen sismember smembers scard zscore zrangebyscore zcard";
 const REDIS_IDEMPOTENT_WRITES: &str =
-    "set setnx setex delete delete_if pexpire expire expire_if hset hdel lrem sadd srem zadd zrem";
+    "set setnx setex delete delete_if pexpire expire expire_if hset hdel sadd srem zadd zrem";
 const CLOCK_READS: [&str; 2] = ["ttl", "pttl"];
 const DATABASE_READS: &str = "get scan count sum min max";
 
@@ -108,7 +108,13 @@ impl System {
     /// Whether executing a request twice in a row leaves the same data as executing it once.
     pub fn is_idempotent(&self, message: &Message, to: u8) -> bool {
         if self.component(to) == Some(Component::Redis) {
-            return REDIS_IDEMPOTENT_WRITES.split(' ').any(|write| write == self.module.name(message.method));
+            return match (self.module.name(message.method), &message.body) {
+                // With a count, it removes further elements each time.
+                ("lrem", Body::Request { arguments, .. }) => {
+                    self.heap(0).unpack(arguments).get(1) == Some(&Value::Int(0))
+                }
+                (method, _) => REDIS_IDEMPOTENT_WRITES.split(' ').any(|write| write == method),
+            };
         }
 
         let Some(Statement::Query(query)) = self.statement(message, to) else { return false };

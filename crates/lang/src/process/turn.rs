@@ -4,6 +4,7 @@ use super::database::{self, Input};
 use super::{Body, Call, Event, Memory, Message, Process, Task, Timer, TimerKind, TurnReport, Uncaught, Wait};
 use crate::bytecode::{Class, Symbol};
 use crate::error::{Location, Result};
+use crate::library::Component;
 use crate::limits;
 use crate::runtime::arguments::Arguments;
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
@@ -13,7 +14,7 @@ use crate::runtime::opaque::{IDS_MAX, reused_id};
 use crate::runtime::pack::{Destination, Packer, Unpacker};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
-use crate::system::{ASSUME_AT_TOP_LEVEL, Snapshot, System};
+use crate::system::{ASSUME_AT_TOP_LEVEL, System};
 use faultline_database::Guesses;
 use faultline_text::say;
 use std::cell::Cell;
@@ -58,6 +59,8 @@ pub(super) fn take(
 ) -> TurnReport {
     let mut machine = system.machine(process.steps_left);
     machine.heap.runs_own_task = system.component(process.me).is_none();
+    machine.heap.is_redis_client =
+        machine.heap.runs_own_task && system.module.components().any(|it| it == Component::Redis);
     if let Some(outcomes) = outcomes {
         let mut guesses = Guesses::default();
         guesses.outcomes = outcomes;
@@ -122,7 +125,7 @@ impl Turn<'_> {
 
         match event {
             Event::Start { disk } => {
-                self.fields = self.system.unpack_fields(&mut machine.heap, me, Snapshot::Down { disk });
+                self.fields = self.system.unpack_fields(&mut machine.heap, me, self.process.snapshot_down(disk));
                 // A node counts as up even if `main` meets an error.
                 self.pack(machine)?;
                 if system.nodes[usize::from(me)].schema.is_some() {

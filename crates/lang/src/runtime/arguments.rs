@@ -59,14 +59,17 @@ impl Arguments {
         Ok([0, 1, 2].map(|index| self.positional.get(index).copied().unwrap_or(Value::Unset)))
     }
 
-    /// One value for each parameter after `self`. An omitted one is [`Value::Unset`].
+    /// One value for each parameter after `self`. An omitted one is [`Value::Unset`]. A variadic one has all the rest.
     pub fn bind(self, module: &Module, function: &Function) -> Outcome<Values> {
         let parameters = &function.parameters[usize::from(function.is_method)..];
         let mismatch = |what: Text| {
             let names = parameters.iter().map(|(name, _)| module.name(*name));
             let names: Vec<&str> = names.filter(|name| *name != "_tx").collect();
             let name = module.name(function.name);
-            let names = names.join(", ");
+            let mut names = names.join(", ");
+            if function.is_variadic {
+                names.insert(names.rfind(' ').map_or(0, |space| space + 1), '*');
+            }
             Exception::fatal(say!(
                 "{what}. The signature is {name}({names}).",
                 "{what:#}。函数签名是 {name}({names})。"
@@ -74,10 +77,10 @@ impl Arguments {
         };
 
         let mut values = self.positional;
-        if values.len() > parameters.len().min(function.positional_max) {
+        if !function.is_variadic && values.len() > parameters.len().min(function.positional_max) {
             return Err(mismatch(Text::new("Too many arguments", "参数过多")));
         }
-        values.resize(parameters.len(), Value::Unset);
+        values.resize(parameters.len().max(values.len()), Value::Unset);
 
         for (keyword, value) in self.keywords {
             let index =

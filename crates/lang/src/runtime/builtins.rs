@@ -22,7 +22,7 @@ impl Heap<'_> {
             .or(keyword("start", &["enumerate"]));
 
         let (least, most) = match name {
-            "len" | "abs" | "repr" | "sorted" | "reversed" | "min" | "max" => (1, 1),
+            "len" | "abs" | "repr" | "stored" | "sorted" | "reversed" | "min" | "max" => (1, 1),
             "ms" | "seconds" | "minutes" | "hours" | "days" | AS_SECONDS => (1, 1),
             "replace" => return self.replaced(module, arguments).map(Some),
             "str" | "int" | "bool" | "list" | "tuple" | "set" => (0, 1),
@@ -41,11 +41,12 @@ impl Heap<'_> {
         Ok(Some(match name {
             "len" => self.length(first)?,
             "abs" if matches!(first, Value::Int(..0) | Value::Duration(..0)) => self.unary(Unary::Minus, first)?,
-            "abs" if matches!(first, Value::Duration(_)) => first,
+            "abs" if matches!(first.unmarked(), Value::Duration(_)) => first.unmarked(),
             "abs" => Value::Int(self.int(first)?),
             "str" | "repr" => self.formatted(first, name == "repr")?,
             "int" => self.parsed(first.or(Value::Int(0)))?,
-            "bool" => Value::Bool(self.truth(first)),
+            "bool" => Value::Bool(self.tested(first)?),
+            "stored" => self.marked(first)?,
             "list" => collection(self, Kind::List)?,
             "tuple" => collection(self, Kind::Tuple)?,
             "set" => collection(self, Kind::Set)?,

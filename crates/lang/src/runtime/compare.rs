@@ -13,7 +13,7 @@ impl Heap<'_> {
         Ok(match comparison {
             Equal | NotEqual => self.equal(left, right, 0)? == (comparison == Equal),
             In | NotIn => self.contains(right, left)? == (comparison == In),
-            Is | IsNot => self.is_identical(left, right)? == (comparison == Is),
+            Is | IsNot => self.is_identical(left.unmarked(), right.unmarked())? == (comparison == Is),
             Greater => self.compare(Less, right, left)?,
             GreaterOrEqual => self.compare(LessOrEqual, right, left)?,
             _ if are_sets => {
@@ -56,6 +56,7 @@ impl Heap<'_> {
         }
 
         let (Some((kind, ours)), Some((other_kind, theirs))) = (self.items(left), self.items(right)) else {
+            self.check_spelling(left, right)?;
             return Ok(left.int().is_some() && left.int() == right.int());
         };
         self.check_depth(depth)?;
@@ -193,6 +194,9 @@ impl Heap<'_> {
     pub fn find_element(&self, set: Value, element: Value) -> Outcome<(usize, bool)> {
         self.check_hashable(element, 0)?;
         let items = self.contents(set);
+        if self.is_redis_client {
+            items.iter().try_for_each(|item| self.check_spelling(*item, element))?;
+        }
         let index = partition_point(items.len(), &|index| Ok(self.key_order(items[index], element)?.is_lt()))?;
         Ok((index, index < items.len() && self.equal(items[index], element, 0)?))
     }
@@ -243,6 +247,7 @@ fn rank(value: Value) -> (u8, i64) {
         Value::Time(micros) => (3, micros),
         Value::Str(_) => (4, 0),
         Value::Node(node) => (5, node.into()),
+        Value::Stored(_) => rank(value.unmarked()),
         Value::Object(_) | Value::Transaction { .. } => (OBJECT, 0),
         Value::Member { class, index } => (OBJECT + 1, u16::from_le_bytes([index, class]).into()),
     }

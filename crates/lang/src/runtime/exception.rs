@@ -47,8 +47,6 @@ impl ExceptionKind {
     };
     pub(crate) const NAMES: &str = "Exception Timeout Failed DuplicateKey Deadlock KeyError IndexError ValueError ZeroDivisionError \
                                     AssertionError SerializationFailure StopIteration ForeignKeyViolation LockNotAvailable";
-    /// The codes of a program's own classes. Released digests fix them, so a later built-in class follows them.
-    const OWN_CODES: std::ops::Range<u8> = 10..10 + crate::limits::TYPES as u8;
 
     pub(crate) fn named(name: &str) -> Option<ExceptionKind> {
         ExceptionKind::NAMES.split(' ').position(|own| own == name).map(|index| ExceptionKind::ALL[index])
@@ -57,10 +55,7 @@ impl ExceptionKind {
     /// Its number in packed values and in digests.
     pub(crate) fn code(self) -> u8 {
         match self {
-            ExceptionKind::Own(class) => ExceptionKind::OWN_CODES.start + class,
-            _ if self.position() >= usize::from(ExceptionKind::OWN_CODES.start) => {
-                (self.position() + ExceptionKind::OWN_CODES.len()) as u8
-            }
+            ExceptionKind::Own(class) => ExceptionKind::ALL.len() as u8 + class,
             _ => self.position() as u8,
         }
     }
@@ -71,8 +66,8 @@ impl ExceptionKind {
     }
 
     pub(crate) fn of_code(code: u8) -> ExceptionKind {
-        let built_in = ExceptionKind::ALL.into_iter().find(|kind| kind.code() == code);
-        built_in.unwrap_or_else(|| ExceptionKind::Own(code - ExceptionKind::OWN_CODES.start))
+        let built_in = ExceptionKind::ALL.get(usize::from(code)).copied();
+        built_in.unwrap_or_else(|| ExceptionKind::Own(code - ExceptionKind::ALL.len() as u8))
     }
 }
 

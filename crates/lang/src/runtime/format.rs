@@ -112,6 +112,7 @@ impl Formatter<'_> {
             }
             Value::Transaction { .. } => self.text += "transaction",
             Value::Object(_) => self.object(value, style, depth)?,
+            Value::Stored(_) => self.value(value.unmarked(), style, depth)?,
         }
         Ok(())
     }

@@ -26,6 +26,8 @@ pub struct Heap<'a> {
     pub is_unmodelled: Cell<bool>,
     /// Whether one of the program's tasks is running. Only then are too many steps or levels an endless loop or recursion.
     pub runs_own_task: bool,
+    /// Whether the code may have read [values from Redis](super::stored).
+    pub is_redis_client: bool,
     /// The distinct positive durations that have been computed, in microseconds.
     pub durations: Vec<u64>,
     /// Whether a time has been taken for the duration since the clock's epoch.
@@ -62,6 +64,7 @@ impl<'a> Heap<'a> {
             has_reached_limit: Cell::new(false),
             is_unmodelled: Cell::new(false),
             runs_own_task: false,
+            is_redis_client: false,
             durations: Vec::new(),
             has_used_epoch: Cell::new(false),
             line: 0,
@@ -185,7 +188,7 @@ impl<'a> Heap<'a> {
 
     pub fn object(&mut self, kind: Kind, items: Vec<Value>) -> Outcome<Value> {
         self.spend(1 + items.len())?;
-        self.own.objects.push(Object { kind, is_frozen: false, items });
+        self.own.objects.push(Object { kind, is_frozen: false, is_stored: false, items });
         Ok(Value::Object((self.constants.objects.len() + self.own.objects.len() - 1) as u32))
     }
 
@@ -215,7 +218,10 @@ impl<'a> Heap<'a> {
         };
 
         match own.map(|own| &mut self.own.objects[own]) {
-            Some(Object { is_frozen: false, items, .. }) => Ok(items),
+            Some(Object { is_frozen: false, is_stored, items, .. }) => {
+                *is_stored = false;
+                Ok(items)
+            }
             Some(_) => fatal!("A property cannot change a field. Work on a copy.", "性质不能修改字段。请先复制一份。"),
             None => fatal!(
                 "Top-level values and default arguments are constant. Keep this in a field, or change a copy.",
@@ -226,7 +232,7 @@ impl<'a> Heap<'a> {
 
     pub fn truth(&self, value: Value) -> bool {
         match value {
-            Value::Unset | Value::None => false,
+            Value::Unset | Value::None | Value::Stored(_) => false,
             Value::Bool(flag) => flag,
             Value::Duration(UNKNOWN_MICROS) => self.guess(),
             Value::Int(number) | Value::Duration(number) => number != 0,
@@ -262,7 +268,7 @@ impl<'a> Heap<'a> {
 
     /// A duration to wait for, in microseconds.
     pub fn delay(&self, value: Value) -> Outcome<u64> {
-        match value {
+        match value.unmarked() {
             Value::Duration(micros @ 0..=limits::DURATION_MICROS) => Ok(micros as u64),
             Value::Duration(micros) => {
                 self.use_times(value, value);

@@ -77,6 +77,10 @@ impl Machine<'_> {
 
         thread.stack.extend(receiver.map(Value::Node));
         thread.stack.extend_from_slice(arguments);
+        if function.is_variadic {
+            let rest = thread.stack.split_off(thread.stack.len().min(base + function.parameters.len() - 1));
+            thread.stack.push(self.heap.object(Kind::Tuple, rest)?);
+        }
         thread.stack.resize(base + function.locals, Value::Unset);
         for (local, (_, default)) in thread.stack[base..].iter_mut().zip(&function.parameters) {
             *local = local.or(default.map_or(Value::Unset, |global| self.globals[usize::from(global)]));
@@ -147,6 +151,11 @@ impl Machine<'_> {
             Op::Copy(depth) => thread.stack[thread.stack.len() - 1 - usize::from(depth)],
             Op::New(kind) => heap.object(kind, Vec::new())?,
             Op::Unary(operator) => heap.unary(operator, thread.pop())?,
+            Op::IsAmbiguous => Value::Bool(heap.is_ambiguous(thread.top())),
+            Op::Agree => {
+                let [if_false, if_true, tested] = [(); 3].map(|()| thread.pop());
+                heap.agreed(tested, if_true, if_false)?
+            }
             Op::Exception(kind) => heap.exception(kind, thread.pop())?,
             Op::Matches(class) => {
                 Value::Bool(heap.raised(thread.pop()).is_some_and(|(kind, _)| heap.is_caught_by(kind, class)))
@@ -224,7 +233,7 @@ impl<'a> Machine<'a> {
                 thread.stack[from..].rotate_right(1);
             }
             Op::Jump(target) => thread.jump(target),
-            Op::JumpIf(truth, target) if heap.truth(thread.top()) == truth => {
+            Op::JumpIf(truth, target) if heap.tested(thread.top())? == truth => {
                 thread.pop();
                 thread.jump(target);
             }

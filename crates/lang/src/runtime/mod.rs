@@ -13,6 +13,7 @@ pub mod opaque;
 mod operators;
 pub mod pack;
 mod sequences;
+mod stored;
 mod strings;
 pub mod thread;
 pub mod types;

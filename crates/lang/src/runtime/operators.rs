@@ -15,8 +15,8 @@ pub fn overflow() -> Exception {
 
 impl Heap<'_> {
     pub fn unary(&self, operator: Unary, value: Value) -> Outcome<Value> {
-        Ok(match (operator, value) {
-            (Unary::Not, _) => Value::Bool(!self.truth(value)),
+        Ok(match (operator, value.unmarked()) {
+            (Unary::Not, _) => Value::Bool(!self.tested(value)?),
             (Unary::Minus, Value::Duration(_)) if value.is_unknown() => value,
             (Unary::Minus, Value::Duration(micros)) => Value::Duration(micros.checked_neg().ok_or_else(overflow)?),
             (Unary::Minus, _) => Value::Int(self.int(value)?.checked_neg().ok_or_else(overflow)?),
@@ -29,6 +29,7 @@ impl Heap<'_> {
         use Binary::*;
         use Value::{Bool, Duration, Int, Str, Time};
 
+        let [left, right] = [left, right].map(Value::unmarked);
         if (left.is_unknown() || right.is_unknown())
             && let Some(result) = self.unknown_result(operator, left, right)
         {

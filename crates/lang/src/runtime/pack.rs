@@ -10,7 +10,7 @@
 
 use super::exception::{ExceptionKind, Outcome};
 use super::heap::Heap;
-use super::value::{Kind, Object, Slice, Value};
+use super::value::{Kind, Object, Slice, Value, Zero};
 use faultline_text::Text;
 use std::sync::Arc;
 
@@ -35,6 +35,9 @@ mod tag {
     pub const SHARED: u8 = 9;
     pub const CONSTANT: u8 = 10;
     pub const MEMBER: u8 = 11;
+    /// These two have the mark of a value from Redis. The number after the second is the empty container's tag.
+    pub const STORED: u8 = 12;
+    pub const STORED_EMPTY: u8 = 13;
     /// Plus the index in `KINDS`.
     pub const OBJECT: u8 = 16;
     /// Plus the exception's kind.
@@ -156,6 +159,7 @@ impl<'a> Packer<'a> {
                 self.tagged(tag::TRANSACTION, u64::from(number) << 8 | u64::from(database))
             }
             Value::Object(index) => self.object(index, depth)?,
+            Value::Stored(zero) => self.tagged(tag::STORED, zero as u64),
         }
 
         self.check_size()
@@ -179,6 +183,11 @@ impl<'a> Packer<'a> {
                 return Ok(());
             }
             self.containers.push(index);
+        }
+
+        if heap.is_marked(Value::Object(index)) {
+            self.tagged(tag::STORED_EMPTY, kind.tag().into());
+            return Ok(());
         }
 
         self.tagged(kind.tag(), items.len() as u64);
@@ -260,17 +269,21 @@ impl<'a> Unpacker<'a> {
                 heap.own.text += str::from_utf8(self.take(number as usize)).unwrap_or_default();
                 return Value::Str(Slice { start, length: number as u32 });
             }
+            tag::STORED => return Value::Stored([Zero::Int, Zero::Bool, Zero::Duration][number as usize]),
+            tag::STORED_EMPTY => Kind::of_tag(number as u8),
             _ => Kind::of_tag(tag),
         };
+        let is_stored = tag == tag::STORED_EMPTY;
+        let length = if is_stored { 0 } else { number };
 
         // The container is numbered before its items, as in the packer, because they may refer back to it.
         let own = heap.own.objects.len();
         let object = Value::Object((heap.constants.objects.len() + own) as u32);
-        heap.own.objects.push(Object { kind, is_frozen: false, items: Vec::new() });
+        heap.own.objects.push(Object { kind, is_frozen: false, is_stored, items: Vec::new() });
         if kind.is_mutable() {
             self.containers.push(object);
         }
-        heap.own.objects[own].items = (0..number).map(|_| self.value(heap)).collect();
+        heap.own.objects[own].items = (0..length).map(|_| self.value(heap)).collect();
         object
     }
 }

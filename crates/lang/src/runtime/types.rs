@@ -69,10 +69,10 @@ impl<'a> Heap<'a> {
         Some((*mixin, values[usize::from(index)]))
     }
 
-    /// The value that an enum member stands for, if it does. Any other value stays.
+    /// The value that an enum member stands for, if it does. A value from Redis loses its mark, and any other stays.
     #[inline]
     pub fn plain(&self, value: Value) -> Value {
-        self.member(value).filter(|(mixin, _)| *mixin != Mixin::None).map_or(value, |(_, plain)| plain)
+        self.member(value).filter(|(mixin, _)| *mixin != Mixin::None).map_or(value.unmarked(), |(_, plain)| plain)
     }
 
     /// `State("open")`.
@@ -173,6 +173,7 @@ impl<'a> Heap<'a> {
             Value::Node(_) => "Node",
             Value::Member { class, .. } => &self.class(class).name,
             Value::Transaction { .. } => "transaction",
+            Value::Stored(_) => self.type_name(value.unmarked()),
             Value::Object(_) => self.kind(value).map_or("", |kind| self.kind_name(kind)),
         }
     }

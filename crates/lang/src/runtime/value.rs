@@ -26,6 +26,15 @@ pub enum Value {
         number: u32,
     },
     Object(u32),
+    /// A false value that Redis has [stored](super::stored).
+    Stored(Zero),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Zero {
+    Int,
+    Bool,
+    Duration,
 }
 
 /// A range of a store's text, in bytes.
@@ -76,6 +85,8 @@ pub struct Object {
     pub kind: Kind,
     /// A constant of the top level, or a field that a property reads.
     pub is_frozen: bool,
+    /// An empty container that Redis has [stored](super::stored), until it is changed.
+    pub is_stored: bool,
     pub items: Vec<Value>,
 }
 
@@ -91,7 +102,7 @@ pub struct Store {
 impl Value {
     /// Booleans are integers, as in Python.
     pub fn int(self) -> Option<i64> {
-        match self {
+        match self.unmarked() {
             Value::Int(number) => Some(number),
             Value::Bool(flag) => Some(flag.into()),
             _ => None,

@@ -8,7 +8,7 @@ use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Slice, Value};
 
 /// The positions of the fields in `redis.py` and `queue.py`.
-const DATA: usize = 0;
+pub const DATA: usize = 0;
 const ROLE: usize = 1;
 const PERSIST: usize = 2;
 const REPLICA_OF: usize = 3;

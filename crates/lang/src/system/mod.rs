@@ -19,6 +19,7 @@ use crate::library::{Component, default_timeout};
 use crate::limits;
 use crate::probe::Probes;
 use crate::process::Memory;
+use crate::runtime::arguments::Values;
 use crate::runtime::exception::{Exception, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::{Machine, Stop};
@@ -78,6 +79,8 @@ pub struct NodeSpec {
     /// The nodes that the same `many(…)` has created, or only itself.
     pub group: Range<u8>,
     initial: Packed,
+    /// What a crash resets the volatile fields to.
+    after_crash: Packed,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -87,11 +90,16 @@ pub struct Field {
     pub is_shown: bool,
 }
 
-/// A node's fields as an observer sees them. While it is down, only the durable ones differ from their initial values.
+/// A node's fields as an observer sees them.
 #[derive(Clone, Copy)]
 pub enum Snapshot<'a> {
+    /// Before its first start.
+    Initial,
     Up(&'a Memory),
-    Down { disk: &'a Packed },
+    /// After a crash. The volatile fields have their initial values, but a Redis has lost its initial keys too.
+    Down {
+        disk: &'a Packed,
+    },
 }
 
 impl System {
@@ -117,7 +125,7 @@ impl System {
             return Err(machine.heap.uncaught(exception, at));
         }
 
-        let Machine { heap, globals, .. } = machine;
+        let Machine { mut heap, globals, .. } = machine;
         let TopLevel { mut nodes, mut values, parameters, lines, assumed, .. } = top_level;
         if nodes.is_empty() {
             fail!(
@@ -129,9 +137,7 @@ impl System {
 
         components::connect(&module, &heap, &mut nodes, &mut values)?;
         for (node, values) in nodes.iter_mut().zip(&values) {
-            let packed =
-                heap.pack(values, Destination::Storage).and_then(|all| Ok((all, node.pack_durable(&heap, values)?)));
-            (node.initial, node.initial_disk) = packed.map_err(|exception| heap.uncaught(exception, node.at))?;
+            node.pack_initial(&mut heap, values).map_err(|exception| heap.uncaught(exception, node.at))?;
         }
         let names = naming::names(&module, &heap, &globals, &nodes)?;
 
@@ -216,11 +222,6 @@ impl System {
         self.module.name(self.class(node).name)
     }
 
-    /// A node's fields before it starts.
-    pub fn initial(&self, node: u8) -> Snapshot<'_> {
-        Snapshot::Down { disk: &self.nodes[usize::from(node)].initial_disk }
-    }
-
     pub fn component(&self, node: u8) -> Option<Component> {
         self.nodes[usize::from(node)].component
     }
@@ -257,9 +258,10 @@ impl System {
     pub(crate) fn unpack_fields(&self, heap: &mut Heap, node: u8, snapshot: Snapshot) -> Vec<Value> {
         let spec = &self.nodes[usize::from(node)];
         match snapshot {
+            Snapshot::Initial => heap.unpack(&spec.initial),
             Snapshot::Up(memory) => heap.unpack(&memory.packed),
             Snapshot::Down { disk } => {
-                let mut values = heap.unpack(&spec.initial);
+                let mut values = heap.unpack(&spec.after_crash);
                 let durable = values.iter_mut().zip(&spec.fields).filter(|(_, field)| field.is_durable);
                 durable.zip(heap.unpack(disk)).for_each(|((value, _), stored)| *value = stored);
                 values
@@ -307,15 +309,21 @@ impl NodeSpec {
 
     pub(crate) fn pack_durable(&self, heap: &Heap, values: &[Value]) -> Outcome<Packed> {
         let durable = values.iter().zip(&self.fields).filter(|(_, field)| field.is_durable).map(|(value, _)| *value);
-        let mut durable: crate::runtime::arguments::Values = durable.collect();
+        heap.pack(&durable.collect::<Values>(), Destination::Storage)
+    }
 
-        // Dropping empty fields keeps released digests. It loses nothing: a missing field restarts with its initial
-        // value, which is empty too.
-        let released = self.component.and_then(Component::released_durable_fields).unwrap_or(usize::MAX);
-        while durable.len() > released && durable.last().is_some_and(|last| !heap.truth(*last)) {
-            durable.pop();
+    fn pack_initial(&mut self, heap: &mut Heap, values: &[Value]) -> Outcome<()> {
+        self.initial = heap.pack(values, Destination::Storage)?;
+        self.initial_disk = self.pack_durable(heap, values)?;
+        self.after_crash = self.initial.clone();
+
+        // A Redis's initial keys stand for earlier writes, and not for code that runs again at a restart.
+        if self.component == Some(Component::Redis) {
+            let mut values = values.to_vec();
+            values[components::DATA] = heap.object(Kind::Dict, Vec::new())?;
+            self.after_crash = heap.pack(&values, Destination::Storage)?;
         }
-        heap.pack(&durable, Destination::Storage)
+        Ok(())
     }
 
     fn field_index(&self, module: &Module, name: Symbol) -> Outcome<usize> {

@@ -114,6 +114,7 @@ impl<'a> TopLevel<'a> {
                 class,
                 group: group.clone(),
                 initial: Packed::default(),
+                after_crash: Packed::default(),
                 schema: schema.clone(),
             });
             self.values.push(values.clone());

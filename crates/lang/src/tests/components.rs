@@ -9,9 +9,9 @@ const REPLICATED: &str = "redis = Redis()\nreplica = Redis(replica_of=redis)";
 fn redis_commands_return_whether_they_applied() {
     let body = "
 self.out = [redis.set('k', 'a', nx=True), redis.set('k', 'b', nx=True), redis.delete_if('k', 'b'), redis.get('k')]
-self.out += [redis.delete_if('k', 'a'), redis.delete('k'), redis.incr('n'), redis.incr('n', by=2)]";
+self.out += [redis.delete_if('k', 'a'), redis.delete('k'), redis.incr('n'), redis.incr('n', 2)]";
     let network = Network::of(&with_main(body, "redis = Redis()")).finished();
-    assert_eq!(network.field("a.out"), "[True, False, False, 'a', True, False, 1, 3]");
+    assert_eq!(network.field("a.out"), "[True, None, False, 'a', True, 0, 1, 3]");
 }
 
 #[test]
@@ -24,11 +24,11 @@ fn redis_treats_an_integer_and_its_string_alike() {
 #[test]
 fn an_integer_and_its_string_are_one_redis_key_field_or_member() {
     for (calls, expected) in [
-        ("redis.set(7, 1), redis.set('7', 5, nx=True), redis.incr('7'), redis.get('07')", "[True, False, 2, None]"),
-        ("redis.set('-7', 1), redis.pexpire(-7, seconds(9)), redis.pttl(-7) is None", "[True, True, False]"),
-        ("redis.hset('h', 1, 'a'), redis.hset('h', '1', 'b'), redis.hgetall('h')", "[True, False, {1: 'b'}]"),
-        ("redis.zadd('z', 7, 1), redis.zscore('z', '7'), redis.zrem('z', '7')", "[True, 1, True]"),
-        ("redis.zadd('z', 7, 1), redis.zadd('z', '7', 2), redis.zrangebyscore('z', limit=-1)", "[True, False, [7]]"),
+        ("redis.set(7, 1), redis.set('7', 5, nx=True), redis.incr('7'), redis.get('07')", "[True, None, 2, None]"),
+        ("redis.set('-7', 1), redis.pexpire(-7, seconds(9)), redis.pttl(-7)", "[True, True, 9000]"),
+        ("redis.hset('h', 1, 'a'), redis.hset('h', '1', 'b'), redis.hgetall('h')", "[1, 0, {1: 'b'}]"),
+        ("redis.zadd('z', {7: 1}), redis.zscore('z', '7'), redis.zrem('z', '7')", "[1, 1, 1]"),
+        ("redis.zadd('z', {7: 1}), redis.zadd('z', {'7': 2}), redis.zrangebyscore('z')", "[1, 0, [7]]"),
     ] {
         let network = Network::of(&with_main(&format!("self.out = [{calls}]"), "redis = Redis()")).finished();
         assert_eq!(network.field("a.out"), expected, "{calls}");
@@ -71,8 +71,27 @@ fn redis_survives_a_restart_only_with_persistence() {
 }
 
 #[test]
+fn a_crash_loses_the_initial_keys_too() {
+    for (persists, data) in [("False", "{}"), ("True", "{'k': 1}")] {
+        let rest = format!("redis = Redis(data={{'k': 1}}, persist={persists})\nreplica = Redis(replica_of=redis)");
+        let mut network = Network::of(&with_main("pass", &rest));
+        network.crash(network.node("replica"));
+        assert_eq!(network.field("replica.data"), "{}");
+        network.start(network.node("replica"));
+        network.run_until(1);
+        assert_eq!(network.field("replica.data"), "{'k': 1}");
+
+        network.crash(network.node("redis"));
+        assert_eq!(network.field("redis.data"), data);
+        network.start(network.node("redis"));
+        let network = network.finished();
+        assert_eq!([network.field("redis.data"), network.field("replica.data")], [data; 2]);
+    }
+}
+
+#[test]
 fn a_failover_redirects_clients_and_loses_unreplicated_writes() {
-    let body = "redis.incr('n')\nsleep(seconds(2))\nself.out = redis.incr('n', by=10)";
+    let body = "redis.incr('n')\nsleep(seconds(2))\nself.out = redis.incr('n', amount=10)";
     let mut network = Network::of(&with_main(body, REPLICATED));
     network.step(0);
     let replica = network.node("replica");

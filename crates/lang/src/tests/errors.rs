@@ -50,7 +50,7 @@ fn mistakes_in_the_examples() {
         (PAY.replace("db.get", "db.charge"), "16:15 Database has no method “charge”. Its methods are get, scan"),
         (
             LOCK.replace("px=LEASE", "ttl=LEASE"),
-            "9:25 Unexpected argument “ttl”. The signature is set(key, value, nx, px, ex, xx).",
+            "9:25 Unexpected argument “ttl”. The signature is set(name, value, ex, px, nx, xx).",
         ),
     ]);
 }
@@ -275,7 +275,7 @@ redis, db = Redis(), Database(t={})";
         ("with db.transaction() as tx:\n  for n in range(40): tx.put('t', n, 'a' * 2_000)", "at most 60 KB"),
         ("self.out = [[] for _ in range(2_500)]", "100,000 steps"),
         ("for n in range(3): redis.set(n, [[] for _ in range(900)])", "100,000 steps"),
-        ("redis.set('k', [0] * 1_900)\nwhile True: redis.lrem('k', 1)", "used up its step budget"),
+        ("redis.set('k', [0] * 1_900)\nwhile True: redis.lrem('k', 0, 1)", "used up its step budget"),
         (&format!("{nested}\nredis.set('k', x)"), "at most 32 deep"),
         (&format!("{nested}\nself.out = [x]"), "at most 32 deep"),
         ("redis.set('k', 1, px=days(400))", "365 days"),

@@ -55,6 +55,7 @@ fn sound_programs_have_no_warning() {
 fn each_safeguard_has_a_variant_without_it() {
     for (body, weakened) in [
         ("db.get('t', 1, for_update=len([1, 2]) > 0)", "db.get('t', 1, for_update=False)"),
+        ("self.out.set('k', (1, 2), max(3, 4))", "self.out.set('k', (1, 2), None)"),
         ("if self.out in {1: 2}: return", "if False: return"),
         ("if (self.out or 1) > 2: sleep(ms(1))", "if True: sleep(ms(1))"),
         ("wait_until(lambda: self.out, timeout=ms(1))", "True "),
@@ -67,7 +68,7 @@ fn each_safeguard_has_a_variant_without_it() {
             "while True:\n  try: return\n  except Timeout:\n    break\n    pass",
         ),
     ] {
-        let program = |body| with_main(body, "db = Database(t={})");
+        let program = |body| with_main(body, "db, redis = Database(t={}), Redis()");
         let variants: Vec<String> = weakenings(&program(body), &|_| None).into_iter().map(|it| it.source).collect();
         assert_eq!(variants, [program(weakened)]);
     }

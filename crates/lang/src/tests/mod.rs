@@ -9,6 +9,7 @@ mod lints;
 mod mutations;
 mod network;
 mod python;
+mod redis;
 mod relational;
 mod tasks;
 mod unmodelled;

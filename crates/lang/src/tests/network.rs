@@ -12,6 +12,7 @@ pub struct Network {
     pub now: u64,
     /// How many events no task was waiting for.
     pub ignored: usize,
+    pub has_met_unmodelled: bool,
     disks: Vec<Packed>,
     timers: Vec<(u64, u8, Timer)>,
 }
@@ -22,8 +23,16 @@ impl Network {
         let nodes = 0..system.nodes.len() as u8;
         let processes = nodes.clone().map(|node| Process::new(&system, node)).collect();
         let disks = system.nodes.iter().map(|node| node.initial_disk.clone()).collect();
-        let mut network =
-            Network { system, processes, disks, messages: VecDeque::new(), timers: Vec::new(), now: 0, ignored: 0 };
+        let mut network = Network {
+            system,
+            processes,
+            disks,
+            messages: VecDeque::new(),
+            timers: Vec::new(),
+            now: 0,
+            ignored: 0,
+            has_met_unmodelled: false,
+        };
         nodes.for_each(|node| network.start(node));
         network
     }
@@ -65,6 +74,7 @@ impl Network {
             assert_eq!(format!("{reused:?} {copy:?}"), format!("{report:?} {process:?}"));
         }
 
+        self.has_met_unmodelled |= report.is_unmodelled;
         let TurnReport { sends, timers, disk, is_ignored, .. } = report;
         self.messages.extend(sends.into_iter().map(|(to, message)| (node, to, message)));
         for (timer, duration) in timers {
@@ -116,7 +126,8 @@ impl Network {
 
     pub fn snapshot(&self, node: u8) -> Snapshot<'_> {
         let disk = &self.disks[usize::from(node)];
-        self.processes[usize::from(node)].memory().map_or(Snapshot::Down { disk }, Snapshot::Up)
+        let process = &self.processes[usize::from(node)];
+        process.memory().map_or(process.snapshot_down(disk), Snapshot::Up)
     }
 
     pub fn evaluate(&self, property: usize) -> Result<(), Failure> {

@@ -108,7 +108,10 @@ fn the_reference_has_every_built_in_and_the_signatures_of_the_components() {
         let module = crate::Module::compile(&format!("node = {}()", component.name())).unwrap();
         for name in module.classes[0].public_methods(&module) {
             let (_, rest) = component.source().split_once(&format!("def {name}(self")).unwrap();
-            let parameters = rest.split_once("):").unwrap().0.replace(", _tx=None", "");
+            let mut parameters = rest.split_once("):").unwrap().0.replace(", _tx=None", "").replace('"', "\\\"");
+            for variadic in crate::library::redis::VARIADIC {
+                parameters = parameters.replace(&format!(" {variadic}"), &format!(" *{variadic}"));
+            }
             let signature = format!("\"{name}({})\"", parameters.trim_start_matches(", "));
             assert!(reference.contains(&signature), "{signature}");
         }

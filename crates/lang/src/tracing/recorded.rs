@@ -94,6 +94,7 @@ impl Copier<'_> {
             Value::Str(slice) => Recorded::Text(self.heap.text(slice).to_owned()),
             Value::Member { .. } => Recorded::Text(self.heap.shown(value)),
             Value::Object(_) => self.object(value)?,
+            Value::Stored(_) => self.value(value.unmarked())?,
             Value::Unset | Value::Transaction { .. } => return None,
         })
     }

@@ -3,7 +3,7 @@
 use crate::node::ProgramNode;
 use faultline_database::script::{Entry, Script};
 use faultline_database::{Event, Row, Session};
-use faultline_lang::client;
+use faultline_lang::{Snapshot, client};
 use faultline_sim::node::Node;
 use faultline_text::{Language, Text};
 use std::sync::Arc;
@@ -99,7 +99,7 @@ impl History {
         let system = self.node.system();
         let me = self.node.me;
         let schema = system.nodes[usize::from(me)].schema.as_ref()?;
-        let before = system.committed_rows(me, system.initial(me));
+        let before = system.committed_rows(me, Snapshot::Initial);
         let name = |session| system.names[usize::from(client(session))].clone();
         let script = Script {
             schema,

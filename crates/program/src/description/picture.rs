@@ -5,7 +5,7 @@ use super::{FieldView, Query, find};
 use crate::database;
 use crate::node::ProgramNode;
 use crate::payload::Item;
-use faultline_lang::{Body, Component, Observed};
+use faultline_lang::{Body, Component, Observed, Snapshot};
 use faultline_protocol::card::{Band, Card, FieldValue, LogCell, MessageLabel};
 use faultline_sim::show::{NodeStatus, StatusKind};
 use faultline_sim::trace::Message;
@@ -49,7 +49,7 @@ impl Presentation {
 
     pub fn status(&self, node: &ProgramNode) -> NodeStatus {
         let system = node.system();
-        let snapshot = |other| if other == node.me { node.latest() } else { system.initial(other) };
+        let snapshot = |other| if other == node.me { node.latest() } else { Snapshot::Initial };
         let mut renderer = self.renderer(system, &snapshot);
         renderer.inspector.bind_nodes(&[Some(node.me)]);
         let declared = self.description.node(system, node.me).and_then(|view| renderer.first(view.status));

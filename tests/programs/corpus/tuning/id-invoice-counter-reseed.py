@@ -22,7 +22,7 @@ class Clerk(Node):
         if number == 1:
             stored = [row["number"] for row in db.scan("invoices").values()]
             if len(stored) > 0:
-                number = redis.incr("invoice", by=max(stored))
+                number = redis.incr("invoice", amount=max(stored))
         return number
 
 clerks, redis, db = many(Clerk, 2), Redis(), Database(invoices={})

@@ -24,7 +24,7 @@ class Worker(Node):
     def handle(self, job):
         sleep(ms(300))
         self.finished.add(job)
-        redis.lrem("processing", job)
+        redis.lrem("processing", 0, job)
 
 worker = Worker()
 redis = Redis(data={"jobs": ["video-1", "video-2"]}, persist=True)

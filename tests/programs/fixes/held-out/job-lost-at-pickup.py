@@ -22,7 +22,7 @@ class Worker(Node):
                 job = unfinished[0] if unfinished else self.reserve(working)
                 if job is not None:
                     storage.put(job)
-                    redis.lrem(working, job)
+                    redis.lrem(working, 0, job)
             except (Timeout, Failed) as error:
                 logging.warning("work failed: %s", error)
             sleep(seconds(5))

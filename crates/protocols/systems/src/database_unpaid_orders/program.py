@@ -29,7 +29,7 @@ class Shop(Node):
         if TRIGGER == "delayed-message":
             queue.publish(ORDER, delay=DEADLINE)
         if TRIGGER == "sorted-set":
-            redis.zadd("due", ORDER, due)
+            redis.zadd("due", {ORDER: due})
 
     def on_payment(self):
         while not self.payment:
@@ -59,7 +59,7 @@ class Closer(Node):
             for order in db.scan("orders", where={"state": "unpaid", "due <=": now()}):
                 self.close(order)
         else:
-            for order in redis.zrangebyscore("due", high=now()):
+            for order in redis.zrangebyscore("due", "-inf", now()):
                 self.consume(order)
                 redis.zrem("due", order)  # Only now, so that a crash repeats it
 

@@ -93,7 +93,7 @@ impl<'a> Source<'a> {
         let is_read = self.request_of(response).and_then(|request| self.access(request)).is_some_and(|it| it.is_read);
         match (self.component(self.message(response).name.from), self.result(response)) {
             (None, Some(Recorded::None)) => self.responding(response).is_none_or(|it| it.result.is_empty()),
-            (Some(_), Some(Recorded::None)) => !is_read,
+            (Some(Component::Database | Component::Queue), Some(Recorded::None)) => !is_read,
             (Some(Component::Redis), Some(Recorded::Bool(true))) => matches!(self.method(response), "set" | "setex"),
             (Some(Component::Database), Some(Recorded::Bool(true) | Recorded::Int(1))) => {
                 !is_read && !matches!(self.method(response), "next_id" | "try_advisory_lock" | "advisory_unlock")
