@@ -216,7 +216,8 @@ fn a_disabled_action_is_a_no_op() {
     for world in starts() {
         let mut same = world.clone();
         for node in (0..9).map(NodeId) {
-            let never = [Action::Start(node), Action::Sync(node), Action::Disconnect { node, peer: C }];
+            let never =
+                [Action::Start(node), Action::Sync(node), Action::Disconnect { node, peer: C, is_reset: false }];
             for action in never.into_iter().filter(|action| !world.enabled().contains(action)) {
                 same.apply(action, &mut Silent);
             }
@@ -277,7 +278,7 @@ fn untimed_a_partitioned_connection_blocks_and_may_break() {
     world.apply(Action::Deliver(0), &mut Silent);
     assert_eq!(world.enabled(), [Action::Break { one: A, other: B }]);
     world.apply(Action::Break { one: A, other: B }, &mut Silent);
-    let told = [Action::Disconnect { node: A, peer: B }, Action::Disconnect { node: B, peer: A }];
+    let told = [(A, B), (B, A)].map(|(node, peer)| Action::Disconnect { node, peer, is_reset: false });
     assert_eq!(world.enabled(), told);
 }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::programs::broken::{Broken, TUNING};
-use crate::programs::soundness::generated;
+use crate::programs::soundness::{generated, generated_ordered};
 use crate::programs::transactional;
 use faultline::check::PropertyKind;
 use faultline::scenario::Scenario;
@@ -239,6 +239,12 @@ fn it_reaches_the_sampled_states_of_generated_programs_and_of_the_corpus() {
     let sources = (0..40).map(generated).chain(Broken::all(TUNING).into_iter().map(|broken| broken.source));
     let checked = sources.filter(|source| assert_is_sound(source, &fixed(source), 100_000, 200));
     assert!(checked.count() >= 40);
+}
+
+#[test]
+fn it_reaches_the_sampled_states_of_generated_programs_with_an_ordered_connection() {
+    let checked = (0..8).map(generated_ordered).filter(|source| assert_is_sound(source, &fixed(source), 100_000, 200));
+    assert!(checked.count() >= 6);
 }
 
 #[test]

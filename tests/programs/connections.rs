@@ -1,11 +1,11 @@
 //! What happens when a connection closes or its server pauses, in timed runs and in both provers.
 
 use super::*;
+use faultline::search::fault_injection::Budget;
 
-const STEPS: u64 = 100_000;
-const CURRENT: &str = "connection.model=2";
+pub(super) const STEPS: u64 = 100_000;
 
-fn assert_found_by_all(source: &str, query: &str) {
+pub(super) fn assert_found_by_all(source: &str, query: &str) {
     assert_eq!(headline(&sampled(source, query, STEPS).verdicts), Verdict::Violated, "timed runs: {query}");
     assert_eq!(checked(source, query), Verdict::Violated, "the model checker: {query}");
 }
@@ -17,15 +17,20 @@ fn a_partition_ends_an_idle_session_and_releases_its_locks() {
     assert!(!super::abstraction::proves(&source, 1_000_000));
 
     for cut in ["cut=worker1/db@1s+9min", "cut=worker1/db@1s+31s"] {
-        assert_eq!(violated(&run_of(&source, &format!("{cut}&until=11min&{CURRENT}"))), ["one-leader"]);
+        assert_eq!(violated(&run_of(&source, &format!("{cut}&until=11min"))), ["one-leader"]);
     }
-    assert_eq!(violated(&run_of(&source, &format!("cut=worker1/db@1s+29s&until=11min&{CURRENT}"))), [""; 0]);
+    assert_eq!(violated(&run_of(&source, "cut=worker1/db@1s+29s&until=11min")), [""; 0]);
 }
 
 #[test]
 fn a_session_survives_the_partitions_that_are_shorter_than_its_timeout() {
-    let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&assume.max-delay=20s", STEPS);
-    assert_eq!(headline(&verdicts), Verdict::Verified);
+    let link = link_of(&design("advisory-lock-lost.py"), "assume.max-delay=20s");
+    let topology = link.scenario.protocol.topology(&link.scenario.values);
+    let partitions = Budget::read("cut,oneway", Some(1), link.scenario.protocol, &topology).expect("a budget");
+
+    let request = Request { steps_max: STEPS, ..Request::of(&link) };
+    let options = Options { faults: Some(partitions), ..Options::of(&request) };
+    assert_eq!(headline(&Search::with(&request, options, KNOWN).expect("a search").run()), Verdict::Verified);
 }
 
 #[test]
@@ -61,7 +66,7 @@ assume(reliable=[client, redis], ordered=[client])
 def stays_undone():
     return not (client.is_undone and 'k' in redis.data)
 ";
-    let faults = format!("delay=client:set:redis+2min&cut=client/redis@500ms+40s&client.connections=pooled&{CURRENT}");
+    let faults = "delay=client:set:redis+2min&cut=client/redis@500ms+40s";
     assert_eq!(violated(&run_of(source, &format!("{faults}&until=3min"))), ["stays-undone"]);
     assert_eq!(checked(source, ""), Verdict::Violated);
     assert!(!super::abstraction::proves(source, 1_000_000));
@@ -107,28 +112,14 @@ fn a_request_that_waits_at_a_paused_server_outlives_its_client() {
 }
 
 #[test]
-fn a_link_keeps_its_run_unless_it_names_the_current_model() {
-    for (file, faults) in [
-        ("advisory-lock-lost.py", "cut=worker1/db@1s+9min&until=11min"),
-        (
-            "crashed-client.py",
-            "ordered=on&delay=worker:put:db+6s&crash=worker@200ms&restart=worker@1s&client.connections=pooled",
-        ),
-    ] {
-        let source = design(file);
-        let released = link_of(&source, faults);
-        assert_eq!(violated(&Run::of(released.scenario.clone())), [""; 0], "{file}");
-        assert!(!released.to_string().contains("connection.model"), "{file}");
-
-        let current = link_of(&source, &format!("{faults}&{CURRENT}")).to_string();
-        assert_eq!(violated(&Run::of(Link::read(&current, KNOWN).expect("a link").scenario)).len(), 1, "{file}");
+fn a_link_that_names_earlier_rules_opens_in_the_current_ones() {
+    let source = design("advisory-lock-lost.py");
+    for retired in ["client.connections=ordered&connection.model=1", "client.connections=pooled&connection.model=2"] {
+        let link = link_of(&source, &format!("{retired}&cut=worker1/db@1s+9min&until=11min&model=1"));
+        assert!(link.warning().is_some_and(|it| it.en.contains("made with version 1")), "{retired}");
+        assert!(!link.to_string().contains("connection"), "{link}");
+        assert_eq!(violated(&Run::of(link.scenario)), ["one-leader"]);
     }
-}
-
-#[test]
-fn a_search_without_faults_of_its_own_ignores_the_first_model() {
-    let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&connection.model=1", STEPS);
-    assert_eq!(headline(&verdicts), Verdict::Violated);
 }
 
 /// The two requests wait behind a `ROLLBACK`, so no timed run can swap them.

@@ -65,7 +65,7 @@ fn one_ordered_connection_keeps_the_undo_last_and_is_named() {
         let source = rewritten(&undoing(*component), "faults=1", "faults=1, ordered=[client]");
         let verdicts = verdicts_of(&source, "", STEPS);
         assert_eq!(headline(&verdicts), Verdict::Verified, "{source}");
-        assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("connections of client keep their order")));
+        assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("calls from client arrive at most once")));
     }
 }
 
@@ -94,13 +94,30 @@ def stays_undone():
 }
 
 #[test]
-fn a_link_keeps_its_ordered_connection_unless_it_names_a_pool() {
-    let source = design("unknown-commit.py");
-    let delay = "delay=writer:update:metastore+6s";
-    assert_eq!(violated(&run_of(&source, delay)), [""; 0]);
+fn a_fault_has_the_same_run_in_a_file_and_in_its_link() {
+    let source = "\
+class App(Node):
+    is_done = False
+    def main(self):
+        try:
+            redis.set('k', 1)
+        except Timeout:
+            pass
+        redis.set('k', 2)
+        self.is_done = True
+app, redis = App(), Redis()
+@always
+def keeps_the_last_write():
+    return not app.is_done or redis.data['k'] == 2
+";
+    let folder = Folder::new("file-and-link");
+    let file = folder.write("design.py", source);
+    let link = link_of(source, "");
+    let delay = "delay=app:set:redis+1.1s";
 
-    let pooled = link_of(&source, &format!("client.connections=pooled&{delay}")).to_string();
-    assert_eq!(violated(&Run::of(Link::read(&pooled, KNOWN).expect("a link").scenario)), ["table-is-readable"]);
+    let reports = [format!("{file}?{delay}"), format!("{link}&{delay}")].map(|input| cli(&["run", &input]).1);
+    assert!(reports[0].contains("violated  keeps-the-last-write"), "{}", reports[0]);
+    assert_eq!(reports[0], reports[1]);
 }
 
 #[test]

@@ -100,6 +100,46 @@ clients = many(Client, 2)
     with_outcomes(&program, kind, &format!("clients[0].outcome, clients[1].outcome, {number}"))
 }
 
+/// Two calls on one ordered connection.
+fn stream(draws: &mut Draws) -> String {
+    let first = draws.among(&["server.update(1, wait=False)", "self.update(1, wait=False)", "self.update(1)"]);
+    let gap = draws.among(&["pass", "sleep(seconds(2))", "sleep(seconds(40))"]);
+    let work = draws.among(&["pass", "sleep(seconds(1))"]);
+    let version = draws.among(&["durable(0)", "0"]);
+    let limits =
+        draws.among(&["reliable=[client, server], max_delay=seconds(3)", "reliable=[client]", "reliable=[server]"]);
+    let program = format!(
+        "
+class Client(Node):
+    failures = 0
+    def main(self):
+        {first}
+        {gap}
+        self.update(2)
+    def update(self, version):
+        try:
+            server.update(version, timeout=seconds(7))
+        except Timeout:
+            self.failures += 1
+class Server(Node):
+    first = 0
+    version = {version}
+    def update(self, version):
+        self.first = self.first or version
+        {work}
+        self.version = version
+client, server = Client(), Server()
+assume(ordered=[client], {limits})"
+    );
+    with_outcomes(&program, "always", "client.failures, server.first, server.version")
+}
+
+/// A chain in which only a reset can break a connection.
+fn reliable_chain(draws: &mut Draws) -> String {
+    let assumed = "assume(reliable=[client, api, sink, db], max_delay=ms(100), duplicates=False)\n@always";
+    chain(draws).replacen("@always", assumed, 1)
+}
+
 fn search(source: &str, pairs: bool, steps_max: u64, work_max: u64) -> Verdicts {
     let request = Request { steps_max, pairs, ..Request::of(&link_of(source, "")) };
     let mut options = Options { looks_beyond: false, ..Options::of(&request) };
@@ -153,6 +193,12 @@ def counted_once_before_the_response():
 fn the_model_checker_reaches_the_outcomes_of_single_faults() {
     assert_the_checker_reaches_every_outcome(chain, 1..16, false);
     assert_the_checker_reaches_every_outcome(race, 1..16, false);
+}
+
+#[test]
+fn the_model_checker_reaches_the_outcomes_of_resets_and_ordered_calls() {
+    assert_the_checker_reaches_every_outcome(reliable_chain, 0..4, false);
+    assert_the_checker_reaches_every_outcome(stream, 0..8, true);
 }
 
 #[test]

@@ -258,7 +258,7 @@ fn a_counterexample_shows_both_sides_of_a_race_and_every_rollback() {
         run_of(source, query).outline().rows.iter().filter(|row| row.sentence.en.contains(phrase)).count()
     };
 
-    let late_publish = "client.connections=pooled&delay=api:publish:queue+1s";
+    let late_publish = "delay=api:publish:queue+1s";
     for phrase in ["publish() times out", "API to PostgreSQL: ROLLBACK"] {
         assert_eq!(count(include_str!("designs/enqueue-before-commit.py"), late_publish, phrase), 1, "{phrase}");
     }

@@ -54,6 +54,11 @@ client, server = Client(), Server()
     )
 }
 
+/// The same with its calls on one ordered connection.
+pub fn generated_ordered(seed: u64) -> String {
+    format!("{}assume(ordered=[client])\n", generated(seed))
+}
+
 /// What each algorithm says about a program's first property with one fault.
 struct Opinions {
     checker: Verdict,
@@ -93,6 +98,10 @@ fn opinions(link: &Link) -> Opinions {
         if is_violated(model_check::OrderSearch::new(request.validate(KNOWN).expect("a request")).run()) {
             untimed = Verdict::Violated;
         }
+    }
+    let resets = SearchRequest { faults: "reset=1".to_owned(), ..SearchRequest::of(link) };
+    if is_violated(fault_injection::Search::new(resets.parameters(KNOWN).expect("a request")).run()) {
+        fault_injection = Verdict::Violated;
     }
     Opinions { checker: checker_alone(link), timed: single_fault(link, 400_000, 0), fault_injection, untimed }
 }
@@ -137,6 +146,12 @@ fn assert_rewrites_keep_the_verdict(seeds: Range<u64>) {
 #[test]
 fn the_algorithms_agree_on_generated_programs() {
     assert_algorithms_agree(0..12);
+}
+
+#[test]
+fn the_algorithms_agree_on_generated_programs_with_an_ordered_connection() {
+    let verdicts: Vec<_> = (0..16).map(|seed| agreed_verdict(&generated_ordered(seed), "")).collect();
+    assert!(verdicts.contains(&Verdict::Verified) && verdicts.contains(&Verdict::Violated));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use faultline::search::default_search::{Options, STEPS_DEFAULT};
 type Case = (&'static str, &'static str, &'static str);
 
 const ONE_FAULT: [Case; 8] = [
-    ("unknown-commit.py", "", "client.connections=pooled&delay=writer:update:metastore+6s"),
+    ("unknown-commit.py", "", "delay=writer:update:metastore+6s"),
     ("stored-offset.py", "", "do=broker@6s:rebalance&do=broker@16s:rebalance&drop=consumer1:fetch_offset:broker*2"),
     ("partial-partition.py", "", "cut=primary/standby@500ms+30s"),
     ("recovery-latency.py", "warm-up=50ms", "crash=cache@40s&restart=cache@41s&until=1min"),

@@ -61,7 +61,8 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
         Some(context) if how % 3 == 1 => (context.node(), InjectionPoint::After(context)),
         _ => (node, InjectionPoint::At(at)),
     };
-    let message = trace.messages.get(when as usize % trace.messages.len().max(1)).map(|message| message.name);
+    let sent = trace.messages.get(when as usize % trace.messages.len().max(1));
+    let message = sent.map(|message| message.name);
     let other = NodeId(((u32::from(node.0) + 1 + key) as usize % topology.nodes.len()) as u8);
     let ever = (how % 5 > 0).then_some(lasting);
     Some(match kind % 13 {
@@ -84,6 +85,8 @@ pub fn any_fault(run: &Run, picks: Picks) -> Option<Fault> {
             }
             Fault::Partition { groups, one_way: how % 2 == 0, at, lasting: ever }
         }
+        // A connection does not drop a single message.
+        7 if sent?.connected && message?.from != message?.to => Fault::reset(message?.from, message?.to, sent?.due),
         7 => Fault::Drop { message: message? },
         8 => Fault::Duplicate { message: message?, after: lasting },
         9 => Fault::Delay { message: message?, by: lasting },

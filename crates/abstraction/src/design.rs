@@ -2,7 +2,8 @@
 
 use crate::bounds::{Bounds, Meter};
 use faultline_lang::{Component, PropertyKind, Simplifications, Symbol, System};
-use faultline_program::{Connections, Instance, ProgramNode};
+use faultline_program::transport::accepts_connections;
+use faultline_program::{Instance, ProgramNode};
 use faultline_protocol::Assumptions;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_sim::driver::{Driver, Limits};
@@ -23,7 +24,6 @@ pub struct Design {
     /// The names of the fields that invariants can read.
     pub(crate) observed: Vec<Symbol>,
     pub(crate) bounds: Bounds,
-    pub(crate) connections: Connections,
     /// Whether a request to a node of the program can arrive more than once.
     pub(crate) has_duplicates: bool,
     /// One bit for each reduction.
@@ -42,6 +42,8 @@ pub(crate) struct Role {
     pub is_client: bool,
     /// Whether the age of its tasks can matter.
     pub has_ordered_tasks: bool,
+    /// Whether any node calls it on a connection.
+    pub is_server: bool,
     pub actions: Vec<Symbol>,
 }
 
@@ -144,17 +146,7 @@ impl Design {
 
         let bounds = Bounds::above(meter, assumptions.faults, free_actions);
         let topology = topology.clone();
-        let mut design = Design {
-            instance,
-            system,
-            topology,
-            roles,
-            observed,
-            bounds,
-            connections: first.connections,
-            has_duplicates,
-            disabled: 0,
-        };
+        let mut design = Design { instance, system, topology, roles, observed, bounds, has_duplicates, disabled: 0 };
         for reduction in Reduction::ALL {
             if !design.admits(*reduction) {
                 design = design.without(*reduction);
@@ -193,7 +185,7 @@ impl Design {
     fn admits(&self, reduction: Reduction) -> bool {
         let system = &self.system;
         let has_component = self.nodes().any(|node| system.component(node).is_some());
-        let is_pooled = has_component && self.connections.has_pools && system.assumed.ordered.is_empty();
+        let is_pooled = has_component && system.assumed.ordered.is_empty();
         match reduction {
             Reduction::Rollbacks => is_pooled && self.nodes().any(|node| system.has_transactions(node)),
             // After a failover, where a request goes depends on when it is sent.
@@ -259,6 +251,7 @@ impl Role {
         Role {
             can_reroute: can_crash && spec.has_disk() && spec.component.is_none() && has_replica(&instance.system),
             can_crash,
+            is_server: accepts_connections(&instance.system, node),
             can_skip_ids: can_crash && spec.has_disk() && instance.system.may_take_ids(node),
             is_client: instance.system.has_only_main(node),
             has_ordered_tasks: spec.component.is_some() || instance.system.may_wait_until(node),

@@ -1,10 +1,10 @@
 //! Proves a program's invariants for any number of faults (`docs/internals/search-algorithms.md`).
 //!
 //! The abstraction runs the program's real handlers in a network without time. A datagram stays deliverable once it is sent,
-//! which covers loss, duplication, delay and partitions. Timeouts, expiries, crashes and broken connections happen at any
+//! which covers loss, duplication, delay and partitions. Timeouts, expiries, crashes and broken or reset connections happen at any
 //! step, and nothing counts them. It therefore reaches every state of the simulator, and some that no timed run has.
 //!
-//! - A request to a component arrives at most once. With a pool it can arrive after later ones, and after its client's crash.
+//! - A request on a connection arrives at most once. With a pool it can arrive after later ones, and after its client's crash.
 //!   It can also outlast a crash of the component, because its sender may be paused. On an ordered connection, the oldest
 //!   request can outlive the connection. If the design assumes no duplicates, every request arrives at most once.
 //! - When a call ends, its requests lose their call number and its responses vanish, so a retry returns to the same state.

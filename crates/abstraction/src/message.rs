@@ -4,6 +4,8 @@ use crate::design::{Design, Reduction};
 use crate::ids::Ids;
 use crate::table::{Encoding, Table};
 use faultline_lang::{Body, Call, Component, Message, Packed, limits};
+use faultline_program::transport::transport;
+use faultline_sim::rules::{Overtaking, Transport};
 use std::ops::Index;
 
 pub type MessageId = u32;
@@ -15,8 +17,9 @@ pub struct Envelope {
     pub from: u8,
     pub to: u8,
     pub message: Message,
-    /// Whether it is a request that arrives at most once: one to a component, or any if the design assumes no duplicates.
+    /// Whether it is a request that arrives at most once: one on a connection, or any if the design assumes no duplicates.
     pub is_queued: bool,
+    pub transport: Transport,
     pub order: Order,
     /// The number of its transaction, unless it has been detached.
     pub transaction: Option<u32>,
@@ -132,14 +135,14 @@ impl Messages {
         let abandoned =
             is_awaited.then(|| self.intern_as(design, from, to, message.clone().renumbered(ABANDONED), is_detached));
         let system = &design.system;
-        let is_datagram = system.component(to).is_none();
-        let is_pooled = design.connections.has_pools && system.is_pooled(&message, from, to);
-        let is_once = is_request && !(is_datagram && design.has_duplicates);
-        let order = match is_once && (is_datagram || is_pooled || is_detached) {
-            false => Order::Kept,
-            true if system.is_in_transaction(&message, to) => Order::Statement,
-            true if system.is_bound(&message, to) => Order::Bound,
-            true => Order::Free,
+        let transport = transport(system, &message, from, to);
+        let is_once = is_request && (transport.is_connected() || !design.has_duplicates);
+        let order = match transport.overtaking() {
+            _ if !is_once => Order::Kept,
+            Overtaking::Never if !is_detached => Order::Kept,
+            Overtaking::ByOtherTasks => Order::Statement,
+            _ if system.is_bound(&message, to) => Order::Bound,
+            _ => Order::Free,
         };
         let transaction = system.transaction_of(&message, to).filter(|_| order != Order::Bound);
         let is_read = order == Order::Free && system.is_plain_read(&message, to);
@@ -163,7 +166,19 @@ impl Messages {
         let is_backlog = is_queued && !(is_awaited && is_transient) && !system.is_begin(&message, to);
         self.table.add(
             encoding,
-            Envelope { from, to, message, is_queued, order, transaction, ids, is_read, is_backlog, abandoned },
+            Envelope {
+                from,
+                to,
+                message,
+                is_queued,
+                transport,
+                order,
+                transaction,
+                ids,
+                is_read,
+                is_backlog,
+                abandoned,
+            },
         )
     }
 

@@ -3,7 +3,7 @@
 use crate::bounds::{Resource, measure};
 use crate::clocks;
 use crate::design::{Design, Reduction};
-use crate::local::{Input, Local, LocalId, Locals, with_outcomes};
+use crate::local::{Input, Local, LocalId, with_outcomes};
 use crate::message::{Calls, MessageId, Order};
 use crate::obstacle::Obstacle;
 use crate::site::{Contents, SiteId, Sites};
@@ -232,7 +232,7 @@ impl Sites {
             for task in local.process.tasks().to_vec() {
                 self.wake(contents, &task, &mut choices);
             }
-            if self.locals.design.system.component(node).is_some() || !self.locals.design.has_duplicates {
+            if self.locals.design.role(node).is_server || !self.locals.design.has_duplicates {
                 self.locals.design.nodes().for_each(|client| self.serve(contents, client, &mut choices));
             }
         }
@@ -303,7 +303,7 @@ impl Sites {
 
     /// A node executes one of a client's next requests, or their connection breaks. Repeated breaks lose any prefix.
     fn serve(&self, contents: &Contents, client: u8, choices: &mut Vec<Inputs>) {
-        let Locals { design, messages, .. } = &self.locals;
+        let messages = &self.locals.messages;
         let is_reset = contents.resets >> client & 1 == 1;
 
         for request in contents.queued.iter().copied().filter(|it| messages[*it].from == client) {
@@ -322,10 +322,7 @@ impl Sites {
             }
 
             // An ordered connection can close while the server still has its oldest request.
-            if envelope.order == Order::Kept
-                && design.connections.is_current
-                && design.system.outlives_connection(&envelope.message, client, envelope.to)
-            {
+            if envelope.order == Order::Kept && envelope.transport.may_survive_close() {
                 choices.push(smallvec![Input::Detach(request), Input::Disconnect(client)]);
             }
 

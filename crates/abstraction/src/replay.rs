@@ -9,7 +9,7 @@ use crate::message::{Calls, MessageId};
 use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
-use faultline_lang::{Body, Timer};
+use faultline_lang::Timer;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
@@ -135,12 +135,8 @@ impl Schedule<'_> {
             Input::Lose(message) => return self.lose(message),
             Input::Detach(statement) => return self.detach(node, statement),
             Input::Guess(outcomes) => return self.outcomes = outcomes,
-            Input::Disconnect(_)
-            | Input::SkipId
-            | Input::Reroute(_)
-            | Input::Abandon(_)
-            | Input::Abort(_)
-            | Input::Hold(_) => {
+            Input::Disconnect(client) => return self.disconnect(node, client, ready),
+            Input::SkipId | Input::Reroute(_) | Input::Abandon(_) | Input::Abort(_) | Input::Hold(_) => {
                 return self.update(node, input);
             }
         };
@@ -215,6 +211,22 @@ impl Schedule<'_> {
 
         self.faults.push(Fault::Partition { groups, one_way: false, at: flight.sent + GAP, lasting: Some(lasting) });
         flight.message = None;
+    }
+
+    /// A reset explains a broken connection, unless a crash or a partition already does.
+    fn disconnect(&mut self, server: u8, client: u8, ready: Instant) {
+        let is_explained = |fault: &Fault| match fault {
+            Fault::Crash { node, .. } => node.0 == client,
+            Fault::Partition { groups, .. } => groups.concat() == [NodeId(client), NodeId(server)],
+            _ => false,
+        };
+        if !self.faults.iter().any(is_explained) {
+            let at = ready.max(self.latest());
+            self.faults.push(Fault::reset(NodeId(client), NodeId(server), at));
+            self.hold_timers(server, at);
+            self.nodes[usize::from(server)].acted = Some(at);
+        }
+        self.update(server, Input::Disconnect(client));
     }
 
     /// The delay with which the statement arrives will detach it.
@@ -325,8 +337,7 @@ impl Schedule<'_> {
             sent,
             arrives: sent + design.topology.base_latency,
             deliveries: 0,
-            is_connected: design.system.component(if envelope.is_response() { from.0 } else { to.0 }).is_some()
-                && !matches!(envelope.message.body, Body::SwitchMaster { .. }),
+            is_connected: envelope.transport.is_connected(),
         });
     }
 }

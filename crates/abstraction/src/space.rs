@@ -10,6 +10,7 @@ use crate::site::{Contents, Effect, SiteId, Sites};
 use crate::subsumption::Covers;
 use crate::table::{Encoding, Table};
 use faultline_lang::{PropertyKind, limits};
+use faultline_program::transport::has_connection;
 use faultline_sim::fingerprint::mix;
 use smallvec::smallvec;
 
@@ -214,7 +215,7 @@ impl Space {
         // The old calls end everywhere before a new one takes over a number.
         let mut changed: u16 = 1 << node;
         for other in self.design().nodes().filter(|other| *other != node) {
-            if next.is_crash() && self.design().system.component(other).is_some() {
+            if next.is_crash() && has_connection(&self.design().system, node, other) {
                 changed |= self.affect(state, other, Effect::Reset(node));
             }
             if next.ended.numbers != 0 && self.sites.table[state.sites[usize::from(other)]].callers >> node & 1 == 1 {

@@ -4,7 +4,7 @@ use super::{Conclusion, Failure, help, input, options};
 use clap::Command;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, InputError, Location, Warning, code_of, link_of_source};
+use faultline_scenario::program::{Error, InputError, Location, Warning, code_of, link_of_code};
 use faultline_scenario::run::Run;
 use faultline_search::default_search::Coverage;
 use faultline_sim::show::Panel;
@@ -58,7 +58,7 @@ pub(super) fn link_of_file(argument: &str) -> Result<Option<String>, Failure> {
         let diagnostics: Vec<String> = errors.iter().map(|error| diagnostic(file, &text, 0, 0, error)).collect();
         Failure::Input(diagnostics.join("\n"))
     })?;
-    Ok(Some(link_of_source(&text, code, query)))
+    Ok(Some(link_of_code(code, query)))
 }
 
 /// An error as compilers print it. In its file, the source follows the line `fence` and is indented by `indentation`.

@@ -9,8 +9,6 @@
 //!   describe the current state.
 //! - `subjects` (optional): the subjects whose cards and chapters link to it. A subject has at most one sandbox.
 //! - `about`, `run`: as for a scenario. `until` is a little after the warm-up.
-//! - `implied` (optional): parameters that a link with inputs has unless it names them, such as `stock=10000`. When
-//!   `run` changes, they keep the runs of released links.
 //! - `warm-up` (optional): the time at which playback starts.
 //! - `outage`: the length of a pause and of a long delay. Choose a little more than the timeout that matters.
 //! - `tiers`: the grid, from the clients on, such as `["c1", "(s1 s2 s3)"]`. Parentheses make a circle. It has the
@@ -41,8 +39,8 @@ use crate::tree::Tree;
 use std::collections::BTreeMap;
 
 const MODULE: &str = "faultline_protocol::sandbox";
-const KEYS: [&str; 12] =
-    ["title", "hint", "subjects", "about", "run", "implied", "warm-up", "outage", "tiers", "traffic", "control", "try"];
+const KEYS: [&str; 11] =
+    ["title", "hint", "subjects", "about", "run", "warm-up", "outage", "tiers", "traffic", "control", "try"];
 
 /// Empty if the protocol has no sandbox.
 pub fn compile(root: Node, compiler: &mut Compiler) -> Result<String> {
@@ -88,10 +86,9 @@ fn sandbox(id: &str, node: Node, compiler: &mut Compiler) -> Result<String> {
     let tries = tries::compile(&node.items_of("try")?, compiler)?;
     let lessons = tries::lessons(node, compiler)?;
     let traffic = node.optional("traffic").map_or(Ok("None".to_owned()), traffic)?;
-    let implied = settings(node.optional("implied"), compiler)?;
     Ok(format!(
         "Sandbox::new({spec}, {warm_up}, {outage}, &[{tiers}], const {{ &[{controls}] }})\
-         .with(const {{ &[{tries}] }}, &[{implied}]).teaching(const {{ &[{lessons}] }}, {traffic})"
+         .with(const {{ &[{tries}] }}).teaching(const {{ &[{lessons}] }}, {traffic})"
     ))
 }
 

@@ -282,7 +282,7 @@ impl Diagram<'_> {
 fn affected_nodes(fault: &Fault, node: NodeId) -> Vec<NodeId> {
     match fault {
         Fault::Partition { groups, .. } => groups.iter().flatten().copied().collect(),
-        Fault::SlowLink { from, to, .. } => vec![*from, *to],
+        Fault::SlowLink { from, to, .. } | Fault::Reset { one: from, other: to, .. } => vec![*from, *to],
         _ => vec![node],
     }
 }

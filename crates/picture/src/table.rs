@@ -319,6 +319,10 @@ impl<'a> Table<'a> {
                     self.put(row, format_args!("partition: {sides}"), format_args!("网络分区：{sides}"));
                 }
             }
+            Fault::Reset { other, .. } => {
+                let other = self.name(*other);
+                self.put(row, format_args!("connection to {other} is reset"), format_args!("与{other}的连接被重置"));
+            }
             Fault::SlowLink { from, to, by, .. } => {
                 let from = self.name(*from);
                 let to = self.name(*to);

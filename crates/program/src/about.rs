@@ -17,8 +17,8 @@ pub const NO_PROPERTIES: Text = Text::new(
 const MODELLED: &[Text] = &[
     Text::new("A task runs without interruption until it waits.", "任务在等待之前不会被打断。"),
     Text::new(
-        "Calls between the program's nodes can be dropped, duplicated or reordered. Calls to a component use a connection pool, so one that times out can still be executed, even after later ones.",
-        "程序节点之间的调用可能丢失、重复或乱序；对内置组件的调用走连接池，因此超时的请求仍可能被执行，甚至晚于之后的请求。",
+        "Calls between the program's nodes can be dropped, duplicated or reordered, unless the caller is assumed to be ordered. Calls to a component use a connection pool, so one that times out can still be executed, even after later ones. A connection can be reset.",
+        "程序节点之间的调用可能丢失、重复或乱序（调用方声明为 ordered 时除外）；对内置组件的调用走连接池，因此超时的请求仍可能被执行，甚至晚于之后的请求。连接可能被重置。",
     ),
     Text::new(
         "Sends and durable changes keep the program's order: a change is synced before any later message leaves.",

@@ -7,17 +7,18 @@ use crate::description::Description;
 use crate::description::render::Presentation;
 use crate::names::{self, Kinds};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{self, Connections, FSYNC, HAS_POOLS, LATENCY, MODEL};
+use crate::parameters::{self, FSYNC, LATENCY};
+use crate::transport::accepts_connections;
 use crate::{about, encoding, picture, program, properties, warnings};
 use faultline_check::{Property, PropertyKind};
 use faultline_components::timing::LATENCY_MODEL;
 use faultline_lang::{Argument, Component, Error, Lints, Location, Module, System, excerpt, weakenings};
 use faultline_protocol::card::literal;
-use faultline_protocol::{CustomFault, Incident, Mutant, Parameter, Protocol, Source, Term, Values, Warning};
-use faultline_sim::fault::Fault;
-use faultline_sim::name::MessageName;
+use faultline_protocol::{
+    CustomFault, Incident, Mutant, OrderedConnections, Parameter, Protocol, Source, Term, Values, Warning,
+};
 use faultline_sim::time::Span;
-use faultline_sim::topology::{CONNECTION_TIMEOUT, Topology};
+use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Message, NodeId};
 use faultline_text::{Text, say};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -85,9 +86,6 @@ impl Compiled {
             }
             // Comparisons run all their protocols on the same network.
             parameters.push(LATENCY_MODEL.parameter());
-        }
-        if module.components().next().is_some() {
-            parameters.extend([HAS_POOLS.parameter(), MODEL.parameter()]);
         }
 
         Ok(Box::leak(Box::new(Compiled {
@@ -158,44 +156,16 @@ impl Source for Compiled {
         self.has_database
     }
 
-    fn is_on_connection(&self, values: &Values, message: &MessageName) -> bool {
-        let server = if names::is_response(message.kind) { message.from } else { message.to };
-        let nodes = &self.valid_instance(values).system.nodes;
-        nodes.get(server.index()).is_some_and(|node| node.component.is_some())
+    fn has_connections(&self, values: &Values) -> bool {
+        let system = &self.valid_instance(values).system;
+        (0..system.nodes.len() as u8).any(|node| accepts_connections(system, node))
     }
 
-    fn depends_on_connection_model(&self, values: &Values, faults: &[Fault]) -> bool {
+    fn ordered_connections(&self, values: &Values) -> OrderedConnections {
         let system = &self.valid_instance(values).system;
-        let mut partitioned = Span::ZERO;
-        let mut has_waiting_request = false;
-        let mut disturbs_connection = false;
-        for fault in faults {
-            match fault {
-                Fault::Partition { lasting, .. } => {
-                    partitioned += lasting.unwrap_or(CONNECTION_TIMEOUT).min(CONNECTION_TIMEOUT)
-                }
-                Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::First { .. } => disturbs_connection = true,
-                Fault::Pause { node, .. } => {
-                    has_waiting_request |= system.nodes.get(node.index()).is_some_and(|it| it.component.is_some())
-                }
-                Fault::Delay { message, .. } => {
-                    has_waiting_request |=
-                        self.is_on_connection(values, message) && !self.ordered_connections(values).is_empty()
-                }
-                _ => {}
-            }
-        }
-
-        let times_out = partitioned >= CONNECTION_TIMEOUT;
-        (times_out && self.has_database) || (has_waiting_request && (times_out || disturbs_connection))
-    }
-
-    fn ordered_connections(&self, values: &Values) -> Vec<NodeId> {
-        let system = &self.valid_instance(values).system;
-        let components = (0..system.nodes.len() as u8).filter(|node| system.component(*node).is_some());
-        let nodes =
-            if Connections::of(values).has_pools { system.assumed.ordered.clone() } else { components.collect() };
-        nodes.into_iter().map(NodeId).collect()
+        let nodes = system.assumed.ordered.iter().copied().map(NodeId);
+        let (servers, clients) = nodes.partition(|node| system.component(node.0).is_some());
+        OrderedConnections { clients, servers }
     }
 
     fn free_actions(&self, values: &Values) -> u8 {

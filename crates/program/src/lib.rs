@@ -37,13 +37,13 @@ mod properties;
 mod redis;
 pub mod specification;
 pub mod trace;
+pub mod transport;
 mod views;
 mod warnings;
 
 pub use compiled::TITLE;
 pub use faultline_lang::{Error, Location, System};
 pub use node::{Instance, ProgramNode};
-pub use parameters::{CONNECTION_MODEL, CONNECTIONS, CURRENT_MODEL, Connections, FIRST_MODEL, ORDERED};
 pub use payload::Item;
 pub use program::{ID, Program, compile, errors};
 pub use properties::NO_ERRORS;

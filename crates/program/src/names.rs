@@ -30,10 +30,6 @@ pub fn key(name: &str) -> &'static str {
     intern(&name.to_ascii_lowercase().replace('_', "-"))
 }
 
-pub fn is_response(kind: &str) -> bool {
-    kind.ends_with(REPLY) || kind.ends_with(FAILED) || kind == SWITCH_MASTER
-}
-
 pub fn timer(kind: TimerKind) -> &'static str {
     match kind {
         TimerKind::Timeout => "timeout",

@@ -79,6 +79,10 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
                 }
             }
         }
+        StepKind::Disconnected(peer) if has_run(context) && !is_ignored => {
+            let peer = name_of(context, peer);
+            say!("loses its connection to {peer}", "与 {peer:#} 的连接断开")
+        }
         _ => return None,
     };
     let report = node.report.as_ref().filter(|report| has_run(context) && !report.printed.is_empty());

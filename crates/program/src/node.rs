@@ -7,11 +7,11 @@
 use crate::batch::Batch;
 use crate::description::render::Presentation;
 use crate::names::Kinds;
-use crate::parameters::Connections;
 use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
 use crate::preemption::PREEMPT;
 use crate::properties::{at_limit, unmodelled};
+use crate::transport::{has_connection, is_connected, transport};
 use faultline_lang::{
     Call, Changes, Component, Error, Event, Memory, Message, Packed, Preemption, Process, Snapshot, Symbol, System,
     Task, TurnReport, Wait,
@@ -22,6 +22,7 @@ use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::{Node, TimeUse, Visibility};
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
+use faultline_sim::rules::Transport;
 use faultline_sim::show::{Condition, NodeStatus, StatusKind};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -74,7 +75,6 @@ pub struct ProgramNode {
     pub instance: Arc<Instance>,
     pub me: u8,
     pub process: Process,
-    pub connections: Connections,
     disk: Packed,
     unsynced: Vec<Packed>,
     /// The latest durable fields that a handler has produced.
@@ -97,14 +97,13 @@ pub struct ProgramNode {
 }
 
 impl ProgramNode {
-    pub fn new(instance: Arc<Instance>, me: u8, connections: Connections) -> ProgramNode {
+    pub fn new(instance: Arc<Instance>, me: u8) -> ProgramNode {
         let process = Process::new(&instance.system, me);
         let disk = instance.system.nodes[usize::from(me)].initial_disk.clone();
         ProgramNode {
             instance,
             me,
             process,
-            connections,
             written: disk.clone(),
             disk,
             unsynced: Vec::new(),
@@ -124,8 +123,8 @@ impl ProgramNode {
     pub fn moved_to(instance: &Arc<Instance>, topology: &Topology) -> Topology {
         let mut topology = topology.clone();
         for (spec, me) in topology.nodes.iter_mut().zip(0..) {
-            if let Some(old) = ProgramNode::of(&*spec.node) {
-                spec.node = Arc::new(ProgramNode::new(instance.clone(), me, old.connections));
+            if ProgramNode::of(&*spec.node).is_some() {
+                spec.node = Arc::new(ProgramNode::new(instance.clone(), me));
             }
         }
         topology
@@ -267,9 +266,7 @@ impl ProgramNode {
     }
 
     fn send(&self, to: u8, message: Message) -> Effect {
-        // A client holds a connection to a component; a component's own calls to a program's nodes are datagrams.
-        let is_request = matches!(message.body, faultline_lang::Body::Request { .. });
-        let connected = self.system().component(if is_request { to } else { self.me }).is_some();
+        let connected = is_connected(self.system(), &message, self.me, to);
         let payload = Arc::new(Item::Message(self.instance.kinds.get(&message), message));
         Effect::Send { to: NodeId(to), payload, connected }
     }
@@ -295,6 +292,11 @@ impl Node for ProgramNode {
 
     fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
         self.handle(now, Event::Disconnected(peer.0), effects);
+    }
+
+    fn reset(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
+        let is_client = has_connection(self.system(), self.me, peer.0);
+        self.handle(now, if is_client { Event::Reset(peer.0) } else { Event::Disconnected(peer.0) }, effects);
     }
 
     fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
@@ -392,22 +394,12 @@ impl Node for ProgramNode {
         self.process.tasks().iter().filter(|task| (task.sender(), Some(task.method)) == (Some(from.0), method)).count()
     }
 
-    fn is_pooled(&self, to: NodeId, message: &dyn Payload) -> bool {
-        self.connections.has_pools
-            && Item::message(message).is_some_and(|it| self.system().is_pooled(it, self.me, to.0))
-    }
-
-    fn is_in_transaction(&self, to: NodeId, message: &dyn Payload) -> bool {
-        Item::message(message).is_some_and(|it| self.system().is_in_transaction(it, to.0))
-    }
-
-    fn outlives_connection(&self, to: NodeId, message: &dyn Payload) -> bool {
-        self.connections.is_current
-            && Item::message(message).is_some_and(|it| self.system().outlives_connection(it, self.me, to.0))
+    fn transport(&self, to: NodeId, message: &dyn Payload) -> Transport {
+        Item::message(message).map_or(Transport::Stream, |it| transport(self.system(), it, self.me, to.0))
     }
 
     fn has_session(&self, client: NodeId) -> bool {
-        self.connections.is_current && self.process.has_session(client.0)
+        self.process.has_session(client.0)
     }
 
     fn detach(&mut self, from: NodeId, message: &dyn Payload) -> Option<Arc<dyn Payload>> {

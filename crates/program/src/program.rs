@@ -4,7 +4,7 @@ use crate::compiled::Compiled;
 use crate::description::render::Presentation;
 use crate::description::{Description, find};
 use crate::node::{Instance, ProgramNode};
-use crate::parameters::{CONNECTION_MODEL, CONNECTIONS, Connections, FSYNC, LATENCY};
+use crate::parameters::{FSYNC, LATENCY};
 use crate::{about, database, names, narration, picture, properties, views};
 use faultline_check::Property;
 use faultline_check::measure::{Finished, Measure, traffic};
@@ -170,12 +170,6 @@ impl Protocol for Program {
     }
 
     fn applies(&self, values: &Values, key: &str) -> bool {
-        // These two exist so that released links keep their runs. A design describes its connections with `assume`.
-        match key {
-            CONNECTIONS => return !Connections::of(values).has_pools,
-            CONNECTION_MODEL => return !Connections::of(values).is_current,
-            _ => {}
-        }
         let Some(condition) = self.description().and_then(|it| find(it.parameters, key)?.applies) else { return true };
         let instance = self.compiled().valid_instance(values);
         let initial = |_| Snapshot::Initial;
@@ -202,7 +196,7 @@ impl Protocol for Program {
             name: names::intern(name),
             title: view(me).map_or_else(|| Text::same(names::intern(name)), |view| view.title.clone()),
             position: Position::Service(me + 1),
-            node: Arc::new(ProgramNode::new(instance.clone(), me, Connections::of(values))),
+            node: Arc::new(ProgramNode::new(instance.clone(), me)),
             fsync: Distribution::Fixed(FSYNC.of(values)),
         };
         let model = self.description().map_or(LatencyModel::Fixed, |_| LATENCY_MODEL.of(values));

@@ -23,7 +23,7 @@ pub use assumptions::{Assumptions, Clocks};
 pub use entry::{Expectation, Expectations, Expected, ScenarioSpec};
 pub use parameter::{Parameter, ParameterKind, Value, Values};
 pub use protocol::{Argument, ArgumentKind, CustomFault, EventContext, Family, Protocol, Reading, ShownBy, Term};
-pub use source::{Incident, Mutant, Source, Warning};
+pub use source::{Incident, Mutant, OrderedConnections, Source, Warning};
 
 #[doc(hidden)]
 #[expect(deprecated)]

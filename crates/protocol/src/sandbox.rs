@@ -25,8 +25,6 @@ pub struct Sandbox {
     pub lessons: &'static [Lesson],
     /// Present if it is about load. Its requests are then dots, at a steady pace.
     pub traffic: Option<Traffic>,
-    /// The values of parameters that a link with inputs has unless it names them. They keep the runs of released links.
-    pub implied: &'static [(&'static str, &'static str)],
 }
 
 impl Sandbox {
@@ -37,13 +35,12 @@ impl Sandbox {
         tiers: &'static [&'static str],
         controls: &'static [Control],
     ) -> Sandbox {
-        Sandbox { spec, warm_up, outage, tiers, controls, tries: &[], lessons: &[], traffic: None, implied: &[] }
+        Sandbox { spec, warm_up, outage, tiers, controls, tries: &[], lessons: &[], traffic: None }
     }
 
     #[must_use]
-    pub const fn with(mut self, tries: &'static [Try], implied: &'static [(&'static str, &'static str)]) -> Sandbox {
+    pub const fn with(mut self, tries: &'static [Try]) -> Sandbox {
         self.tries = tries;
-        self.implied = implied;
         self
     }
 

@@ -1,8 +1,6 @@
 //! The source of a protocol that is written in the playground's language.
 
 use crate::{Protocol, Values};
-use faultline_sim::fault::Fault;
-use faultline_sim::name::MessageName;
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Message, NodeId};
@@ -41,6 +39,15 @@ pub struct Mutant {
     pub source: String,
 }
 
+/// The nodes that a program assumes to keep the order of calls within a connection.
+#[derive(Default)]
+pub struct OrderedConnections {
+    /// For the calls that they make.
+    pub clients: Vec<NodeId>,
+    /// Components, for the calls that they serve.
+    pub servers: Vec<NodeId>,
+}
+
 pub trait Source {
     /// With LF line endings.
     fn text(&self) -> &str;
@@ -51,17 +58,12 @@ pub trait Source {
     fn has_database(&self) -> bool {
         false
     }
-    /// Whether a message is a request to a component, or its response.
-    fn is_on_connection(&self, _values: &Values, _message: &MessageName) -> bool {
+    /// Whether any of its calls can be on a connection.
+    fn has_connections(&self, _values: &Values) -> bool {
         false
     }
-    /// Whether a run with these faults can depend on what happens when a connection closes or a component pauses.
-    fn depends_on_connection_model(&self, _values: &Values, _faults: &[Fault]) -> bool {
-        false
-    }
-    /// The clients and the components whose connections are assumed to keep their order.
-    fn ordered_connections(&self, _values: &Values) -> Vec<NodeId> {
-        Vec::new()
+    fn ordered_connections(&self, _values: &Values) -> OrderedConnections {
+        OrderedConnections::default()
     }
     /// How many of its actions a run may have before each further one counts as a fault.
     fn free_actions(&self, _values: &Values) -> u8 {

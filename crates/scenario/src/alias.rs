@@ -11,6 +11,13 @@ const WHOLE_KEYS: [(&str, &str); 2] = [("cut", "partition"), ("way", "strategy")
 const WORDS: [(&str, &str); 3] =
     [("-patience-", "-timeout-"), ("-back-off-", "-backoff-"), ("-fail-over-", "-failover-")];
 
+/// Settings that released links can have, and that no longer exist. A link opens without them.
+const RETIRED_KEYS: [&str; 2] = ["client.connections", "connection.model"];
+
+pub(crate) fn is_retired(key: &str) -> bool {
+    RETIRED_KEYS.contains(&key)
+}
+
 /// A key in standard terms, which for most keys is the key itself.
 pub fn standard(key: &str) -> String {
     if let Some((_, alias)) = WHOLE_KEYS.iter().find(|(released, _)| *released == key) {

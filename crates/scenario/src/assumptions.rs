@@ -55,7 +55,7 @@ pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
             (pause_max.is_some() || reliable.contains(&node)).then_some(Breach::DiskStalls(node))
         }
         Fault::Intervention { key, .. } => excluded.contains(&key).then_some(Breach::Excluded(key)),
-        Fault::Drop { .. } | Fault::Restart { .. } | Fault::First { .. } => None,
+        Fault::Drop { .. } | Fault::Reset { .. } | Fault::Restart { .. } | Fault::First { .. } => None,
     }
 }
 
@@ -166,9 +166,20 @@ pub fn free_actions(scenario: &Scenario, topology: &Topology) -> Option<u8> {
 
 /// The assumption that no request overtakes one that has timed out, if a program makes it.
 pub fn ordered_connections(scenario: &Scenario, topology: &Topology) -> Option<Text> {
-    let nodes = scenario.protocol.source()?.ordered_connections(&scenario.values);
-    let nodes = listed(&nodes, topology)?;
-    Some(say!("connections of {nodes} keep their order", "{nodes:#} 的连接保持请求顺序"))
+    let ordered = scenario.protocol.source()?.ordered_connections(&scenario.values);
+    let calls = match (listed(&ordered.clients, topology), listed(&ordered.servers, topology)) {
+        (Some(clients), Some(servers)) => {
+            say!("from {clients} and to {servers}", "{clients:#} 发出的和发往 {servers:#} 的")
+        }
+        (Some(clients), None) => say!("from {clients}", "{clients:#} 发出的"),
+        (None, Some(servers)) => say!("to {servers}", "发往 {servers:#} 的"),
+        (None, None) => return None,
+    };
+    Some(say!(
+        "calls {calls} arrive at most once, and in order within a connection",
+        "{}调用最多送达一次，且在同一连接内保持顺序",
+        calls.zh
+    ))
 }
 
 /// `None` without any nodes.

@@ -118,14 +118,6 @@ impl Scenario {
         self.protocol.sandboxes().iter().find(|sandbox| sandbox.spec.id == origin.entry.id)
     }
 
-    /// The values that its link stands for where it names none. They differ from its sandbox's once it has inputs.
-    pub(crate) fn implied_values(&self) -> Vec<(&'static str, Value)> {
-        match self.sandbox() {
-            Some(sandbox) if self.faults.len() > sandbox.spec.faults.len() => self.parsed(sandbox.implied),
-            _ => Vec::new(),
-        }
-    }
-
     pub(crate) fn parsed(&self, settings: &[(&'static str, &str)]) -> Vec<(&'static str, Value)> {
         let mut values = Vec::new();
         for &(key, text) in settings {

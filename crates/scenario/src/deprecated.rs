@@ -178,3 +178,10 @@ mod words {
         }
     }
 }
+
+pub mod program {
+    #[deprecated = "use `link_of_code`"]
+    pub fn link_of_source(_source: &str, code: &str, query: &str) -> String {
+        crate::program::link_of_code(code, query)
+    }
+}

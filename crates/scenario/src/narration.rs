@@ -276,6 +276,13 @@ impl Narrator<'_> {
                     "{first:#}与{others:#}之间发生网络分区：双方都无法区分是分区还是对方宕机"
                 )
             }
+            Fault::Reset { one, other, .. } => {
+                let [one, other] = [one, other].map(|node| self.name(*node));
+                say!(
+                    "The connection between {one} and {other} is reset: its session ends, and messages in flight are lost",
+                    "{one:#}与{other:#}的连接被重置：会话结束，在途消息丢失"
+                )
+            }
             Fault::Drop { message } => {
                 let message = self.words.message(message);
                 say!("The network will silently drop {message}", "{message:#}会丢失，发送方不会得到通知")

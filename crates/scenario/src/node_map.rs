@@ -25,7 +25,7 @@ impl NodeMap<'_> {
             Fault::Drop { message } | Fault::Duplicate { message, .. } | Fault::Delay { message, .. } => {
                 *message = self.message(*message)?;
             }
-            Fault::SlowLink { from, to, .. } => {
+            Fault::SlowLink { from, to, .. } | Fault::Reset { one: from, other: to, .. } => {
                 *from = self.node(*from)?;
                 *to = self.node(*to)?;
             }

@@ -28,8 +28,8 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
             None => Text::new("that message is never sent in this run", "本次运行没有发出这条消息"),
             Some(message) if message.connected => Text::new(
                 "that message travels over a connection, which never drops or duplicates a single message; \
-                 delay it, or partition the two nodes",
-                "这条消息通过连接传输，不会被单独丢弃或重复投递；可以改为注入延迟，或在两个节点之间制造网络分区",
+                 delay it, reset the connection, or partition the two nodes",
+                "这条消息通过连接传输，不会被单独丢弃或重复投递；可以改为注入延迟、重置连接，或在两个节点之间制造网络分区",
             ),
             Some(_) => Text::new("another fault already has the same effect", "另一个故障已产生相同的效果"),
         };
@@ -47,6 +47,9 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
             if trace.steps.iter().all(|step| trace.anchor(step.kind) != Some(anchor)) =>
         {
             EVENT_MISSING
+        }
+        (Fault::Reset { .. }, _) => {
+            Text::new("the two nodes have no open connection at that point", "这两个节点之间此时没有连接")
         }
         (Fault::Restart { .. }, _) => Text::new("the node is not down at that point", "该节点此时没有宕机"),
         (Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::Pause { .. }, _) => {

@@ -62,6 +62,11 @@ impl<'a> Words<'a> {
                 };
                 with_interval(fault, *at, *lasting)
             }
+            Fault::Reset { one, other, at } => {
+                let [one, other] = [one, other].map(|node| self.name(*node));
+                let when = self.when(&InjectionPoint::At(*at));
+                say!("Reset the connection between {one} and {other} {when}", "{when:#}重置{one:#}与{other:#}的连接")
+            }
             Fault::Drop { message } => {
                 let message = self.message(message);
                 say!("Drop {message}", "丢弃{message:#}")

@@ -16,7 +16,7 @@ use faultline_text::say;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Allowance {
     pub kind: FaultKind,
-    /// The faulty node, either end of a message, or the node that a partition isolates.
+    /// The faulty node, either end of a message or a connection, or the node that a partition isolates.
     pub node: Option<NodeId>,
     /// For custom faults: only this one.
     #[doc(alias = "custom_fault")]
@@ -234,6 +234,7 @@ impl Remaining {
 fn touches(fault: &Fault, node: NodeId) -> bool {
     match fault {
         Fault::Partition { groups, .. } => groups.iter().any(|group| group[..] == [node]),
+        Fault::Reset { one, other, .. } => *one == node || *other == node,
         _ => match fault.message() {
             Some(message) => message.from == node || message.to == node,
             None => fault.node() == Some(node),

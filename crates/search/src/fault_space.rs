@@ -44,7 +44,12 @@ impl FaultSpace {
     /// Every kind of fault inside the scenario's assumptions, and at most this many in a run.
     pub fn assumed(scenario: &Scenario, topology: &Topology, faults_max: u8) -> FaultSpace {
         let mut assumptions = in_force(scenario, topology);
-        let budget = Budget::up_to(assumptions.faults.min(faults_max), &[&FaultKind::ALL[..], &CONTINUOUS].concat());
+        let mut kinds = [&FaultKind::ALL[..], &CONTINUOUS].concat();
+        // A protocol in Rust gets resets only on request: its assumptions were not written for them.
+        if !scenario.protocol.source().is_some_and(|source| source.has_connections(&scenario.values)) {
+            kinds.retain(|kind| *kind != FaultKind::Reset);
+        }
+        let budget = Budget::up_to(assumptions.faults.min(faults_max), &kinds);
         assumptions.faults = budget.in_all();
 
         FaultSpace {

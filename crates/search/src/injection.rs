@@ -89,6 +89,7 @@ impl Injector {
             (FaultKind::SlowLink, Point::Link { from, to, at }) => {
                 vec![Fault::SlowLink { from, to, at, lasting: Some(length), by: length }]
             }
+            (FaultKind::Reset, Point::Link { from, to, at }) => vec![Fault::reset(from, to, at)],
             (FaultKind::Partition | FaultKind::OneWayPartition, Point::Network(at)) => {
                 let one_way = kind == FaultKind::OneWayPartition;
                 let lasting = magnitudes.partition();

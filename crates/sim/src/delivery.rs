@@ -1,12 +1,12 @@
 //! Message delivery. A partition drops datagrams; connections are FIFO, buffer during a partition and break on a
-//! timeout. A message of a connection pool leaves that order if it is delayed, or waits at a paused server.
+//! timeout or a reset. A message of a connection pool leaves that order if it is delayed, or waits at a paused server.
 
 use super::enabled::StateView;
 use super::name::{CounterKey, MessageName};
-use super::network::HalfOpen;
+use super::network::{HalfOpen, Network};
 use super::payload::Subject;
 use super::recorder::{Recorder, Status};
-use super::rules::{Delivery, Route, is_reset_delivered};
+use super::rules::{ConnectionState, Delivery, Oldest, Route, is_reset_delivered};
 use super::time::{Instant, Span};
 use super::trace::{Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_BREAK, Due, Flight, Lateness, World};
@@ -31,7 +31,7 @@ impl World {
                 self.remove_copy(index);
                 self.step(to, StepKind::Lose(index, loss), recorder);
                 if connected && loss == Loss::ReceiverDown {
-                    self.break_connection(from, to, &[from], recorder);
+                    self.break_connection(from, to, false, recorder);
                 }
             }
             Delivery::Arrives if self.runtimes[to.index()].status == Status::Paused => {
@@ -86,27 +86,24 @@ impl World {
         let Some(Flight { name, payload, lateness: Lateness::None, .. }) = self.flights.get(&index) else {
             return false;
         };
-        let sender = &self.nodes[name.from.index()];
         self.head_of(name.from, name.to) == Some(index)
-            && sender.outlives_connection(name.to, &**payload)
-            && sender.is_pooled(name.to, &**payload)
+            && self.nodes[name.from.index()].transport(name.to, &**payload).detaches_at_paused_server()
     }
 
     fn head_of(&self, from: NodeId, to: NodeId) -> Option<MessageIndex> {
         self.network.channels.get(&(from, to))?.queue.front().copied()
     }
 
-    /// Keeps the oldest request of an ordered connection that is closing, if it is late or waits at a paused server. It can
-    /// then land after the requests of the client's next connection.
+    /// Keeps the oldest request of a connection that is closing, if it survives that.
     fn keep_oldest_request(&mut self, client: NodeId, server: NodeId) {
-        let Some(index) = self.head_of(client, server).filter(|_| self.status(server) != Status::Down) else { return };
+        let Some(index) = self.head_of(client, server) else { return };
         let Some(flight) = self.flights.get(&index) else { return };
-        let sender = &self.nodes[client.index()];
-        if !sender.outlives_connection(server, &*flight.payload) || sender.is_pooled(server, &*flight.payload) {
-            return;
-        }
-
-        if flight.arrived > 0 || self.has_late_request(client, server) {
+        let oldest = Oldest {
+            is_delayed: self.has_late_request(client, server),
+            has_arrived: flight.arrived > 0,
+            is_receiver_down: self.status(server) == Status::Down,
+        };
+        if self.nodes[client.index()].transport(server, &*flight.payload).survives_close(oldest) {
             self.take_off_connection(index);
         }
     }
@@ -265,19 +262,25 @@ impl World {
         }
     }
 
-    /// Breaks a connection, drops its in-flight messages and notifies the given nodes unless they are down.
-    pub(super) fn break_connection(
-        &mut self,
-        one: NodeId,
-        other: NodeId,
-        notified: &[NodeId],
-        recorder: &mut dyn Recorder,
-    ) {
+    /// Whether a reset of the connection between two nodes would apply now.
+    pub fn can_reset(&self, one: NodeId, other: NodeId) -> bool {
+        let Network { channels, half_open, .. } = &self.network;
+        let directions = [(one, other), (other, one)];
+        let has_crashed = |ends: &(NodeId, NodeId)| self.status(ends.0) == Status::Down || half_open.contains_key(ends);
+        let state = ConnectionState {
+            is_open: one != other && directions.iter().any(|ends| channels.contains_key(ends)),
+            has_crashed_end: directions.iter().any(has_crashed),
+        };
+        state.can_be_reset()
+    }
+
+    /// Breaks a connection, drops its in-flight messages and notifies both ends unless they are down.
+    pub(super) fn break_connection(&mut self, one: NodeId, other: NodeId, is_reset: bool, recorder: &mut dyn Recorder) {
         self.close(one, other, recorder);
-        for &node in notified {
-            let peer = if node == one { other } else { one };
+        for (node, peer) in [(one, other), (other, one)] {
             if self.status(node) != Status::Down {
-                self.event_queue.insert(Due::disconnect(self.now, node, peer), Action::Disconnect { node, peer });
+                let notice = Action::Disconnect { node, peer, is_reset };
+                self.event_queue.insert(Due::disconnect(self.now, node, peer), notice);
             }
         }
     }
@@ -363,7 +366,7 @@ impl World {
 
     /// Schedules the disconnect at the surviving end of a connection.
     fn notify(&mut self, crashed: NodeId, survivor: NodeId, at: Instant, is_powered_off: bool) {
-        let action = Action::Disconnect { node: survivor, peer: crashed };
+        let action = Action::Disconnect { node: survivor, peer: crashed, is_reset: false };
         self.event_queue.retain(|_, other| *other != action);
         let at =
             self.network.half_open.get(&(survivor, crashed)).map_or(at, |half| half.detected_at.min(at).max(self.now));

@@ -34,7 +34,8 @@ pub(super) trait StateView {
         let transit = Transit {
             is_connected: flight.connected,
             has_arrived: flight.arrived > 0,
-            is_cut: flight.lateness != Lateness::Detached && self.network_faults().is_cut(from, to),
+            is_detached: flight.lateness == Lateness::Detached,
+            is_cut: self.network_faults().is_cut(from, to),
             is_queued: flight.connected && !self.is_first(index, from, to),
             is_receiver_down: self.runtime(to).status == Status::Down,
         };

@@ -95,9 +95,17 @@ pub enum Fault {
     /// A scheduling choice. From `at` on, once `after` events have happened at that instant, everything except other
     /// faults waits for `action`, which keeps its own due time.
     First { action: Scheduled, at: Instant, after: u32 },
+    /// The connection between two nodes is reset, as by a proxy or a firewall. The messages on it are lost, and both ends
+    /// learn of it at once.
+    Reset { one: NodeId, other: NodeId, at: Instant },
 }
 
 impl Fault {
+    /// A [reset](Fault::Reset), with its ends in the order in which searches write them.
+    pub fn reset(one: NodeId, other: NodeId, at: Instant) -> Fault {
+        Fault::Reset { one: one.min(other), other: one.max(other), at }
+    }
+
     /// The target of a node fault.
     pub fn node(&self) -> Option<NodeId> {
         self.target().map(|(node, _)| node)
@@ -106,9 +114,10 @@ impl Fault {
     /// The injection point. A message fault has none: it applies when its message is sent.
     pub fn injection_point(&self) -> Option<InjectionPoint> {
         match self {
-            Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => {
-                Some(InjectionPoint::At(*at))
-            }
+            Fault::Partition { at, .. }
+            | Fault::SlowLink { at, .. }
+            | Fault::First { at, .. }
+            | Fault::Reset { at, .. } => Some(InjectionPoint::At(*at)),
             _ => self.target().map(|(_, point)| point),
         }
     }
@@ -144,7 +153,10 @@ impl Fault {
     pub fn at_point(&self, to: InjectionPoint) -> Option<Fault> {
         let mut fault = self.clone();
         match &mut fault {
-            Fault::Partition { at, .. } | Fault::SlowLink { at, .. } | Fault::First { at, .. } => match to {
+            Fault::Partition { at, .. }
+            | Fault::SlowLink { at, .. }
+            | Fault::First { at, .. }
+            | Fault::Reset { at, .. } => match to {
                 InjectionPoint::At(instant) => *at = instant,
                 _ => return None,
             },

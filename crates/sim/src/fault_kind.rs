@@ -19,6 +19,7 @@ pub enum FaultKind {
     Pause,
     Partition,
     OneWayPartition,
+    Reset,
     ClockJump,
     /// One of the protocol's own, such as a failover.
     Intervention,
@@ -39,7 +40,7 @@ struct Words {
 
 impl FaultKind {
     /// Every kind that a fault budget can name, simplest first, which is the search order.
-    pub const ALL: [FaultKind; 11] = [
+    pub const ALL: [FaultKind; 12] = [
         FaultKind::Crash,
         FaultKind::Restart,
         FaultKind::PowerLoss,
@@ -49,6 +50,7 @@ impl FaultKind {
         FaultKind::Pause,
         FaultKind::Partition,
         FaultKind::OneWayPartition,
+        FaultKind::Reset,
         FaultKind::ClockJump,
         FaultKind::Intervention,
     ];
@@ -68,6 +70,7 @@ impl FaultKind {
             FaultKind::Pause => ("pause", "pause", "pauses", "停顿"),
             FaultKind::Partition => ("cut", "partition", "partitions", "网络分区"),
             FaultKind::OneWayPartition => ("oneway", "one-way partition", "one-way partitions", "单向分区"),
+            FaultKind::Reset => ("reset", "connection reset", "connection resets", "连接重置"),
             FaultKind::ClockJump => ("jump", "clock jump", "clock jumps", "时钟跳变"),
             FaultKind::Intervention => ("do", "protocol-specific fault", "protocol-specific faults", "协议特有故障"),
             FaultKind::SlowLink => ("slow", "slow link", "slow links", "慢链路"),
@@ -128,6 +131,7 @@ impl Fault {
             Fault::Pause { .. } => FaultKind::Pause,
             Fault::Partition { one_way: false, .. } => FaultKind::Partition,
             Fault::Partition { one_way: true, .. } => FaultKind::OneWayPartition,
+            Fault::Reset { .. } => FaultKind::Reset,
             Fault::Drop { .. } => FaultKind::Drop,
             Fault::Duplicate { .. } => FaultKind::Duplicate,
             Fault::Delay { .. } => FaultKind::Delay,

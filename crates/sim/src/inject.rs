@@ -40,6 +40,14 @@ impl World {
                 self.step(first, StepKind::Strike(index), recorder);
                 true
             }
+            Fault::Reset { one, other, .. } => {
+                let applies = self.can_reset(*one, *other);
+                if applies {
+                    self.step(*one, StepKind::Strike(index), recorder);
+                    self.break_connection(*one, *other, true, recorder);
+                }
+                applies
+            }
             Fault::SlowLink { from, to, by, .. } => {
                 self.network.slow_down(index, *from, *to, *by);
                 self.step(*from, StepKind::Strike(index), recorder);

@@ -14,8 +14,8 @@
 //!   once for all protocols.
 //! - [`world`] holds the nodes, the messages in flight, the timers and the clocks, and lists the enabled actions.
 //!   `transition.rs` applies an action, `inject.rs` injects a fault, and [`disk`] stalls a disk.
-//! - `rules.rs` has the rules for delivery, connections and fsyncs. The timed model checker of `faultline-search`
-//!   shares only these, so any other change to the semantics must be made there too.
+//! - `rules/` has the rules for delivery, connections and fsyncs. The timed model checker of `faultline-search` and
+//!   `faultline-abstraction` share only these, so any other change to the semantics must be made there too.
 //! - [`driver`] adds virtual time and the scenario's faults. It takes one action at a time, so a fault can fall between
 //!   any two effects of a handler.
 //! - [`name`] gives messages and timers names that survive edits to the scenario, and [`random`] keys random values by

@@ -6,6 +6,7 @@ use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
 use super::payload::Payload;
 use super::role::{Durable, Effect, Now, RecordOf, Role, turn};
+use super::rules::Transport;
 use super::show::{Condition, NodeStatus};
 use super::trace::NodeId;
 use faultline_text::Text;
@@ -18,6 +19,10 @@ pub trait Node: Send + Sync {
     fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>);
     fn fire(&mut self, now: Now, timer: &dyn Payload, effects: &mut Vec<Effect>);
     fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>);
+    /// The same after a [reset](crate::fault::Fault::Reset).
+    fn reset(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
+        self.disconnected(now, peer, effects);
+    }
     /// Applies a custom fault to the disk and the process. Returns whether it had any effect.
     #[doc(alias = "custom_fault")]
     fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool;
@@ -48,23 +53,14 @@ pub trait Node: Send + Sync {
     fn requests_in_progress(&self, _from: NodeId, _request: &dyn Payload) -> usize {
         0
     }
-    /// Whether a message that it sends on a connection has that connection to itself, as with a connection pool. A delay then
-    /// holds up no other message.
-    fn is_pooled(&self, _to: NodeId, _message: &dyn Payload) -> bool {
-        false
-    }
-    /// Whether later messages of the same transaction must not overtake such a message before it is [detached](Node::detach).
-    fn is_in_transaction(&self, _to: NodeId, _message: &dyn Payload) -> bool {
-        false
+    /// How a message that it sends on a connection travels.
+    fn transport(&self, _to: NodeId, _message: &dyn Payload) -> Transport {
+        Transport::Stream
     }
     /// Keeps the connection of a delayed pooled message open, while its sender goes on with others. Returns the message as it
     /// will arrive, if that differs.
     fn detach(&mut self, _from: NodeId, _message: &dyn Payload) -> Option<Arc<dyn Payload>> {
         None
-    }
-    /// Whether its receiver can still execute a request that it sends, after their connection has closed.
-    fn outlives_connection(&self, _to: NodeId, _message: &dyn Payload) -> bool {
-        false
     }
     /// Whether it has a session for this client, which a partition ends even if nothing is sent.
     fn has_session(&self, _client: NodeId) -> bool {

@@ -132,7 +132,9 @@ impl World {
                 *other == Action::Fire { node: *node, kind, subject: *subject }
             }
             (Scheduled::Syncs(node), other) => *other == Action::Sync(*node),
-            (Scheduled::Disconnects { node, peer }, other) => *other == Action::Disconnect { node: *node, peer: *peer },
+            (Scheduled::Disconnects { node, peer }, Action::Disconnect { node: own, peer: other, .. }) => {
+                (node, peer) == (own, other)
+            }
             (Scheduled::Breaks { one, other }, action) => *action == Action::Break { one: *one, other: *other },
             _ => false,
         };
@@ -166,7 +168,7 @@ impl World {
             Action::Deliver(index) => self.message_in_flight(index).map(Scheduled::Arrives),
             Action::Fire { node, kind, subject } => Some(Scheduled::Fires { node, kind, subject }),
             Action::Sync(node) => Some(Scheduled::Syncs(node)),
-            Action::Disconnect { node, peer } => Some(Scheduled::Disconnects { node, peer }),
+            Action::Disconnect { node, peer, .. } => Some(Scheduled::Disconnects { node, peer }),
             Action::Break { one, other } => Some(Scheduled::Breaks { one, other }),
             Action::Start(_) | Action::Perform(_) => None,
         }

@@ -60,13 +60,15 @@ impl World {
         match action {
             Action::Perform(_) => {}
             Action::Deliver(message) => self.arrive(due, message, recorder),
-            Action::Break { one, other } => self.break_connection(one, other, &[one, other], recorder),
+            Action::Break { one, other } => self.break_connection(one, other, false, recorder),
             _ if paused => self.runtimes[due.node().index()].inbox.push((due, action)),
             Action::Start(node) => self.start(node, recorder),
             Action::Sync(node) => self.complete_fsync(node, recorder),
-            Action::Disconnect { node, peer } => {
+            Action::Disconnect { node, peer, is_reset } => {
                 self.network.half_open.remove(&(node, peer));
-                self.handle(node, |process, now, effects| process.disconnected(now, peer, effects));
+                self.handle(node, |process, now, effects| {
+                    if is_reset { process.reset(now, peer, effects) } else { process.disconnected(now, peer, effects) }
+                });
                 self.step(node, StepKind::Disconnected(peer), recorder);
             }
             Action::Fire { node, kind, subject } => {
@@ -195,10 +197,10 @@ impl World {
 
         let plain = self.now + self.network.latency(self.seed, &name, 0);
         let delayed = message_faults.delayed.iter().fold(plain, |due, (_, by)| due + *by);
-        let sender = &self.nodes[from.index()];
+        let transport = || self.nodes[from.index()].transport(to, &*payload);
         let (lateness, earliest) = match connected && delayed > plain {
-            true if sender.is_pooled(to, &*payload) => (Lateness::Until(delayed), plain),
-            true if sender.outlives_connection(to, &*payload) => (Lateness::InOrder, delayed),
+            true if transport().detaches_when_delayed() => (Lateness::Until(delayed), plain),
+            true if transport().may_survive_close() => (Lateness::InOrder, delayed),
             _ => (Lateness::None, delayed),
         };
         let (due, loss) = if connected {

@@ -271,7 +271,7 @@ impl World {
             },
             Action::Start(node) => format!("{} starts", name(node)),
             Action::Perform(node) => format!("{} continues", name(node)),
-            Action::Disconnect { node, peer } => {
+            Action::Disconnect { node, peer, .. } => {
                 format!("{} learns that its connection to {} is closed", name(node), name(peer))
             }
             Action::Break { one, other } => format!("the connection between {} and {} breaks", name(one), name(other)),

@@ -35,6 +35,8 @@ pub enum Action {
     Disconnect {
         node: NodeId,
         peer: NodeId,
+        /// Whether the cause is a [reset](crate::fault::Fault::Reset).
+        is_reset: bool,
     },
     Fire {
         node: NodeId,
@@ -83,9 +85,9 @@ pub(super) struct Flight {
 pub(super) enum Lateness {
     /// It is not delayed, or it holds up later messages and is lost with them.
     None,
-    /// It holds up later messages, but [outlives](Node::outlives_connection) its connection.
+    /// It holds up later messages, but [can outlive](crate::rules::Transport::survives_close) its connection.
     InOrder,
-    /// It is [pooled](Node::is_pooled). It keeps its place until it would arrive, and is then detached until this instant.
+    /// It is [pooled](crate::rules::Transport::detaches_when_delayed). It keeps its place until it would arrive, and is then detached until this instant.
     Until(Instant),
     /// Nothing waits for it, and only a crash of its receiver loses it.
     Detached,

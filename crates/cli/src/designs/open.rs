@@ -12,7 +12,7 @@ use crate::{Conclusion, Failure, open_searchable, sql, steps};
 use faultline_lang::limits::SOURCE_BYTES;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{Error, InputError, code_of, link_of_source, marks};
+use faultline_scenario::program::{Error, InputError, code_of, link_of_code, marks};
 use faultline_search::Verdicts;
 use faultline_search::brief::Brief;
 use faultline_search::verdicts::Row;
@@ -85,7 +85,7 @@ impl Program {
         let padding = if self.fence + self.source.len() <= SOURCE_BYTES { self.fence } else { 0 };
         let alone = code(&self.source)?;
         let padded = code(&("\n".repeat(padding) + &self.source))?;
-        let link = Link::read(&link_of_source(&self.source, padded, &self.query), catalogue)
+        let link = Link::read(&link_of_code(padded, &self.query), catalogue)
             .map_err(|error| Failure::Input(format!("“{}”: {}. {}", error.part, error.what, error.mend)))?;
         Ok(Compiled { link, shift: self.fence - padding, codes: Some([padded, alone]), file: Some(self.file.clone()) })
     }

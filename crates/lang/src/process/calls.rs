@@ -270,6 +270,31 @@ impl Turn<'_> {
         self.run(machine, index, Some(input))
     }
 
+    /// Ends the calls that wait for a node. Their outcome is unknown, so each raises `Timeout`; in a group, that member fails.
+    pub(super) fn fail_calls_to(&mut self, machine: &mut Machine, peer: u8) -> Result<()> {
+        let mut failures = Vec::new();
+        for task in &self.process.tasks {
+            if let Wait::Response { number, method, from, .. } = task.wait
+                && from >> peer & 1 == 1
+            {
+                let text = machine.heap.string(&self.system.awaited(&task.wait));
+                let message = text.and_then(|text| machine.heap.pack(&[text], Destination::Message));
+                let message = message.map_err(between_tasks(machine))?;
+                let call = Call { caller: self.process.me, number };
+                failures.push(Message { method, body: Body::Failure { call, kind: ExceptionKind::Timeout, message } });
+            }
+        }
+
+        self.report.is_ignored = failures.is_empty();
+        for failure in failures {
+            // One at a time, like timeouts, which is how the abstraction covers them.
+            self.unpack(&mut machine.heap);
+            self.receive(machine, peer, &failure)?;
+            self.schedule(machine)?;
+        }
+        Ok(())
+    }
+
     /// The outcome of a call that stops waiting: the responses so far for a group, and otherwise `Timeout`.
     pub(super) fn give_up(&self, heap: &mut Heap, task: usize) -> Outcome<Value> {
         match &self.process.tasks[task].wait {

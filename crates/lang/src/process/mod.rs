@@ -132,6 +132,8 @@ pub enum Event<'a> {
     },
     Timer(Timer),
     Disconnected(u8),
+    /// The connection on which it calls this node is reset, so the calls that wait for a response on it fail.
+    Reset(u8),
     Action(Symbol),
     /// For a `Database`.
     Preempt(Preemption),

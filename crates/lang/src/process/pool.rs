@@ -48,27 +48,6 @@ pub(super) struct Route {
 }
 
 impl System {
-    /// Whether a message has a connection to itself. A transaction's `BEGIN` and `ROLLBACK` have not: its client does not
-    /// wait for them here, so it relies on their order.
-    pub fn is_pooled(&self, message: &Message, from: u8, to: u8) -> bool {
-        let (client, server) = match message.body {
-            Body::Request { call: None, .. } if self.is_in_transaction(message, to) => return false,
-            Body::Request { .. } => (from, to),
-            Body::Response { .. } | Body::Failure { .. } | Body::Misuse { .. } => (to, from),
-            Body::SwitchMaster { .. } => return false,
-        };
-        let is_ordered = [client, server].iter().any(|node| self.assumed.ordered.contains(node));
-        self.component(server).is_some() && self.component(client).is_none() && !is_ordered
-    }
-
-    /// Whether a component can still execute a client's request once their connection has closed.
-    pub fn outlives_connection(&self, message: &Message, from: u8, to: u8) -> bool {
-        let Body::Request { call, .. } = message.body else { return false };
-        self.component(to).is_some()
-            && self.component(from).is_none()
-            && (call.is_some() || !self.is_in_transaction(message, to))
-    }
-
     /// Whether a request is a statement of a transaction, and not yet bound to its session.
     pub fn is_in_transaction(&self, message: &Message, to: u8) -> bool {
         self.transaction_of(message, to).is_some_and(|number| number & BOUND == 0)

@@ -135,11 +135,12 @@ impl Turn<'_> {
                     self.spawn(&machine.heap, main, Vec::new(), None, None).map_err(between_tasks(machine))?;
                 }
             }
-            Event::Disconnected(peer) if self.process.server.is_some() => {
+            Event::Disconnected(peer) | Event::Reset(peer) if self.process.server.is_some() => {
                 self.unpack(&mut machine.heap);
                 database::serve(self, machine, Input::Disconnected(peer))?;
             }
             Event::Disconnected(_) => self.report.is_ignored = true,
+            Event::Reset(peer) => self.fail_calls_to(machine, peer)?,
             Event::Preempt(preemption) => {
                 self.unpack(&mut machine.heap);
                 database::serve(self, machine, Input::Preempt(preemption))?;
@@ -236,7 +237,7 @@ impl Turn<'_> {
     /// Starts new tasks and tries conditions, oldest first, until nothing can go on.
     ///
     /// This order is the language's semantics, not a reduction: no search tries another within one event.
-    fn schedule(&mut self, machine: &mut Machine) -> Result<()> {
+    pub(super) fn schedule(&mut self, machine: &mut Machine) -> Result<()> {
         let mut untried = 0;
         loop {
             let tasks = &self.process.tasks;

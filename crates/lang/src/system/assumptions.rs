@@ -20,7 +20,7 @@ pub struct Assumed {
     pub pause_max: Option<u64>,
     pub delay_max: Option<u64>,
     pub has_synchronized_clocks: bool,
-    /// The clients that keep one connection to each component, and the components to which every client does.
+    /// The nodes that keep one connection to each node that they call, and the components to which every client does.
     pub ordered: Vec<u8>,
     /// Whether the network delivers each message at most once.
     pub excludes_duplicates: bool,

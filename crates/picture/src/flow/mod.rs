@@ -299,6 +299,7 @@ impl Flow {
                         Some(MarkKind::Down | MarkKind::PowerLoss) => Shape::Down { node },
                         Some(MarkKind::Restart) => Shape::Restart { node },
                         Some(MarkKind::ClockJump | MarkKind::ClockRate) => Shape::Clock { node },
+                        Some(MarkKind::Reset) => Shape::Intervention { node },
                         None if is_custom_fault(run, fault) => Shape::Intervention { node },
                         _ => continue,
                     };

@@ -114,6 +114,11 @@ fn describe(run: &Run, fault: &Fault) -> Text {
             let to = name(*to);
             say!("{from} → {to}", "{from:#} → {to:#}")
         }
+        (Fault::Reset { one, other, .. }, _) => {
+            let one = name(*one);
+            let other = name(*other);
+            say!("{one} – {other}", "{one:#} – {other:#}")
+        }
         (_, Some(node)) => name(node),
         (_, None) => return fault_label(run, fault),
     };

@@ -11,7 +11,7 @@ mod write;
 
 use super::Scenario;
 use super::catalogue::{Catalogue, Listed};
-use super::notation::{Notation, is_fault_key};
+use super::notation::{Notation, RESET, is_fault_key};
 pub use super::parsing::ParseError;
 use super::run::{Digest, Run};
 use faultline_protocol::{Protocol, ScenarioSpec};
@@ -41,9 +41,9 @@ pub const KEYS: [&str; 19] = [
     "loop", "model", "digest", "packed", "about", "only",
 ];
 
-/// Whether the link format uses this key, so that no parameter may have it.
+/// Whether the link format uses this key, so that no parameter may have it. Stored programs can have a parameter `RESET`.
 pub fn is_reserved(key: &str) -> bool {
-    KEYS.contains(&key) || is_fault_key(key)
+    KEYS.contains(&key) || (is_fault_key(key) && key != RESET)
 }
 
 /// A colour theme that overrides the system's.

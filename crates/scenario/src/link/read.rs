@@ -8,7 +8,7 @@ use super::{
 use crate::assumed::{self, Assumed};
 use crate::catalogue::{Catalogue, scenarios_of};
 use crate::figure_edits::encoding::ENCODED_MAX;
-use crate::notation::{FAULTS, Notation, is_fault_key};
+use crate::notation::{FAULTS, Notation, RESET, is_fault_key};
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use crate::{About, Scenario, alias, program};
 use faultline_protocol::{Parameter, Protocol};
@@ -161,7 +161,12 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
             }
         };
         let name = alias::resolve(key.text(), known_keys(protocol)).unwrap_or(key.text());
-        if is_fault_key(name) {
+        if alias::is_retired(name) {
+            continue;
+        }
+        // Every reset has a time, and no value of a parameter does.
+        let is_parameter = name == RESET && !value.text().contains('@') && alias::parameter(protocol, name).is_some();
+        if is_fault_key(name) && !is_parameter {
             if faults.len() == FAULTS_MAX {
                 return Err(part.bad(
                     say!("more than {FAULTS_MAX} faults", "故障超过 {FAULTS_MAX} 个"),
@@ -195,14 +200,6 @@ fn read_query(link: &mut Link, query: InputSlice, catalogue: Catalogue) -> Read<
     if !faults.is_empty() || no_faults {
         let read = faults.into_iter().map(|(key, value)| notation.read_fault(key, value));
         link.scenario.faults = read.collect::<Read<Vec<_>>>()?;
-        for (key, value) in link.scenario.implied_values().into_iter().filter(|(key, _)| !seen.contains(key)) {
-            link.scenario.values.set(key, value);
-        }
-        for (key, implied) in program::IMPLIED {
-            if let Some(value) = implied(&link.scenario).filter(|_| !seen.contains(&key)) {
-                link.scenario.values.set(key, value);
-            }
-        }
     } else if let Some(spec) = link.entry {
         link.scenario.faults = faults_of(spec, &notation);
     }

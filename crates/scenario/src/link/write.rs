@@ -3,7 +3,7 @@
 use super::{Diagram, FIGURE_EDITS, Link, Picture, Theme, VERSION, beside, faults_of};
 use crate::catalogue::{Listed, scenarios_of};
 use crate::notation::Notation;
-use crate::program::{CODE, IMPLIED};
+use crate::program::CODE;
 use crate::{About, SEED_DEFAULT, UNTIL_DEFAULT};
 use faultline_protocol::Values;
 use faultline_text::Language;
@@ -108,18 +108,7 @@ impl Link {
             parts.push(format!("seed={}", scenario.seed));
         }
         let parameters = scenario.protocol.parameters();
-        let mut values = base.as_ref().map_or_else(|| Values::defaults(parameters), |base| base.values.clone());
-        // The condition keeps the code of programs out of the initial load.
-        if scenario.protocol.source().is_some() {
-            for (key, implied) in IMPLIED {
-                if let Some(value) = implied(scenario) {
-                    values.set(key, value);
-                }
-            }
-        }
-        for (key, value) in scenario.implied_values() {
-            values.set(key, value);
-        }
+        let values = base.as_ref().map_or_else(|| Values::defaults(parameters), |base| base.values.clone());
         for parameter in parameters {
             match scenario.values.get(parameter.key) {
                 Some(value) if Some(value) != values.get(parameter.key) => {

@@ -8,6 +8,7 @@
 //! | `pause=p1@3ms+20ms` | p1 pauses for 20 ms |
 //! | `cut=c/p1,p2@5ms+10ms` | a partition between groups; permanent without `+…` |
 //! | `oneway=c/p1@5ms` | a one-way partition: messages from the first group to the others are dropped |
+//! | `reset=c/p1@5ms` | the connection between c and p1 is reset |
 //! | `drop=c:commit.1:p1*2` | the second commit of transaction 1 from c to p1 is dropped |
 //! | `twice=c:commit.1:p1+3ms` | the message is duplicated 3 ms later |
 //! | `delay=c:commit.1:p1+30ms` | the message is delayed by 30 ms |
@@ -41,14 +42,17 @@ use faultline_sim::time::Instant;
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::NodeId;
 
+pub(crate) const RESET: &str = "reset";
+
 /// Every fault's key with an example, in the order in which the fault list offers them.
-pub const FAULTS: [(&str, &str); 14] = [
+pub const FAULTS: [(&str, &str); 15] = [
     ("crash", "crash=c@12ms"),
     ("power", "power=c@12ms~2"),
     ("restart", "restart=c@40ms"),
     ("pause", "pause=p1@3ms+20ms"),
     ("cut", "cut=c/p1,p2@5ms+10ms"),
     ("oneway", "oneway=c/p1@5ms+10ms"),
+    (RESET, "reset=c/p1@5ms"),
     ("drop", "drop=c:commit.1:p1*2"),
     ("twice", "twice=c:commit.1:p1+3ms"),
     ("delay", "delay=c:commit.1:p1+30ms"),
@@ -91,6 +95,7 @@ impl<'a> Notation<'a> {
         let link = match fault {
             Fault::Partition { groups, .. } => groups.iter().flatten().all(|node| known(*node)),
             Fault::SlowLink { from, to, .. } => known(*from) && known(*to),
+            Fault::Reset { one, other, .. } => known(*one) && known(*other),
             Fault::First { action, .. } => self.knows_nodes_of_action(action),
             _ => true,
         };

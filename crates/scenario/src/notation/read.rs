@@ -1,6 +1,6 @@
 //! The fault parser. Each error points to the exact part that is invalid.
 
-use super::{FAULTS, Notation};
+use super::{FAULTS, Notation, RESET};
 use crate::alias;
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
@@ -32,6 +32,7 @@ impl Notation<'_> {
             }
             "cut" => self.partition(value, false),
             "oneway" => self.partition(value, true),
+            RESET => self.reset(value),
             "drop" => self.message(value).map(|message| Fault::Drop { message }),
             "twice" => {
                 let (message, after) = value.split_last('+').ok_or_else(|| incomplete("twice", value))?;
@@ -245,6 +246,21 @@ impl Notation<'_> {
             ));
         }
         Ok(Fault::Partition { groups, one_way, at, lasting })
+    }
+
+    /// `c/p1@5ms`
+    fn reset(&self, value: InputSlice) -> Read<Fault> {
+        let (ends, at) = value.split('@').ok_or_else(|| incomplete(RESET, value))?;
+        let (first, second) = ends.split('/').ok_or_else(|| incomplete(RESET, value))?;
+        let one = self.node(first)?;
+        let other = self.node(second)?;
+        if one == other {
+            return Err(second.bad(
+                Text::new("duplicate node", "节点重复"),
+                Text::new("Name both ends of the connection", "请写出连接两端的节点"),
+            ));
+        }
+        Ok(Fault::Reset { one, other, at: self.instant(at)? })
     }
 
     /// `c:p1@5ms+10ms~3ms`

@@ -29,6 +29,10 @@ impl Source<'_> {
                 say!("One-way partition: {clause}", "单向分区：{}", clause.zh)
             }
             Fault::Partition { groups, .. } => self.partition_label(groups),
+            Fault::Reset { one, other, .. } => {
+                let [one, other] = [one, other].map(|node| self.name(*node));
+                say!("Connection reset between {one} and {other}", "{one:#}与{other:#}的连接被重置")
+            }
             Fault::SlowLink { from, to, by, .. } => {
                 let [from, to] = [from, to].map(|node| self.name(*node));
                 let by = span(*by);

@@ -3,6 +3,8 @@
 mod input_error;
 pub mod marks;
 
+#[doc(hidden)]
+pub use crate::deprecated::program::*;
 pub use input_error::InputError;
 
 use crate::Scenario;
@@ -14,11 +16,9 @@ use crate::window::long_enough;
 pub use faultline_program::examples::{EXAMPLES, Example, TEMPLATE};
 pub use faultline_program::preemption::PREEMPT;
 pub use faultline_program::specification::Specification;
-use faultline_program::{CONNECTION_MODEL, CONNECTIONS, CURRENT_MODEL, FIRST_MODEL};
 pub use faultline_program::{Error, ID, Location, NO_ERRORS};
+use faultline_protocol::Protocol;
 pub use faultline_protocol::Warning;
-use faultline_protocol::{Protocol, Value};
-use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 
 /// The path of every program's link. Without `code`, it opens the first example.
@@ -85,47 +85,9 @@ pub(crate) fn read(path: InputSlice, query: Option<InputSlice>, catalogue: Catal
     })
 }
 
-/// The link of a file's program, whose `code` this is. Unlike in a released link, its connections are the current ones
-/// unless the query says otherwise.
-pub fn link_of_source(source: &str, code: &str, query: &str) -> String {
-    let has_connections = compile(source).is_ok_and(|it| it.parameters().iter().any(|it| it.key == CONNECTIONS));
-    let mut settings = String::new();
-    if has_connections && query.contains("delay=") && !query.contains(CONNECTIONS) {
-        settings += &format!("&{CONNECTIONS}=pooled");
-    }
-    if has_connections && !query.is_empty() && !query.contains(CONNECTION_MODEL) {
-        settings += &format!("&{CONNECTION_MODEL}={CURRENT_MODEL}");
-    }
-    format!("{PATH}?{query}{settings}&{CODE}={code}")
-}
-
-/// The settings that a link means if it does not name them, each with the function that gives its value. The second
-/// depends on the first.
-pub(crate) const IMPLIED: [(&str, Implied); 2] =
-    [(CONNECTIONS, implied_connections), (CONNECTION_MODEL, implied_connection_model)];
-
-/// `None` unless the scenario's faults make the setting matter.
-type Implied = fn(&Scenario) -> Option<Value>;
-
-/// One ordered connection, so that released links keep their runs. A link with a pool says so.
-fn implied_connections(scenario: &Scenario) -> Option<Value> {
-    let source = scenario.protocol.source()?;
-    let is_delayed = |fault: &Fault| matches!(fault, Fault::Delay { message, .. } if source.is_on_connection(&scenario.values, message));
-    scenario.faults.iter().any(is_delayed).then_some(Value::Choice(faultline_program::ORDERED))
-}
-
-/// The first model, for the same reason.
-fn implied_connection_model(scenario: &Scenario) -> Option<Value> {
-    let source = scenario.protocol.source()?;
-    source.depends_on_connection_model(&scenario.values, &scenario.faults).then_some(FIRST_MODEL)
-}
-
-/// The scenario to search. Without faults of its own it has no run to keep, so a proof is about the current model.
-pub fn with_current_connections(mut scenario: Scenario) -> Scenario {
-    if scenario.faults.is_empty() && scenario.values.get(CONNECTION_MODEL) == Some(FIRST_MODEL) {
-        scenario.values.set(CONNECTION_MODEL, CURRENT_MODEL);
-    }
-    scenario
+/// The link of a program, whose `code` this is.
+pub fn link_of_code(code: &str, query: &str) -> String {
+    format!("{PATH}?{query}&{CODE}={code}")
 }
 
 /// The number and text of each line that no run of this program and its parameters has reached so far. Empty for a

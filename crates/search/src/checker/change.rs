@@ -11,7 +11,7 @@ use super::tables::{Event, Extent, MessageId, Output, ReactionId, Stimulus};
 use super::timing::Key;
 use super::ttl;
 use faultline_sim::node::Visibility;
-use faultline_sim::rules::{Delivery, Route, is_reset_delivered};
+use faultline_sim::rules::{Delivery, Oldest, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Loss, NodeId, StepKind};
 use smallvec::SmallVec;
@@ -141,11 +141,12 @@ impl<'a> StateChange<'a> {
                 return Some(());
             }
             Action::Notice { node, peer } | Action::Expire(Deadline::Disconnect { node, peer }) => {
+                let is_reset = self.state.network.is(Connection::Reset, node, peer);
                 self.state
                     .network
                     .unmark(|state, own, other| state != Connection::Open && (own, other) == (node, peer));
                 self.remove(Key::Deadline(Deadline::Disconnect { node, peer }));
-                (node, Event::Disconnect(peer))
+                (node, if is_reset { Event::Reset(peer) } else { Event::Disconnect(peer) })
             }
             Action::Expire(deadline @ Deadline::Timer(node, timer)) => {
                 self.remove(Key::Deadline(deadline));
@@ -305,6 +306,12 @@ impl<'a> StateChange<'a> {
                 self.time_out_sessions();
                 self.show(self.model.space.cut(cut).sides[0][0], StepKind::Strike(0), None);
             }
+            Injection::Reset(one, other) => {
+                self.show(one, StepKind::Strike(0), None);
+                self.break_connection(one, other);
+                self.state.network.mark(Connection::Reset, one, other);
+                self.state.network.mark(Connection::Reset, other, one);
+            }
             Injection::Drop(message) => self.lose(message, Loss::Dropped),
             Injection::Delay(message) => self.delay(message.index.into())?,
             Injection::Duplicate { message, is_late } => {
@@ -455,10 +462,15 @@ impl<'a> StateChange<'a> {
         self.remove(Key::Deadline(Deadline::Break { from: other, to: one }));
     }
 
-    /// Keeps the oldest request of an ordered connection that is closing, if it is late or waits at a paused server.
+    /// Keeps the oldest request of a connection that is closing, if it survives that.
     fn keep_oldest_request(&mut self, client: NodeId, server: NodeId) {
         let Some((message, flight)) = self.state.oldest_request(self.model, client, server) else { return };
-        if (flight.hold.is_some() || flight.has_arrived) && !self.state.is_down(server) {
+        let oldest = Oldest {
+            is_delayed: flight.hold.is_some(),
+            has_arrived: flight.has_arrived,
+            is_receiver_down: self.state.is_down(server),
+        };
+        if self.state.transport(self.model, flight).survives_close(oldest) {
             self.detach(message);
         }
     }

@@ -59,6 +59,7 @@ pub(super) enum Input<'a> {
     Sweep,
     Sync,
     Disconnect(NodeId),
+    Reset(NodeId),
     Custom(&'a CustomFaultCall),
     Resume,
     /// With the number of unsynced writes that survive, unless all do.
@@ -212,6 +213,10 @@ impl Turn {
             }
             Input::Disconnect(peer) => {
                 local.node_mut().disconnected(now, peer, &mut effects);
+                (StepKind::Disconnected(peer), None)
+            }
+            Input::Reset(peer) => {
+                local.node_mut().reset(now, peer, &mut effects);
                 (StepKind::Disconnected(peer), None)
             }
             Input::Custom(CustomFaultCall { key, arguments, .. }) => {

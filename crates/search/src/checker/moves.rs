@@ -80,6 +80,8 @@ pub(super) enum Injection {
     Pause(NodeId),
     /// By its index among the space's cuts.
     Partition(u16),
+    /// Of the connection between two nodes, the lower one first.
+    Reset(NodeId, NodeId),
     Drop(InFlight),
     Delay(InFlight),
     /// The copy arrives in the same instant, unless it is late.
@@ -174,6 +176,7 @@ impl Injection {
                 let one_way = cut.is_one_way;
                 Fault::Partition { groups, one_way, at: Instant::START, lasting: Some(Span::ZERO) }
             }
+            Injection::Reset(one, other) => Fault::Reset { one, other, at: Instant::START },
             Injection::Drop(message) => Fault::Drop { message: name(message) },
             Injection::Delay(message) => Fault::Delay { message: name(message), by: Span::ZERO },
             Injection::Duplicate { message, .. } => Fault::Duplicate { message: name(message), after: Span::ZERO },

@@ -50,6 +50,8 @@ pub(super) enum Connection {
     Unpowered,
     /// The node is about to learn that the connection is closed.
     Closing,
+    /// The same, and the cause is a reset.
+    Reset,
 }
 
 #[derive(Default)]

@@ -79,6 +79,7 @@ fn beginning(fault: &Fault, words: &Words, space: &Space) -> Text {
             let sides = groups.iter().map(|side| Text::list(side.iter().map(|it| space.topology.display_name(*it))));
             sides.reduce(|all, next| say!("{all} | {next}", "{} | {}", all.zh, next.zh)).unwrap_or(Text::NONE)
         }
+        (Fault::Reset { one, other, .. }, ..) => Text::list([one, other].map(|it| space.topology.display_name(*it))),
         (_, Some(message), _) => words.message(&message),
         (.., node) => node.map_or(Text::NONE, |node| space.topology.display_name(node)),
     };

@@ -13,6 +13,8 @@ pub(crate) struct Proof {
     /// messages, and one stall defers any number of responses, so neither has finitely many states.
     omits_slow_links: bool,
     omits_disk_stalls: bool,
+    /// A protocol in Rust gets them only on request.
+    omits_resets: bool,
     /// Messages take no time here. Where their latencies add up to a wait, deadlines can change their order.
     omits_drift: bool,
     /// The bound on equal messages that wait for a node, if a run exceeds it.
@@ -31,6 +33,10 @@ impl Proof {
             states,
             omits_slow_links: allows(FaultKind::SlowLink) && !seen.links.is_empty(),
             omits_disk_stalls: allows(FaultKind::DiskStall) && can_stall,
+            omits_resets: faults > 0
+                && seen.has_connections
+                && !space.faults.is_restricted
+                && !allows(FaultKind::Reset),
             omits_drift: seen
                 .shortest_wait
                 .is_some_and(|wait| seen.lag == u32::MAX || wait.as_micros() <= seen.lag.into()),
@@ -42,8 +48,12 @@ impl Proof {
     pub fn excluded(&self) -> Vec<Exclusion> {
         let slow_links = self.omits_slow_links.then_some(Exclusion::SlowLinks);
         let disk_stalls = self.omits_disk_stalls.then_some(Exclusion::DiskStalls);
+        let resets = self.omits_resets.then_some(Exclusion::Resets);
         let drift = self.omits_drift.then_some(Exclusion::Drift);
-        [slow_links, disk_stalls, drift, self.retries_max.map(Exclusion::Retries)].into_iter().flatten().collect()
+        [slow_links, disk_stalls, resets, drift, self.retries_max.map(Exclusion::Retries)]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// The same as nouns.
@@ -56,6 +66,7 @@ impl Proof {
 pub(crate) enum Exclusion {
     SlowLinks,
     DiskStalls,
+    Resets,
     Drift,
     /// With the most that may wait.
     Retries(u8),
@@ -66,6 +77,7 @@ impl Exclusion {
         match self {
             Exclusion::SlowLinks => FaultKind::SlowLink.name(2),
             Exclusion::DiskStalls => FaultKind::DiskStall.name(2),
+            Exclusion::Resets => FaultKind::Reset.name(2),
             Exclusion::Drift => Text::new("timers that drift apart as latency adds up", "延迟累积导致的定时器错位"),
             Exclusion::Retries(most) => say!("over {most} queued retries", "超过 {most} 个重试同时排队"),
         }

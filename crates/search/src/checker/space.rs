@@ -96,6 +96,7 @@ pub(super) struct Observations {
     /// The shortest positive timer, or time between two fixed deadlines of a run without faults.
     pub shortest_wait: Option<Span>,
     pub has_zero_wait: bool,
+    pub has_connections: bool,
     pub has_folded_retries: bool,
     /// The first limit of the interpreter that a node has reached.
     pub limit: Option<Text>,
@@ -159,7 +160,8 @@ impl Observations {
         let mut reads_clock = false;
         for step in &turn.steps {
             match (step.kind, &step.item) {
-                (StepKind::Send(_), Some(Item { payload, peer: Some((to, _)), .. })) => {
+                (StepKind::Send(_), Some(Item { payload, peer: Some((to, is_connected)), .. })) => {
+                    self.has_connections |= is_connected;
                     self.links.add(node, *to, payload.tone() == Tone::Request)
                 }
                 (StepKind::Write(_), _) => self.writing |= 1 << node.0,

@@ -9,7 +9,7 @@ use super::tables::LocalId;
 use super::timing::Timing;
 use faultline_sim::fingerprint::mix;
 use faultline_sim::network::NodeSet;
-use faultline_sim::rules::{Delivery, Transit};
+use faultline_sim::rules::{ConnectionState, Delivery, Transit, Transport};
 use faultline_sim::time::Instant;
 use faultline_sim::trace::NodeId;
 use smallvec::SmallVec;
@@ -139,6 +139,7 @@ impl State {
     pub fn is_doomed_by(&self, space: &Space, hold: Hold, flight: &Flight) -> bool {
         let transit = Transit {
             is_connected: flight.is_connected,
+            is_detached: flight.order == Order::Detached,
             has_arrived: flight.has_arrived,
             is_cut: matches!(hold, Hold::Partition(cut) if space.cut(cut).blocks(flight.from, flight.to)),
             is_queued: false,
@@ -187,7 +188,8 @@ impl State {
         let transit = Transit {
             is_connected,
             has_arrived,
-            is_cut: order != Order::Detached && self.is_cut(space, from, to),
+            is_detached: order == Order::Detached,
+            is_cut: self.is_cut(space, from, to),
             // A paused node's inbox takes the messages off their connection.
             is_queued: self.network.ahead_of(message).any(|ahead| !(is_paused && ahead.has_arrived)),
             is_receiver_down: self.is_down(to),
@@ -212,12 +214,13 @@ impl State {
         self.is_paused(flight.to)
             && (flight.has_arrived || !self.tracks_arrivals())
             && self.network.sent_before(message).next().is_none()
-            && self.outlives_connection(model, flight)
+            && self.transport(model, flight).detaches_at_paused_server()
     }
 
-    fn outlives_connection(&self, Model { tables, .. }: &Model, flight: &Flight) -> bool {
+    /// That of a message on a connection.
+    pub fn transport(&self, Model { tables, .. }: &Model, flight: &Flight) -> Transport {
         let sender = &tables.local(self.locals[flight.from.index()]).local.node;
-        sender.outlives_connection(flight.to, &*tables.message(flight.message).payload)
+        sender.transport(flight.to, &*tables.message(flight.message).payload)
     }
 
     /// Both directions of each connection that has a transaction or a late request, unless it is closed or already timing out.
@@ -238,10 +241,30 @@ impl State {
         links
     }
 
+    /// The connections that can be reset.
+    ///
+    /// A program notices a reset only through a message, a pending call or a transaction, so its idle ones are left out.
+    pub fn resettable(&self, model: &Model) -> SmallVec<[(NodeId, NodeId); 4]> {
+        let node = |id: NodeId| &model.tables.local(self.locals[id.index()]).local.node;
+        let mut connections = SmallVec::new();
+        for (one, other) in self.network.all(Connection::Open) {
+            let mut state = ConnectionState { is_open: one != other, has_crashed_end: false };
+            let mut is_used = self.network.flights.iter().any(|flight| flight.is_between(one, other));
+            for (end, peer) in [(one, other), (other, one)] {
+                state.has_crashed_end |= self.is_down(end) || self.network.is(Connection::HalfOpen, end, peer);
+                is_used |= node(end).has_session(peer) || node(end).responses_awaited(peer) > 0;
+            }
+            if state.can_be_reset() && (is_used || !model.space.is_program()) {
+                connections.push((one, other));
+            }
+        }
+        connections
+    }
+
     /// That of an ordered connection, if it can outlive the connection.
     pub fn oldest_request(&self, model: &Model, client: NodeId, server: NodeId) -> Option<(InFlight, &Flight)> {
         let oldest = self.network.in_flight().find(|(_, it)| it.is_connected && (it.from, it.to) == (client, server));
-        oldest.filter(|(_, flight)| flight.order == Order::Kept && self.outlives_connection(model, flight))
+        oldest.filter(|(_, flight)| flight.order == Order::Kept && self.transport(model, flight).may_survive_close())
     }
 
     /// Only a partition or a later fault can tell whether a message has already reached a paused node.
@@ -261,6 +284,7 @@ impl State {
             }
             // A node sees its old connection close before anything arrives on the next one.
             _ if is_connected && self.network.is(Connection::HalfOpen, to, from) => None,
+            _ if is_connected && self.network.is(Connection::Reset, to, from) => None,
             _ => Some(Action::Deliver(message)),
         }
     }

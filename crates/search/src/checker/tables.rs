@@ -14,6 +14,7 @@ use faultline_sim::fingerprint::{Hasher, encoded};
 use faultline_sim::node::{Node, Visibility};
 use faultline_sim::payload::{Payload, Tone};
 use faultline_sim::role::{Effect, Now};
+use faultline_sim::rules::Overtaking;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, StepKind};
 use smallvec::SmallVec;
@@ -37,6 +38,7 @@ pub(super) enum Event {
     Sweep,
     Sync,
     Disconnect(NodeId),
+    Reset(NodeId),
     /// By its index among the space's custom faults.
     Custom(u16),
     Resume,
@@ -138,10 +140,10 @@ fn is_among(call: CallId, caller: NodeId, calls: u32) -> bool {
 }
 
 fn order_of(sender: &dyn Node, to: NodeId, message: &dyn Payload) -> Order {
-    match sender.is_pooled(to, message) {
-        false => Order::Kept,
-        true if sender.is_in_transaction(to, message) => Order::Awaited,
-        true => Order::Free,
+    match sender.transport(to, message).overtaking() {
+        Overtaking::Never => Order::Kept,
+        Overtaking::ByOtherTasks => Order::Awaited,
+        Overtaking::ByAny => Order::Free,
     }
 }
 
@@ -360,6 +362,7 @@ impl Tables {
             Event::Sweep => Input::Sweep,
             Event::Sync => Input::Sync,
             Event::Disconnect(peer) => Input::Disconnect(peer),
+            Event::Reset(peer) => Input::Reset(peer),
             Event::Custom(index) => Input::Custom(&space.custom_faults[usize::from(index)]),
             Event::Resume => Input::Resume,
             Event::Crash(kept) => Input::Crash(kept),

@@ -167,6 +167,7 @@ impl Expansion<'_> {
         for wait in self.is_busy().then_some(&[][..]).into_iter().chain(waits.chunks(1)) {
             if state.faults_left > 0 {
                 self.model.space.nodes().for_each(|node| self.crash(wait, node, None));
+                self.reset(wait);
             }
             (0..self.model.space.custom_faults.len() as u16).for_each(|index| self.intervene(wait, index));
         }
@@ -326,6 +327,31 @@ impl Expansion<'_> {
                 |cut: &u16| state.network.peers(node).any(|it| self.model.space.cut(*cut).blocks(node, it));
             for cut in self.new_cuts().filter(withholds_reset).collect::<SmallVec<[u16; 64]>>() {
                 self.inject(before, Injection::Partition(cut), &[Move::Inject(Injection::Crash(node))]);
+            }
+        }
+    }
+
+    fn reset(&mut self, before: &[Move]) {
+        if !self.has(FaultKind::Reset) {
+            return;
+        }
+
+        let state = self.state;
+        for (one, other) in state.resettable(self.model) {
+            let reset = Injection::Reset(one, other);
+            self.inject(before, reset, &[]);
+            if state.faults_left < 2 {
+                continue;
+            }
+
+            // A delay does not commute with the reset: it lets a request outlive the connection, and meet its own retry.
+            for action in self.urgent {
+                if let Action::Deliver(message) = *action
+                    && state.network.flight(message).is_between(one, other)
+                    && self.model.tables.message(state.network.flight(message).message).is_request
+                {
+                    self.inject(before, Injection::Delay(message), &[Move::Inject(reset)]);
+                }
             }
         }
     }

@@ -395,6 +395,7 @@ fn target_of(setup: &Setup, fault: &Fault) -> u64 {
         Fault::Partition { groups, .. } if is_partial(setup, groups) && !can_finish(setup) => {
             hash_into(groups, &mut hasher)
         }
+        Fault::Reset { one, other, .. } => hash_into(&(one, other), &mut hasher),
         _ => hash_into(&fault.node().or(fault.message().map(|message| message.to)), &mut hasher),
     }
     hasher.finish()

@@ -25,12 +25,12 @@ use faultline_scenario::assumptions::Breach;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::parsing::Read;
-use faultline_scenario::program::with_current_connections;
 use faultline_scenario::run::Run;
 use faultline_scenario::untriggered::{untriggered, warning};
 use faultline_scenario::window::for_search;
 use faultline_sim::driver::Limits;
 use faultline_sim::fault::{FAULTS_MAX, Fault};
+use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::trace::Ending;
 use faultline_text::Text;
@@ -127,7 +127,7 @@ impl Search {
     }
 
     pub fn with(request: &Request, options: Options, catalogue: Catalogue) -> Read<Search> {
-        let scenario = with_current_connections(timed(&request.link, catalogue)?.scenario);
+        let scenario = timed(&request.link, catalogue)?.scenario;
         let mut properties = request.checked(&scenario, catalogue)?;
         let checks_reachability = request.properties.is_empty() || options.checks_reachability;
         properties.extend(scenario.properties().filter(|it| checks_reachability && it.kind == PropertyKind::Sometimes));
@@ -619,7 +619,9 @@ fn fewer_faults(setup: &Setup) -> FewerFaults {
 
 fn sources(setup: &Setup, request: &Request) -> Vec<Source> {
     let only = request.only.and_then(|only| only.kind.fault_kind());
-    only.map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()])
+    let mut sources = only.map_or_else(|| Source::all(setup.scenario.protocol), |kind| vec![kind.into()]);
+    sources.retain(|source| source.kind != FaultKind::Reset || setup.space.has_kind(FaultKind::Reset));
+    sources
 }
 
 /// The budget of the random walks, in steps of a timed run. They start in the initial state and choose their own faults.

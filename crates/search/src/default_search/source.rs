@@ -23,7 +23,7 @@ impl Source {
     pub fn all(protocol: &dyn Protocol) -> Vec<Source> {
         use FaultKind::*;
         let own = (0..protocol.interventions().len()).map(|index| Source { kind: Intervention, own: Some(index) });
-        let rare = [PowerLoss, OneWayPartition, Restart, SlowLink, DiskStall, ClockJump, ClockRate];
+        let rare = [Reset, PowerLoss, OneWayPartition, Restart, SlowLink, DiskStall, ClockJump, ClockRate];
         // A program's crash tends to need a restart too, so one fault on a message is the shorter counterexample.
         let common = match protocol.source() {
             Some(_) => [Drop, Delay, Pause, Crash, Partition, Duplicate],

@@ -73,6 +73,12 @@ impl Target<'_> {
             }
             (SlowLink, Anchor::Sends(name)) => vec![Point::Link { from: name.from, to: name.to, at: site.gap }],
             (Partition | OneWayPartition, Anchor::Receives(_)) => vec![Point::Network(site.gap)],
+            // While the message is in flight. And just after it has arrived, when a transaction may be idle.
+            (Reset, Anchor::Receives(name)) if site.is_connected => {
+                let idle = self.setup.has_database().then_some(site.step.at + TICK);
+                let link = |at| Point::Link { from: name.from, to: name.to, at };
+                [site.gap].into_iter().chain(idle).map(link).collect()
+            }
             // Between reading its clock or a response and acting on it.
             (Pause, Anchor::Sends(_)) => vec![Point::Node(site.node(), InjectionPoint::Before(site.anchor)), here],
             // Before a timer fires, the other nodes are often idle. A crash then loses their state, but no message.

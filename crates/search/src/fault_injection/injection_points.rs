@@ -73,14 +73,27 @@ impl InjectionPoints {
         self.faults(kinds, Point::Node(node, point), driver, left, subjects)
     }
 
-    /// Partitions and restarts between two instants: `early` is just after the first, `late` just before the second.
+    /// Partitions, restarts and resets between two instants: `early` is just after the first, `late` just before the second.
     pub fn between(&self, early: Instant, late: Option<Instant>, driver: &Driver, left: &Remaining) -> Vec<Fault> {
         let faults = |kinds, point| self.faults(kinds, point, driver, left, &Subjects::default());
         let down = self.injector.nodes().filter(|node| driver.world().status(*node) == Status::Down);
         let points = down
             .flat_map(|node| [early].into_iter().chain(late).map(move |at| Point::Node(node, InjectionPoint::At(at))));
         let restarts = points.flat_map(|point| faults(&[FaultKind::Restart], point));
-        restarts.chain(faults(&[FaultKind::Partition, FaultKind::OneWayPartition], Point::Network(early))).collect()
+        let mut all: Vec<Fault> = restarts.collect();
+        all.extend(faults(&[FaultKind::Partition, FaultKind::OneWayPartition], Point::Network(early)));
+        if !left.has(FaultKind::Reset, &self.budget) {
+            return all;
+        }
+
+        for from in self.injector.nodes() {
+            for to in self.injector.nodes().filter(|to| from < *to && driver.world().can_reset(from, *to)) {
+                for at in [early].into_iter().chain(late) {
+                    all.extend(faults(&[FaultKind::Reset], Point::Link { from, to, at }));
+                }
+            }
+        }
+        all
     }
 
     /// Whether a candidate within this budget may be sized by the [`deadlines`].

@@ -109,6 +109,10 @@ fn allowed(kind: FaultKind) -> Result<FaultKind, Text> {
             "model checking has no clocks: use faultline explore for clock jumps",
             "模型检查不模拟时钟：请用 faultline explore 注入时钟跳变",
         )),
+        FaultKind::Reset => Err(Text::new(
+            "model checking breaks connections only with partitions: use faultline explore for resets",
+            "模型检查只通过网络分区断开连接：请用 faultline explore 注入连接重置",
+        )),
         _ => Ok(kind),
     }
 }

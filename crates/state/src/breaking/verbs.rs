@@ -9,7 +9,7 @@ use faultline_sim::disk::{RESUME, STALL};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::payload::Subject;
 use faultline_sim::recorder::Status;
-use faultline_sim::time::{Instant, Span};
+use faultline_sim::time::{Instant, Span, TICK};
 use faultline_sim::trace::{EventIndex, MessageIndex, NodeId, StepKind};
 use faultline_text::Text;
 use faultline_text::say;
@@ -29,7 +29,11 @@ impl Verb {
             Some(Fault::Partition { one_way, .. }) => !one_way,
             Some(Fault::Intervention { key, .. }) => *key != STALL,
             Some(
-                Fault::PowerLoss { .. } | Fault::SlowLink { .. } | Fault::ClockJump { .. } | Fault::ClockRate { .. },
+                Fault::PowerLoss { .. }
+                | Fault::SlowLink { .. }
+                | Fault::ClockJump { .. }
+                | Fault::ClockRate { .. }
+                | Fault::Reset { .. },
             ) => false,
             _ => true,
         }
@@ -85,6 +89,10 @@ fn of_message(player: &PlayerState, message: MessageIndex) -> Vec<Verb> {
     let at = player.run.trace.steps[sent.sent as usize].at;
     let from_name = player.run.topology.display_name(from);
     let to_name = player.run.topology.display_name(to);
+    if sent.connected {
+        // Timed faults precede the events of their instant, and the message must be on its way.
+        verbs.push(verb(Text::new("Reset the connection", "重置连接"), Fault::reset(from, to, at + TICK)));
+    }
     let by = base.times(4);
     verbs.push(verb(
         say!("Slow the link from {from_name} to {to_name}", "链路变慢：{from_name:#} → {to_name:#}"),
@@ -167,10 +175,33 @@ fn of_node(
     let slow = |(from, to)| Fault::SlowLink { from, to, at, lasting, by };
     let links = others.iter().flat_map(|other| [(node, *other), (*other, node)]).map(slow).collect();
     verbs.push(Verb { name: Text::new("Slow network", "网络变慢"), change: ScenarioEdit::Add(links) });
+    if !is_down {
+        verbs.extend(resets(player, node, at));
+    }
     verbs.extend(custom_faults(player, node, event, point));
     if !is_down {
         verbs.extend(disk_verbs(player, node, point, lasting.map(|lasting| at + lasting)));
         verbs.extend(clocks(node, point));
+    }
+    verbs
+}
+
+/// A reset of each connection that the node has used before this instant.
+fn resets(player: &PlayerState, node: NodeId, at: Instant) -> Vec<Verb> {
+    let trace = &player.run.trace;
+    let mut peers = Vec::new();
+    for message in trace.messages.iter().take_while(|it| trace.steps[it.sent as usize].at < at) {
+        let name = message.name;
+        let peer = if name.from == node { name.to } else { name.from };
+        if message.connected && [name.from, name.to].contains(&node) && peer != node && !peers.contains(&peer) {
+            peers.push(peer);
+        }
+    }
+
+    let mut verbs = Vec::new();
+    for peer in peers {
+        let name = player.run.topology.display_name(peer);
+        verbs.push(verb(say!("Reset the connection to {name}", "重置与{name:#}的连接"), Fault::reset(node, peer, at)));
     }
     verbs
 }

@@ -300,7 +300,6 @@ impl Recipe for SingleInstance {
     type Service = Redis;
     type Timer = Timer;
     type Settings = Settings;
-    const TIMERS: &'static [&'static str] = &["want", "no-reply", "retry", "work", "resend", "watchdog", "lease-end"];
 
     fn load(settings: &Settings) -> Load {
         Load {

@@ -259,7 +259,6 @@ impl Recipe for Queueing {
     type Service = ZooKeeper;
     type Timer = LibraryTimer;
     type Settings = Settings;
-    const TIMERS: &'static [&'static str] = &["want", "work", "resend"];
 
     fn load(settings: &Settings) -> Load {
         Load {

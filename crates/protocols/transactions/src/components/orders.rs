@@ -27,7 +27,6 @@ pub struct Orders<T> {
     /// The client has restarted and lost track of its orders.
     lost_its_memory: bool,
     /// The pending orders that the user has asked for.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     requested: SortedMap<Transaction, Order>,
     /// For its card only.
     #[serde(skip)]

@@ -97,13 +97,8 @@ pub struct Store {
     flags: SortedMap<RowNumber, Transaction>,
     outbox: SortedMap<Transaction, Event>,
     last: Option<Outcome>,
-    /// The amount spent by other transactions. Not serialised while zero, which keeps existing digests valid.
-    #[serde(skip_serializing_if = "is_nothing")]
+    /// The amount spent by other transactions.
     spent: i64,
-}
-
-fn is_nothing(amount: &i64) -> bool {
-    *amount == 0
 }
 
 impl Store {

@@ -90,6 +90,7 @@ impl<'a> Draw<'a> {
             Drop | Duplicate | Delay => self.message_fault(source.kind),
             SlowLink => self.slow_link(),
             Partition | OneWayPartition => self.partition(source.kind == OneWayPartition),
+            Reset => self.reset(),
             ClockJump => self.clock_jump(),
             ClockRate => self.clock_rate(),
             Intervention => self.custom_fault(source),
@@ -176,6 +177,14 @@ impl<'a> Draw<'a> {
         let groups = self.sides(from, to, one_way);
         let lasting = self.duration(at, self.setup.space.assumptions.delay_max);
         Some(Drawn::lasting(lasting, at, Fault::Partition { groups, one_way, at, lasting: Some(lasting) }))
+    }
+
+    /// While a message is in flight, or at any instant, when the connection may be idle.
+    fn reset(&mut self) -> Option<Drawn> {
+        let site = self.site(&|site| site.is_connected && site.is_event())?;
+        let Anchor::Receives(message) = site.anchor else { return None };
+        let at = if self.random.one_in(2) { self.just_before(site) } else { self.instant() };
+        Some(Drawn::lasting(Span::ZERO, at, Fault::reset(message.from, message.to, at)))
     }
 
     /// The sides of a partition that blocks at least this link.

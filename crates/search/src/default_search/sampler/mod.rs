@@ -78,7 +78,7 @@ fn weight(kind: FaultKind) -> usize {
     match kind {
         Crash => 5,
         Delay | Pause | Partition => 3,
-        Drop | Duplicate | ClockJump | Intervention => 2,
+        Drop | Duplicate | Reset | ClockJump | Intervention => 2,
         Restart | PowerLoss | OneWayPartition | SlowLink | DiskStall | ClockRate => 1,
     }
 }

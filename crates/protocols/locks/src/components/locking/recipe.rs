@@ -12,7 +12,7 @@ pub trait Recipe: Clone + Debug + Serialize + Send + Sync + Sized + 'static {
     type Service: Named;
     type Timer: Named;
     type Settings: Clone + Send + Sync + 'static;
-    /// For recipes without a counter: the timer kinds, in the order in which digests number them.
+    #[deprecated = "it has no effect; remove it"]
     const TIMERS: &'static [&'static str] = &[];
 
     /// The workload that the settings describe.

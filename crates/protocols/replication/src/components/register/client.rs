@@ -29,7 +29,6 @@ pub struct Client<M: CarriesRegister> {
     /// The outcome of the last request.
     last: Option<Reply>,
     session: M::Session,
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     must_write_again: bool,
     /// When the pending request was sent. This and `recent` are only for the card.
     #[serde(skip)]

@@ -1,6 +1,11 @@
 //! The rules for delivery, connections and fsyncs, apart from any representation of the state.
 //!
-//! The simulator and the timed model checker both call them, so that a proof is about the runs that the simulator has.
+//! The simulator, the timed model checker and the abstraction all call them, so that a proof is about the runs that the
+//! simulator has. Each engine gathers the facts from its own state, and applies the answer to it.
+
+mod transport;
+
+pub use transport::{Content, Oldest, Overtaking, Party, Transport, has_connection};
 
 use super::network::{NodeSet, set_of};
 use super::node::Node;
@@ -52,6 +57,8 @@ pub enum Delivery {
 #[derive(Clone, Copy)]
 pub struct Transit {
     pub is_connected: bool,
+    /// Whether it has left its connection, so that only a crash of its receiver loses it.
+    pub is_detached: bool,
     /// Whether it has already reached a paused node's inbox.
     pub has_arrived: bool,
     /// Whether a partition blocks its link.
@@ -64,7 +71,7 @@ pub struct Transit {
 impl Transit {
     #[inline]
     pub fn delivery(self) -> Delivery {
-        let is_blocked = self.is_cut && !self.has_arrived;
+        let is_blocked = self.is_cut && !self.has_arrived && !self.is_detached;
         if self.is_connected && (is_blocked || self.is_queued) {
             Delivery::Held
         } else if is_blocked {
@@ -104,6 +111,22 @@ impl Route {
 #[inline]
 pub fn is_reset_delivered(is_powered_off: bool, is_cut: bool) -> bool {
     !is_powered_off && !is_cut
+}
+
+/// The connection between two nodes.
+#[derive(Clone, Copy)]
+pub struct ConnectionState {
+    /// Whether anything has been sent on it since it last closed.
+    pub is_open: bool,
+    /// Whether either end is down, or has yet to notice that the other has crashed.
+    pub has_crashed_end: bool,
+}
+
+impl ConnectionState {
+    /// Whether it can be reset. That closes it like any other break, and both ends are told at once.
+    pub fn can_be_reset(self) -> bool {
+        self.is_open && !self.has_crashed_end
+    }
 }
 
 /// Begins an fsync. Returns the last record that it covers and the effects that wait for it, or `None` if the node has never
