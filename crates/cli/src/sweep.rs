@@ -35,7 +35,7 @@ pub(super) fn command() -> Command {
         ])
         .after_help(help::notes(
             "Without `--vary` it varies the design's main timeouts. Besides a parameter, KEY may be `outage`: the longest\n\
-             pause, delay or partition. With `pause`, `delay` or `partition`, only that fault is injected, once.\n\
+             pause, delay or partition. With `pause`, `delay`, `partition` or `downtime`, only that fault is injected, once.\n\
              Exits with 1 if the property is violated in any cell, and otherwise with 3 if a cell is not checked, or none applies.\n\n\
              For SQL, KEY is `isolation` (the default), `engine`, `faults` or `index.LINE`. Without `--property`, a cell\n\
              names the first property that is violated. `--steps` counts states, as in `explore`.",

@@ -22,6 +22,7 @@
 
 #[macro_use]
 mod error;
+mod evidence;
 
 mod bytecode;
 mod compiler;
@@ -49,6 +50,7 @@ pub use compiler::errors;
 pub use database::client;
 pub use database::preemption::Preemption;
 pub use error::{Error, Location};
+pub use evidence::{EvidenceWatch, Observation};
 pub use inspect::{Inspector, Observed, Queries};
 pub use interface::Interface;
 pub use library::Component;

@@ -5,12 +5,13 @@
 use crate::bytecode::{Comparison, Function, Module, Op, Property, PropertyKind, Symbol};
 use crate::database::{self, probe::StatementProbe};
 use crate::error::{Error, Location};
+use crate::evidence::EvidenceProbe;
 use crate::limits;
 use crate::lint::{Lints, warning};
 use crate::runtime::heap::Heap;
 use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::value::{Kind, Value};
-use crate::system::{Snapshot, System};
+use crate::system::{NodeSpec, Snapshot, System};
 use faultline_text::{Text, say};
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
@@ -19,6 +20,8 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 pub struct Probes {
     pub comparisons: Vec<ComparisonProbe>,
     pub properties: Vec<PropertyProbe>,
+    /// One for each property.
+    pub(crate) evidence: Vec<EvidenceProbe>,
     pub statements: StatementProbe,
     /// The warning about the first positional option of a component that was not a boolean.
     pub misplaced_option: OnceLock<Error>,
@@ -46,10 +49,11 @@ pub struct PropertyProbe {
 }
 
 impl Probes {
-    pub fn of(module: &Module) -> Probes {
+    pub fn of(module: &Module, nodes: &[NodeSpec]) -> Probes {
         Probes {
             comparisons: module.comparisons.iter().map(|_| ComparisonProbe::default()).collect(),
             properties: module.properties.iter().map(|_| PropertyProbe::default()).collect(),
+            evidence: module.properties.iter().map(|it| EvidenceProbe::of(module, it, nodes)).collect(),
             statements: StatementProbe::default(),
             misplaced_option: OnceLock::new(),
             has_timed_property: AtomicBool::new(false),

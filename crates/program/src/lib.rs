@@ -47,3 +47,4 @@ pub use node::{Instance, ProgramNode};
 pub use payload::Item;
 pub use program::{ID, Program, compile, errors};
 pub use properties::NO_ERRORS;
+pub use warnings::erased_evidence;

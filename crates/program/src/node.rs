@@ -89,6 +89,8 @@ pub struct ProgramNode {
     limit: Option<Arc<Text>>,
     /// The rest describes the latest event, and is no part of the node's identity.
     pub has_changed: bool,
+    /// What observers saw before that change.
+    pub before: Option<Memory>,
     pub report: Option<Arc<TurnReport>>,
     /// How many reports it has had. Equal events share one.
     pub reports: u32,
@@ -112,6 +114,7 @@ impl ProgramNode {
             waiting: VecDeque::new(),
             limit: None,
             has_changed: true,
+            before: None,
             report: None,
             reports: 0,
             shown: OnceLock::new(),
@@ -184,9 +187,11 @@ impl ProgramNode {
 
     fn reveal(&mut self, memory: Option<Memory>) {
         let is_same = self.visible.as_ref().zip(memory.as_ref()).is_some_and(|(old, new)| old.has_same_fields(new));
-        self.visible = memory;
+        let old = std::mem::replace(&mut self.visible, memory);
         if !is_same {
-            self.has_changed = true;
+            if !std::mem::replace(&mut self.has_changed, true) {
+                self.before = old;
+            }
             self.shown.take();
             // A catalogue program declares its cards.
             if let Some(memory) = self.visible.as_ref().filter(|_| self.instance.own_presentation().is_none()) {
@@ -352,6 +357,7 @@ impl Node for ProgramNode {
         self.process.crash();
         self.syncing.clear();
         self.waiting.clear();
+        self.has_changed = false;
         self.reveal(None);
     }
 

@@ -224,6 +224,7 @@ impl Protocol for Program {
             reliable: assumed.reliable.iter().copied().map(NodeId).collect(),
             pause_max: assumed.pause_max.map(Span::micros),
             delay_max: assumed.delay_max.map(Span::micros),
+            downtime_max: assumed.downtime_max.map(Span::micros),
             clocks: if assumed.has_synchronized_clocks { Clocks::Synchronized } else { default.clocks },
             excluded: assumed.excludes_duplicates.then_some(DUPLICATES).into_iter().collect(),
             ..default

@@ -5,8 +5,9 @@
 use crate::description::find;
 use crate::names;
 use crate::node::ProgramNode;
+use crate::payload::Hashing;
 use faultline_check::{Monitor, MonitorOutput, Property, PropertyKind, VerdictTexts, View, always};
-use faultline_lang::{Component, Error, Module, excerpt, limits};
+use faultline_lang::{Component, Error, EvidenceWatch, Module, Observation, excerpt, limits};
 use faultline_protocol::CustomFault;
 use faultline_protocol::card::literal;
 use faultline_sim::fingerprint::Hasher;
@@ -60,7 +61,13 @@ pub fn properties(module: &Module) -> Vec<Property> {
 }
 
 fn monitor<const INDEX: usize>() -> Box<dyn Monitor> {
-    Box::new(Declared { index: INDEX, is_settled: false, steps_left: limits::RUN_STEPS, limit: None })
+    Box::new(Declared {
+        index: INDEX,
+        is_settled: false,
+        steps_left: limits::RUN_STEPS,
+        limit: None,
+        evidence: EvidenceWatch::default(),
+    })
 }
 
 /// Evaluates a property whenever a node's visible fields change.
@@ -71,6 +78,7 @@ struct Declared {
     is_settled: bool,
     steps_left: u32,
     limit: Option<Arc<Text>>,
+    evidence: EvidenceWatch,
 }
 
 impl Monitor for Declared {
@@ -85,6 +93,11 @@ impl Monitor for Declared {
         self.steps_left = self.steps_left.min(limits::RUN_STEPS / properties.len() as u32);
         let snapshot = |other| node(other).unwrap_or(acting).snapshot();
         let result = acting.system().evaluate(self.index, &snapshot, &mut self.steps_left);
+        let before = acting.before.as_ref();
+        let event =
+            Observation { property: self.index, node: acting.me, before, snapshot: &snapshot, is_true: result.is_ok() };
+        self.evidence.observe(acting.system(), &event);
+
         let declared_why = || {
             let presentation = acting.presentation()?;
             let text = find(presentation.description.properties, names::key(&properties[self.index].name))?;
@@ -113,7 +126,7 @@ impl Monitor for Declared {
     }
 
     fn hash_into(&self, hasher: &mut Hasher) {
-        hasher.bytes(&[self.is_settled.into()]);
+        self.evidence.identify(&mut Hashing(hasher.bytes(&[self.is_settled.into()])));
     }
 
     fn cloned(&self) -> Box<dyn Monitor> {

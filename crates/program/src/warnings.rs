@@ -15,7 +15,8 @@
 //!
 //! After a search: a comparison of types that cannot be equal; SQL that is not modelled; a property that never returns
 //! a boolean, or whose inputs no run changes. A property that only forbids something, such as
-//! `return not bank.is_overdrawn`, may keep its inputs if a method that ran can set them.
+//! `return not bank.is_overdrawn`, may keep its inputs if a method that ran can set them. Also an `@eventually` property
+//! that a crash satisfies by erasing its evidence (`crates/lang/src/evidence.rs`).
 
 use crate::names;
 use crate::node::ProgramNode;
@@ -27,7 +28,7 @@ use faultline_sim::random::Distribution;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::time::{Instant, Span, TICK};
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::Step;
+use faultline_sim::trace::{NodeId, Step};
 use faultline_text::say;
 use std::sync::Arc;
 
@@ -39,6 +40,12 @@ const RANDOM_EVENTS_MAX: u32 = 150;
 pub fn of(module: &Module, Error { at: Location { line, column, length }, message, .. }: Error) -> Warning {
     let property = module.property_at(line).map(|property| names::key(&property.name).to_owned());
     Warning { line, column, length, message, property }
+}
+
+/// The properties that a crash of one of these nodes has satisfied, in all runs of this topology so far.
+pub fn erased_evidence(topology: &Topology, can_crash: &dyn Fn(NodeId) -> bool) -> Vec<Warning> {
+    let Some(system) = ProgramNode::of(&*topology.nodes[0].node).map(ProgramNode::system) else { return Vec::new() };
+    system.erased_evidence(&|node| can_crash(NodeId(node))).into_iter().map(|it| of(&system.module, it)).collect()
 }
 
 /// The tasks that end with an exception that nobody sees, in a few interleavings without faults.

@@ -27,6 +27,8 @@ pub struct Assumptions {
     pub pause_max: Option<Span>,
     /// The longest message delay or partition.
     pub delay_max: Option<Span>,
+    /// The longest time from a crash to its restart. It does not apply to the nodes that may stay down.
+    pub downtime_max: Option<Span>,
     pub clocks: Clocks,
     /// The keys of the protocol's own faults that it does not tolerate, such as a lost disk or an operator's intervention.
     pub excluded: Vec<&'static str>,
@@ -63,6 +65,7 @@ impl Default for Assumptions {
             reliable: Vec::new(),
             pause_max: None,
             delay_max: None,
+            downtime_max: None,
             clocks: Clocks::Unreliable,
             excluded: Vec::new(),
             source: "",

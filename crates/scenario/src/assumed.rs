@@ -11,7 +11,7 @@ use std::mem::discriminant;
 
 /// What the keys begin with. No parameter's key has a dot, so none can collide.
 pub(crate) const PREFIX: &str = "assume.";
-const KEYS: [&str; 7] = ["faults", "stops", "reliable", "max-pause", "max-delay", "clocks", "also"];
+const KEYS: [&str; 8] = ["faults", "stops", "reliable", "max-pause", "max-delay", "max-downtime", "clocks", "also"];
 const NONE: &str = "none";
 /// The limit of the fault counts, as in a program's `assume`.
 pub const FAULTS_MAX: u8 = 9;
@@ -30,6 +30,7 @@ pub enum Assumed {
     Reliable(Vec<&'static str>),
     PauseMax(Option<Span>),
     DelayMax(Option<Span>),
+    DowntimeMax(Option<Span>),
     Clocks(Clocks),
     /// The keys of excluded faults that are injected after all.
     Also(Vec<&'static str>),
@@ -78,6 +79,7 @@ impl Assumed {
             }
             Assumed::PauseMax(most) => assumptions.pause_max = *most,
             Assumed::DelayMax(most) => assumptions.delay_max = *most,
+            Assumed::DowntimeMax(most) => assumptions.downtime_max = *most,
             Assumed::Also(keys) => assumptions.excluded.retain(|key| !keys.contains(key)),
         }
     }
@@ -91,6 +93,7 @@ impl Assumed {
             "reliable" => Assumed::Reliable(read_list(value, &nodes)?),
             "max-pause" => Assumed::PauseMax(read_limit(value)?),
             "max-delay" => Assumed::DelayMax(read_limit(value)?),
+            "max-downtime" => Assumed::DowntimeMax(read_limit(value)?),
             "clocks" => Assumed::Clocks(CLOCKS[position(value, &CLOCKS.map(|(word, _)| word))?].1),
             "also" => Assumed::Also(read_list(value, &faults)?),
             _ => {
@@ -111,6 +114,7 @@ impl Assumed {
             Assumed::Reliable(names) => ("reliable", write_list(names, &|name| topology.named(name).is_some())),
             Assumed::PauseMax(most) => ("max-pause", write_limit(*most)),
             Assumed::DelayMax(most) => ("max-delay", write_limit(*most)),
+            Assumed::DowntimeMax(most) => ("max-downtime", write_limit(*most)),
             Assumed::Clocks(clocks) => {
                 ("clocks", CLOCKS.iter().filter(|(_, known)| known == clocks).map(|(word, _)| *word).collect())
             }

@@ -25,6 +25,7 @@ pub enum Breach {
     ClockFails(NodeId),
     LongPause(Span),
     LongDelay(Span),
+    LongDowntime(Span),
     /// One of the protocol's own faults, by its key.
     Excluded(&'static str),
 }
@@ -90,6 +91,10 @@ impl Breach {
             Breach::LongDelay(most) => {
                 let most = span(most);
                 say!("if a delay or partition exceeds {most}", "如果消息延迟或网络分区超过 {most}")
+            }
+            Breach::LongDowntime(most) => {
+                let most = span(most);
+                say!("if a node is down for more than {most}", "如果节点宕机超过 {most}")
             }
             Breach::Excluded(DUPLICATES) => Text::new("if a message is duplicated", "如果消息被重复投递"),
             Breach::Excluded(key) => {
@@ -191,7 +196,7 @@ fn listed(nodes: &[NodeId], topology: &Topology) -> Option<Text> {
 }
 
 fn conditions(assumptions: &Assumptions, topology: &Topology) -> Vec<Text> {
-    let Assumptions { stops, clients, reliable, pause_max, delay_max, clocks, .. } = assumptions;
+    let Assumptions { stops, clients, reliable, pause_max, delay_max, downtime_max, clocks, .. } = assumptions;
     let recovery = if *stops == 0 {
         Text::new("crashed nodes restart and partitions heal", "宕机的节点会重启，网络分区会恢复")
     } else {
@@ -211,6 +216,9 @@ fn conditions(assumptions: &Assumptions, topology: &Topology) -> Vec<Text> {
     }
     if let Some(most) = delay_max.map(span) {
         all.push(say!("delays and partitions last at most {most}", "消息延迟和网络分区不超过 {most}"));
+    }
+    if let Some(most) = downtime_max.map(span) {
+        all.push(say!("a restart takes at most {most}", "宕机到重启不超过 {most}"));
     }
     match clocks {
         Clocks::Unreliable => {}

@@ -2,6 +2,7 @@
 //! rounded.
 
 use crate::cycles::{self, CycleDetector};
+use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;
 use crate::watch::{Record, Tape, Watch};
 use faultline_check::{Property, PropertyKind, Verdict};
@@ -88,6 +89,7 @@ pub(crate) struct Trial {
     is_allowed: Box<Filter>,
     /// If set, a liveness violation counts only once the added faults have ended, but for this many crashes.
     stops: Option<u8>,
+    downtime: Option<DowntimeLimit>,
 }
 
 /// Whether shrinking may use a list of faults.
@@ -104,6 +106,7 @@ impl Trial {
             never: false,
             is_allowed: Box::new(|_| true),
             stops: None,
+            downtime: None,
         }
     }
 
@@ -120,6 +123,11 @@ impl Trial {
     /// Checks liveness only in runs whose added faults end, except that this many nodes may stay down.
     pub fn after_recovery(self, stops: u8) -> Trial {
         Trial { stops: Some(stops), ..self }
+    }
+
+    /// Counts a violation only if no added crash has exceeded this limit before it.
+    pub fn restarting_within(self, downtime: Option<DowntimeLimit>) -> Trial {
+        Trial { downtime, ..self }
     }
 
     pub fn topology(&self) -> &Topology {
@@ -145,11 +153,12 @@ impl Trial {
         let mut broken = Vec::new();
         let may_cycle = property.kind == PropertyKind::Eventually;
         let mut cycles = CycleDetector::default();
+        let kept_until = |trace: &Trace| self.downtime?.kept_until(trace, &faults, self.scenario.faults.len());
         let since = loop {
             let mut tape = Tape { record: &mut record, watch: &mut watch, broken: &mut broken };
             let ending = driver.advance(&mut tape);
             if !broken.is_empty() {
-                return true;
+                return kept_until(record.trace()).is_none_or(|last| driver.now() <= last);
             }
 
             match ending {
@@ -173,7 +182,8 @@ impl Trial {
             }
         };
 
-        let has_recovered = self.stops.is_none_or(|stops| unended(&driver, added, stops).is_none());
+        let has_recovered = self.stops.is_none_or(|stops| unended(&driver, added, stops).is_none())
+            && kept_until(record.trace()).is_none();
         has_recovered && watch.limits().next().is_none() && !watch.pending_since(since).is_empty()
     }
 
@@ -201,7 +211,7 @@ impl Trial {
         let until = Span::micros((self.scenario.until + by).as_micros().min(TIME_MAX_MICROS));
         let scenario = Scenario { until, ..self.scenario.clone() };
         let topology = self.topology.clone();
-        Trial { scenario, topology, is_allowed: Box::new(|_| true), ..*self }
+        Trial { scenario, topology, is_allowed: Box::new(|_| true), downtime: None, ..*self }
     }
 
     /// The counterexample with faults that are known to violate the property.

@@ -25,6 +25,7 @@ mod counterexample;
 mod cycles;
 pub mod default_search;
 mod deprecated;
+mod downtime;
 pub mod fault_injection;
 mod fault_space;
 pub mod follow_up;

@@ -195,7 +195,15 @@ impl Row {
 impl Verdicts {
     /// These rows of a scenario's properties. The others are listed as left out.
     pub(crate) fn of(scenario: &Scenario, rows: Vec<Row>) -> Verdicts {
-        Verdicts::warned(scenario, rows, warnings(scenario, false))
+        Verdicts::searched(scenario, rows, warnings(scenario, false))
+    }
+
+    /// The same with the source's warnings, after a search that may not have run all of the program.
+    pub(crate) fn searched(scenario: &Scenario, rows: Vec<Row>, mut warnings: Vec<Warning>) -> Verdicts {
+        if rows.iter().all(|row| row.verdict != Verdict::Violated) {
+            warnings.extend(faultline_scenario::program::erased_evidence(scenario));
+        }
+        Verdicts::warned(scenario, rows, warnings)
     }
 
     pub(crate) fn warned(scenario: &Scenario, mut rows: Vec<Row>, warnings: Vec<Warning>) -> Verdicts {

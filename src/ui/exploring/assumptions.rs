@@ -45,6 +45,7 @@ pub fn AssumptionsForm(AppProps { app }: &AppProps) -> Html {
             { select(app, "assume-clocks", Text::new("Clocks", "时钟"), clocks.into()) }
             { limit(app, &draft, "assume-max-pause", Text::new("Longest pause", "停顿时长上限"), now.pause_max, Assumed::PauseMax) }
             { limit(app, &draft, "assume-max-delay", Text::new("Longest delay or partition", "延迟或分区时长上限"), now.delay_max, Assumed::DelayMax) }
+            { limit(app, &draft, "assume-max-downtime", Text::new("Longest downtime", "宕机时长上限"), now.downtime_max, Assumed::DowntimeMax) }
             { checkboxes(app, Text::new("Nodes that never crash or pause", "不会宕机或停顿的节点"), nodes.collect(), Assumed::Reliable) }
             { checkboxes(app, Text::new("Also inject", "额外注入的故障"), excluded.collect(), Assumed::Also) }
             if !faults.is_empty() {

@@ -5,6 +5,7 @@ use super::{Memory, TurnReport};
 use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::pack::{Destination, Packed, Packer};
+use crate::runtime::value::Value;
 
 /// A node in the middle of an event: it has sent a message, and has yet to change a durable field.
 #[derive(Clone, Debug)]
@@ -28,14 +29,20 @@ impl Turn<'_> {
         }
 
         let disk = spec.pack_durable(heap, &self.fields)?;
-        let mut packer = Packer::new(heap, Destination::Memory);
-        packer.values(&self.fields)?;
-        let fields_end = (packer.bytes.len(), packer.times.len());
-        let memory = Memory { has_aliases: packer.has_aliases, packed: packer.finish(), fields_end };
-
+        let memory = Memory::of_fields(heap, &self.fields)?;
         self.report.stages.pop_if(|last| last.disk == disk);
         self.report.stages.push(Stage { sent, disk, memory });
         Ok(())
+    }
+}
+
+impl Memory {
+    /// That of a node without tasks.
+    pub(crate) fn of_fields(heap: &Heap, fields: &[Value]) -> Outcome<Memory> {
+        let mut packer = Packer::new(heap, Destination::Memory);
+        packer.values(fields)?;
+        let fields_end = (packer.bytes.len(), packer.times.len());
+        Ok(Memory { has_aliases: packer.has_aliases, packed: packer.finish(), fields_end })
     }
 }
 

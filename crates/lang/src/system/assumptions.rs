@@ -7,8 +7,18 @@ use crate::runtime::exception::Outcome;
 use crate::runtime::heap::Heap;
 use crate::runtime::value::Value;
 
-const OPTIONS: [&str; 9] =
-    ["faults", "actions", "stops", "reliable", "max_pause", "max_delay", "clocks", "ordered", "duplicates"];
+const OPTIONS: [&str; 10] = [
+    "faults",
+    "actions",
+    "stops",
+    "reliable",
+    "max_pause",
+    "max_delay",
+    "max_downtime",
+    "clocks",
+    "ordered",
+    "duplicates",
+];
 
 /// The arguments of `assume`. Durations are in microseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +29,7 @@ pub struct Assumed {
     pub reliable: Vec<u8>,
     pub pause_max: Option<u64>,
     pub delay_max: Option<u64>,
+    pub downtime_max: Option<u64>,
     pub has_synchronized_clocks: bool,
     /// The nodes that keep one connection to each node that they call, and the components to which every client does.
     pub ordered: Vec<u8>,
@@ -28,7 +39,7 @@ pub struct Assumed {
 
 impl Assumed {
     pub(super) fn read(module: &Module, heap: &mut Heap, mut arguments: Arguments) -> Outcome<Assumed> {
-        let [faults, actions, stops, reliable, pause_max, delay_max, clocks, ordered, duplicates] =
+        let [faults, actions, stops, reliable, pause_max, delay_max, downtime_max, clocks, ordered, duplicates] =
             OPTIONS.map(|name| arguments.take(module, name));
         let options = OPTIONS.join(", ");
         if let Some((keyword, _)) = arguments.keywords.first() {
@@ -69,6 +80,7 @@ impl Assumed {
             },
             pause_max: given(pause_max).map(|value| heap.delay(value)).transpose()?,
             delay_max: given(delay_max).map(|value| heap.delay(value)).transpose()?,
+            downtime_max: given(downtime_max).map(|value| heap.delay(value)).transpose()?,
             has_synchronized_clocks: given(clocks).map_or(Ok(false), |value| is_synchronized(heap, value))?,
         })
     }

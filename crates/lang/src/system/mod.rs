@@ -154,7 +154,7 @@ impl System {
         };
         let reached = (0..=module.source.lines().count() as u16).map(|line| lines.contains(&line).into()).collect();
         let globals = globals.into_owned();
-        let probes = Probes::of(&module);
+        let probes = Probes::of(&module, &nodes);
         let observed_nodes = module.properties.iter().map(|it| module.nodes_read_by(it, &nodes)).collect();
         Ok(System {
             module,

@@ -8,6 +8,7 @@ pub use crate::deprecated::program::*;
 pub use input_error::InputError;
 
 use crate::Scenario;
+use crate::assumed::in_force;
 use crate::catalogue::Catalogue;
 use crate::link::is_reserved;
 use crate::notation::Notation;
@@ -57,9 +58,26 @@ pub fn warnings(scenario: &Scenario, is_searched: bool) -> Vec<Warning> {
     // What the source shows is usually the cause of what the runs show.
     if is_searched && warnings.is_empty() {
         warnings = source.observed_warnings(&scenario.values);
+        warnings.extend(erased_evidence(scenario));
     }
     faultline_sim::sorted::sort_by_key(&mut warnings, |warning| warning.line);
     warnings
+}
+
+/// The warnings about the liveness properties that a crash has satisfied by erasing their evidence. They rest on the runs of a
+/// finished search, which may also have crashed nodes that the assumptions spare.
+pub fn erased_evidence(scenario: &Scenario) -> Vec<Warning> {
+    if scenario.own_source().is_none() {
+        return Vec::new();
+    }
+
+    let topology = scenario.protocol.topology(&scenario.values);
+    let assumptions = in_force(scenario, &topology);
+    let can_crash = |node| {
+        let is_own = |fault: &Fault| matches!(fault, Fault::Crash { node: own, .. } | Fault::PowerLoss { node: own, .. } if *own == node);
+        (assumptions.faults > 0 && !assumptions.reliable.contains(&node)) || scenario.faults.iter().any(is_own)
+    };
+    faultline_program::erased_evidence(&topology, &can_crash)
 }
 
 /// The program in a link's query.

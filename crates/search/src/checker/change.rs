@@ -62,6 +62,10 @@ impl<'a> StateChange<'a> {
             Move::Lose(message) => self.lose_doomed(message),
             Move::Inject(injection) => self.inject(injection)?,
             Move::Recover(hold) => self.recover(hold)?,
+            Move::Stop(node) => {
+                self.state.stopped |= 1 << node.0;
+                self.remove(Key::End(Hold::Down(node)));
+            }
         }
 
         self.state.is_recovering = matches!(step, Move::Recover(_)) && !self.state.holds.is_empty();
@@ -370,7 +374,7 @@ impl<'a> StateChange<'a> {
     /// With `kept`, it is a power loss that only so many unsynced writes survive.
     fn crash(&mut self, node: NodeId, kept: Option<u8>) -> Option<()> {
         self.release(Hold::Paused(node));
-        self.hold(Hold::Down(node), None);
+        self.hold(Hold::Down(node), self.model.space.faults.assumptions.downtime_max);
         self.state.starting &= !(1 << node.0);
         let is_lost = |deadline: Deadline| deadline.node() == Some(node) && !matches!(deadline, Deadline::Ttl(..));
         self.state.timing.remove_deadlines(is_lost, &mut self.model.zones);

@@ -5,6 +5,7 @@ use super::state::hash_of;
 use super::tables::{LocalId, Tables};
 use crate::watch::Watch;
 use faultline_check::IdMap;
+use faultline_program::ProgramNode;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::node::Visibility;
@@ -55,6 +56,10 @@ pub(super) fn members(properties: Properties) -> impl Iterator<Item = usize> {
     (0..(Properties::BITS - properties.leading_zeros()) as usize).filter(move |index| properties >> index & 1 == 1)
 }
 
+fn fields_hash(visibility: Visibility) -> u64 {
+    if let Visibility::Fields(hash) = visibility { hash } else { 0 }
+}
+
 fn set_of(indices: Vec<usize>) -> Properties {
     indices.into_iter().fold(0, |set, index| set | 1 << index)
 }
@@ -98,14 +103,19 @@ impl Observer {
         }
 
         let mut violated = 0;
+        let mut before = scene.tables.local(scene.locals[scene.node.index()]).visibility;
         for step in steps {
             let fields = scene.locals.iter().enumerate().map(|(node, local)| {
                 let visibility =
                     if node == scene.node.index() { step.1 } else { scene.tables.local(*local).visibility };
-                if let Visibility::Fields(hash) = visibility { hash } else { 0 }
+                fields_hash(visibility)
             });
-            // The key has all that a program's monitors read: the observed fields of every node, and their own state.
-            let key = hash_of(fields.chain([monitors.identity]));
+            // The key has all that a program's monitors read: the observed fields of every node, their own state, and what
+            // a step has replaced while a liveness property is pending.
+            let is_down = ProgramNode::of(&*step.0.node).is_some_and(|node| node.process.memory().is_none());
+            let replaced = fields_hash(std::mem::replace(&mut before, step.1));
+            let change = [if monitors.pending == 0 { 0 } else { replaced }, u64::from(is_down) << scene.node.0];
+            let key = hash_of(fields.chain(change).chain([monitors.identity]));
             *monitors = self.memo.get(&key).cloned().unwrap_or_else(|| {
                 let evaluated = self.evaluate(monitors, scene, std::slice::from_ref(step));
                 self.memo.insert(key, evaluated.clone());

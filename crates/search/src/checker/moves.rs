@@ -23,6 +23,8 @@ pub(super) enum Move {
     Lose(InFlight),
     Inject(Injection),
     Recover(Hold),
+    /// A node that is down will never restart, so the limit on downtime does not apply to it.
+    Stop(NodeId),
 }
 
 /// A step of the design.

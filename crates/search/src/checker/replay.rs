@@ -12,6 +12,7 @@ use super::tables::Output;
 use super::timing::Key;
 use super::ttl;
 use crate::counterexample::{Found, Trial};
+use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;
 use faultline_check::Property;
 use faultline_protocol::Assumptions;
@@ -119,7 +120,7 @@ pub(super) fn counterexample(
     let aftermath = scenario.until + Durations::of(scenario).outlasting();
     let attempt = |script: &Script, is_strict: bool| {
         let lateness = is_strict.then_some(space.usual_burst);
-        let (mut faults, end) = steered(scenario, &topology, script, lateness, space.faults.assumptions.delay_max)?;
+        let (mut faults, end) = steered(scenario, &topology, script, lateness, &space.faults.assumptions)?;
         for fault in faults.iter_mut() {
             clamp(fault, &space.faults.assumptions);
         }
@@ -127,7 +128,9 @@ pub(super) fn counterexample(
         let to = Some(Instant::START + scenario.until);
         let parameters = SearchParameters { to, ..SearchParameters::of(Scenario { until, ..scenario.clone() }) };
         let assumptions = space.faults.assumptions.clone();
-        let trial = Trial::new(&parameters, topology.clone()).after_recovery(assumptions.stops);
+        let trial = Trial::new(&parameters, topology.clone())
+            .after_recovery(assumptions.stops)
+            .restarting_within(DowntimeLimit::of(&assumptions));
         let is_inside = move |faults: &[Fault]| faults.iter().all(|fault| breach(&assumptions, fault).is_none());
         trial.content_with_never(ending == Ending::Cycle).allowing(is_inside).minimised(faults, property)
     };
@@ -285,7 +288,7 @@ impl<'a> ScriptWriter<'a> {
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
         match step {
-            Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) => {}
+            Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) | Move::Stop(_) => {}
             Move::Apply(Action::Arrive(_) | Action::Expire(Deadline::Ttl(..)), _) => {}
             Move::Apply(Action::Start(node), _) => cues.push(Cue::Start(node)),
             Move::Wait(_) => {

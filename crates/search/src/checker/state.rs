@@ -7,6 +7,7 @@ use super::network::{Connection, Flight, Network, Order};
 use super::space::{Space, contains};
 use super::tables::LocalId;
 use super::timing::Timing;
+use faultline_protocol::Assumptions;
 use faultline_sim::fingerprint::mix;
 use faultline_sim::network::NodeSet;
 use faultline_sim::rules::{ConnectionState, Delivery, Transit, Transport};
@@ -39,6 +40,8 @@ pub(super) struct State {
     pub now: Instant,
     /// The nodes that are up and have not started.
     pub starting: NodeSet,
+    /// The nodes that [stay down](super::moves::Move::Stop).
+    pub stopped: NodeSet,
     pub drifting: NodeSet,
     /// The Redis nodes in which a property may see expired keys, because a pause has delayed the timer of their sweep.
     pub sweeping_late: NodeSet,
@@ -81,6 +84,7 @@ impl State {
             actions_left,
             synced: 0,
             now: Instant::START,
+            stopped: 0,
             drifting: 0,
             sweeping_late: 0,
             is_recovering: false,
@@ -99,6 +103,7 @@ impl State {
             self.network.hash(&model.tables, self.now),
             self.timing.hash(),
             self.starting,
+            self.stopped,
             self.drifting,
             self.sweeping_late,
             self.monitors.identity,
@@ -131,8 +136,10 @@ impl State {
 
     /// The liveness properties that are pending although every fault has ended, except the crashes that may be permanent.
     pub fn pending(&self, space: &Space) -> Properties {
-        let may_last = self.holds.len() <= space.faults.assumptions.stops.into();
-        if may_last && self.holds.iter().all(|hold| matches!(hold, Hold::Down(_))) { self.monitors.pending } else { 0 }
+        let Assumptions { stops, downtime_max, .. } = space.faults.assumptions;
+        let may_last =
+            |hold: &Hold| matches!(hold, Hold::Down(node) if downtime_max.is_none() || contains(self.stopped, *node));
+        if self.holds.len() <= stops.into() && self.holds.iter().all(may_last) { self.monitors.pending } else { 0 }
     }
 
     /// Whether a datagram is lost unless this fault ends in the present instant.

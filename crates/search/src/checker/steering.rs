@@ -1,6 +1,7 @@
 //! Finds the faults with which a timed run follows a [`Script`].
 
 use super::replay::{Cue, Script};
+use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
 use faultline_sim::driver::{Choice, Driver, Limits, Next};
 use faultline_sim::fault::{FAULTS_MAX, Fault, InjectionPoint};
@@ -29,7 +30,7 @@ pub(super) fn steered(
     topology: &Topology,
     script: &Script,
     lateness: Option<Span>,
-    delay_max: Option<Span>,
+    assumptions: &Assumptions,
 ) -> Option<(Vec<Fault>, Instant)> {
     let mut plan =
         Plan { faults: script.faults.clone(), instants: vec![None; script.cues.len()], actions_left: ACTIONS_MAX };
@@ -48,7 +49,7 @@ pub(super) fn steered(
             plan: &mut plan,
             script,
             lateness,
-            delay_max,
+            assumptions,
             driver,
             log: Log::default(),
             instant: Instant::START,
@@ -84,8 +85,7 @@ struct Attempt<'a> {
     plan: &'a mut Plan,
     script: &'a Script,
     lateness: Option<Span>,
-    /// The longest delay that the assumptions allow.
-    delay_max: Option<Span>,
+    assumptions: &'a Assumptions,
     driver: Driver,
     log: Log,
     /// From which the next fault is timed.
@@ -250,7 +250,7 @@ impl Attempt<'_> {
     fn can_hold(&self, name: MessageName) -> bool {
         let sent = self.log.trace.messages.iter().find(|sent| sent.name == name);
         let waited = sent.map_or(Span::ZERO, |sent| self.driver.now().since(sent.due + self.delay_of(name)));
-        self.delay_max.is_none_or(|longest| waited <= longest)
+        self.assumptions.delay_max.is_none_or(|longest| waited <= longest)
     }
 
     fn hold(&mut self, message: MessageName) -> Result<(), Stop> {
@@ -345,15 +345,18 @@ impl Attempt<'_> {
     }
 
     fn end(&mut self, index: usize, at: Instant) {
+        let struck = self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at);
         let began = match self.plan.faults[index] {
             Fault::Crash { node, .. } | Fault::PowerLoss { node, .. } => {
+                // The checker lets a downtime exceed its limit by the latency around it.
+                let at = struck.zip(self.assumptions.downtime_max).map_or(at, |(crash, most)| at.min(crash + most));
                 return self.plan.faults.push(Fault::Restart { node, place: InjectionPoint::At(at) });
             }
             Fault::Delay { message, .. } | Fault::Duplicate { message, .. } => {
                 let sent = self.log.trace.messages.iter().find(|sent| sent.name == message);
                 sent.map(|sent| sent.due + self.delay_of(message))
             }
-            _ => self.log.began.iter().find(|(other, _)| *other == index).map(|(_, at)| *at),
+            _ => struck,
         };
 
         set_length(&mut self.plan.faults[index], at.since(began.unwrap_or(at)).max(GAP));

@@ -37,7 +37,7 @@ pub(super) struct Transition {
 impl Transition {
     /// Whether it is an ordinary step of the design, as opposed to the start or the end of a fault.
     pub fn is_ordinary(&self) -> bool {
-        !self.moves.iter().any(|step| matches!(step, Move::Inject(_) | Move::Recover(_)))
+        !self.moves.iter().any(|step| matches!(step, Move::Inject(_) | Move::Recover(_) | Move::Stop(_)))
     }
 
     /// How long it takes in the simulator, in microseconds.
@@ -213,6 +213,16 @@ impl Expansion<'_> {
 
     fn recover(&mut self, hold: Hold, waits: &[Move]) {
         let state = self.state;
+        if let Hold::Down(node) = hold {
+            if contains(state.stopped, node) {
+                return;
+            }
+            let assumptions = &self.model.space.faults.assumptions;
+            if assumptions.downtime_max.is_some() && state.stopped.count_ones() < assumptions.stops.into() {
+                self.add(joined(&[], &[Move::Stop(node)]));
+            }
+        }
+
         for wait in waits {
             self.add(joined(&[*wait], &[Move::Recover(hold)]));
         }

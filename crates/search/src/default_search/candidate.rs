@@ -114,6 +114,18 @@ impl Candidate {
         })
     }
 
+    /// How long its last fault keeps a node down, if that is a crash with a restart.
+    pub fn downtime(&self) -> Option<Span> {
+        match self.faults[..] {
+            [
+                ..,
+                Fault::Crash { .. } | Fault::PowerLoss { .. },
+                Fault::Restart { place: InjectionPoint::At(at), .. },
+            ] => Some(at.max(self.begins).since(self.begins)),
+            _ => None,
+        }
+    }
+
     /// When the last message that its faults hold up can arrive. A slow link delays even what is sent just before it heals.
     pub fn last_effect(&self) -> Instant {
         let arrivals = self.faults.iter().filter_map(|fault| match fault {

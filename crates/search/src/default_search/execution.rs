@@ -1,11 +1,12 @@
 //! One run of the search, with its monitors.
 
 use super::lasso::History;
-use super::request::{Options, Request};
+use super::request::{Options, Outage, OutageKind, Request};
 use super::sites::class_of;
 use crate::budget::Budget;
 use crate::counterexample::{Found, unended};
 use crate::cycles::{self, CycleDetector};
+use crate::downtime::DowntimeLimit;
 use crate::fault_space::FaultSpace;
 use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
@@ -21,7 +22,7 @@ use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::fingerprint::mix;
 use faultline_sim::node::{Node, Visibility};
 use faultline_sim::recorder::Recorder;
-use faultline_sim::time::Instant;
+use faultline_sim::time::{Instant, Span};
 use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, NodeId, Step, StepKind, Trace};
 use faultline_text::{Text, grouped, say};
@@ -44,8 +45,10 @@ pub(super) struct Execution {
     pub has_cycle: bool,
     /// Whether it can return to an earlier state, which would make a pending property a violation.
     pub may_cycle: bool,
-    /// The added fault from which it has not recovered.
+    /// The added fault from which it has not recovered, or not in time.
     pub unended: Option<Breach>,
+    /// The limit on downtime, if it is exceeded after this instant.
+    overdue: Option<(Span, Instant)>,
     /// Those that a program has evaluated.
     pub durations: Durations,
     pub reads_clock: bool,
@@ -91,6 +94,10 @@ impl Setup {
         if let Some(chosen) = chosen {
             space = space.restricted_to(&chosen);
         }
+        if let Some(Outage { kind: OutageKind::Downtime, longest }) = request.only {
+            space.assumptions.downtime_max = Some(longest);
+            space.assumptions.stops = 0;
+        }
 
         let protocol = scenario.protocol;
         Setup {
@@ -130,13 +137,13 @@ impl Setup {
 
     /// Why the assumptions exclude a counterexample. One of a safety property could always go on with a recovery.
     pub fn breach_of(&self, found: &Found) -> Option<Breach> {
-        let unended = || {
-            self.execute(&found.added, Instant::START + found.scenario.until, &vec![false; self.properties.len()])
-                .unended
-        };
+        let run =
+            || self.execute(&found.added, Instant::START + found.scenario.until, &vec![false; self.properties.len()]);
+        let unended = || run().unended;
         let breach = self.space.breach(&found.added);
         if found.property.kind != PropertyKind::Eventually {
-            return breach;
+            let long_downtime = self.space.assumptions.downtime_max.and_then(|_| run().long_downtime(found.instant));
+            return breach.filter(|it| !matches!(it, Breach::TooManyFaults(_))).or(long_downtime).or(breach);
         }
 
         // A partition that never heals stops all progress, whichever excluded fault comes before it.
@@ -209,6 +216,9 @@ impl Setup {
             }
         };
 
+        let overdue = DowntimeLimit::of(&self.space.assumptions).and_then(|limit| {
+            Some((limit.longest, limit.kept_until(record.trace(), &faults, self.scenario.faults.len())?))
+        });
         Execution {
             record,
             ending,
@@ -219,7 +229,9 @@ impl Setup {
             limit: ending.is_limit().then(|| limit(&driver)),
             has_cycle: cycle.is_some(),
             may_cycle: ending != Ending::Quiescent && cycles::can_repeat(&driver),
-            unended: unended(&driver, added, self.space.assumptions.stops),
+            unended: unended(&driver, added, self.space.assumptions.stops)
+                .or(overdue.map(|(longest, _)| Breach::LongDowntime(longest))),
+            overdue,
             durations,
             reads_clock,
             data: observed_data(driver.nodes()),
@@ -250,6 +262,11 @@ fn limit(driver: &Driver) -> Text {
 impl Execution {
     pub fn trace(&self) -> &Trace {
         self.record.trace()
+    }
+
+    /// Whether a node has been down for longer than assumed by this instant.
+    pub fn long_downtime(&self, by: Instant) -> Option<Breach> {
+        self.overdue.filter(|(_, last)| by > *last).map(|(longest, _)| Breach::LongDowntime(longest))
     }
 
     pub fn steps(&self) -> u64 {

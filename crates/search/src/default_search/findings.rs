@@ -5,6 +5,7 @@ use super::planner::Scope;
 use super::request::Outage;
 use super::simplification::simplified;
 use crate::counterexample::{Found, NUDGES, Trial};
+use crate::downtime::DowntimeLimit;
 use crate::fault_injection::SearchParameters;
 use crate::threshold::shortened;
 use faultline_check::{Property, PropertyKind};
@@ -107,7 +108,7 @@ impl Findings {
         let excluded = setup.space.breach(added);
         self.confirm_violations(setup, scope, added, run, excluded);
 
-        if excluded.is_none() {
+        if excluded.is_none() && run.long_downtime(run.trace().end()).is_none() {
             run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
             run.limits.iter().for_each(|(index, limit)| self.0[*index].limit = Some(limit.clone()));
         }
@@ -140,7 +141,10 @@ impl Findings {
         excluded: Option<Breach>,
     ) {
         for (index, at) in &run.violated {
-            self.confirm(setup, scope, added, *index, *at, excluded);
+            let long_downtime = run.long_downtime(*at);
+            if long_downtime.is_none() || self.0[*index].beyond.is_none() {
+                self.confirm(setup, scope, added, *index, *at, excluded.or(long_downtime));
+            }
         }
     }
 
@@ -280,5 +284,10 @@ pub(super) fn trial(setup: &Setup, scope: Scope, at: Instant, is_inside: bool) -
     };
 
     let trial = Trial::new(&parameters, setup.topology.clone()).allowing(is_allowed);
-    if is_inside { trial.after_recovery(setup.space.assumptions.stops) } else { trial }
+    let assumptions = &setup.space.assumptions;
+    if is_inside {
+        trial.after_recovery(assumptions.stops).restarting_within(DowntimeLimit::of(assumptions))
+    } else {
+        trial
+    }
 }

@@ -125,7 +125,10 @@ impl Planner {
             return;
         }
 
-        let Some(breach) = setup.space.breach(&candidate.faults) else {
+        let downtime_max = setup.space.assumptions.downtime_max;
+        let long_downtime =
+            downtime_max.filter(|longest| candidate.downtime() > Some(*longest)).map(Breach::LongDowntime);
+        let Some(breach) = setup.space.breach(&candidate.faults).or(long_downtime) else {
             let section = section_of(setup, &candidate);
             if self.is_needed(setup, section, &candidate) {
                 self.frontier(section).push(candidate);
@@ -380,7 +383,12 @@ fn endings(
     let mut steps = execution.trace().steps.iter();
     let breaks = steps.find(|step| step.at > candidate.begins && matches!(step.kind, StepKind::Disconnected(_)));
     let breaks = breaks.map(|step| step.at).filter(|_| can_finish(setup) && !candidate.is_pair);
-    candidate.endings(sites, breaks, thresholds)
+    let mut endings = candidate.endings(sites, breaks, thresholds);
+
+    // The longest downtime that the assumptions allow takes the place of the longer ones.
+    let longest = setup.space.assumptions.downtime_max.and_then(|longest| candidate.ended(candidate.begins + longest));
+    endings.extend(longest.filter(|it| it.downtime().is_some()));
+    endings
 }
 
 fn affected_sites(setup: &Setup, candidate: &Candidate, execution: &Execution) -> Vec<Site> {

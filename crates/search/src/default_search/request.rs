@@ -53,6 +53,8 @@ pub enum OutageKind {
     Pause,
     Delay,
     Partition,
+    /// A crash with its restart.
+    Downtime,
     /// Every kind of fault is injected, and none lasts longer.
     Any,
 }
@@ -82,6 +84,7 @@ impl OutageKind {
             OutageKind::Pause => Some(FaultKind::Pause),
             OutageKind::Delay => Some(FaultKind::Delay),
             OutageKind::Partition => Some(FaultKind::Partition),
+            OutageKind::Downtime => Some(FaultKind::Crash),
             OutageKind::Any => None,
         }
     }

@@ -629,7 +629,8 @@ fn walks_max(setup: &Setup, request: &Request, base: &Execution) -> u64 {
     let Scenario { protocol, values, .. } = &setup.scenario;
     let is_untimed = |property: &&Property| protocol.holds_without_timing(values, property);
     let assumptions = &setup.space.assumptions;
-    let is_asynchronous = assumptions.pause_max.is_none() && assumptions.delay_max.is_none() && !setup.reads_clock;
+    let is_asynchronous =
+        [assumptions.pause_max, assumptions.delay_max, assumptions.downtime_max] == [None; 3] && !setup.reads_clock;
     // A walk loses and duplicates single requests and responses, which a connection does not.
     let uses_datagrams =
         base.trace().messages.iter().all(|message| !message.connected) && !assumptions.excluded.contains(&DUPLICATES);

@@ -43,7 +43,7 @@ impl Progress {
         };
 
         let rows = parameters.properties.iter().enumerate().map(row).collect();
-        let mut verdicts = Verdicts::warned(scenario, rows, warnings());
+        let mut verdicts = Verdicts::searched(scenario, rows, warnings());
         verdicts.left_out.push(parameters.budget.left_out());
         let until = span(scenario.until);
         verdicts.left_out.extend((self.cut > 0).then(|| say!("anything after {until}", "{until} 之后的行为")));

@@ -34,7 +34,8 @@ impl Dimension {
     /// Everything that can be varied in a scenario.
     pub fn all(scenario: &Scenario) -> impl Iterator<Item = Dimension> + Clone + use<> {
         let outages =
-            [OutageKind::Any, OutageKind::Pause, OutageKind::Delay, OutageKind::Partition].map(Dimension::Outage);
+            [OutageKind::Any, OutageKind::Pause, OutageKind::Delay, OutageKind::Partition, OutageKind::Downtime]
+                .map(Dimension::Outage);
         scenario.protocol.parameters().iter().map(Dimension::Parameter).chain(outages)
     }
 
@@ -45,6 +46,7 @@ impl Dimension {
             Dimension::Outage(OutageKind::Pause) => "pause",
             Dimension::Outage(OutageKind::Delay) => "delay",
             Dimension::Outage(OutageKind::Partition) => "partition",
+            Dimension::Outage(OutageKind::Downtime) => "downtime",
         }
     }
 
@@ -57,6 +59,7 @@ impl Dimension {
             Dimension::Outage(OutageKind::Pause) => Text::new("Longest pause", "最长停顿"),
             Dimension::Outage(OutageKind::Delay) => Text::new("Longest message delay", "最长消息延迟"),
             Dimension::Outage(OutageKind::Partition) => Text::new("Longest partition", "最长网络分区"),
+            Dimension::Outage(OutageKind::Downtime) => Text::new("Longest downtime", "最长宕机时间"),
         }
     }
 

@@ -21,6 +21,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::parsing::{InputSlice, Read};
+use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 use serde::{Deserialize, Serialize};
 
@@ -154,6 +155,9 @@ fn at_point(base: &Scenario, property: &Property, points: impl Iterator<Item = P
                 let is_replaced =
                     |own: Outage| own.kind == outage.kind || (outage.kind == OutageKind::Any && own.ends());
                 scenario.faults.retain(|fault| !Outage::of(fault).is_some_and(is_replaced));
+                if outage.kind == OutageKind::Downtime {
+                    scenario.faults.retain(|fault| !matches!(fault, Fault::Crash { .. } | Fault::Restart { .. }));
+                }
                 only = Some(outage);
             }
         }

@@ -100,7 +100,9 @@ impl<'a> Draw<'a> {
     fn crash(&mut self, kind: FaultKind) -> Option<Drawn> {
         let (node, place, begins) = self.node_point()?;
         // A quick restart meets the messages and timeouts from before the crash.
-        let downtime = if self.random.one_in(3) { self.brief() } else { self.duration(begins, None) };
+        let limit = self.setup.space.assumptions.downtime_max;
+        let downtime = if self.random.one_in(3) { self.brief() } else { self.duration(begins, limit) };
+        let downtime = limit.map_or(downtime, |limit| downtime.min(limit));
 
         let fault = match kind {
             FaultKind::PowerLoss => {
