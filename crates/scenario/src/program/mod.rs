@@ -20,6 +20,7 @@ pub use faultline_program::specification::Specification;
 pub use faultline_program::{Error, ID, Location, NO_ERRORS};
 use faultline_protocol::Protocol;
 pub use faultline_protocol::Warning;
+use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 
 /// The path of every program's link. Without `code`, it opens the first example.
