@@ -17,6 +17,8 @@ use crate::table::{Encoding, Table};
 use crate::transactions;
 use faultline_check::IdMap;
 use faultline_lang::{Call, Component, Event, Memory, Packed, Process, Snapshot, Stage, Symbol, Timer, TurnReport};
+use faultline_program::choices::Uncovered;
+use faultline_sim::choice::OUTCOMES_MAX;
 use smallvec::SmallVec;
 
 pub type LocalId = u32;
@@ -26,9 +28,8 @@ pub type LocalId = u32;
 const HANDLER_WORK: u64 = 12;
 const BYTES_PER_WORK: usize = 12;
 pub const STEPS_PER_WORK: u32 = 20;
-/// The most guesses of one event, and the most ways in which they can turn out.
+/// The most guesses of one event.
 const GUESSES_MAX: u8 = 24;
-const OUTCOMES_MAX: usize = 256;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
@@ -358,6 +359,8 @@ impl Locals {
             Some(Obstacle::Reduction(reduction))
         } else if let Some(clock) = clocks::dependence(design, self.states[id].node, message, process, report) {
             Some(clock)
+        } else if let Some(choice) = Uncovered::of(&design.system, &report.choices) {
+            Some(Obstacle::Choice(choice))
         } else if report.guesses.count > GUESSES_MAX {
             Some(Obstacle::Size)
         } else if process.error().is_some() && process.is_at_limit() {

@@ -5,6 +5,7 @@ use crate::local::{Input, LocalId, Locals};
 use crate::message::MessageId;
 use crate::site::DATAGRAMS_MAX;
 use faultline_lang::{Body, Component, Error, Location, Packed, Symbol};
+use faultline_program::choices::Uncovered;
 use faultline_text::{Text, say};
 
 /// A field that takes this many values in one run is reported as growing.
@@ -19,6 +20,7 @@ pub enum Obstacle {
     Clock(u16),
     /// The update on this line stores a timestamp in InnoDB, and changes nothing else.
     SkippedUpdate(u16),
+    Choice(Uncovered),
     /// The states outgrow the budget.
     Size,
     /// This reduction is not sound for the design.
@@ -49,6 +51,7 @@ impl Obstacle {
                 "a repeated update on line {line} changes only a timestamp, and MySQL skips an update that changes nothing. Add a condition that excludes the repeat.",
                 "第 {line} 行的更新重复执行时只会改变时间戳，而 MySQL 会跳过没有改动的更新。请加上条件，排除重复的更新。"
             ),
+            Obstacle::Choice(choice) => choice.explained(),
             Obstacle::Limit(local, input, outcomes) => {
                 locals.run(local, input, outcomes).0.error().map_or(Text::NONE, |error| {
                     let Error { at: Location { line, .. }, message, .. } = error;

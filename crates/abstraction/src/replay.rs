@@ -9,7 +9,8 @@ use crate::message::{Calls, MessageId};
 use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
-use faultline_lang::Timer;
+use faultline_lang::{Timer, TimerKind, TurnReport};
+use faultline_sim::choice::{ChoiceKind, Tally};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
@@ -38,6 +39,8 @@ struct Node {
     timers: Vec<(Timer, Instant)>,
     /// The latest message that it has sent, while it is stopped in the middle of an event.
     stopped_after: Option<usize>,
+    /// Its background tasks that have yet to start, each with when it was created and the index of its fault.
+    late_tasks: Vec<(Timer, Instant, usize)>,
 }
 
 struct Schedule<'a> {
@@ -52,6 +55,7 @@ struct Schedule<'a> {
     clock: Option<u16>,
     /// Those of the next event's guesses.
     outcomes: u32,
+    tally: Tally,
 }
 
 pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspect {
@@ -63,6 +67,7 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
         crashed: Instant::START,
         timers: Vec::new(),
         stopped_after: None,
+        late_tasks: Vec::new(),
     };
     let nodes = all.clone().map(node).collect();
 
@@ -75,6 +80,7 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
         ttl: None,
         clock: None,
         outcomes: 0,
+        tally: Tally::default(),
     };
     let mut line = 1;
     for step in without_unused_answers(steps) {
@@ -88,6 +94,7 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
     for node in all {
         schedule.hold_stage(node, end);
         schedule.hold_timers(node, end);
+        schedule.start_tasks(node, None, end + GAP);
     }
     schedule.hold_messages(end);
     Suspect { properties, faults: schedule.faults, end, wait: schedule.wait, clock: schedule.clock, line }
@@ -141,8 +148,40 @@ impl Schedule<'_> {
             }
         };
 
+        match input {
+            Input::Fire(timer) => self.start_tasks(node, Some(timer), at),
+            Input::Crash => self.start_tasks(node, None, at + GAP),
+            _ => {}
+        }
         self.hold_timers(node, at);
         self.act(node, input, at);
+    }
+
+    /// Writes the options that a handler has taken.
+    fn choose(&mut self, node: u8, report: &TurnReport, at: Instant) {
+        let mut starts = report.timers.iter().map(|(timer, _)| *timer).filter(|it| it.kind == TimerKind::Start);
+        for point in &report.choices {
+            let pick = self.tally.count(NodeId(node), point);
+            if point.taken == 0 {
+                continue;
+            }
+            if point.kind == ChoiceKind::TaskStart {
+                let late = starts.next().map(|timer| (timer, at, self.faults.len()));
+                self.nodes[usize::from(node)].late_tasks.extend(late);
+            }
+            self.faults.push(Fault::Choose { node: NodeId(node), pick });
+        }
+    }
+
+    /// Lets the late task with this timer start, or else all of them.
+    fn start_tasks(&mut self, node: u8, timer: Option<Timer>, at: Instant) {
+        self.nodes[usize::from(node)].late_tasks.retain(|(own, created, fault)| {
+            let starts = timer.is_none_or(|timer| timer == *own);
+            if starts && let Fault::Choose { pick, .. } = &mut self.faults[*fault] {
+                pick.option = at.since(*created).max(GAP).as_micros();
+            }
+            !starts
+        });
     }
 
     fn inject(&mut self, at: Instant, fault: impl Fn(InjectionPoint) -> Fault) -> Instant {
@@ -265,17 +304,18 @@ impl Schedule<'_> {
     }
 
     fn act(&mut self, id: u8, input: Input, at: Instant) {
-        let node = &mut self.nodes[usize::from(id)];
         let outcomes = std::mem::take(&mut self.outcomes);
+        let (_, report) = self.locals.run(self.nodes[usize::from(id)].local, input, outcomes);
+        self.choose(id, &report, at);
+
+        let node = &mut self.nodes[usize::from(id)];
         let reaction = self.locals.react_guessing(node.local, input, outcomes);
         let after = &self.locals.states[reaction.local];
-
-        let (_, report) = self.locals.run(node.local, input, outcomes);
         if report.guesses.compares_time {
             let line = Some(report.guessed_line).filter(|line| *line > 0);
             self.clock = line.or(line_of(self.locals, (node.local, input))).or(self.clock);
         }
-        for (timer, micros) in report.timers {
+        for (timer, micros) in report.timers.into_iter().filter(|(timer, _)| timer.kind != TimerKind::Start) {
             node.timers.retain(|(other, _)| *other != timer);
             node.timers.extend(micros.map(|micros| (timer, at + Span::micros(micros))));
         }

@@ -10,6 +10,7 @@ use crate::site::{Contents, Effect, SiteId, Sites};
 use crate::subsumption::Covers;
 use crate::table::{Encoding, Table};
 use faultline_lang::{PropertyKind, limits};
+use faultline_program::choices::Uncovered;
 use faultline_program::transport::has_connection;
 use faultline_sim::fingerprint::mix;
 use smallvec::smallvec;
@@ -181,6 +182,7 @@ impl Space {
             if design.system.needs_fresh_ids() {
                 *obstacle = obstacle.or(Some(Obstacle::Reduction(Reduction::Ids)));
             }
+            *obstacle = obstacle.or(Uncovered::of(&design.system, &[]).map(Obstacle::Choice));
             *work += EVALUATION_WORK + u64::from((limits::STEPS - steps_left) / STEPS_PER_WORK);
         }
         violated

@@ -1,5 +1,5 @@
-//! What a proof does not know, and so tries both ways: the order of clock readings, and the locks of transactions that it has
-//! rolled back early.
+//! What a proof does not know, and so tries both ways: the order of clock readings, the locks of transactions that it has
+//! rolled back early, and the options of what is unspecified.
 //!
 //! The caller fixes the outcomes before an event, learns how many the event has used, and repeats it with the others.
 
@@ -27,6 +27,16 @@ impl Guesses {
     pub fn time(cell: &Cell<Guesses>) -> bool {
         cell.set(Guesses { compares_time: true, ..cell.get() });
         Guesses::take(cell)
+    }
+
+    /// Any number below this one.
+    pub fn below(cell: &Cell<Guesses>, mut end: u64) -> u64 {
+        let mut start: u64 = 0;
+        while end - start > 1 {
+            let middle = start.midpoint(end);
+            if Guesses::take(cell) { start = middle } else { end = middle }
+        }
+        start
     }
 
     /// Whether a hidden transaction is in a statement's way.

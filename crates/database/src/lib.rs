@@ -43,6 +43,7 @@ pub mod sql;
 mod statement;
 mod storage;
 mod table;
+mod unspecified;
 mod value;
 
 pub use assignment::Assignment;
@@ -60,4 +61,5 @@ pub use query::{Access, Action, Locking, NewRow, OnConflict, Query, RowOrder, Wa
 pub use schema::{Column, Engine, Isolation, PRIMARY, Schema};
 pub use statement::{Advisory, Begin, Level, Mode, Output, Statement};
 pub use table::{Definition, Index, Initial, Table};
+pub use unspecified::{ID_RANKS, has_id, without_ranks};
 pub use value::{Collation, Datum, Decimal, Opaque, Row, Type};

@@ -126,7 +126,7 @@ impl Query {
     }
 
     pub(crate) fn sort(&self, schema: &Schema, rows: &mut Vec<Row>) -> Result<(), Error> {
-        let positions = self.ordering(schema, &rows.iter().collect::<Vec<_>>())?;
+        let positions = self.chosen_ordering(schema, &rows.iter().collect::<Vec<_>>())?;
         *rows = positions.into_iter().map(|position| rows[position].clone()).collect();
         Ok(())
     }

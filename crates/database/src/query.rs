@@ -5,9 +5,8 @@ use crate::encoding::{Encode, Encoding};
 use crate::error::Error;
 use crate::expression::{Aggregate, Expression, Function, Operator, Scope};
 use crate::guess::Guesses;
-use crate::plan::Plan;
 use crate::projection::{Order, Projection};
-use crate::schema::{Column, Engine, Schema};
+use crate::schema::{Column, Schema};
 use crate::statement::Mode;
 use crate::value::{Datum, Row};
 use faultline_text::say;
@@ -27,6 +26,8 @@ pub struct Query {
     /// Overrides the planner's choice.
     pub access: Option<Access>,
     pub row_order: RowOrder,
+    /// For a program: the order of these keys' rows, where `ORDER BY` leaves it open. See [`unordered_keys`](crate::Database::unordered_keys).
+    pub key_order: Vec<Datum>,
     /// The select list, or `RETURNING`. Without one, a read returns whole rows, and a write a count.
     pub projection: Option<Projection>,
 }
@@ -98,7 +99,7 @@ pub enum OnConflict {
 }
 
 encode_as_number!(Wait);
-encode_fields!(Query { table, action, conditions, order, limit, offset, access, row_order, projection });
+encode_fields!(Query { table, action, conditions, order, limit, offset, access, row_order, key_order, projection });
 encode_as_number!(RowOrder);
 encode_fields!(Locking { mode, wait });
 
@@ -119,6 +120,7 @@ impl Query {
             offset: 0,
             access: None,
             row_order: RowOrder::Index,
+            key_order: Vec::new(),
             projection: None,
         }
     }
@@ -150,13 +152,9 @@ impl Query {
         Ok(true)
     }
 
-    /// Whether PostgreSQL would return its rows in the order of the heap. The model returns them in that of their keys.
-    pub fn is_unordered(&self, schema: &Schema) -> bool {
-        schema.engine == Engine::Postgres
-            && self.action == Action::Select(None)
-            && self.limit.is_none()
-            && self.order.is_empty()
-            && Plan::of(schema, self).is_full_scan()
+    /// Whether it names one row by its key.
+    pub(crate) fn is_lookup(&self) -> bool {
+        self.conditions.iter().any(|it| matches!(it.as_test(), Some((Column::Key, Operator::Equal, _))))
     }
 
     pub fn is_select(&self) -> bool {

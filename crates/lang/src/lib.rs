@@ -1,7 +1,8 @@
 //! A Python subset for writing protocols (`docs/reference/language.md`).
 //!
 //! [`Module::compile`] turns source text into bytecode. [`System::new`] runs the top level, which creates the nodes.
-//! A [`Process`] is one node's state, and handles one event at a time. Nothing here does I/O or knows the simulator.
+//! A [`Process`] is one node's state, and handles one event at a time. Nothing here does I/O, and of the simulator it knows
+//! only the [choices](faultline_sim::choice).
 //!
 //! [`Process::handle`] takes an [`Event`], such as a [`Message`] or a [`Timer`], and returns a [`TurnReport`] of what the
 //! node did. `faultline-program` makes it a node of the simulator. Start reading at `system/mod.rs` and

@@ -29,6 +29,8 @@ pub struct Probes {
     pub has_timed_property: AtomicBool,
     /// See [`System::needs_fresh_ids`](crate::System::needs_fresh_ids).
     pub needs_fresh_ids: AtomicBool,
+    /// See [`System::line_ordering_ids`](crate::System::line_ordering_ids).
+    pub line_ordering_ids: OnceLock<u16>,
 }
 
 #[derive(Debug, Default)]
@@ -58,6 +60,7 @@ impl Probes {
             misplaced_option: OnceLock::new(),
             has_timed_property: AtomicBool::new(false),
             needs_fresh_ids: AtomicBool::new(false),
+            line_ordering_ids: OnceLock::new(),
         }
     }
 }

@@ -351,7 +351,8 @@ impl<'a> Table<'a> {
                 row.push_str(name.unwrap_or(key));
             }
             // These apply to a message and have no event of their own.
-            Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } | Fault::First { .. } => {}
+            Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } => {}
+            Fault::First { .. } | Fault::Choose { .. } => {}
         }
     }
 

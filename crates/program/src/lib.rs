@@ -18,6 +18,7 @@
 
 mod about;
 mod batch;
+pub mod choices;
 mod compiled;
 mod contents;
 pub mod database;

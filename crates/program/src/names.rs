@@ -34,6 +34,7 @@ pub fn timer(kind: TimerKind) -> &'static str {
     match kind {
         TimerKind::Timeout => "timeout",
         TimerKind::Sleep => "sleep",
+        TimerKind::Start => faultline_sim::choice::LATE_START,
     }
 }
 
@@ -107,6 +108,11 @@ impl Kinds {
                 Text::new("The time limit of a wait.", "等待的时限。"),
             ),
             term(timer(TimerKind::Sleep), Text::same("sleep"), Text::new("The end of a sleep(…).", "sleep(…) 结束。")),
+            term(
+                timer(TimerKind::Start),
+                Text::new("task start", "任务启动"),
+                Text::new("A background task starts late.", "后台任务延迟启动。"),
+            ),
         ]);
         terms
     }

@@ -1,5 +1,6 @@
 //! One sentence for each event of a program: what arrived, and what the node did about it.
 
+use crate::choices;
 use crate::database;
 use crate::node::ProgramNode;
 use crate::payload::Item;
@@ -66,6 +67,10 @@ pub fn narrate(context: &EventContext) -> Option<Text> {
             let Item::Timer(timer) = Item::of(&*context.trace.local(index).payload)? else { return None };
             match &before.process.task_of(*timer)?.wait {
                 Wait::Sleep => say!("wakes up", "结束休眠"),
+                Wait::Start => {
+                    let method = system.module.name(before.process.task_of(*timer)?.method);
+                    say!("starts the background task {method}()", "启动后台任务 {method}()")
+                }
                 Wait::Condition if system.component(node.me) == Some(faultline_lang::Component::Redis) => {
                     say!("checks for expired keys", "检查过期的键")
                 }
@@ -105,6 +110,9 @@ fn consequences(context: &EventContext, before: &ProgramNode, node: &ProgramNode
     if let Some(Uncaught { method, exception, .. }) = report.and_then(|report| report.uncaught.as_ref()) {
         let method = system.module.name(*method);
         all.push(say!("ends {method}() with {exception}", "{method}() 因 {exception} 而结束"));
+    }
+    for point in report.iter().flat_map(|report| &report.choices).filter(|point| point.taken != 0) {
+        all.push(choices::taken(point.kind, point.taken));
     }
     if report.is_some() && node.process.database().is_some() {
         all.extend(database::narration::locking(node, &|client| name_of(context, NodeId(client))));

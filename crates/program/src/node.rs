@@ -17,6 +17,7 @@ use faultline_lang::{
     Task, TurnReport, Wait,
 };
 use faultline_sim::calls::CallId;
+use faultline_sim::choice::{ChoicePoint, Pick};
 use faultline_sim::clock::LocalTime;
 use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::{Node, TimeUse, Visibility};
@@ -87,6 +88,8 @@ pub struct ProgramNode {
     waiting: VecDeque<Batch>,
     /// The limit of the interpreter that has stopped it.
     limit: Option<Arc<Text>>,
+    /// Those for its next handler, until that has run.
+    picks: Option<Vec<Pick>>,
     /// The rest describes the latest event, and is no part of the node's identity.
     pub has_changed: bool,
     /// What observers saw before that change.
@@ -113,6 +116,7 @@ impl ProgramNode {
             syncing: Vec::new(),
             waiting: VecDeque::new(),
             limit: None,
+            picks: None,
             has_changed: true,
             before: None,
             report: None,
@@ -201,7 +205,11 @@ impl ProgramNode {
     }
 
     fn handle(&mut self, now: Now, event: Event, effects: &mut Vec<Effect>) {
-        let report = self.process.handle_memoised(&self.instance.system, event, now.wall.as_micros());
+        let micros = now.wall.as_micros();
+        let report = match self.picks.take().filter(|picks| !picks.is_empty()) {
+            Some(picks) => Arc::new(self.process.handle_picking(&self.instance.system, event, micros, &picks)),
+            None => self.process.handle_memoised(&self.instance.system, event, micros),
+        };
         let Instance { system, first_limit, first_unmodelled, .. } = &*self.instance;
         if let Some(error) = self.process.error().filter(|_| self.process.is_at_limit()) {
             let name = &system.names[usize::from(self.me)];
@@ -413,6 +421,14 @@ impl Node for ProgramNode {
         Some(Arc::new(Item::Message(message.kind(), bound)))
     }
 
+    fn pick(&mut self, picks: &[Pick]) {
+        self.picks = Some(picks.to_vec());
+    }
+
+    fn choices(&self) -> &[ChoicePoint] {
+        self.report.as_ref().filter(|_| self.picks.is_none()).map_or(&[], |report| &report.choices)
+    }
+
     fn visibility(&self) -> Visibility {
         let has_error = self.process.error().is_some();
         if !self.is_observed() && !has_error {
@@ -456,7 +472,7 @@ impl Node for ProgramNode {
             () if self.process.error().is_some() => NodeStatus::new("Error", "出错", StatusKind::Busy),
             () if !self.syncing.is_empty() => NodeStatus::new("Syncing", "刷盘中", StatusKind::Busy),
             () if self.system().component(self.me).is_some() => NodeStatus::new("Up", "运行中", StatusKind::Idle),
-            () if waits(|wait| !matches!(wait, Wait::Sleep)) => {
+            () if waits(|wait| !matches!(wait, Wait::Sleep | Wait::Start)) => {
                 NodeStatus::new("Waiting", "等待中", StatusKind::Waiting)
             }
             () if waits(|_| true) => NodeStatus::new("Sleeping", "休眠中", StatusKind::Idle),

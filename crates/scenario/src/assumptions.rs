@@ -56,6 +56,8 @@ pub fn breach(assumptions: &Assumptions, fault: &Fault) -> Option<Breach> {
             (pause_max.is_some() || reliable.contains(&node)).then_some(Breach::DiskStalls(node))
         }
         Fault::Intervention { key, .. } => excluded.contains(&key).then_some(Breach::Excluded(key)),
+        Fault::Choose { node, .. } if reliable.contains(&node) && !fault.is_free_choice() => Some(Breach::Pauses(node)),
+        Fault::Choose { .. } => exceeded(*pause_max, fault.lateness()?).map(Breach::LongPause),
         Fault::Drop { .. } | Fault::Reset { .. } | Fault::Restart { .. } | Fault::First { .. } => None,
     }
 }

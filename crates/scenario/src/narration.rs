@@ -332,7 +332,7 @@ impl Narrator<'_> {
                 let name = self.words.custom_fault(key, arguments);
                 say!("{node}: {name}", "{node:#}：{name:#}")
             }
-            Fault::First { .. } => self.words.fault(fault),
+            Fault::First { .. } | Fault::Choose { .. } => self.words.fault(fault),
         }
     }
 

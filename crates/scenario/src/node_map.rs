@@ -30,6 +30,7 @@ impl NodeMap<'_> {
                 *to = self.node(*to)?;
             }
             Fault::First { action, .. } => *action = self.action(action)?,
+            Fault::Choose { node, .. } => *node = self.node(*node)?,
             at_node => {
                 let (node, point) = at_node.target_mut()?;
                 *node = self.node(*node)?;

@@ -205,6 +205,7 @@ impl Translator<'_> {
             Fault::Duplicate { message, after } => Fault::Duplicate { message: self.message(message)?, after },
             Fault::Delay { message, by } => Fault::Delay { message: self.message(message)?, by },
             Fault::Intervention { node, key, arguments, .. } => self.custom_fault(index, node, key, arguments)?,
+            Fault::Choose { node, pick } => Fault::Choose { node: self.node(node)?, pick },
             Fault::First { .. } => {
                 return Err(Text::new(
                     "A scheduling choice applies only to the run it was made in.",

@@ -51,6 +51,9 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         (Fault::Reset { .. }, _) => {
             Text::new("the two nodes have no open connection at that point", "这两个节点之间此时没有连接")
         }
+        (Fault::Choose { .. }, _) => {
+            Text::new("the node has no such choice or option in this run", "本次运行中，该节点没有遇到这个选择或选项")
+        }
         (Fault::Restart { .. }, _) => Text::new("the node is not down at that point", "该节点此时没有宕机"),
         (Fault::Crash { .. } | Fault::PowerLoss { .. } | Fault::Pause { .. }, _) => {
             Text::new("the node is already down at that point", "该节点此时已经宕机")

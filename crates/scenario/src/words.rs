@@ -105,6 +105,11 @@ impl<'a> Words<'a> {
                 say!("{node}: {name} {when}", "{node:#}：{when:#}{name:#}")
             }
             Fault::First { action, at, .. } => self.first(action, *at),
+            Fault::Choose { node, pick } => {
+                let node = self.name(*node);
+                let taken = faultline_program::choices::taken(pick.kind, pick.option);
+                say!("{node} {taken}", "{node:#}{taken:#}")
+            }
         }
     }
 

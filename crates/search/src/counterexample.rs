@@ -417,7 +417,7 @@ fn read_span(fault: &Fault) -> Option<i64> {
         Fault::Delay { by, .. } => Some(by.as_micros() as i64),
         Fault::Duplicate { after, .. } => Some(after.as_micros() as i64),
         Fault::ClockJump { by_micros, .. } => Some(*by_micros),
-        _ => None,
+        _ => Some(fault.lateness()?.as_micros() as i64),
     }
 }
 
@@ -430,6 +430,7 @@ fn write_span(fault: &mut Fault, micros: i64) {
         Fault::Delay { by, .. } => *by = span,
         Fault::Duplicate { after, .. } => *after = span,
         Fault::ClockJump { by_micros, .. } => *by_micros = micros,
+        Fault::Choose { pick, .. } => pick.option = span.as_micros(),
         _ => {}
     }
 }

@@ -106,11 +106,12 @@ impl FaultSpace {
         self.assumptions.clients.contains(node)
     }
 
-    /// How many faults these are. Recoveries, postponements, preemptions, the order in which a paused node resumes and the
+    /// How many faults these are. Recoveries, postponements, choices, preemptions, the order in which a paused node resumes and the
     /// first actions are free.
     pub fn count(&self, faults: &[Fault]) -> u8 {
         let is_free = |fault: &Fault| {
-            fault.is_recovery() || self.is_postponement(fault) || is_preemption(fault) || orders_inbox(fault, faults)
+            let orders_steps = fault.is_free_choice() || is_preemption(fault) || orders_inbox(fault, faults);
+            fault.is_recovery() || self.is_postponement(fault) || orders_steps
         };
         let counted = faults.iter().filter(|fault| !is_free(fault)).count();
         let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));

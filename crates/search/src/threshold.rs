@@ -44,7 +44,7 @@ fn duration(fault: &Fault) -> Option<(Span, Text)> {
         Fault::ClockJump { by_micros, .. } => {
             (Span::micros(by_micros.unsigned_abs()), Text::new("clock jump", "时钟跳变"))
         }
-        _ => return None,
+        _ => (fault.lateness()?, Text::new("delay before the task starts", "任务启动延迟")),
     })
 }
 
@@ -56,6 +56,7 @@ fn with_duration(faults: &[Fault], index: usize, duration: Span) -> Vec<Fault> {
         | Fault::SlowLink { by: span, .. }
         | Fault::Duplicate { after: span, .. } => *span = duration,
         Fault::Partition { lasting, .. } => *lasting = Some(duration),
+        Fault::Choose { pick, .. } => pick.option = duration.as_micros(),
         Fault::ClockJump { by_micros, .. } => *by_micros = by_micros.signum() * duration.as_micros() as i64,
         _ => {}
     }

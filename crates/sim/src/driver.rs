@@ -7,6 +7,7 @@ mod steering;
 pub use choosing::Choice;
 pub use steering::{Act, Next};
 
+use super::choice::PendingPicks;
 use super::clock::{Clock, LocalTime};
 use super::fault::{Fault, InjectionPoint};
 use super::fingerprint::{Hasher, hash_into};
@@ -97,7 +98,7 @@ impl Driver {
         plan.messages = Arc::new(messages);
 
         Driver {
-            world: World::new(topology, seed),
+            world: World { picks: PendingPicks::of(faults), ..World::new(topology, seed) },
             faults: Arc::new(faults.to_vec()),
             plan,
             until,
@@ -227,6 +228,10 @@ impl Driver {
                 }
                 _ => {}
             }
+        }
+
+        while let Some(fault) = world.picks.taken.pop() {
+            recorder.struck(fault);
         }
 
         self.steps += recorder.steps;

@@ -1,5 +1,6 @@
 //! The fault model: everything that can be injected into a run.
 
+use super::choice::Pick;
 use super::name::{Anchor, MessageName};
 use super::schedule::Scheduled;
 use super::time::{Instant, Span};
@@ -98,6 +99,8 @@ pub enum Fault {
     /// The connection between two nodes is reset, as by a proxy or a firewall. The messages on it are lost, and both ends
     /// learn of it at once.
     Reset { one: NodeId, other: NodeId, at: Instant },
+    /// Decides something that is unspecified. The pick's ordinal counts from the start of the run, across restarts.
+    Choose { node: NodeId, pick: Pick },
 }
 
 impl Fault {

@@ -122,7 +122,7 @@ impl FaultKind {
 }
 
 impl Fault {
-    /// `None` for a scheduling choice.
+    /// `None` for a choice, of the schedule or of something unspecified.
     pub fn kind(&self) -> Option<FaultKind> {
         Some(match self {
             Fault::Crash { .. } => FaultKind::Crash,
@@ -140,7 +140,8 @@ impl Fault {
             Fault::Intervention { .. } => FaultKind::Intervention,
             Fault::SlowLink { .. } => FaultKind::SlowLink,
             Fault::ClockRate { .. } => FaultKind::ClockRate,
-            Fault::First { .. } => return None,
+            Fault::Choose { .. } if !self.is_free_choice() => FaultKind::Pause,
+            Fault::First { .. } | Fault::Choose { .. } => return None,
         })
     }
 

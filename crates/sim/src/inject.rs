@@ -79,7 +79,8 @@ impl World {
                 }
                 applied
             }
-            Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } | Fault::First { .. } => false,
+            Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } => false,
+            Fault::First { .. } | Fault::Choose { .. } => false,
         }
     }
 

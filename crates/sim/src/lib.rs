@@ -28,6 +28,7 @@
 pub mod bookkeeping;
 pub mod calls;
 pub mod changes;
+pub mod choice;
 pub mod clock;
 mod counts;
 mod delivery;

@@ -2,6 +2,7 @@
 
 use super::calls::CallId;
 use super::changes::ChangeReader;
+use super::choice::{ChoicePoint, Pick};
 use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
 use super::payload::Payload;
@@ -65,6 +66,12 @@ pub trait Node: Send + Sync {
     /// Whether it has a session for this client, which a partition ends even if nothing is sent.
     fn has_session(&self, _client: NodeId) -> bool {
         false
+    }
+    /// Gives its next handler these picks.
+    fn pick(&mut self, _picks: &[Pick]) {}
+    /// The choices that it has made since then, or in its latest handler.
+    fn choices(&self) -> &[ChoicePoint] {
+        &[]
     }
     /// What properties can see of it.
     fn visibility(&self) -> Visibility {

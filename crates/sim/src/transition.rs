@@ -40,7 +40,15 @@ impl World {
         let now = self.context(node);
         // Neither conversion allocates.
         let mut effects = Vec::from(std::mem::take(&mut self.runtimes[node.index()].pending));
-        event(self.node_mut(node), now, &mut effects);
+        let picks = self.picks.at(node);
+        let process = self.node_mut(node);
+        if picks.is_empty() {
+            event(process, now, &mut effects);
+        } else {
+            process.pick(&picks);
+            event(process, now, &mut effects);
+            self.picks.pass(node, self.nodes[node.index()].choices());
+        }
         self.runtimes[node.index()].pending = effects.into();
     }
 

@@ -1,6 +1,7 @@
 //! The global state and its transition relation. A world lists the enabled actions and applies any of them; the driver
 //! chooses their order, advances time and injects faults.
 
+use super::choice::PendingPicks;
 use super::clock::{Clock, LocalTime};
 use super::counts::Counts;
 use super::enabled::{StateView, starting};
@@ -149,6 +150,7 @@ pub struct World {
     pub(super) flights: BTreeMap<MessageIndex, Flight>,
     /// The event queue.
     pub(super) event_queue: BTreeMap<Due, Action>,
+    pub(super) picks: PendingPicks,
     // Bookkeeping, excluded from state identity.
     pub(super) counts: Counts,
     pub(super) next_message: MessageIndex,
@@ -269,6 +271,7 @@ impl World {
             network: Network::new(topology),
             flights: BTreeMap::new(),
             event_queue,
+            picks: PendingPicks::default(),
             counts: Counts::default(),
             next_message: 0,
             next_local: 0,

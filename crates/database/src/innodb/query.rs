@@ -71,7 +71,7 @@ impl InnoDb {
             cursor.rows.push(row);
         }
 
-        if plan.needs_sort {
+        if plan.needs_sort || !task.query.key_order.is_empty() {
             task.query.sort(&self.schema, &mut cursor.rows)?;
             cursor.rows.truncate(plan.limit);
         }

@@ -60,7 +60,9 @@ impl InnoDb {
     pub(super) fn next_match(&mut self, task: &Task, plan: &Plan, scan: &mut Scan) -> Progress<Option<Row>> {
         let schema = &*self.schema.clone();
         let locking = self.locking(task);
-        let limit = if plan.needs_sort && plan.limit > 0 { usize::MAX } else { plan.limit };
+        // A locking read stops at its limit in the order of its index, whatever the order of the result.
+        let reads_all = plan.needs_sort || (locking.is_none() && !task.query.key_order.is_empty());
+        let limit = if reads_all && plan.limit > 0 { usize::MAX } else { plan.limit };
 
         while scan.matches < limit
             && task.found.is_none()

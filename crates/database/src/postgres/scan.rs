@@ -70,8 +70,8 @@ impl Postgres {
         }
 
         let rows = pending.iter().map(|visit| &self.heap[visit.tuple].row);
-        if plan.needs_sort {
-            let order = query.ordering(&self.schema, &rows.collect::<Vec<_>>())?;
+        if plan.needs_sort || !query.key_order.is_empty() {
+            let order = query.chosen_ordering(&self.schema, &rows.collect::<Vec<_>>())?;
             pending = order.into_iter().map(|position| pending[position]).collect();
         } else if sorts_entries {
             let entries = rows.map(|row| self.schema.tables[query.table].entry(plan.index, row));

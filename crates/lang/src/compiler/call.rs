@@ -280,16 +280,24 @@ impl Compiler<'_> {
         Ok(self.site(2, &[]))
     }
 
-    /// The arguments of `min`, `max` or `sorted`, with the items as one list.
+    /// The arguments of `min`, `max` or `sorted`, with the items as one value.
     fn ordered(&mut self, name: &str, arguments: &[Argument], positional: usize) -> Result<Site> {
         let (items, options) = arguments.split_at(positional);
-        self.emit(&[Op::New(Kind::List)]);
         match items {
-            [only] => self.consumed(&only.value).map(|()| self.emit(&[Op::Spread]))?,
+            // Without a key there are no ties, so the order of a set cannot matter.
+            [only] if keyword(options, "key").is_none() => self.consumed(&only.value)?,
+            [only] => {
+                self.emit(&[Op::New(Kind::List)]);
+                self.consumed(&only.value)?;
+                self.emit(&[Op::Spread]);
+            }
             _ if name == "sorted" => return Err(usage(items[0].value.at, "sorted(items, key=len, reverse=True)")),
-            _ => items
-                .iter()
-                .try_for_each(|item| self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add))?,
+            _ => {
+                self.emit(&[Op::New(Kind::List)]);
+                for item in items {
+                    self.operation(std::slice::from_ref(&item.value), item.value.at, Op::Add)?;
+                }
+            }
         }
 
         if let Some(key) = keyword(options, "key") {

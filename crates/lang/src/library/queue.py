@@ -28,7 +28,7 @@ class Queue(Node):
         consumers = [self.to] if isinstance(self.to, Node) else self.to
         turn = number - 1
         while self.max_retries is None or headers[2] <= self.max_retries:
-            turn %= len(consumers)
+            turn = (turn + any_consumer(len(consumers))) % len(consumers)
             try:
                 consumers[turn].consume(self.messages[number], timeout=self.redeliver)
                 return self._remove(number)

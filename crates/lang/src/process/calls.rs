@@ -72,8 +72,7 @@ impl Turn<'_> {
         // A call to the node itself gets here only with `wait=False`, and starts a background task.
         if receiver == Value::Node(me) {
             let arguments = self.bind(heap, me, method, &arguments, line)?;
-            let sender = self.process.tasks[self.current].sender;
-            return self.spawn(heap, method, arguments.to_vec(), sender, None).map(|()| Some(Value::None));
+            return self.spawn_background(heap, method, arguments.to_vec()).map(|()| Some(Value::None));
         }
 
         let call = (waits && callees != 0).then(|| self.process.next_call());
@@ -317,7 +316,7 @@ impl crate::System {
                 let callee = self.names.get(from.trailing_zeros() as usize).map_or("", String::as_str);
                 format!("{callee}.{}", self.module.name(*method))
             }
-            Wait::Sleep => "sleep".to_owned(),
+            Wait::Start | Wait::Sleep => "sleep".to_owned(),
             Wait::Ready | Wait::Condition | Wait::Statement(_) => "wait_until".to_owned(),
         }
     }

@@ -13,8 +13,9 @@ use crate::runtime::heap::Heap;
 use crate::runtime::machine::Machine;
 use crate::runtime::value::Value;
 use faultline_database::{
-    CommittedChange, Database, Datum, Effects, Encoding, Engine, Error, Event, Output, Query, Row, Session, Statement,
+    CommittedChange, Database, Datum, Effects, Encoding, Engine, Error, Event, Output, Query, Session, Statement,
 };
+use faultline_sim::choice::ChoiceKind;
 use faultline_text::say;
 use std::cell::Cell;
 use std::sync::Arc;
@@ -78,7 +79,9 @@ impl Turn<'_> {
             Input::Request { method, arguments, from, call, line } => {
                 self.spawn(&machine.heap, method, Vec::new(), Some(from), call).map_err(between_tasks(machine))?;
                 self.current = self.process.tasks.len() - 1;
-                match self.accept(&mut machine.heap, &mut database, arguments, line, &mut effects) {
+                let accepted = self.accept(&mut machine.heap, &mut database, arguments, line, &mut effects);
+                database.guesses = machine.heap.guesses.as_ref().map(Cell::get);
+                match accepted {
                     // A client does not wait for its `BEGIN`, so holding that would fail its first statement.
                     Ok(Some((session, statement))) if is_stepped && !matches!(statement, Statement::Begin(_)) => {
                         database.submit(session, statement)
@@ -89,7 +92,7 @@ impl Turn<'_> {
                 }
             }
             Input::Preempt(preemption) => preemptions.push(preemption),
-            Input::Timer(session, TimerKind::Sleep) => database.advance(session, &mut effects),
+            Input::Timer(session, TimerKind::Sleep | TimerKind::Start) => database.advance(session, &mut effects),
             Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
             Input::Disconnected(client) => {
                 let sessions: Vec<Session> = self.process.pool.sessions_of(&database, client).collect();
@@ -103,6 +106,7 @@ impl Turn<'_> {
         held.retain(|session| !effects.events.contains(&Event::Closed(*session)));
         let preempted = preemption::run(&mut database, &mut preemptions, held, &mut effects);
         machine.heap.guesses = database.guesses.take().map(Cell::new);
+        note_id_order(&machine.heap, &database, &effects.events);
 
         for change in std::mem::take(&mut effects.changes) {
             self.store(&mut machine.heap, change).map_err(between_tasks(machine))?;
@@ -151,7 +155,7 @@ impl Turn<'_> {
         let me = self.process.me;
         let request = Request::new(self.system, me, task.method, arguments);
         let transaction = request.transaction(heap)?;
-        let statement = request.statement(heap, database.schema(), Some(database))?;
+        let mut statement = request.statement(heap, database.schema(), Some(database))?;
         let client = task.sender.unwrap_or(me);
         let Route { session, is_closed } = match transaction {
             Some(number) => self.process.pool.route(database, client, number),
@@ -179,6 +183,11 @@ impl Turn<'_> {
                 self.process.has_used_epoch |= self.system.module.reads_clock;
             }
             _ => {}
+        }
+
+        if let Statement::Query(query) = &mut statement {
+            heap.line = line;
+            order_rows(heap, database, session, query);
         }
 
         self.process.tasks[self.current].wait = Wait::Statement(session);
@@ -211,7 +220,7 @@ impl Turn<'_> {
             if let Event::Finished(_, statement, result) = event {
                 self.cancel_timer();
                 let result = match result.clone() {
-                    Ok(output) => self.result(&mut machine.heap, database, statement, output),
+                    Ok(output) => self.result(&mut machine.heap, statement, output),
                     Err(error) => Err(response::exception(&mut machine.heap, database.schema(), statement, error)),
                 };
                 self.finish(machine, task, result.map_err(|exception| (exception, Location::default())))?;
@@ -226,39 +235,34 @@ impl Turn<'_> {
     }
 
     /// What the current task's method returns.
-    fn result(
-        &mut self,
-        heap: &mut Heap,
-        database: &Database,
-        statement: &Statement,
-        mut output: Output,
-    ) -> Outcome<Value> {
-        match (statement, &mut output) {
-            (Statement::Ping, _) => {
-                self.fields[SEQUENCE] = Value::Int(heap.int(self.fields[SEQUENCE])? + 1);
-                return Ok(self.fields[SEQUENCE]);
-            }
-            (Statement::Query(query), Output::Rows(rows))
-                if rows.len() > 1 && query.is_unordered(database.schema()) =>
-            {
-                self.sort_by_insertion(heap, database, query, rows)?;
-            }
-            _ => {}
+    fn result(&mut self, heap: &mut Heap, statement: &Statement, output: Output) -> Outcome<Value> {
+        if matches!(statement, Statement::Ping) {
+            self.fields[SEQUENCE] = Value::Int(heap.int(self.fields[SEQUENCE])? + 1);
+            return Ok(self.fields[SEQUENCE]);
         }
-
         response::value(heap, self.system.module.name(self.process.tasks[self.current].method), output)
     }
+}
 
-    /// The committed rows in the order of the table's dict, and then the transaction's own.
-    fn sort_by_insertion(&self, heap: &Heap, database: &Database, query: &Query, rows: &mut Vec<Row>) -> Outcome<()> {
-        let committed = heap.contents(self.table(query.table)).iter().step_by(2).map(|key| heap.datum_of(*key));
-        let mut sorted = Vec::with_capacity(rows.len());
-        for key in committed.chain(database.versions(query.table).into_iter().map(|row| Ok(row.key))) {
-            let key = key?;
-            sorted.extend(rows.binary_search_by(|row| row.key.cmp(&key)).map(|position| rows.remove(position)));
+/// Chooses the order in which a query meets the rows that it does not sort.
+fn order_rows(heap: &Heap, database: &Database, session: Session, query: &mut Arc<Query>) {
+    let keys = database.unordered_keys(session, query);
+    if !keys.is_empty() {
+        // A locking read may pass over any number of rows before it has enough.
+        let needed = query.limit.filter(|_| query.locking().is_none()).unwrap_or(usize::MAX);
+        Arc::make_mut(query).key_order = heap.shuffled(ChoiceKind::RowOrder, keys, needed);
+    }
+}
+
+/// Notes the statement's line if the order of two results of `unique()` matters to it.
+fn note_id_order(heap: &Heap, database: &Database, events: &[Event]) {
+    let Some(line) = heap.line_ordering_ids.filter(|line| line.get().is_none()) else { return };
+    for event in events {
+        if let Event::Started(_, Statement::Query(query)) = event
+            && database.orders_ids(query)
+        {
+            line.get_or_init(|| heap.line);
         }
-        *rows = sorted;
-        Ok(())
     }
 }
 

@@ -115,7 +115,7 @@ impl KnownTurn {
             memory.chain(&report.disk).chain(sent).chain(stages).map(|it| it.bytes.len() + size_of_val(&it.times[..]));
         let servers = after.server.iter().chain(server_before).map(|it| it.encoding.bytes.len() * SERVER_BYTES_FACTOR);
 
-        let lists = size_of_val(&after.tasks[..]) + size_of_val(&report.sends[..]);
+        let lists = size_of_val(&after.tasks[..]) + size_of_val(&report.sends[..]) + size_of_val(&report.choices[..]);
         size_of::<TurnReport>() + lists + packed.chain(servers).sum::<usize>()
     }
 }

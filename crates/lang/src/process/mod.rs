@@ -26,6 +26,7 @@ use crate::runtime::pack::Packed;
 use crate::system::{Snapshot, System};
 use database::Server;
 use faultline_database::{Database, Effects, Guesses, Session};
+use faultline_sim::choice::{ChoicePoint, Pick};
 use pool::Pool;
 use std::sync::Arc;
 
@@ -88,6 +89,8 @@ pub struct Task {
 pub enum Wait {
     /// It runs, or is about to. No task is left like this after an event.
     Ready,
+    /// A background task that starts late.
+    Start,
     Sleep,
     Condition,
     /// In a `Database`: for a lock, or for the session's earlier statements.
@@ -113,6 +116,7 @@ pub struct Quorum {
 pub enum TimerKind {
     Timeout,
     Sleep,
+    Start,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -168,6 +172,7 @@ pub struct TurnReport {
     pub durations: Vec<u64>,
     /// Whether it has used anything that the node's other tasks can: a field, a shared container, an ID or a slot.
     pub uses_shared_state: bool,
+    pub choices: Vec<ChoicePoint>,
     /// Those of [`Process::handle_guessing`].
     pub guesses: Guesses,
     /// The line of the last of them, unless a component has made it.
@@ -248,15 +253,17 @@ impl Process {
 
     /// Runs until every task waits. `now` is the node's wall clock, in microseconds.
     pub fn handle(&mut self, system: &System, event: Event, now: i64) -> TurnReport {
-        self.handle_guessing(system, event, now, None)
+        self.handle_picking(system, event, now, &[])
     }
 
-    /// The same for a proof, with the outcomes of the event's [`Guesses`].
+    /// The same with other options for some of the event's choices.
+    pub fn handle_picking(&mut self, system: &System, event: Event, now: i64, picks: &[Pick]) -> TurnReport {
+        turn::take(system, self, event, now, picks, None)
+    }
+
+    /// The same for a proof, with the outcomes of the event's [`Guesses`]. Those also make its choices.
     pub fn handle_guessing(&mut self, system: &System, event: Event, now: i64, outcomes: Option<u32>) -> TurnReport {
-        if self.error.is_some() || (self.memory.is_none() && !matches!(event, Event::Start { .. })) {
-            return TurnReport { is_ignored: true, ..TurnReport::default() };
-        }
-        turn::take(system, self, event, now, outcomes)
+        turn::take(system, self, event, now, &[], outcomes)
     }
 
     pub fn crash(&mut self) {

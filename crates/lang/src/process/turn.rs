@@ -7,6 +7,7 @@ use crate::error::{Location, Result};
 use crate::library::Component;
 use crate::limits;
 use crate::runtime::arguments::Arguments;
+use crate::runtime::choice::Choices;
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::{Host, Machine, Stop, Trap};
@@ -16,6 +17,7 @@ use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{ASSUME_AT_TOP_LEVEL, System};
 use faultline_database::Guesses;
+use faultline_sim::choice::{ChoiceKind, Pick};
 use faultline_text::say;
 use std::cell::Cell;
 use std::collections::VecDeque;
@@ -55,9 +57,15 @@ pub(super) fn take(
     process: &mut Process,
     event: Event,
     now: i64,
+    picks: &[Pick],
     outcomes: Option<u32>,
 ) -> TurnReport {
+    if process.error.is_some() || (process.memory.is_none() && !matches!(event, Event::Start { .. })) {
+        return TurnReport { is_ignored: true, ..TurnReport::default() };
+    }
+
     let mut machine = system.machine(process.steps_left);
+    machine.heap.choices = Some(Choices::new(picks));
     machine.heap.runs_own_task = system.component(process.me).is_none();
     machine.heap.is_redis_client =
         machine.heap.runs_own_task && system.module.components().any(|it| it == Component::Redis);
@@ -105,13 +113,14 @@ pub(super) fn take(
         process.is_at_limit = machine.heap.has_reached_limit();
     }
 
-    let Heap { used_time, largest_number, durations, guesses, guessed_line, .. } = machine.heap;
+    let Heap { used_time, largest_number, durations, guesses, guessed_line, choices, .. } = machine.heap;
     TurnReport {
         used_time: used_time.get(),
         largest_number: largest_number.get(),
         durations,
         guesses: guesses.unwrap_or_default().get(),
         guessed_line: guessed_line.get(),
+        choices: choices.unwrap_or_default().made.into_inner(),
         ..report
     }
 }
@@ -234,9 +243,30 @@ impl Turn<'_> {
         Ok(())
     }
 
+    /// Adds a background task of the program, which may start later.
+    pub fn spawn_background(&mut self, heap: &mut Heap, method: Symbol, arguments: Vec<Value>) -> Outcome<()> {
+        let sender = self.process.tasks[self.current].sender;
+        let lateness = if heap.runs_own_task { heap.choose(ChoiceKind::TaskStart, 2) } else { 0 };
+        self.spawn(heap, method, arguments, sender, None)?;
+        if lateness == 0 {
+            return Ok(());
+        }
+
+        // Only a thread is packed, so the task enters its method now.
+        let me = self.process.me;
+        let parent = std::mem::replace(&mut self.current, self.process.tasks.len() - 1);
+        let (thread, arguments) = &mut self.threads[self.current];
+        if let Some((arguments, function)) = arguments.take().zip(self.system.class(me).method(method)) {
+            thread.enter(heap, (&self.system.module, &self.system.globals), function, Some(me), &arguments)?;
+        }
+        self.process.tasks[self.current].wait = Wait::Start;
+        self.process.tasks[self.current].timer = Some(TimerKind::Start);
+        self.change_timer(TimerKind::Start, Some(lateness));
+        self.current = parent;
+        Ok(())
+    }
+
     /// Starts new tasks and tries conditions, oldest first, until nothing can go on.
-    ///
-    /// This order is the language's semantics, not a reduction: no search tries another within one event.
     pub(super) fn schedule(&mut self, machine: &mut Machine) -> Result<()> {
         let mut untried = 0;
         loop {
@@ -276,6 +306,7 @@ impl Turn<'_> {
             Wait::Condition => Ok(Value::Bool(true)),
             Wait::Response { .. } => self.give_up(&mut machine.heap, index),
             Wait::Statement(session) => return database::serve(self, machine, Input::Timer(session, timer.kind)),
+            Wait::Start => return self.run(machine, index, None),
             Wait::Ready | Wait::Sleep => Ok(Value::None),
         };
         self.run(machine, index, Some(input))
@@ -286,6 +317,7 @@ impl Turn<'_> {
         self.note_stage(&machine.heap).map_err(between_tasks(machine))?;
         let me = self.process.me;
         let task = &mut self.process.tasks[index];
+        let is_late = matches!(task.wait, Wait::Start);
         let is_parked = matches!(std::mem::replace(&mut task.wait, Wait::Ready), Wait::Condition);
         let method = task.method;
         let line = task.line;
@@ -295,7 +327,7 @@ impl Turn<'_> {
 
         let (mut thread, arguments) = std::mem::take(&mut self.threads[index]);
         if let Some(tracer) = &machine.module.tracer {
-            tracer.resume(task.slot, arguments.is_some());
+            tracer.resume(task.slot, arguments.is_some() || is_late);
         }
         if let Some((arguments, function)) = arguments.zip(self.system.class(me).method(method)) {
             input = machine.enter(&mut thread, function, Some(me), &arguments).err().map(Err);
@@ -415,18 +447,20 @@ impl Turn<'_> {
             }
             ("sender", _) => self.process.tasks[self.current].sender.map_or(Value::None, Value::Node),
             ("restarted", _) => Value::Bool(self.process.has_started),
-            ("unique", _) => heap.string(&self.take_id())?,
+            ("unique", _) => heap.string(&self.take_id(heap))?,
+            ("any_consumer", Value::Int(count)) => Value::Int(heap.choose(ChoiceKind::Consumer, count as u64) as i64),
             ("switch_master", Value::Node(old)) => self.announce_failover(heap, old).map(|()| Value::None)?,
             _ => Value::None,
         }))
     }
 
-    fn take_id(&mut self) -> String {
+    fn take_id(&mut self, heap: &Heap) -> String {
         let Turn { system, process, report, .. } = self;
         report.uses_shared_state = true;
         if !system.simplifications.reuses_ids {
             process.unique_ids += 1;
-            return format!("{}-{}", system.names[usize::from(process.me)], process.unique_ids);
+            let rank = heap.id_rank(process.unique_ids);
+            return format!("{rank}{}-{}", system.names[usize::from(process.me)], process.unique_ids);
         }
 
         let number = process.held_ids.trailing_ones() as u8;
@@ -493,7 +527,7 @@ impl Host for Turn<'_> {
             Trap::Builtin("assume", _) => return Err(Exception::fatal(ASSUME_AT_TOP_LEVEL)),
             Trap::Builtin("print", arguments) => self.print(heap, arguments),
             Trap::Builtin(name, arguments) => {
-                let count = usize::from(matches!(name, "sleep" | "switch_master"));
+                let count = usize::from(matches!(name, "sleep" | "switch_master" | "any_consumer"));
                 return self.builtin(heap, name, arguments.between(&self.system.module, name, count, count)?[0]);
             }
             Trap::SetField(node, name, value) => {

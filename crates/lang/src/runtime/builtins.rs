@@ -60,10 +60,11 @@ impl Heap<'_> {
                 let is_base = class == self.type_name(self.plain(first)) || (class == "int" && actual == "bool");
                 Value::Bool(class == actual || is_base)
             }
-            "sum" => self
-                .collect(first)?
-                .into_iter()
-                .try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?,
+            "sum" => {
+                // Only sequences add up differently in another order, and they need a start.
+                let items = if second == Value::Unset { self.collect_unordered(first)? } else { self.collect(first)? };
+                items.into_iter().try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?
+            }
             "range" => {
                 self.range(if second == Value::Unset { [Value::Int(0), first, third] } else { [first, second, third] })?
             }
@@ -84,7 +85,8 @@ impl Heap<'_> {
                 self.object(Kind::Reversed, items)?
             }
             "sorted" => {
-                let list = self.converted(Kind::List, first)?;
+                let items = self.collect_unordered(first)?;
+                let list = self.object(Kind::List, items)?;
                 self.sort(list, keys, option)?;
                 list
             }
@@ -159,7 +161,7 @@ impl Heap<'_> {
 
     /// `min` or `max`: the first of the extreme items.
     fn extreme(&mut self, name: &str, iterable: Value, keys: Value, default: Value) -> Outcome<Value> {
-        let items = self.collect(iterable)?;
+        let items = self.collect_unordered(iterable)?;
         let keys = self.keys(&items, keys)?;
 
         let mut best = 0;

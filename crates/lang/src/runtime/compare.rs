@@ -105,6 +105,7 @@ impl Heap<'_> {
         let [left, right] = self.since_epoch([self.plain(left), self.plain(right)]);
         self.use_number(left);
         self.use_number(right);
+        self.order_ids(left, right);
         match (rank(left), rank(right)) {
             ((class @ NUMBER..OBJECT, _), (other_class, _)) if class == other_class => self.key_order(left, right),
             _ => Err(self.mismatch(None, left, right)),
@@ -123,8 +124,8 @@ impl Heap<'_> {
 
     /// The order of a set's elements, which is total over hashable values.
     ///
-    /// Keeping sets sorted merges states that differ only in the order of insertion. That is exact for this language,
-    /// whose sets also iterate in this order. Python's order is unspecified, and no search tries another.
+    /// Keeping sets sorted merges states that differ only in the order of insertion. That is exact, because a task
+    /// can meet the elements in any order.
     fn key_order(&self, left: Value, right: Value) -> Outcome<Ordering> {
         self.spend(1)?;
         let left = self.plain(left);
@@ -150,6 +151,10 @@ impl Heap<'_> {
         for (one, other) in ours.iter().zip(theirs) {
             let order = self.key_order(*one, *other)?;
             if order.is_ne() {
+                // Redis orders the members of a sorted set that have the same score.
+                if self.choices.is_some() && !self.runs_own_task {
+                    self.order_ids(*one, *other);
+                }
                 return Ok(order);
             }
         }

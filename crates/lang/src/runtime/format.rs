@@ -5,6 +5,7 @@ use super::heap::Heap;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
+use faultline_database::ID_RANKS;
 use std::fmt::Write;
 
 /// The most characters of a value that are shown.
@@ -34,7 +35,7 @@ pub fn excerpt(text: &str, length_max: usize) -> String {
         _ if is_unprintable(letter) => char::REPLACEMENT_CHARACTER,
         _ => letter,
     };
-    let mut letters = text.chars().map(visible);
+    let mut letters = text.chars().filter(|letter| !ID_RANKS.contains(letter)).map(visible);
     let mut shown: String = letters.by_ref().take(length_max).collect();
     shown.extend(letters.next().map(|_| '…'));
     shown
@@ -121,14 +122,16 @@ impl Formatter<'_> {
         self.heap.check_depth(depth)?;
         let Some((kind, items)) = self.heap.items(value) else { return Ok(()) };
 
-        let (open, items, close) = match (kind, items) {
+        let order =
+            (kind == Kind::Set && matches!(style, Style::Str | Style::Repr)).then(|| self.heap.set_order(value));
+        let (open, items, close) = match (kind, order.as_deref().unwrap_or(items)) {
             (Kind::Exception(_), [message, _]) if style == Style::Repr => ("(", std::slice::from_ref(message), ")"),
             (Kind::Exception(ExceptionKind::KeyError), [key, _]) => return self.value(*key, Style::Repr, depth + 1),
             (Kind::Exception(_), [message, _]) => return self.value(*message, style, depth + 1),
             (Kind::List | Kind::Group, _) => ("[", items, "]"),
             (Kind::Tuple, [_]) => ("(", items, ",)"),
             (Kind::Set, []) => ("set(", items, ")"),
-            (Kind::Set | Kind::Dict, _) => ("{", items, "}"),
+            (Kind::Set | Kind::Dict, items) => ("{", items, "}"),
             (Kind::Range, [.., Value::Int(1)]) => ("range(", &items[..2], ")"),
             (Kind::Range, _) => ("range(", items, ")"),
             (Kind::Tuple | Kind::Record { .. }, _) => ("(", items, ")"),

@@ -1,11 +1,13 @@
 //! The memory of one event or one evaluation, and the step budget that bounds it.
 
+use super::choice::Choices;
 use super::exception::{Exception, Outcome};
 use super::value::{Kind, Object, Slice, Store, Value};
 use crate::limits;
 use faultline_database::{Guesses, UNKNOWN_MICROS};
 use faultline_text::{Text, say};
 use std::cell::Cell;
+use std::sync::OnceLock;
 use std::sync::atomic::AtomicBool;
 
 /// Copying or comparing this much text is one step.
@@ -41,6 +43,10 @@ pub struct Heap<'a> {
     pub guesses: Option<Cell<Guesses>>,
     pub guessed_line: Cell<u16>,
     pub has_inspected_id: Option<&'a AtomicBool>,
+    /// Only an event has these.
+    pub choices: Option<Choices>,
+    /// See [`System::line_ordering_ids`](crate::System::line_ordering_ids).
+    pub line_ordering_ids: Option<&'a OnceLock<u16>>,
 }
 
 /// The latest clock reading that was compared, subtracted or formatted. Code without one behaves the same at any time.
@@ -73,6 +79,8 @@ impl<'a> Heap<'a> {
             guesses: None,
             guessed_line: Cell::new(0),
             has_inspected_id: None,
+            choices: None,
+            line_ordering_ids: None,
         }
     }
 

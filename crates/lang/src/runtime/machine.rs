@@ -3,7 +3,7 @@
 use super::arguments::{Arguments, Values};
 use super::exception::{Exception, Outcome};
 use super::heap::Heap;
-use super::thread::{Frame, Thread};
+use super::thread::Thread;
 use super::value::{Kind, Value};
 use super::{logging, methods};
 use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
@@ -70,24 +70,7 @@ pub struct Machine<'a> {
 impl Machine<'_> {
     /// Pushes a frame. `arguments` are bound, and do not include `receiver`.
     pub fn enter(&mut self, thread: &mut Thread, index: u16, receiver: Option<u8>, arguments: &[Value]) -> Outcome<()> {
-        let function = &self.module.functions[usize::from(index)];
-        let base = thread.stack.len();
-        self.heap.check_depth(thread.frames.len())?;
-        self.heap.spend(function.locals / 8)?;
-
-        thread.stack.extend(receiver.map(Value::Node));
-        thread.stack.extend_from_slice(arguments);
-        if function.is_variadic {
-            let rest = thread.stack.split_off(thread.stack.len().min(base + function.parameters.len() - 1));
-            thread.stack.push(self.heap.object(Kind::Tuple, rest)?);
-        }
-        thread.stack.resize(base + function.locals, Value::Unset);
-        for (local, (_, default)) in thread.stack[base..].iter_mut().zip(&function.parameters) {
-            *local = local.or(default.map_or(Value::Unset, |global| self.globals[usize::from(global)]));
-        }
-
-        thread.frames.push(Frame { function: index, next: 0, base });
-        Ok(())
+        thread.enter(&mut self.heap, (self.module, &self.globals), index, receiver, arguments)
     }
 
     /// Runs until the thread ends or waits. `input` is the outcome of the instruction that it waited at, if it did.

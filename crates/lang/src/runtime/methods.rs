@@ -129,8 +129,11 @@ impl Heap<'_> {
         self.spend_on_shift(self.contents(set).len())?;
 
         if matches!(name, "pop" | "remove" | "discard") {
-            let (index, is_present) =
-                if name == "pop" { (0, self.truth(set)) } else { self.find_element(set, argument)? };
+            let (index, is_present) = if name == "pop" {
+                (self.any_position(set), self.truth(set))
+            } else {
+                self.find_element(set, argument)?
+            };
             if !is_present && name != "discard" {
                 return Err(self.raise(ExceptionKind::KeyError, argument));
             }

@@ -2,6 +2,7 @@
 
 pub mod arguments;
 pub mod builtins;
+pub mod choice;
 mod compare;
 pub mod exception;
 pub mod format;

@@ -46,9 +46,9 @@ mod tag {
     pub const RECORD: u8 = 96;
 }
 
-const KINDS: [Kind; 14] = {
+const KINDS: [Kind; 15] = {
     use Kind::*;
-    [List, Tuple, Set, Dict, Group, Range, Keys, Values, Items, Enumerate, Zip, Reversed, Pipeline, Logger]
+    [List, Tuple, Set, Dict, Group, Range, Keys, Values, Items, Enumerate, Zip, Reversed, Pipeline, Logger, Shuffled]
 };
 
 impl Kind {

@@ -28,7 +28,7 @@ impl Heap<'_> {
         self.spend(1 + items / SHIFTS_PER_STEP)
     }
 
-    /// Prepares a value for [`Heap::element`]: a string becomes a list of its characters.
+    /// Prepares a value for [`Heap::element`]: a string becomes a list of its characters, and a set gets an order.
     pub fn iterable(&mut self, value: Value) -> Outcome<Value> {
         match (value, self.kind(value)) {
             (Value::Str(_), _) => {
@@ -37,6 +37,7 @@ impl Heap<'_> {
                     text.chars().map(|letter| self.string(letter.encode_utf8(&mut [0; 4]))).collect::<Outcome<_>>()?;
                 self.object(Kind::List, letters)
             }
+            (_, Some(Kind::Set)) => self.set_iterator(value),
             (_, None | Some(Kind::Exception(_) | Kind::Record { .. })) => {
                 Err(self.expected("list, tuple, set, dict, str", value))
             }
@@ -66,6 +67,7 @@ impl Heap<'_> {
                 let number = first.checked_add_unsigned(index).ok_or_else(super::operators::overflow)?;
                 self.element(inner, index)?.map(|element| vec![Value::Int(number), element])
             }
+            Some((Kind::Shuffled, &[order, _])) => return Ok(get(self.contents(order), index)),
             Some((Kind::Zip, [])) | None => None,
             Some((Kind::Zip, inners)) => {
                 let inners = inners.to_vec();
@@ -95,6 +97,13 @@ impl Heap<'_> {
         Ok(items)
     }
 
+    /// The same for a caller whose result does not depend on the order.
+    pub fn collect_unordered(&mut self, value: Value) -> Outcome<Vec<Value>> {
+        let Some((Kind::Set, elements)) = self.items(value) else { return self.collect(value) };
+        self.spend(elements.len())?;
+        Ok(elements.to_vec())
+    }
+
     /// A new list, tuple, set or dict with an iterable's elements.
     pub fn converted(&mut self, kind: Kind, source: Value) -> Outcome<Value> {
         let collection = self.object(kind, Vec::new())?;
@@ -121,8 +130,10 @@ impl Heap<'_> {
 
     /// As `list.extend`, `set.update` or `dict.update`.
     pub fn extend(&mut self, collection: Value, source: Value) -> Outcome<()> {
-        if self.kind(collection) != Some(Kind::Dict) {
-            return self.collect(source)?.into_iter().try_for_each(|item| self.add(collection, item));
+        let kind = self.kind(collection);
+        if kind != Some(Kind::Dict) {
+            let items = if kind == Some(Kind::Set) { self.collect_unordered(source)? } else { self.collect(source)? };
+            return items.into_iter().try_for_each(|item| self.add(collection, item));
         }
         let pairs =
             if self.kind(source) == Some(Kind::Dict) { self.object(Kind::Items, vec![source])? } else { source };

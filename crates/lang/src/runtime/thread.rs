@@ -23,6 +23,35 @@ pub(super) struct Frame {
 }
 
 impl Thread {
+    /// See [`Machine::enter`](super::machine::Machine::enter).
+    pub fn enter(
+        &mut self,
+        heap: &mut Heap,
+        (module, globals): (&Module, &[Value]),
+        index: u16,
+        receiver: Option<u8>,
+        arguments: &[Value],
+    ) -> Outcome<()> {
+        let function = &module.functions[usize::from(index)];
+        let base = self.stack.len();
+        heap.check_depth(self.frames.len())?;
+        heap.spend(function.locals / 8)?;
+
+        self.stack.extend(receiver.map(Value::Node));
+        self.stack.extend_from_slice(arguments);
+        if function.is_variadic {
+            let rest = self.stack.split_off(self.stack.len().min(base + function.parameters.len() - 1));
+            self.stack.push(heap.object(Kind::Tuple, rest)?);
+        }
+        self.stack.resize(base + function.locals, Value::Unset);
+        for (local, (_, default)) in self.stack[base..].iter_mut().zip(&function.parameters) {
+            *local = local.or(default.map_or(Value::Unset, |global| globals[usize::from(global)]));
+        }
+
+        self.frames.push(Frame { function: index, next: 0, base });
+        Ok(())
+    }
+
     pub(super) fn pop(&mut self) -> Value {
         self.stack.pop().unwrap_or(Value::None)
     }
@@ -51,7 +80,8 @@ impl Thread {
         packer.number(self.frames.len() as u64);
         for frame in &self.frames {
             let function = &module.functions[usize::from(frame.function)];
-            let live = function.live[usize::from(frame.next).saturating_sub(1)];
+            // A late task has not run any instruction.
+            let live = usize::from(frame.next).checked_sub(1).map_or(!0, |last| function.live[last]);
             for local in (0..function.locals).filter(|local| live >> local & 1 == 0) {
                 self.stack[frame.base + local] = Value::Unset;
             }

@@ -182,7 +182,7 @@ impl<'a> Heap<'a> {
         match kind {
             Kind::List => "list",
             Kind::Tuple => "tuple",
-            Kind::Set => "set",
+            Kind::Set | Kind::Shuffled => "set",
             Kind::Dict => "dict",
             Kind::Group => "group",
             Kind::Range => "range",

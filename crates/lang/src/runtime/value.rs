@@ -67,6 +67,8 @@ pub enum Kind {
     Zip,
     /// The sequence and its length at the time.
     Reversed,
+    /// A set's elements in the order in which a loop meets them, and the set.
+    Shuffled,
     /// The message, and the location at which it was first raised.
     Exception(ExceptionKind),
     /// A Redis, and the commands that wait for `execute`.

@@ -99,7 +99,9 @@ fn add_nodes(heap: &mut Heap, value: Value, option: &str, depth: u8, nodes: &mut
     match value {
         Value::Node(node) => nodes.extend((!nodes.contains(&node)).then_some(node)),
         Value::Object(_) if depth < 2 => {
-            heap.collect(value)?.into_iter().try_for_each(|item| add_nodes(heap, item, option, depth + 1, nodes))?;
+            heap.collect_unordered(value)?
+                .into_iter()
+                .try_for_each(|item| add_nodes(heap, item, option, depth + 1, nodes))?;
         }
         _ => fatal!(
             "“{option}” lists nodes, as in {option}=[client, bank]. Write their variables, without quotes.",

@@ -202,6 +202,7 @@ impl System {
     pub(crate) fn heap(&self, run_steps: u32) -> Heap<'_> {
         let mut heap = Heap::new(&self.constants, &self.names, run_steps);
         heap.has_inspected_id = self.simplifications.reuses_ids.then_some(&self.probes.needs_fresh_ids);
+        heap.line_ordering_ids = Some(&self.probes.line_ordering_ids);
         heap
     }
 

@@ -7,6 +7,7 @@ use crate::runtime::heap::Heap;
 use crate::runtime::opaque::ID_MARK;
 use crate::runtime::pack::Destination;
 use crate::runtime::value::Value;
+use faultline_database::has_id;
 use std::sync::atomic::Ordering;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -25,15 +26,12 @@ pub struct Simplifications {
 impl System {
     /// Whether the program spells out something that could equal a result of `unique()`, reused or not.
     pub fn mentions_id(&self) -> bool {
-        let text = &self.constants.text;
-        for name in &self.names {
-            for (start, _) in text.match_indices(name.as_str()) {
-                if matches!(text.as_bytes()[start + name.len()..], [b'-', b'0'..=b'9', ..]) {
-                    return true;
-                }
-            }
-        }
-        text.contains(ID_MARK)
+        self.constants.text.contains(ID_MARK) || has_id(&self.constants.text)
+    }
+
+    /// The first line whose result has depended on the order of two results of `unique()`. It is 0 inside a component.
+    pub fn line_ordering_ids(&self) -> Option<u16> {
+        self.probes.line_ordering_ids.get().copied()
     }
 
     /// Whether a handler or a property has told reused IDs apart by more than their equality, or a node has run out of them.

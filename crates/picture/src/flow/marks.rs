@@ -212,6 +212,6 @@ pub fn fault_mark_kind(fault: &Fault) -> Option<MarkKind> {
         Fault::Partition { one_way: true, .. } => Some(MarkKind::OneWay),
         Fault::Partition { .. } => Some(MarkKind::Partition),
         Fault::Drop { .. } | Fault::Duplicate { .. } | Fault::Delay { .. } => None,
-        Fault::Intervention { .. } | Fault::First { .. } => None,
+        Fault::Intervention { .. } | Fault::First { .. } | Fault::Choose { .. } => None,
     }
 }

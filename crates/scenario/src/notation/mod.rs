@@ -17,6 +17,7 @@
 //! | `rate=p1@5ms+5000` | both clocks of p1 run fast, by parts per million |
 //! | `do=p1@12ms:abort.1.2` | a protocol-specific fault, with its arguments |
 //! | `first=c:commit.1:p1@12ms` | this action is scheduled before all others; `*2` makes it the second at that instant |
+//! | `unspecified=c:set-order*2~1` | c takes option 1 at its second choice of this kind; `task-start+3ms` is a lateness |
 //!
 //! `@` is followed by a time, or by `before:` or `after:` and one of the node's events: `commit.1:p1` (send),
 //! `c:prepare.1` (receive), `write:prepared.1`, `durable:prepared.1` or `timer:votes.1`. `*2` selects the second
@@ -61,6 +62,7 @@ pub const FAULTS: [(&str, &str); 15] = [
     ("rate", "rate=p1@5ms+5000"),
     ("do", "do=p1@12ms:abort.1"),
     ("first", "first=c:commit.1:p1@12ms"),
+    ("unspecified", "unspecified=c:set-order*2~1"),
 ];
 
 /// Parses and formats faults for one protocol and topology.
@@ -97,6 +99,7 @@ impl<'a> Notation<'a> {
             Fault::SlowLink { from, to, .. } => known(*from) && known(*to),
             Fault::Reset { one, other, .. } => known(*one) && known(*other),
             Fault::First { action, .. } => self.knows_nodes_of_action(action),
+            Fault::Choose { node, .. } => known(*node),
             _ => true,
         };
         let point = match fault.injection_point() {

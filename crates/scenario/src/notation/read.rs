@@ -3,6 +3,7 @@
 use super::{FAULTS, Notation, RESET};
 use crate::alias;
 use crate::parsing::{InputSlice, ParseError, Read, is_near, listed, nearest};
+use faultline_sim::choice::{ChoiceKind, Pick};
 use faultline_sim::clock::RATE_ERROR_MAX_PPM;
 use faultline_sim::fault::{Fault, GROUPS_MAX, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
@@ -57,6 +58,7 @@ impl Notation<'_> {
             }
             "do" => self.custom_fault(value),
             "first" => self.first(value),
+            "unspecified" => self.choice(value),
             other => {
                 let suggestion = nearest(other, keys).unwrap_or("crash");
                 let example = example(suggestion);
@@ -69,6 +71,24 @@ impl Notation<'_> {
                 ))
             }
         }
+    }
+
+    /// `c:set-order*2~1`, or `c:task-start+3ms`
+    fn choice(&self, value: InputSlice) -> Read<Fault> {
+        let (node, choice) = value.split(':').ok_or_else(|| incomplete("unspecified", value))?;
+        let option = choice.split_last('~').or_else(|| choice.split_last('+'));
+        let (name, option) = option.ok_or_else(|| incomplete("unspecified", value))?;
+        let (kind, ordinal) = ordinal(name)?;
+
+        let kind = ChoiceKind::ALL.into_iter().find(|known| known.key() == kind.text()).ok_or_else(|| {
+            let keys = listed(ChoiceKind::ALL.into_iter().map(ChoiceKind::key));
+            kind.bad(Text::new("unknown choice", "选择类型不存在"), say!("Expected one of: {keys}", "可选值：{keys:#}"))
+        })?;
+        let option = match kind {
+            ChoiceKind::TaskStart => option.time::<Span>()?.as_micros(),
+            _ => option.number(0, u64::MAX)?,
+        };
+        Ok(Fault::Choose { node: self.node(node)?, pick: Pick { kind, ordinal, option } })
     }
 
     /// `node@place`

@@ -49,6 +49,10 @@ impl Notation<'_> {
             Fault::First { action, at, after } => {
                 format!("first={}@{at}{}", self.action_name(action), ordinal_suffix(after.saturating_add(1)))
             }
+            Fault::Choose { node, pick } => {
+                let option = fault.lateness().map_or_else(|| format!("~{}", pick.option), |by| format!("+{by}"));
+                format!("unspecified={}:{}{}{option}", self.name(*node), pick.kind.key(), ordinal_suffix(pick.ordinal))
+            }
         }
     }
 

@@ -7,9 +7,10 @@ use super::moves::{Action, Deadline, DeadlineSet, Hold, InFlight, Injection, Mov
 use super::network::{Connection, Flight, Order};
 use super::space::{Time, contains};
 use super::state::State;
-use super::tables::{Event, Extent, MessageId, Output, ReactionId, Stimulus};
+use super::tables::{Event, Extent, MessageId, Output, Picks, ReactionId, Stimulus};
 use super::timing::Key;
 use super::ttl;
+use faultline_sim::choice::{LATE_START, USUAL_LATENESS};
 use faultline_sim::node::Visibility;
 use faultline_sim::rules::{Delivery, Oldest, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
@@ -37,20 +38,26 @@ pub(super) struct StateChange<'a> {
     pub state: &'a mut State,
     pub model: &'a mut Model,
     pub outcome: Outcome,
+    /// For the next handler.
+    pub picks: Picks,
 }
 
 impl<'a> StateChange<'a> {
     pub fn new(state: &'a mut State, model: &'a mut Model) -> StateChange<'a> {
-        StateChange { state, model, outcome: Outcome::default() }
+        StateChange { state, model, outcome: Outcome::default(), picks: Picks::default() }
     }
 
     /// Returns `None` if the move is impossible or has no effect.
     pub fn apply(&mut self, step: Move) -> Option<()> {
-        if !matches!(step, Move::Apply(Action::Start(_), _) | Move::Inject(_)) {
+        if !matches!(step, Move::Apply(Action::Start(_), _) | Move::Inject(_) | Move::Choose(_)) {
             self.state.now = self.state.now.max(AFTER_START);
         }
 
         match step {
+            Move::Choose(picks) => {
+                self.picks = picks;
+                return Some(());
+            }
             Move::Wait(span) => self.wait(span),
             Move::Reach(deadline) => self.state.timing.reach(deadline, &mut self.model.zones)?,
             Move::Miss(deadline) => {
@@ -184,7 +191,8 @@ impl<'a> StateChange<'a> {
         let Model { space, seen, tables, observer, .. } = &mut *self.model;
         let is_during_fault = tables.local(state.locals[node.index()]).stores_messages && !state.holds.is_empty();
         let retries_max = if is_during_fault { space.retries_max } else { u8::MAX };
-        let stimulus = Stimulus { local: state.locals[node.index()], event, extent, retries_max };
+        let picks = if matches!(event, Event::Lapse(_)) { Picks::default() } else { std::mem::take(&mut self.picks) };
+        let stimulus = Stimulus { local: state.locals[node.index()], event, extent, picks, retries_max };
         let id = tables.react(stimulus, state.now, space, seen)?;
         let reaction = tables.reaction(id);
 
@@ -218,6 +226,9 @@ impl<'a> StateChange<'a> {
                 Output::Send(message) => self.send(message, ended),
                 Output::Write(ref record) => {
                     self.model.ordinals.iter_mut().for_each(|ordinals| *ordinals.count(node, None, &**record) += 1)
+                }
+                Output::Set(timer, _) if self.model.tables.timer(timer).kind() == LATE_START => {
+                    self.start_late(Deadline::Timer(node, timer))
                 }
                 Output::Set(timer, after) => self.set_on_clock(node, Deadline::Timer(node, timer), after),
                 Output::Cancel(timer) => self.remove(Key::Deadline(Deadline::Timer(node, timer))),
@@ -584,6 +595,15 @@ impl<'a> StateChange<'a> {
             true if contains(space.jumping, node) => self.set_within(deadline, ttl::UNBOUNDED),
             true => self.set(Key::Deadline(deadline), after, space.faults.assumptions.clocks.drift_max_ppm()),
             false => self.set(Key::Deadline(deadline), after, 0),
+        }
+    }
+
+    fn start_late(&mut self, deadline: Deadline) {
+        let space = &self.model.space;
+        let longest = space.faults.assumptions.pause_max.map_or(USUAL_LATENESS, |pause| pause.min(USUAL_LATENESS));
+        match space.time {
+            Time::Symbolic => self.set_within(deadline, longest),
+            Time::Sampled(_) => self.set(Key::Deadline(deadline), longest, 0),
         }
     }
 

@@ -234,7 +234,8 @@ impl Checker {
     /// Whether a finished search is a proof. Messages take no time in the model, which keeps the order of events only
     /// if every wait outlasts the messages around it.
     pub fn can_prove(&self) -> bool {
-        !self.model.seen.reads_clock && !self.has_busy_loop && self.short_wait().is_none() && !self.lacks_cuts
+        let is_covered = !self.model.seen.reads_clock && self.model.seen.uncovered.is_none() && !self.lacks_cuts;
+        is_covered && !self.has_busy_loop && self.short_wait().is_none()
     }
 
     /// The shortest timeout or sleep that it has seen.
@@ -272,6 +273,11 @@ impl Checker {
                 "No proof: the design compares clock readings or keeps them in Redis, or has a TTL that is read, replicated or one of many. Let a timeout or a version number decide instead.",
                 "未能证明：该设计会比较时钟读数或把它存入 Redis，或者 TTL 被读取、被复制、数量过多。可改用超时或版本号来判断。",
             ));
+        }
+
+        if let Some(choice) = self.model.seen.uncovered {
+            let reason = choice.explained();
+            return Some(say!("No proof: {reason}", "未能证明：{}", reason.zh));
         }
 
         if self.has_busy_loop {
@@ -340,6 +346,7 @@ impl Checker {
         self.statistics.depth = self.statistics.depth.max(depth);
 
         self.model.seen.reads_clock |= self.model.space.has_timed_property();
+        self.model.seen.uncovered = self.model.seen.uncovered.or(self.model.space.uncovered_choice());
         let Model { space, seen, .. } = &self.model;
         if let Some(limit) = seen.limit.clone() {
             return self.stop(End::Limit(limit));

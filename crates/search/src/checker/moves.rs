@@ -1,7 +1,7 @@
 //! The moves of which the model checker's transitions consist.
 
 use super::space::{Space, clock_jump, contains};
-use super::tables::TimerId;
+use super::tables::{Picks, TimerId};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
 use faultline_sim::time::{Instant, Span};
@@ -15,6 +15,8 @@ pub(super) enum Move {
     Reach(Deadline),
     /// An action, stopped after this many of its sends and writes if a fault interrupts it.
     Apply(Action, Option<u8>),
+    /// The handler that comes next takes these options.
+    Choose(Picks),
     /// A deadline passes while its node is paused.
     Miss(Deadline),
     /// The TTL in this slot of a Redis runs out.

@@ -71,6 +71,10 @@ fn happening(event: Scheduled, words: &Words, space: &Space) -> Text {
 /// A path gives its faults an order, but no times or lengths.
 fn beginning(fault: &Fault, words: &Words, space: &Space) -> Text {
     let what = match fault {
+        Fault::Choose { .. } if fault.lateness().is_some() => {
+            return Text::new("A background task starts late", "后台任务延迟启动");
+        }
+        Fault::Choose { .. } => return words.fault(fault),
         Fault::Intervention { key, arguments, .. } => words.custom_fault(key, arguments),
         _ => fault.kind().map_or(Text::NONE, |kind| kind.name(1)),
     };

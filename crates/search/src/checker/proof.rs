@@ -1,6 +1,7 @@
 //! A finished search, and what it leaves out.
 
 use super::space::{Observations, Space};
+use faultline_sim::choice::USUAL_LATENESS;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
 
@@ -15,6 +16,8 @@ pub(crate) struct Proof {
     omits_disk_stalls: bool,
     /// A protocol in Rust gets them only on request.
     omits_resets: bool,
+    /// Nor does it pause a background task before its start.
+    omits_stalled_tasks: bool,
     /// Messages take no time here. Where their latencies add up to a wait, deadlines can change their order.
     omits_drift: bool,
     /// The bound on equal messages that wait for a node, if a run exceeds it.
@@ -37,6 +40,9 @@ impl Proof {
                 && seen.has_connections
                 && !space.faults.is_restricted
                 && !allows(FaultKind::Reset),
+            omits_stalled_tasks: allows(FaultKind::Pause)
+                && seen.spawning & !reliable != 0
+                && assumptions.pause_max.is_none_or(|longest| longest > USUAL_LATENESS),
             omits_drift: seen
                 .shortest_wait
                 .is_some_and(|wait| seen.lag == u32::MAX || wait.as_micros() <= seen.lag.into()),
@@ -50,7 +56,8 @@ impl Proof {
         let disk_stalls = self.omits_disk_stalls.then_some(Exclusion::DiskStalls);
         let resets = self.omits_resets.then_some(Exclusion::Resets);
         let drift = self.omits_drift.then_some(Exclusion::Drift);
-        [slow_links, disk_stalls, resets, drift, self.retries_max.map(Exclusion::Retries)]
+        let stalled_tasks = self.omits_stalled_tasks.then_some(Exclusion::StalledTasks);
+        [slow_links, disk_stalls, resets, stalled_tasks, drift, self.retries_max.map(Exclusion::Retries)]
             .into_iter()
             .flatten()
             .collect()
@@ -67,6 +74,7 @@ pub(crate) enum Exclusion {
     SlowLinks,
     DiskStalls,
     Resets,
+    StalledTasks,
     Drift,
     /// With the most that may wait.
     Retries(u8),
@@ -78,6 +86,10 @@ impl Exclusion {
             Exclusion::SlowLinks => FaultKind::SlowLink.name(2),
             Exclusion::DiskStalls => FaultKind::DiskStall.name(2),
             Exclusion::Resets => FaultKind::Reset.name(2),
+            Exclusion::StalledTasks => {
+                let lateness = USUAL_LATENESS.short();
+                say!("background tasks that start over {lateness} late", "后台任务推迟 {lateness} 以上才启动")
+            }
             Exclusion::Drift => Text::new("timers that drift apart as latency adds up", "延迟累积导致的定时器错位"),
             Exclusion::Retries(most) => say!("over {most} queued retries", "超过 {most} 个重试同时排队"),
         }

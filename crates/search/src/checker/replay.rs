@@ -8,7 +8,7 @@ use super::model::{Model, Ordinals};
 use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::state::State;
 use super::steering::steered;
-use super::tables::Output;
+use super::tables::{Output, Picks, ReactionId};
 use super::timing::Key;
 use super::ttl;
 use crate::counterexample::{Found, Trial};
@@ -20,6 +20,7 @@ use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
 use faultline_scenario::window::plain;
+use faultline_sim::choice::{ChoiceKind, LATE_START, Tally, USUAL_LATENESS};
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, LocalName, MessageName};
@@ -152,6 +153,12 @@ pub(super) fn counterexample(
 
 /// The checker lets a fault exceed its limit by the latency around it, which a timed run has by itself.
 fn clamp(fault: &mut Fault, assumptions: &Assumptions) {
+    if let Fault::Choose { pick, .. } = fault
+        && pick.kind == ChoiceKind::TaskStart
+    {
+        pick.option = pick.option.min(assumptions.pause_max.unwrap_or(USUAL_LATENESS).min(USUAL_LATENESS).as_micros());
+    }
+
     let (length, limit) = match fault {
         Fault::Pause { lasting, .. } => (lasting, assumptions.pause_max),
         Fault::Delay { by: length, .. }
@@ -173,6 +180,10 @@ struct ScriptWriter<'a> {
     copies: Vec<(MessageName, usize)>,
     /// Where the latest action was interrupted.
     interrupted: Option<InjectionPoint>,
+    picks: Picks,
+    tally: Tally,
+    /// The background tasks that have yet to start: each with its node, its deadline once that is set, and its fault's index.
+    late_tasks: Vec<(NodeId, Option<Deadline>, usize)>,
 }
 
 impl<'a> ScriptWriter<'a> {
@@ -184,6 +195,9 @@ impl<'a> ScriptWriter<'a> {
             holds: Vec::new(),
             copies: Vec::new(),
             interrupted: None,
+            picks: Picks::default(),
+            tally: Tally::default(),
+            late_tasks: Vec::new(),
         }
     }
 
@@ -194,7 +208,12 @@ impl<'a> ScriptWriter<'a> {
         self.mark(latest);
         for (number, step) in (1..).zip(moves.iter().copied()) {
             let count = self.script.cues.len();
-            if matches!((step, moves.get(number as usize)), (Move::Reach(_) | Move::Lapse(..), Some(Move::Apply(..)))) {
+            if let Some(fault) = self.late_task_started_by(step) {
+                self.script.cues.push(Cue::End(fault, Span::ZERO));
+            } else if matches!(
+                (step, moves.get(number as usize)),
+                (Move::Reach(_) | Move::Lapse(..), Some(Move::Apply(..)))
+            ) {
                 self.script.cues.push(Cue::Instant);
             }
             self.follow(step)?;
@@ -229,6 +248,39 @@ impl<'a> ScriptWriter<'a> {
         Some(Script { undelivered, ..self.script })
     }
 
+    /// The index of its fault.
+    fn late_task_started_by(&mut self, step: Move) -> Option<usize> {
+        let Move::Reach(deadline) = step else { return None };
+        let position = self.late_tasks.iter().rposition(|(_, own, _)| *own == Some(deadline))?;
+        Some(self.late_tasks.remove(position).2)
+    }
+
+    /// Writes the options that a handler has taken.
+    fn choose(&mut self, node: NodeId, reaction: ReactionId) {
+        let tables = &self.model.tables;
+        for point in &tables.reaction(reaction).choices {
+            let pick = self.tally.count(node, point);
+            if point.taken == 0 {
+                continue;
+            }
+            if point.kind == ChoiceKind::TaskStart {
+                self.late_tasks.push((node, None, self.script.faults.len()));
+            }
+            self.script.faults.push(Fault::Choose { node, pick });
+        }
+
+        // After a pause, the timers are set only when the node resumes.
+        for output in &tables.reaction(reaction).outputs {
+            if let Output::Set(timer, _) = *output
+                && tables.timer(timer).kind() == LATE_START
+                && let Some(task) =
+                    self.late_tasks.iter_mut().find(|(own, deadline, _)| *own == node && deadline.is_none())
+            {
+                task.1 = Some(Deadline::Timer(node, timer));
+            }
+        }
+    }
+
     fn mark(&mut self, marker: u32) {
         self.state.timing.insert(Key::Marker(marker), (MARKER_MICROS, MARKER_MICROS), &mut self.model.zones);
     }
@@ -237,9 +289,18 @@ impl<'a> ScriptWriter<'a> {
         self.cue(step)?;
         let timing = self.state.timing.clone();
         let mut change = StateChange::new(&mut self.state, self.model);
+        change.picks = self.picks;
         change.apply(step)?;
+        self.picks = change.picks;
         let outcome = change.outcome;
         self.holds.extend(outcome.hold.map(|hold| (hold, self.script.faults.len() - 1)));
+
+        if let Some(Hold::Down(node)) = outcome.hold {
+            self.late_tasks.retain(|(own, ..)| *own != node);
+        }
+        if let Some(reaction) = outcome.reaction {
+            self.choose(self.model.tables.local(self.model.tables.reaction(reaction).next).me, reaction);
+        }
 
         self.interrupted = None;
         let node = match step {
@@ -288,7 +349,7 @@ impl<'a> ScriptWriter<'a> {
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
         match step {
-            Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) | Move::Stop(_) => {}
+            Move::Choose(_) | Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) | Move::Stop(_) => {}
             Move::Apply(Action::Arrive(_) | Action::Expire(Deadline::Ttl(..)), _) => {}
             Move::Apply(Action::Start(node), _) => cues.push(Cue::Start(node)),
             Move::Wait(_) => {

@@ -8,9 +8,11 @@ use faultline_abstraction::uses_time;
 use faultline_check::state_space::CustomFaultCall;
 use faultline_lang::{Body, Component, Message};
 use faultline_program::ProgramNode;
+use faultline_program::choices::Uncovered;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::breach;
 use faultline_scenario::durations::Durations;
+use faultline_sim::choice::LATE_START;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::network::NodeSet;
@@ -98,6 +100,9 @@ pub(super) struct Observations {
     pub has_zero_wait: bool,
     pub has_connections: bool,
     pub has_folded_retries: bool,
+    /// The nodes that have background tasks.
+    pub spawning: NodeSet,
+    pub uncovered: Option<Uncovered>,
     /// The first limit of the interpreter that a node has reached.
     pub limit: Option<Text>,
 }
@@ -165,6 +170,9 @@ impl Observations {
                     self.links.add(node, *to, payload.tone() == Tone::Request)
                 }
                 (StepKind::Write(_), _) => self.writing |= 1 << node.0,
+                (StepKind::Set(_), Some(Item { payload, .. })) if payload.kind() == LATE_START => {
+                    self.spawning |= 1 << node.0
+                }
                 (StepKind::Set(_), Some(Item { after, .. })) => {
                     self.note_wait(*after);
                     self.has_zero_wait |= *after == Span::ZERO;
@@ -174,6 +182,9 @@ impl Observations {
                     reads_clock |= depends_on_clock(&*step.node, needs_clock);
                     time_use.durations.iter().for_each(|micros| self.durations.insert(Span::micros(*micros)));
                     self.has_folded_retries |= step.node.has_folded_retry();
+                    if let Some(program) = ProgramNode::of(&*step.node) {
+                        self.uncovered = self.uncovered.or(Uncovered::of(program.system(), program.choices()));
+                    }
                     self.limit = self.limit.take().or_else(|| step.node.limit().cloned());
                 }
                 _ => {}
@@ -229,6 +240,11 @@ impl Space {
     pub fn has_timed_property(&self) -> bool {
         let first = self.topology.nodes.first().and_then(|spec| ProgramNode::of(&*spec.node));
         first.is_some_and(|node| node.system().has_timed_property())
+    }
+
+    /// The same for the order of IDs.
+    pub fn uncovered_choice(&self) -> Option<Uncovered> {
+        Uncovered::of(ProgramNode::of(&*self.topology.nodes.first()?.node)?.system(), &[])
     }
 
     pub fn cut(&self, index: u16) -> &Cut {

@@ -3,6 +3,7 @@
 use super::replay::{Cue, Script};
 use faultline_protocol::Assumptions;
 use faultline_scenario::Scenario;
+use faultline_sim::choice::ChoiceKind;
 use faultline_sim::driver::{Choice, Driver, Limits, Next};
 use faultline_sim::fault::{FAULTS_MAX, Fault, InjectionPoint};
 use faultline_sim::name::MessageName;
@@ -11,7 +12,7 @@ use faultline_sim::recorder::Recorder;
 use faultline_sim::schedule::Scheduled;
 use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
 use faultline_sim::topology::Topology;
-use faultline_sim::trace::{Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepKind, Trace};
+use faultline_sim::trace::{FaultIndex, Local, LocalIndex, Message, MessageIndex, NodeId, Step, StepKind, Trace};
 use std::sync::Arc;
 
 /// Between a fault and the events around it. It leaves room for rounding.
@@ -101,6 +102,8 @@ struct Log {
     started: Vec<NodeId>,
     /// When faults began, by their index.
     began: Vec<(usize, Instant)>,
+    /// That of the latest step.
+    now: Instant,
 }
 
 fn set_length(fault: &mut Fault, length: Span) {
@@ -109,6 +112,7 @@ fn set_length(fault: &mut Fault, length: Span) {
             *span = length
         }
         Fault::Partition { lasting, .. } => *lasting = Some(length),
+        Fault::Choose { pick, .. } if pick.kind == ChoiceKind::TaskStart => pick.option = length.as_micros(),
         _ => {}
     }
 }
@@ -120,7 +124,7 @@ fn is_open(fault: &Fault) -> bool {
             | Fault::Delay { by: OPEN, .. }
             | Fault::Duplicate { after: OPEN, .. }
             | Fault::Partition { lasting: Some(OPEN), .. }
-    )
+    ) || fault.lateness() == Some(OPEN)
 }
 
 impl Attempt<'_> {
@@ -391,7 +395,12 @@ impl Recorder for Log {
         self.trace.locals.push(local);
     }
 
+    fn struck(&mut self, fault: FaultIndex) {
+        self.began.push((fault.into(), self.now));
+    }
+
     fn step(&mut self, Step { at, node, kind }: Step, _nodes: &[Arc<dyn Node>]) {
+        self.now = at;
         let event = match kind {
             StepKind::Deliver(index) | StepKind::Lose(index, _) => Scheduled::Arrives(self.trace.message(index).name),
             StepKind::Fire(index) => {

@@ -9,8 +9,9 @@ use super::ttl;
 use faultline_check::IdMap;
 use faultline_sim::bookkeeping;
 use faultline_sim::calls::CallId;
+use faultline_sim::choice::{self, ChoiceKind, ChoicePoint, Pick};
 use faultline_sim::clock::{Clock, relative_to};
-use faultline_sim::fingerprint::{Hasher, encoded};
+use faultline_sim::fingerprint::{Hasher, encoded, hash_into};
 use faultline_sim::node::{Node, Visibility};
 use faultline_sim::payload::{Payload, Tone};
 use faultline_sim::role::{Effect, Now};
@@ -45,6 +46,14 @@ pub(super) enum Event {
     Crash(Option<u8>),
 }
 
+/// Interned options for the choices of one event. The default changes none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Picks {
+    id: u32,
+    /// Whether a queue passes over a consumer. A fair one does not do that forever.
+    pub skips_consumer: bool,
+}
+
 /// How much of a handler's work is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Extent {
@@ -61,6 +70,7 @@ pub(super) struct Stimulus {
     pub local: LocalId,
     pub event: Event,
     pub extent: Extent,
+    pub picks: Picks,
     /// How many equal messages a queue keeps.
     pub retries_max: u8,
 }
@@ -78,6 +88,9 @@ pub(super) struct Reaction {
     pub syncs: u8,
     /// The effect before which it is interrupted.
     pub interrupted: Option<Effect>,
+    pub choices: Box<[ChoicePoint]>,
+    /// See [`choice::alternatives`].
+    pub alternatives: Box<[Picks]>,
 }
 
 pub(super) enum Output {
@@ -123,6 +136,8 @@ pub(super) struct Tables {
     /// One of each kind and subject.
     timers: Vec<Arc<dyn Payload>>,
     reactions: Vec<Reaction>,
+    /// By their IDs, which start at 1.
+    picks: Vec<Vec<Pick>>,
     /// Of nodes, messages and timers, by the hashes of their encodings.
     ids: IdMap<u64, u32>,
     /// The time is part of the key if the handler may have read a clock.
@@ -274,6 +289,16 @@ impl Tables {
         })
     }
 
+    fn intern_picks(&mut self, picks: Vec<Pick>) -> Picks {
+        let skips_consumer = picks.iter().any(|pick| pick.kind == ChoiceKind::Consumer);
+        let id = self.id(self.picks.len() + 1, |hasher| hash_into(&picks, hasher.bytes(&[3])));
+        let id = id.unwrap_or_else(|id| {
+            self.picks.push(picks);
+            id
+        });
+        Picks { id, skips_consumer }
+    }
+
     /// The message once no task waits for its call.
     pub fn abandoned(&self, id: MessageId) -> MessageId {
         self.message(id).call.map_or(id, |(_, abandoned)| abandoned)
@@ -373,6 +398,8 @@ impl Tables {
         let now = Now { me: *me, monotonic: clock.monotonic(now), wall: clock.wall(now), seed: space.scenario.seed };
         let mut turn = Turn::new(local.clone(), now);
         turn.local.node_mut().fold_retries(stimulus.retries_max);
+        let picks = stimulus.picks.id.checked_sub(1).map_or(&[][..], |index| &self.picks[index as usize]);
+        turn.local.node_mut().pick(picks);
         turn.handle(input)?;
 
         // The node may be paused in the middle of its effects.
@@ -431,6 +458,10 @@ impl Tables {
         let effects = outputs.iter().filter(|output| matches!(output, Output::Send(_) | Output::Write(_))).count();
         let syncs = steps[1..].iter().filter(|step| matches!(step.kind, StepKind::Durable(_))).count() as u8;
 
+        let choices: Box<[ChoicePoint]> = steps[0].node.choices().into();
+        let alternatives = if choice::excess(&choices).is_none() { choice::alternatives(&choices) } else { Vec::new() };
+        let alternatives = alternatives.into_iter().map(|picks| self.intern_picks(picks)).collect();
+
         // A program's properties read only the observed fields, so a step that leaves those alone cannot change a
         // verdict.
         let visible = steps.into_iter().filter_map(|step| {
@@ -444,6 +475,16 @@ impl Tables {
         let visible = visible.collect();
 
         let effects = effects.min(u8::MAX.into()) as u8;
-        Reaction { next: self.intern_local(me, local), abandoned, outputs, visible, effects, syncs, interrupted }
+        Reaction {
+            next: self.intern_local(me, local),
+            abandoned,
+            outputs,
+            visible,
+            effects,
+            syncs,
+            interrupted,
+            choices,
+            alternatives,
+        }
     }
 }

@@ -14,8 +14,10 @@ use super::moves::{Action, Deadline, Hold, InFlight, Injection, Move};
 use super::reduction::{Isolated, isolated_nodes};
 use super::space::{Space, Time, contains};
 use super::state::{Actions, State};
-use super::tables::{Output, ReactionId};
+use super::tables::{Output, Picks, ReactionId};
 use super::zone::NOW;
+use faultline_program::choices::Uncovered;
+use faultline_sim::choice::OUTCOMES_MAX;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::time::Span;
 use faultline_sim::trace::NodeId;
@@ -35,9 +37,12 @@ pub(super) struct Transition {
 }
 
 impl Transition {
-    /// Whether it is an ordinary step of the design, as opposed to the start or the end of a fault.
+    /// Whether it is an ordinary step of the design, which a run can take forever. The start or the end of a fault is none.
     pub fn is_ordinary(&self) -> bool {
-        !self.moves.iter().any(|step| matches!(step, Move::Inject(_) | Move::Recover(_) | Move::Stop(_)))
+        !self.moves.iter().any(|step| match step {
+            Move::Choose(picks) => picks.skips_consumer,
+            _ => matches!(step, Move::Inject(_) | Move::Recover(_) | Move::Stop(_)),
+        })
     }
 
     /// How long it takes in the simulator, in microseconds.
@@ -173,7 +178,7 @@ impl Expansion<'_> {
         }
     }
 
-    /// A custom fault or an action, and the same with a crash or a pause before each of its sends and writes.
+    /// A custom fault or an action.
     fn intervene(&mut self, before: &[Move], index: u16) {
         let whole = Injection::Custom(index, None);
         let is_free = self.state.is_free(&self.model.space, whole);
@@ -181,14 +186,32 @@ impl Expansion<'_> {
             return;
         }
 
-        let Some(reaction) = self.add(joined(before, &[Move::Inject(whole)])).and_then(|it| it.reaction) else {
-            return;
-        };
-        if self.state.faults_left > u8::from(!is_free) {
-            let node = self.model.space.custom_faults[usize::from(index)].node;
-            self.interrupt(node, reaction, |effects| {
-                joined(before, &[Move::Inject(Injection::Custom(index, Some(effects)))])
-            });
+        let node = self.model.space.custom_faults[usize::from(index)].node;
+        let interruptible = Some(node).filter(|_| self.state.faults_left > u8::from(!is_free));
+        self.handle(before, interruptible, &|effects| Move::Inject(Injection::Custom(index, effects)));
+    }
+
+    /// Adds a move that may run a handler, with every outcome of the handler's choices. If that is at an `interruptible`
+    /// node, it also adds the same with a crash or a pause before each of its sends and writes.
+    fn handle(&mut self, before: &[Move], interruptible: Option<NodeId>, step: &dyn Fn(Option<u8>) -> Move) {
+        let mut all = SmallVec::<[Picks; 4]>::from_slice(&[Picks::default()]);
+        let mut tried = 0;
+        while let Some(&picks) = all.get(tried) {
+            let choice = if tried == 0 { &[][..] } else { &[Move::Choose(picks)] };
+            let moves = |effects| joined(&joined(choice, before), &[step(effects)]);
+            tried += 1;
+
+            let Some(reaction) = self.add(moves(None)).and_then(|outcome| outcome.reaction) else { continue };
+            if let Some(node) = interruptible {
+                self.interrupt(node, reaction, |effects| moves(Some(effects)));
+            }
+
+            let reaction = self.model.tables.reaction(reaction);
+            all.extend_from_slice(&reaction.alternatives);
+            if all.len() > OUTCOMES_MAX {
+                self.model.seen.uncovered = reaction.choices.last().copied().map(Uncovered::Excess);
+                return;
+            }
         }
     }
 
@@ -242,16 +265,10 @@ impl Expansion<'_> {
         }
     }
 
-    /// An action, and the same with a crash or a pause before each of its sends and writes.
     fn apply(&mut self, before: &[Move], action: Action) {
-        let Some(whole) = self.add(joined(before, &[Move::Apply(action, None)])) else { return };
-        let (Some(node), Some(reaction)) = (action.node(), whole.reaction) else { return };
         let injected = before.iter().filter(|step| matches!(step, Move::Inject(_))).count();
-        if usize::from(self.state.faults_left) <= injected {
-            return;
-        }
-
-        self.interrupt(node, reaction, |effects| joined(before, &[Move::Apply(action, Some(effects))]));
+        let interruptible = action.node().filter(|_| usize::from(self.state.faults_left) > injected);
+        self.handle(before, interruptible, &|effects| Move::Apply(action, effects));
     }
 
     /// `partly` gives the moves that run a handler up to so many of its sends and writes.

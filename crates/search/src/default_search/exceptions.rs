@@ -73,7 +73,7 @@ impl Exposure {
             Exclusion::SlowLinks => self.has_busy_link,
             Exclusion::DiskStalls => self.has_busy_writer,
             // The model checker names these only if it has seen them.
-            Exclusion::Resets | Exclusion::Drift | Exclusion::Retries(_) => true,
+            Exclusion::Resets | Exclusion::Drift | Exclusion::Retries(_) | Exclusion::StalledTasks => true,
         }
     }
 }
@@ -125,7 +125,9 @@ impl Search {
                 match exclusion {
                     Exclusion::Drift => without_faults.insert(0, gap),
                     Exclusion::Retries(_) => with_faults.insert(0, gap),
-                    Exclusion::SlowLinks | Exclusion::DiskStalls | Exclusion::Resets => with_faults.push(gap),
+                    Exclusion::SlowLinks | Exclusion::DiskStalls | Exclusion::Resets | Exclusion::StalledTasks => {
+                        with_faults.push(gap)
+                    }
                 }
             }
         } else if let Some(proof) = self.any_faults_proof(index) {

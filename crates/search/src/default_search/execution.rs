@@ -1,5 +1,6 @@
 //! One run of the search, with its monitors.
 
+use super::choices::Occasion;
 use super::lasso::History;
 use super::request::{Options, Outage, OutageKind, Request};
 use super::sites::class_of;
@@ -16,6 +17,7 @@ use faultline_program::ProgramNode;
 use faultline_scenario::Scenario;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::durations::Durations;
+use faultline_sim::choice::Tally;
 use faultline_sim::driver::{Driver, Limits};
 use faultline_sim::fault::Fault;
 use faultline_sim::fault_kind::FaultKind;
@@ -27,6 +29,9 @@ use faultline_sim::topology::Topology;
 use faultline_sim::trace::{Ending, NodeId, Step, StepKind, Trace};
 use faultline_text::{Text, grouped, say};
 use std::sync::Arc;
+
+/// A run lists at most about this many choices.
+const OCCASIONS_MAX: usize = 200;
 
 /// A finished run. Properties are named by their index in the search's list.
 pub(super) struct Execution {
@@ -52,6 +57,7 @@ pub(super) struct Execution {
     /// Those that a program has evaluated.
     pub durations: Durations,
     pub reads_clock: bool,
+    pub choices: Vec<Occasion>,
     data: u64,
     /// For each event of a program, a hash of the lines that it ran.
     lines: Vec<u32>,
@@ -183,6 +189,7 @@ impl Setup {
         let mut cycle = None;
         let mut reads_clock = false;
         let mut lines = Vec::new();
+        let mut choices = ChoiceLog::default();
 
         let ending = loop {
             let events = driver.events();
@@ -199,6 +206,7 @@ impl Setup {
                 let event = record.trace().event(events);
                 durations.step(event, driver.nodes());
                 reads_clock |= driver.nodes()[event.node.index()].time_use().reads_clock;
+                choices.record(event, &*driver.nodes()[event.node.index()]);
                 if self.plans_all_lengths {
                     lines.resize(driver.events() as usize, latest_lines(&*driver.nodes()[event.node.index()]));
                 }
@@ -234,8 +242,34 @@ impl Setup {
             overdue,
             durations,
             reads_clock,
+            choices: choices.occasions,
             data: observed_data(driver.nodes()),
             lines,
+        }
+    }
+}
+
+#[derive(Default)]
+struct ChoiceLog {
+    occasions: Vec<Occasion>,
+    tally: Tally,
+    /// Each node that has made choices, with the number of the report that had the latest.
+    reports: Vec<(NodeId, u32)>,
+}
+
+impl ChoiceLog {
+    fn record(&mut self, Step { node, at, .. }: Step, process: &dyn Node) {
+        let made = process.choices();
+        let Some(program) = ProgramNode::of(process).filter(|_| !made.is_empty()) else { return };
+        // An event without a handler, such as an fsync, leaves the report as it was.
+        if self.occasions.len() >= OCCASIONS_MAX || self.reports.contains(&(node, program.reports)) {
+            return;
+        }
+
+        self.reports.retain(|(other, _)| *other != node);
+        self.reports.push((node, program.reports));
+        for point in made {
+            self.occasions.push(Occasion { node, at, point: *point, ordinal: self.tally.count(node, point).ordinal });
         }
     }
 }

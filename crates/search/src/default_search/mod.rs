@@ -20,6 +20,7 @@
 mod any_faults;
 mod brief;
 mod candidate;
+mod choices;
 mod coverage;
 mod exceptions;
 mod execution;

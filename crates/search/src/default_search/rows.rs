@@ -226,6 +226,11 @@ impl Search {
             ));
         }
 
+        let kind = |fault: &Fault| if let Fault::Choose { pick, .. } = fault { Some(pick.kind) } else { None };
+        if let Some(kind) = found.added.iter().find_map(kind) {
+            return Some(faultline_program::choices::explained(kind));
+        }
+
         let space = &self.setup.space;
         let is_forced = space.count(&found.added) > space.budget.in_all()
             || found.added.iter().any(|fault| matches!(fault, Fault::First { .. }));

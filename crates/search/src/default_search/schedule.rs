@@ -8,6 +8,8 @@ pub(super) const STEP_COST: u64 = 2;
 
 /// Without a proof, the sampler takes one step for this many of the budget.
 const SAMPLES_SHARE: u64 = 3;
+/// The same for the other options of what is unspecified.
+const CHOICES_SHARE: u64 = 8;
 /// The same for races inside statements.
 const RACES_SHARE: u64 = 32;
 /// The same for the model checker, once it can only add runs beyond the bounds of a proof for any number of faults.
@@ -24,6 +26,7 @@ pub(super) struct Spent {
     pub samples: u64,
     pub walks: u64,
     pub races: u64,
+    pub choices: u64,
     /// In transitions, once the model checker has had its early turn.
     pub early_check: Option<u64>,
 }
@@ -39,13 +42,14 @@ pub(super) enum Work {
     CheckEarly,
     Check,
     Race,
+    Choose,
 }
 
 impl Search {
     /// How many steps the timed runs have taken.
     pub fn steps(&self) -> u64 {
-        let Spent { singles, lengths, actions, pairs, beyond, samples, .. } = self.spent;
-        singles + lengths + actions + pairs + beyond + samples
+        let Spent { singles, lengths, actions, pairs, beyond, samples, choices, .. } = self.spent;
+        singles + lengths + actions + pairs + beyond + samples + choices
     }
 
     /// The stages come in the order of how soon they usually find a violation, and of how simple that is.
@@ -58,6 +62,11 @@ impl Search {
             [Section::Singles, Section::Lengths, Section::Actions].into_iter().find(|it| self.wants(*it));
         let has_samples = samples < self.samples_max();
         let has_walks = self.wants_walks();
+
+        // A counterexample without any fault is the simplest.
+        if self.wants_choices() && self.choices.has_singles() && self.spent.choices < quarter / CHOICES_SHARE {
+            return Some(Work::Choose);
+        }
 
         // Faults beyond the assumptions get an eighth of the plan's steps throughout.
         let has_beyond = self.wants_beyond();
@@ -110,6 +119,7 @@ impl Search {
             (has_singles, singles.saturating_sub(quarter), Work::Run(Section::Singles)),
             (has_pairs, pairs, Work::Run(Section::Pairs)),
             (has_samples, samples.saturating_sub(self.samples_min()), Work::Sample),
+            (self.wants_choices(), self.spent.choices, Work::Choose),
             (has_beyond, u64::MAX, Work::Run(Section::Beyond)),
             (has_walks, u64::MAX, Work::Walk),
             (self.wants_races(), u64::MAX, Work::Race),
@@ -143,6 +153,11 @@ impl Search {
 
     pub(super) fn wants_walks(&self) -> bool {
         !matches!(self.walker, Walker::Done) && !self.is_verified()
+    }
+
+    /// A proof has tried every option.
+    fn wants_choices(&self) -> bool {
+        self.choices.has_more() && self.spent.choices < self.request.steps_max / CHOICES_SHARE && !self.is_verified()
     }
 
     fn wants_races(&self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::any_faults::AnyFaults;
 use super::candidate::{Candidate, setback};
+use super::choices::Choices;
 use super::exceptions::Exposure;
 use super::execution::{Execution, Setup};
 use super::fewer_faults::FewerFaults;
@@ -77,6 +78,7 @@ pub struct Search {
     /// Whether the model checker applies.
     pub(super) is_checkable: bool,
     pub(super) races: Races,
+    pub(super) choices: Choices,
     pub(super) exposure: Exposure,
     pub(super) long_runs: LongRuns,
     pub(super) fewer_faults: FewerFaults,
@@ -180,7 +182,10 @@ impl Search {
         let is_provable = is_checkable && options.faults.is_none();
         let has_races = setup.has_database() && request.only.is_none_or(|only| only.kind == OutageKind::Any);
         let races = has_races.then(|| Races::new(&setup, &base, request.from.unwrap_or(Instant::START)));
+        let mut choices = Choices::default();
+        choices.learn(&setup, scope, None, &base);
         let mut search = Search {
+            choices,
             races: races.unwrap_or_default(),
             exposure: Exposure::of(&setup, &base),
             long_runs: LongRuns::new(&setup, &base, request.steps_max),
@@ -306,6 +311,7 @@ impl Search {
                 Some(Work::CheckEarly) => self.check_early(),
                 Some(Work::Check) => self.check(),
                 Some(Work::Race) => self.race(),
+                Some(Work::Choose) => self.choose(),
                 None => self.stop(),
             }
             self.update_status();
@@ -366,6 +372,9 @@ impl Search {
         self.runs += 1;
 
         if !is_beyond {
+            if is_new {
+                self.choices.learn(&self.setup, self.planner.scope, Some(&candidate), &run);
+            }
             self.note_pending(&candidate.faults, &run, is_new);
             self.note_limit(&run, &candidate.faults);
             self.note_lengths(&run, &candidate.faults);
@@ -384,7 +393,7 @@ impl Search {
         };
 
         let (run, steps) = self.execute(&candidate, &self.findings.unsettled());
-        let is_new = self.sampler.learn(scope, &candidate, &run);
+        let is_new = self.sampler.learn(&self.setup, scope, &candidate, &run);
         self.spent.samples += steps + self.findings.examine(&self.setup, scope, &candidate.faults, &run, is_new);
         self.runs += 1;
 
@@ -397,6 +406,24 @@ impl Search {
         self.note_lengths(&run, &candidate.faults);
         self.exposure.learn(&self.setup, &run, is_new);
         self.learn_durations(&run.durations);
+        self.latest = candidate.faults;
+    }
+
+    fn choose(&mut self) {
+        let Some(candidate) = self.choices.next() else { return };
+        if self.setup.scenario.faults.len() + candidate.faults.len() > FAULTS_MAX {
+            return;
+        }
+
+        let scope = self.planner.scope;
+        let (run, steps) = self.execute(&candidate, &self.findings.unsettled());
+        let is_new = self.choices.learn(&self.setup, scope, Some(&candidate), &run);
+        self.spent.choices += steps + self.findings.examine(&self.setup, scope, &candidate.faults, &run, is_new);
+        self.runs += 1;
+
+        self.setup.reads_clock |= run.reads_clock;
+        self.note_pending(&candidate.faults, &run, is_new);
+        self.note_limit(&run, &candidate.faults);
         self.latest = candidate.faults;
     }
 

@@ -77,6 +77,9 @@ impl Driver {
         for index in self.plan.ready.iter().chain(&self.plan.first) {
             hash_into(&self.faults[usize::from(*index)], &mut hasher);
         }
+        for pick in self.world.picks.all() {
+            hash_into(&pick, &mut hasher);
+        }
 
         // A fault on a message that is already sent shows in the event queue, so only unsent ones are hashed here.
         for (name, message_faults) in self.plan.messages.iter() {

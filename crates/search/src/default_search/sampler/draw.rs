@@ -4,12 +4,14 @@
 
 use super::random::Random;
 use crate::default_search::candidate::{Candidate, recovery};
+use crate::default_search::choices::Occasion;
 use crate::default_search::execution::Setup;
 use crate::default_search::planner::Scope;
 use crate::default_search::sites::{Site, subject_of};
 use crate::default_search::source::Source;
 use faultline_protocol::protocol::{Argument, ArgumentKind};
 use faultline_scenario::durations::Durations;
+use faultline_sim::choice::{ChoiceKind, USUAL_LATENESS};
 use faultline_sim::disk::STALL;
 use faultline_sim::fault::{Fault, GROUPS_MAX, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
@@ -78,6 +80,19 @@ impl<'a> Draw<'a> {
             Some(previous) => candidate.after(previous, 0),
             None => candidate,
         })
+    }
+
+    /// The previous faults, and another option for one of these choices.
+    pub fn choice(&mut self, occasions: &[Occasion]) -> Option<Candidate> {
+        let occasion = self.random.among(occasions)?;
+        let option = match occasion.point.kind {
+            ChoiceKind::TaskStart if self.random.one_in(3) => {
+                self.duration(occasion.at, self.setup.space.assumptions.pause_max).as_micros()
+            }
+            ChoiceKind::TaskStart => self.random.logarithmic(SHORTEST, USUAL_LATENESS).as_micros(),
+            _ => 1 + self.random.below(occasion.point.options - 1),
+        };
+        Some(occasion.candidate(self.previous, option)).filter(|it| it.ends.as_micros() < TIME_MAX_MICROS)
     }
 
     fn fault(&mut self, source: Source) -> Option<Drawn> {

@@ -9,6 +9,7 @@ mod draw;
 mod random;
 
 use super::candidate::Candidate;
+use super::choices::Occasion;
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
 use super::sites::{Site, sites};
@@ -23,6 +24,8 @@ use std::rc::Rc;
 
 /// The most kinds of fault in one trial.
 const KINDS_MAX: usize = 4;
+/// The most choices that one trial changes.
+const CHOICES_MAX: usize = 3;
 /// How often a run with a new behaviour is extended. Any other is extended once.
 const EXTENSIONS: u8 = 6;
 /// The most runs in one trial, so that one with many faults does not use up the budget.
@@ -38,6 +41,9 @@ pub(super) struct Sampler {
     kinds: Vec<Source>,
     actions: Vec<Source>,
     base: Rc<[Site]>,
+    base_choices: Rc<[Occasion]>,
+    /// Whether any run has had a choice that can make a difference.
+    has_choices: bool,
     /// The classes of steps in the scenario's own run.
     usual: BTreeSet<u64>,
     trial: Trial,
@@ -63,12 +69,14 @@ struct Trial {
 enum Slot {
     Fault,
     Action,
+    Choice,
 }
 
 struct Parent {
     /// `None` for the scenario's own run.
     candidate: Option<Candidate>,
     sites: Rc<[Site]>,
+    choices: Rc<[Occasion]>,
     extensions_left: u8,
 }
 
@@ -88,6 +96,7 @@ impl Sampler {
         let protocol = setup.scenario.protocol;
         let is_action = |source: &Source| source.custom_fault(protocol).is_some_and(|it| setup.space.is_action(it.key));
         let kinds = sources.iter().filter(|source| setup.space.has_kind(source.kind));
+        let base_choices = open_choices(setup, scope, base);
         let base: Rc<[Site]> = scope.sites(base.trace()).into();
 
         Sampler {
@@ -96,6 +105,8 @@ impl Sampler {
             actions: sources.iter().copied().filter(is_action).collect(),
             usual: base.iter().map(|site| site.class).collect(),
             base,
+            has_choices: !base_choices.is_empty(),
+            base_choices,
             trial: Trial::default(),
             behaviours: BTreeSet::new(),
             tried: BTreeSet::new(),
@@ -118,7 +129,12 @@ impl Sampler {
         parent.extensions_left -= 1;
         *runs_left -= 1;
 
-        let sources = if *order.get(depth - 1)? == Slot::Action { &self.actions } else { &*kinds };
+        // A run without choices leaves that place to the next fault.
+        while order.get(depth - 1) == Some(&Slot::Choice) && parent.choices.is_empty() {
+            order.remove(depth - 1);
+        }
+        let slot = *order.get(depth - 1)?;
+        let sources = if slot == Slot::Action { &self.actions } else { &*kinds };
         let mut draw = Draw {
             random: &mut self.random,
             setup,
@@ -131,12 +147,13 @@ impl Sampler {
         };
 
         let is_last = depth == order.len();
-        let mut attempts = (0..ATTEMPTS).filter_map(|_| draw.candidate(sources));
+        let mut attempts = (0..ATTEMPTS)
+            .filter_map(|_| if slot == Slot::Choice { draw.choice(&parent.choices) } else { draw.candidate(sources) });
         attempts.find(|it| setup.space.contains(&it.faults) && (!is_last || self.tried.insert(identity(it))))
     }
 
     /// Takes in the run of the latest candidate, and says whether its behaviour is new.
-    pub fn learn(&mut self, scope: Scope, candidate: &Candidate, run: &Execution) -> bool {
+    pub fn learn(&mut self, setup: &Setup, scope: Scope, candidate: &Candidate, run: &Execution) -> bool {
         self.runs += 1;
         self.steps += run.steps();
         if candidate.ends.since(candidate.begins) > scope.longest.times(2) {
@@ -144,12 +161,15 @@ impl Sampler {
         }
 
         let is_new = self.behaviours.insert(run.behaviour());
+        let choices = open_choices(setup, scope, run);
+        self.has_choices |= !choices.is_empty();
         if self.trial.parents.len() < self.trial.order.len() && run.limit.is_none() {
             let trace = run.trace();
             let first = scope.from.map_or(0, |from| trace.steps.partition_point(|step| step.at <= from));
             self.trial.parents.push(Parent {
                 candidate: Some(candidate.clone()),
                 sites: sites(trace, first, trace.end()).into(),
+                choices,
                 extensions_left: if is_new { EXTENSIONS } else { 1 },
             });
         }
@@ -172,9 +192,20 @@ impl Sampler {
             order.insert(position, Slot::Action);
         }
 
-        let root = Parent { candidate: None, sites: self.base.clone(), extensions_left: 1 };
+        if self.has_choices {
+            for _ in 0..random.index(CHOICES_MAX + 1) {
+                order.insert(random.index(order.len() + 1), Slot::Choice);
+            }
+        }
+
+        let choices = self.base_choices.clone();
+        let root = Parent { candidate: None, sites: self.base.clone(), choices, extensions_left: 1 };
         Trial { kinds, order, parents: vec![root], runs_left: TRIAL_RUNS }
     }
+}
+
+fn open_choices(setup: &Setup, scope: Scope, run: &Execution) -> Rc<[Occasion]> {
+    run.choices.iter().copied().filter(|occasion| occasion.is_open(setup, scope)).collect()
 }
 
 fn identity(candidate: &Candidate) -> u64 {

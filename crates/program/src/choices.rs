@@ -1,0 +1,85 @@
+//! The words for what is unspecified (`docs/reference/language.md`).
+
+use faultline_lang::System;
+use faultline_sim::choice::{ChoiceKind, ChoicePoint};
+use faultline_sim::time::Span;
+use faultline_text::{Text, say};
+
+/// What a node does with an option, as a verb phrase.
+pub fn taken(kind: ChoiceKind, option: u64) -> Text {
+    match kind {
+        ChoiceKind::SetOrder => Text::new("reads a set in another order", "按另一种顺序遍历集合"),
+        ChoiceKind::RowOrder => Text::new("scans the rows in another order", "按另一种顺序扫描行"),
+        ChoiceKind::IdOrder if option == 1 => Text::new("gets an ID that sorts first", "生成了排序靠前的 ID"),
+        ChoiceKind::IdOrder => Text::new("gets an ID that sorts last", "生成了排序靠后的 ID"),
+        ChoiceKind::TaskStart => {
+            let by = Span::micros(option).short();
+            say!("starts a background task {by} late", "推迟 {by} 才启动后台任务")
+        }
+        ChoiceKind::Consumer => Text::new("delivers a message to another consumer", "把消息投递给另一个消费者"),
+    }
+}
+
+/// Why a real system may do that, and how a program stops depending on it.
+pub fn explained(kind: ChoiceKind) -> Text {
+    match kind {
+        ChoiceKind::SetOrder => Text::new(
+            "The order of a set is unspecified, and differs between processes. Use sorted(…) if it matters.",
+            "集合的遍历顺序没有保证，不同进程可能不同。如果依赖顺序，请使用 sorted(…)。",
+        ),
+        ChoiceKind::RowOrder => Text::new(
+            "Rows come in any order unless order_by tells them apart. Order by a unique column if it matters.",
+            "order_by 无法区分的行，其顺序没有保证。如果依赖顺序，请按唯一列排序。",
+        ),
+        ChoiceKind::IdOrder => Text::new(
+            "The values of unique() are in no order, like random UUIDs. Use a counter or next_id() as a version.",
+            "unique() 的值与随机 UUID 一样没有顺序。版本号请使用计数器或 next_id()。",
+        ),
+        ChoiceKind::TaskStart => Text::new(
+            "A background task may start after later requests. Call it without wait=False if it must come first.",
+            "后台任务可能晚于之后的请求启动。如果它必须先执行，请去掉 wait=False。",
+        ),
+        ChoiceKind::Consumer => {
+            Text::new("A queue may give any message to any consumer.", "队列可能把任意消息投递给任意一个消费者。")
+        }
+    }
+}
+
+/// A choice that a proof cannot cover.
+#[derive(Clone, Copy)]
+pub enum Uncovered {
+    /// With this one, an event has too many outcomes.
+    Excess(ChoicePoint),
+    /// This line, or else a component, depends on the order of two IDs.
+    IdOrder(u16),
+}
+
+impl Uncovered {
+    /// For an event with these choices, after all that the system has evaluated so far.
+    pub fn of(system: &System, made: &[ChoicePoint]) -> Option<Uncovered> {
+        let excess = faultline_sim::choice::excess(made).map(Uncovered::Excess);
+        excess.or(system.line_ordering_ids().map(Uncovered::IdOrder))
+    }
+
+    /// It continues a sentence after a colon.
+    pub fn explained(self) -> Text {
+        let (Uncovered::IdOrder(line) | Uncovered::Excess(ChoicePoint { line, .. })) = self;
+        let place =
+            if line == 0 { Text::new("a component", "某个组件") } else { say!("line {line}", "第 {line} 行") };
+        let advice = match self {
+            Uncovered::IdOrder(_) => {
+                return say!(
+                    "{place} depends on the order of two unique() values, which is unspecified. Use a counter or next_id() instead.",
+                    "{}依赖两个 unique() 值的顺序，而这个顺序没有保证。请改用计数器或 next_id()。",
+                    place.zh
+                );
+            }
+            Uncovered::Excess(point) => match point.kind {
+                ChoiceKind::SetOrder => Text::new("Write sorted(…).", "请写成 sorted(…)。"),
+                ChoiceKind::RowOrder => Text::new("Add order_by.", "请加上 order_by。"),
+                _ => Text::new("Start fewer tasks at once.", "请减少同时启动的任务。"),
+            },
+        };
+        say!("{place} has too many possible orders. {advice}", "{}可能的顺序太多。{}", place.zh, advice.zh)
+    }
+}
