@@ -5,6 +5,7 @@ mod any_faults;
 mod assumptions;
 mod briefs;
 mod broken;
+mod choices;
 mod command_line;
 mod connections;
 mod corpus;

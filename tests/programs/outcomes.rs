@@ -140,6 +140,33 @@ fn reliable_chain(draws: &mut Draws) -> String {
     chain(draws).replacen("@always", assumed, 1)
 }
 
+/// Work whose order is unspecified: a set of jobs, a background task for each, and a queue with two consumers.
+fn unordered(draws: &mut Draws) -> String {
+    let jobs = draws.among(&["{1, 2}", "db.scan('jobs')", "db.scan('jobs', limit=1, for_update=True)"]);
+    let start = draws.among(&["self.run(job, wait=False)", "self.run(job)"]);
+    let hand_over = draws.among(&["queue.publish(job)", "sinks[0].consume(job)"]);
+    let last = draws.among(&["durable(0)", "0"]);
+    let program = format!(
+        "
+class Client(Node):
+    first = 0
+    def main(self):
+        for job in {jobs}:
+            {start}
+    def run(self, job):
+        self.first = self.first or job
+        {hand_over}
+class Sink(Node):
+    last = {last}
+    def consume(self, job):
+        self.last = job
+client, sinks, db = Client(), many(Sink, 2), Database(jobs={{1: 'a', 2: 'b'}})
+queue = Queue(to=sinks)
+assume(reliable=[client, db, queue])"
+    );
+    with_outcomes(&program, "always", "client.first, sinks[0].last, sinks[1].last")
+}
+
 fn search(source: &str, pairs: bool, steps_max: u64, work_max: u64) -> Verdicts {
     let request = Request { steps_max, pairs, ..Request::of(&link_of(source, "")) };
     let mut options = Options { looks_beyond: false, ..Options::of(&request) };
@@ -164,6 +191,11 @@ fn assert_the_checker_reaches_every_outcome(generate: fn(&mut Draws) -> String, 
 fn the_model_checker_reaches_the_outcomes_of_timed_runs() {
     assert_the_checker_reaches_every_outcome(chain, 0..1, false);
     assert_the_checker_reaches_every_outcome(race, 0..1, false);
+}
+
+#[test]
+fn the_model_checker_reaches_the_outcomes_of_unspecified_orders() {
+    assert_the_checker_reaches_every_outcome(unordered, 0..6, false);
 }
 
 #[test]

@@ -4,12 +4,14 @@ use super::framed::Framed;
 use faultline_scenario::program::PREEMPT;
 use faultline_scenario::sql::scripts;
 use faultline_scenario::words::Words;
+use faultline_sim::choice::ChoiceKind;
 use faultline_sim::fault::Fault;
 use faultline_text::{Text, say};
 
 /// Whether the order of the statements shows all that a fault does to a database.
 fn only_delays(fault: &Fault) -> bool {
     matches!(fault, Fault::Pause { .. } | Fault::Delay { .. } | Fault::SlowLink { .. } | Fault::First { .. })
+        || matches!(fault, Fault::Choose { pick, .. } if !matches!(pick.kind, ChoiceKind::RowOrder | ChoiceKind::IdOrder))
         // The script says where that makes statements race.
         || matches!(fault, Fault::Intervention { key: PREEMPT, .. })
 }

@@ -46,7 +46,7 @@ use faultline_sim::trace::NodeId;
 pub(crate) const RESET: &str = "reset";
 
 /// Every fault's key with an example, in the order in which the fault list offers them.
-pub const FAULTS: [(&str, &str); 15] = [
+pub const FAULTS: [(&str, &str); 16] = [
     ("crash", "crash=c@12ms"),
     ("power", "power=c@12ms~2"),
     ("restart", "restart=c@40ms"),

@@ -115,6 +115,8 @@ fn seeds(source: Source, reason: &Reason) -> Vec<EventIndex> {
         }
     }
 
+    seeds.extend(source.choices().into_iter().map(|(event, ..)| event));
+
     // What a crash loses or interrupts has no later event that would depend on it.
     seeds.extend(source.recovery_calls().flat_map(|call| source.ends(call)));
     for crash in (0..=source.last).filter(|event| source.is_crash(*event)) {

@@ -1,5 +1,6 @@
 //! The notes of a user's program: what it prints, and the few sentences that tell most about its faults and decisions.
 
+mod choices;
 mod components;
 mod databases;
 mod decisions;
@@ -121,7 +122,8 @@ impl Step<'_> {
             (None, Some((_, decision))) if is_stale => [None, Some((Rank::Cause, decision))],
             (bug, decision) => [self.of_row(), bug.or(decision).map(|(_, words)| (Rank::Cause, words))],
         };
-        own.into_iter().chain([self.skewed()]).flatten().chain(self.prolonged()).collect()
+        let own = own.into_iter().chain([self.skewed()]).flatten();
+        self.chosen().into_iter().chain(own).chain(self.prolonged()).collect()
     }
 
     fn is_duplicate(self) -> bool {
@@ -145,7 +147,11 @@ impl Step<'_> {
 
     /// Whether it is the first row that shows an event.
     fn introduces(self, event: EventIndex) -> bool {
-        self.part.shows(self.source, event) && !self.earlier.iter().any(|part| part.shows(self.source, event))
+        self.part.shows(self.source, event) && !self.is_shown_earlier(event)
+    }
+
+    fn is_shown_earlier(self, event: EventIndex) -> bool {
+        self.earlier.iter().any(|part| part.shows(self.source, event))
     }
 
     /// Whether it is red, or has the violation.
