@@ -38,6 +38,7 @@ mod specification;
 mod sql;
 mod transactional;
 mod ttl;
+mod unsupported;
 mod verdicts;
 mod views;
 mod warnings;

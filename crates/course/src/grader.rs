@@ -15,7 +15,7 @@ use faultline_lang::{Error, Interface, Location};
 use faultline_scenario::assumptions::statement;
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{self, CODE, PATH};
+use faultline_scenario::program::{self, CODE, InputError, PATH};
 use faultline_scenario::run::{PropertyVerdict, Run};
 use faultline_scenario::words::span;
 use faultline_search::brief::Brief;
@@ -138,7 +138,10 @@ impl Grader {
         let misfit =
             |why: &Text| say!("The given code cannot use your answer: {why}", "题目的代码无法使用你的答案：{why:#}");
         let passed = Program::all(&self.exercise, answer, self.language, misfit).and_then(|programs| {
-            let cost = Program::serve_all(&programs)?;
+            // Only a run shows some input errors. A counterexample that the search finds all the same is still one.
+            let refused = |program: &Program, grade| program.input_error(answer, &misfit).unwrap_or(grade);
+            let served = programs.iter().map(|program| program.serve().map_err(|grade| refused(program, grade)));
+            let cost = served.collect::<Result<Vec<_>, _>>()?[0];
             let mut coverage = Vec::new();
             let mut briefs = Vec::new();
             let mut partition = Span::micros(u64::MAX);
@@ -151,7 +154,7 @@ impl Grader {
                         partition = partition.min(longest);
                     }
                     // A later workload may have a counterexample, which says more.
-                    Err(grade @ Grade::Undecided { .. }) => undecided = undecided.or(Some(grade)),
+                    Err(grade @ Grade::Undecided { .. }) => undecided = undecided.or(Some(refused(program, grade))),
                     Err(grade) => return Err(grade),
                 }
             }
@@ -232,8 +235,17 @@ impl Grade {
     }
 }
 
+/// `misfit` words an error on a line of the given code, which follows the answer.
+fn rejected(mut errors: Vec<Error>, answer: &str, misfit: &dyn Fn(&Text) -> Text) -> Grade {
+    for error in errors.iter_mut().filter(|error| usize::from(error.at.line) > answer.trim_end().lines().count()) {
+        let at = Location { line: 1, column: 0, length: 0 };
+        *error = Error { at, message: misfit(&error.message), replacement: None };
+    }
+    Grade::Rejected(errors)
+}
+
 impl<'a> Program<'a> {
-    /// One for each workload. `misfit` words an error on a line of the given code.
+    /// One for each workload.
     fn all(
         exercise: &'a Exercise,
         answer: &str,
@@ -246,19 +258,7 @@ impl<'a> Program<'a> {
             let given = exercise.given_with(constants, language);
             let answer = interface.confine(answer, &given).map_err(Grade::Rejected)?;
             let source = format!("{}\n\n{given}", answer.trim_end());
-            let located = |error: Error| {
-                if usize::from(error.at.line) <= answer.trim_end().lines().count() {
-                    error
-                } else {
-                    Error {
-                        at: Location { line: 1, column: 0, length: 0 },
-                        message: misfit(&error.message),
-                        replacement: None,
-                    }
-                }
-            };
-            let rejected = |errors: Vec<Error>| Grade::Rejected(errors.into_iter().map(located).collect());
-            let code = program::code_of(&source).map_err(rejected)?;
+            let code = program::code_of(&source).map_err(|errors| rejected(errors, &answer, &misfit))?;
             Ok(Program { exercise, workload, code })
         };
         (1..).zip(&exercise.workloads).map(compile).collect()
@@ -267,6 +267,12 @@ impl<'a> Program<'a> {
     fn link(&self, query: &str) -> Result<Link, Grade> {
         Link::read(&format!("{PATH}?{query}&{CODE}={}", self.code), NO_CATALOGUE)
             .map_err(|error| self.undecided(error.sentence()))
+    }
+
+    /// The rejection of an answer, if a run so far has used something that is not supported.
+    fn input_error(&self, answer: &str, misfit: &dyn Fn(&Text) -> Text) -> Option<Grade> {
+        let error = InputError::unsupported_line(&self.link("").ok()?.scenario)?;
+        Some(rejected(vec![error], answer, misfit))
     }
 
     fn undecided(&self, why: Text) -> Grade {

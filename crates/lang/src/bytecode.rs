@@ -155,8 +155,9 @@ pub enum Op {
     /// Creates a node of this class or, if the flag is set, a group of them.
     Construct(u8, bool, Site),
     Parameter(u8, Site),
-    /// Turns a database into a transaction handle. The number distinguishes nested transactions.
-    Transaction(u8),
+    /// Turns a database into a transaction handle. The number distinguishes nested transactions, and the flag allows one
+    /// inside another on the same database.
+    Transaction(u8, bool),
     /// `wait_until`: pops the timeout; suspends after a false condition and pushes whether it timed out; ends.
     BeginWait,
     Park,
@@ -169,6 +170,15 @@ pub struct Instruction {
     pub at: Location,
     /// Where execution continues if this instruction raises.
     pub handler: Option<Target>,
+}
+
+/// What a handler belongs to, where that matters to the code that it covers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Guard {
+    /// A `try` with `except Exception` or a bare `except`.
+    CatchAll,
+    /// A `with` block, whose transaction is in this local.
+    Transaction(u8),
 }
 
 /// The shape of a call's arguments. The values of the keywords follow the positional ones on the stack.
@@ -192,6 +202,8 @@ pub struct Function {
     pub is_variadic: bool,
     pub locals: usize,
     pub code: Vec<Instruction>,
+    /// Each with the start of its handler.
+    pub guards: Vec<(Target, Guard)>,
     /// For each instruction, the set of locals that may be read after it.
     pub live: Vec<u128>,
 }
@@ -226,6 +238,7 @@ impl Function {
             is_variadic: false,
             locals: 0,
             code: Vec::new(),
+            guards: Vec::new(),
             live: Vec::new(),
         }
     }

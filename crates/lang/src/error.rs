@@ -83,9 +83,16 @@ macro_rules! caution {
     };
 }
 
-/// Returns a run-time error that a program cannot catch.
+/// Returns the run-time error for something that is not supported. It is an input error.
 macro_rules! fatal {
     ($en:literal, $zh:literal $(,)?) => {
         return Err($crate::runtime::exception::Exception::fatal(faultline_text::say!($en, $zh)))
+    };
+}
+
+/// Returns the run-time error for something that Python or the real product refuses too. It violates `no-errors`.
+macro_rules! mistake {
+    ($en:literal, $zh:literal $(,)?) => {
+        return Err($crate::runtime::exception::Exception::mistake(faultline_text::say!($en, $zh)))
     };
 }

@@ -9,7 +9,7 @@ use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::thread::Thread;
 use crate::runtime::value::Value;
 use crate::system::{NodeSpec, Snapshot, System};
-use crate::{Identity, limits};
+use crate::{Error, Identity, limits};
 use faultline_text::{Text, say};
 use std::cell::RefCell;
 use std::fmt;
@@ -31,6 +31,8 @@ pub struct Failure {
     pub why: Text,
     /// Whether a limit of the interpreter stopped the evaluation, so that the property may well be true.
     pub is_limit: bool,
+    /// The input error, if that limit is a feature which the language lacks.
+    pub unmodelled: Option<Box<Error>>,
 }
 
 impl fmt::Display for Failure {
@@ -244,7 +246,7 @@ impl System {
             Stop::Returned(value) if heap.truth(value) => return Ok(used_time),
             // Nothing shows why a state has not been reached yet.
             Stop::Returned(_) if property.kind == PropertyKind::Sometimes => {
-                return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false });
+                return Err(Failure { line: observer.line, why: Text::NONE, is_limit: false, unmodelled: None });
             }
             Stop::Returned(_) | Stop::Suspended => String::new(),
             Stop::Uncaught(Exception::Raised(raised), at)
@@ -256,10 +258,14 @@ impl System {
             Stop::Uncaught(exception, at) => {
                 let name = &property.name;
                 let line = at.line;
-                let error = heap.uncaught(exception, at).message;
-                let why =
-                    say!("{name}() raises an error on line {line}: {error}", "{name}() 在第 {line} 行出错：{error:#}");
-                return Err(Failure { line, why, is_limit: heap.has_reached_limit() });
+                let error = heap.stopped_by(exception, at);
+                let message = &error.message;
+                let why = say!(
+                    "{name}() raises an error on line {line}: {message}",
+                    "{name}() 在第 {line} 行出错：{message:#}"
+                );
+                let unmodelled = heap.is_unmodelled.get().then_some(error);
+                return Err(Failure { line, why, is_limit: heap.has_reached_limit(), unmodelled });
             }
         };
 
@@ -275,7 +281,7 @@ impl System {
         } else {
             say!("line {line} is false: {details}", "第 {line} 行不成立：{details}")
         };
-        Err(Failure { line, why, is_limit: false })
+        Err(Failure { line, why, is_limit: false, unmodelled: None })
     }
 }
 

@@ -46,7 +46,7 @@ pub struct Instance {
     pub presentation: OnceLock<Option<Presentation>>,
     /// The first limit of the interpreter that any run has reached, on any thread.
     pub first_limit: OnceLock<Text>,
-    /// The same for the features that the components do not model.
+    /// The same for the features that the language or a component lacks.
     pub first_unmodelled: OnceLock<Error>,
 }
 

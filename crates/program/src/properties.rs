@@ -105,6 +105,9 @@ impl Monitor for Declared {
         };
         match (properties[self.index].kind, result) {
             (_, Err(failure)) if failure.is_limit => {
+                if let Some(error) = failure.unmodelled {
+                    acting.instance.first_unmodelled.get_or_init(|| *error);
+                }
                 acting.instance.first_limit.get_or_init(|| failure.why.clone());
                 self.limit = Some(Arc::new(failure.why));
                 MonitorOutput::Unchanged

@@ -111,7 +111,7 @@ pub trait Source {
     fn limit(&self, _values: &Values) -> Option<Text> {
         None
     }
-    /// The first feature that any run with these parameters has used so far, and that the components do not model.
+    /// The first feature that any run with these parameters has used so far, and that the language or a component lacks.
     fn unmodelled(&self, _values: &Values) -> Option<Warning> {
         None
     }

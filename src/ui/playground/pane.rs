@@ -20,11 +20,11 @@ const STALE: Text =
 
 pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
     let error = workspace.error.as_ref();
-    let marks = if workspace.is_current {
-        marks(&app.state) + &warning_marks(&app.state, &workspace.warnings)
-    } else {
-        error_marks(&workspace.errors, app.language())
-    };
+    let mut marks = error_marks(&workspace.errors, app.language());
+    if workspace.is_current {
+        marks += &self::marks(&app.state);
+        marks += &warning_marks(&app.state, &workspace.warnings);
+    }
     let label = app.text(&PROGRAM);
     let panes = html! {
         <>

@@ -8,7 +8,7 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
-use faultline_scenario::program::{EXAMPLES, Error, PATH, Warning, all_errors, compile_in, warnings};
+use faultline_scenario::program::{EXAMPLES, Error, InputError, PATH, Warning, all_errors, compile_in, warnings};
 use faultline_scenario::window::long_enough;
 use faultline_state::Action;
 use faultline_state::address::CATALOGUE;
@@ -132,7 +132,10 @@ impl Workspace {
     fn diagnose(&mut self) {
         (self.errors, self.warnings) = match &self.error {
             Some(first) => (all_errors(self.document.text(), (**first).clone()), Vec::new()),
-            None => (Vec::new(), warnings(&self.running, false)),
+            None => {
+                let warnings = warnings(&self.running, false);
+                (Vec::from_iter(InputError::unsupported_line(&self.running)), warnings)
+            }
         };
     }
 

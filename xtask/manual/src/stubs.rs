@@ -33,7 +33,7 @@ const DECLARED: [(&str, &str); 12] = [
     ),
     (
         "transaction",
-        "def transaction(self, isolation: Any = ..., timeout: Any = ...) -> AbstractContextManager[Self, None]",
+        "def transaction(self, isolation: Any = ..., autonomous: bool = ..., timeout: Any = ...) -> AbstractContextManager[Self, None]",
     ),
     ("savepoint", "def savepoint(self) -> AbstractContextManager[None, None]"),
     ("name", "@property\n    def name(self) -> str"),
@@ -108,7 +108,9 @@ fn declaration(name: &str, entry: &Entry, is_method: bool) -> Outcome<String> {
         // What follows `*values` is a keyword already.
         let is_variadic = parameters.last().is_some_and(|last| last.starts_with('*'));
         let options = if is_variadic { CALL_OPTIONS.replace(" *,", "") } else { CALL_OPTIONS.to_owned() };
-        format!("def {name}({}{options}) -> Any", [vec!["self".to_owned()], parameters].concat().join(", "))
+        let autonomous = if entry.of.as_deref() == Some("Database") { ", autonomous: bool = ..." } else { "" };
+        let parameters = [vec!["self".to_owned()], parameters].concat().join(", ");
+        format!("def {name}({parameters}{options}{autonomous}) -> Any")
     } else {
         format!("def {name}({}) -> Any", parameters.join(", "))
     })

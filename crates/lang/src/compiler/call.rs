@@ -8,7 +8,7 @@ use crate::database::unmodelled;
 use crate::error::{Error, Location, Result};
 use crate::library::{Component, redis};
 use crate::process::pipeline;
-use crate::runtime::arguments::Arguments;
+use crate::runtime::arguments::{AUTONOMOUS, Arguments};
 use crate::runtime::exception::{Exception, ExceptionKind};
 use crate::runtime::heap::missing_unit;
 use crate::runtime::value::{Kind, Value};
@@ -215,7 +215,11 @@ impl Compiler<'_> {
         let mut known: Vec<&str> = module.classes.iter().flat_map(|class| class.public_methods(module)).collect();
         methods::names(None).for_each(|own| known.push(own));
         let what = say!("No node or value has a method “{name}”", "没有任何节点或值有方法“{name}”");
-        Err(Error::unknown(at, name, &known, what, Text::new("Define it in the node's class", "请在节点的类中定义")))
+        let fix = Text::new(
+            "Define it in the node's class, or use one of the Python methods that the reference lists",
+            "请在节点的类中定义，或改用语言参考中列出的 Python 方法",
+        );
+        Err(Error::unknown(at, name, &known, what, fix))
     }
 
     fn builtin(&mut self, name: &str, arguments: &[Argument], at: Location) -> Result<()> {
@@ -462,6 +466,9 @@ impl crate::Module {
         if function.is_method {
             arguments.take_options(self);
         }
+        if self.database().is_some_and(|database| database.methods.iter().any(|(_, own)| *own == index)) {
+            arguments.take(self, AUTONOMOUS);
+        }
 
         let is_of_redis =
             |class: &Class| class.component == Some(Component::Redis) && class.method(function.name) == Some(index);
@@ -472,7 +479,7 @@ impl crate::Module {
         }
 
         match arguments.bind(self, function) {
-            Err(Exception::Fatal(message)) => {
+            Err(Exception::Mistake(message)) => {
                 let clause = self.database().and_then(|class| unmodelled::clause(self, class, index, &site.keywords));
                 Err(Error::new(at, clause.unwrap_or(*message)))
             }

@@ -57,6 +57,14 @@ fn check_signature(function: &ast::Function, is_method: bool) -> Result<()> {
         );
     }
 
+    if is_method && name.starts_with("__") && name.ends_with("__") {
+        fail!(
+            at,
+            "Special methods such as {name} are never called here. Remove it, or rename it and call it yourself.",
+            "这里不会调用 {name} 这样的特殊方法。请删除，或改名后自行调用。"
+        );
+    }
+
     for (ast::Name { text, at }, _) in &function.parameters {
         if is_method && CALL_OPTIONS.contains(&&**text) {
             fail!(

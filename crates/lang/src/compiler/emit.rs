@@ -2,7 +2,7 @@
 
 use super::Compiler;
 use super::liveness::live_after;
-use crate::bytecode::{CallSite, Function, Instruction, Op, Site, Symbol, Target};
+use crate::bytecode::{CallSite, Function, Guard, Instruction, Op, Site, Symbol, Target};
 use crate::error::{Location, Result};
 use crate::limits;
 use crate::runtime::value::{Slice, Value};
@@ -18,6 +18,7 @@ pub struct Body<'a> {
     /// The location of the next instructions.
     pub at: Location,
     pub handler: Option<Target>,
+    pub guards: Vec<(Target, Guard)>,
     /// What `break`, `continue` and `return` pass on their way out, innermost last.
     pub exits: Vec<Exit<'a>>,
     /// The local with the exception that the enclosing `except` has caught.
@@ -158,6 +159,11 @@ impl Body<'_> {
             }
         }
 
+        for (handler, _) in &mut self.guards {
+            *handler = self.labels[usize::from(*handler)];
+        }
+
+        function.guards = self.guards;
         function.live = live_after(&self.code);
         function.has_result = self.has_result;
         function.locals = self.locals_max;

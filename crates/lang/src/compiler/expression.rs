@@ -3,9 +3,10 @@
 use super::Compiler;
 use super::scope::{Definition, targets};
 use crate::bytecode::{Binary, Comparison, NODE_ATTRIBUTES, Op, Reference, Site, Symbol, UNPROBED};
-use crate::error::{Location, Result};
+use crate::error::{Error, Location, Result};
 use crate::runtime::value::{Kind, Value};
 use crate::syntax::ast::{Clause, Expression, Form, Item};
+use faultline_text::Text;
 
 impl Compiler<'_> {
     pub(super) fn expression(&mut self, expression: &Expression) -> Result<()> {
@@ -75,6 +76,7 @@ impl Compiler<'_> {
                 }
                 None => self.field(owner, name, at).map(|field| self.emit_at(at, &[Op::Field(field)]))?,
             },
+            Form::Index(parts) if self.enum_of(&parts[0]).is_some() => return Err(enum_lookup(at)),
             Form::Index(parts) => self.operation(&**parts, at, Op::Index)?,
             Form::Slice(parts) => self.operation(&**parts, at, Op::Slice)?,
             Form::Call(callee, arguments) => self.call(callee, arguments)?,
@@ -134,6 +136,10 @@ impl Compiler<'_> {
         // In `a < b < c`, `b` is evaluated once, so a copy stays on the stack for the next comparison.
         self.expression(first)?;
         for (index, (comparison, operand)) in rest.iter().enumerate() {
+            // Python's versions disagree on whether a member's value is in its enum.
+            if matches!(comparison, Comparison::In | Comparison::NotIn) && self.enum_of(operand).is_some() {
+                return Err(enum_lookup(operand.at));
+            }
             self.expression(operand)?;
             let compare = Op::Compare(*comparison, self.probe(*comparison, at));
             if index + 1 == rest.len() {
@@ -242,4 +248,12 @@ impl Compiler<'_> {
             self.module.references.push(Reference { global, name, site, class: self.body.class, at });
         }
     }
+}
+
+fn enum_lookup(at: Location) -> Box<Error> {
+    let message = Text::new(
+        "An enum supports neither […] nor “in”. Look a value up with State(value), or loop over the members.",
+        "枚举不支持 […] 和 in。请用 State(value) 按值查找，或遍历它的成员。",
+    );
+    Error::new(at, message)
 }

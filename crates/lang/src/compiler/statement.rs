@@ -3,7 +3,7 @@
 use super::Compiler;
 use super::emit::Exit;
 use super::scope::Definition;
-use crate::bytecode::{Binary, Op, Target};
+use crate::bytecode::{Binary, Guard, Op, Target};
 use crate::error::{Location, Result};
 use crate::runtime::exception::ExceptionKind;
 use crate::runtime::value::{Kind, Value};
@@ -300,6 +300,9 @@ impl<'a> Compiler<'a> {
         let raised = self.label();
         let end = self.label();
 
+        if let Exit::Commit { transaction, .. } = exit {
+            self.body.guards.push((raised, Guard::Transaction(transaction)));
+        }
         self.body.handler = Some(raised);
         self.body.exits.push(exit);
         inside(self)?;
@@ -336,6 +339,9 @@ impl<'a> Compiler<'a> {
                 Some(classes) => self.exception_classes(classes)?,
                 None => vec![ExceptionKind::Exception],
             };
+            if classes.contains(&ExceptionKind::Exception) {
+                self.body.guards.push((raised, Guard::CatchAll));
+            }
             for class in classes {
                 self.emit(&[Op::Load(exception), Op::Matches(class), Op::JumpIf(true, matched)]);
             }

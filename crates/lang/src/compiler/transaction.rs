@@ -5,6 +5,7 @@ use super::emit::Exit;
 use super::scope::{Definition, assigned};
 use crate::bytecode::Op;
 use crate::error::Result;
+use crate::runtime::arguments::AUTONOMOUS;
 use crate::runtime::value::Value;
 use crate::syntax::ast::{Block, Expression, Form, Name};
 use crate::syntax::walk::keyword;
@@ -28,14 +29,15 @@ impl<'a> Compiler<'a> {
             }
             _ => None,
         };
-        let (receiver, savepoint, isolation) = match (receiver, resource.call()) {
-            (Some(receiver), Some(("savepoint", []))) => (receiver, Some(self.savepoints() + 1), None),
-            (Some(receiver), Some(("transaction", []))) => (receiver, None, None),
-            (Some(receiver), Some(("transaction", all @ [only])))
-                if only.keyword.is_none() || keyword(all, "isolation").is_some() =>
-            {
-                (receiver, None, Some(&only.value))
-            }
+        let (method, arguments) = resource.call().unwrap_or_default();
+        let is_autonomous = matches!(keyword(arguments, AUTONOMOUS), Some(Expression { form: Form::Bool(true), .. }));
+        let positional = arguments.first().filter(|first| first.keyword.is_none()).map(|first| &first.value);
+        let isolation = positional.or(keyword(arguments, "isolation"));
+        let known = usize::from(is_autonomous) + usize::from(isolation.is_some());
+
+        let (receiver, savepoint) = match (receiver, method) {
+            (Some(receiver), "savepoint") if arguments.is_empty() => (receiver, Some(self.savepoints() + 1)),
+            (Some(receiver), "transaction") if arguments.len() == known => (receiver, None),
             _ => fail!(
                 resource.at,
                 "“with” opens only a transaction, a savepoint or a Redis pipeline. Write “with db.transaction() as tx:”, “with db.transaction(isolation=\"serializable\") as tx:” or “with tx.savepoint():”.",
@@ -46,7 +48,7 @@ impl<'a> Compiler<'a> {
         self.expression(receiver)?;
         self.body.at = resource.at;
         if savepoint.is_none() {
-            self.emit(&[Op::Transaction(self.body.exits.len() as u8)]);
+            self.emit(&[Op::Transaction(self.body.exits.len() as u8, is_autonomous)]);
         }
         let transaction = self.temporary()?;
         if let Some(name) = name {

@@ -57,7 +57,7 @@ impl Columns<'_> {
             && (key.parts().len() != count || key.parts().contains(&Datum::Null) || self.key().iter().any(is_repeated))
         {
             let table = &self.table.name;
-            fatal!(
+            mistake!(
                 "A key of “{table}” is a tuple of {count} values other than None, and the row has only the other columns. Check the row {key}.",
                 "“{table}”的主键是由 {count} 个非 None 值组成的元组，行中只写其余的列。请检查 {key} 这一行。"
             );
@@ -97,7 +97,7 @@ impl Columns<'_> {
 
         let (column, operator) = split_condition(text);
         if value.is_null() && operator.is_ordering() {
-            fatal!(
+            mistake!(
                 "Nothing is less or greater than None. Check the value for “{column}”.",
                 "None 不能比较大小。请检查“{column}”的条件值。"
             );

@@ -72,6 +72,6 @@ impl System {
         let own = class.methods.iter().map(|(_, function)| &functions[usize::from(*function)]);
         let mut code =
             own.chain(functions.iter().filter(|function| !function.is_method)).flat_map(|function| &function.code);
-        class.component.is_none() && code.any(|instruction| matches!(instruction.op, Op::Transaction(_)))
+        class.component.is_none() && code.any(|instruction| matches!(instruction.op, Op::Transaction(..)))
     }
 }

@@ -5,7 +5,7 @@ use super::options::{isolation, strings};
 use super::spelling::split_order;
 use super::{tables, unmodelled};
 use crate::bytecode::Symbol;
-use crate::runtime::exception::Outcome;
+use crate::runtime::exception::{Exception, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::value::{Kind, Value};
 use crate::system::System;
@@ -104,7 +104,7 @@ impl<'a> Request<'a> {
         let name = heap.owned(value)?;
         let position = tables(&spec.fields, &unset).position(|(field, _)| module.name(field.name) == name);
         position.ok_or_else(|| match unmodelled::table(&name) {
-            Some(message) => heap.unmodelled(message),
+            Some(message) => Exception::fatal(message),
             None => spec.unknown_field(module, &heap.shown(value)),
         })
     }
@@ -176,7 +176,7 @@ impl<'a> Request<'a> {
         let locking = self.locking(heap, engine)?;
         let projection = self.aggregate(heap, columns)?.map(|item| Projection::of(vec![item]));
         if engine == Engine::Postgres && locking.is_some() && projection.is_some() {
-            fatal!(
+            mistake!(
                 "PostgreSQL cannot lock the rows of an aggregate. Lock them with scan(), and compute on its result.",
                 "PostgreSQL 不允许对聚合查询加锁。请用 scan() 加锁，再基于其结果计算。"
             );
@@ -271,7 +271,7 @@ impl<'a> Request<'a> {
 
     fn limit(&self, heap: &Heap) -> Outcome<Option<usize>> {
         match self.option("limit").map(|limit| heap.int(limit)).transpose()? {
-            Some(..0) => fatal!("“limit” cannot be negative.", "limit 不能是负数。"),
+            Some(..0) => mistake!("“limit” cannot be negative.", "limit 不能是负数。"),
             limit => Ok(limit.map(|limit| limit.min(i32::MAX.into()) as usize)),
         }
     }

@@ -43,7 +43,7 @@ pub fn exception(heap: &mut Heap, schema: &Schema, statement: &Statement, error:
         Error::Serialization(Cause::Dependencies) => (ExceptionKind::SerializationFailure, "read/write dependencies"),
         Error::Aborted => (ExceptionKind::Failed, "the transaction was rolled back"),
         Error::NoSavepoint => (ExceptionKind::Failed, "the savepoint does not exist"),
-        Error::Invalid(why) => return excuse(statement).map_or(Exception::Fatal(why), |it| heap.unmodelled(it)),
+        Error::Invalid(why) => return excuse(statement).map_or(Exception::Mistake(why), Exception::fatal),
         other => return heap.raise_text(ExceptionKind::Failed, &other.to_string()),
     };
     heap.raise_text(kind, message)

@@ -87,7 +87,7 @@ impl Heap<'_> {
             Datum::Text(text) => return self.string(text),
             // Only SQL files have these, apart from a sum that is too large for an int.
             Datum::Collated(..) | Datum::Label(..) | Datum::Decimal(_) | Datum::Date(_) | Datum::Timestamp(_) => {
-                fatal!(
+                mistake!(
                     "{datum} does not fit in 64 bits. Use smaller numbers.",
                     "{datum} 超出了 64 位整数的范围。请使用更小的数。"
                 )

@@ -8,7 +8,7 @@ use crate::database::unmodelled;
 use crate::error::{Location, Result};
 use crate::library::{Component, default_timeout, redis};
 use crate::limits;
-use crate::runtime::arguments::{Arguments, Values};
+use crate::runtime::arguments::{AUTONOMOUS, Arguments, Values};
 use crate::runtime::exception::{Exception, ExceptionKind, Outcome};
 use crate::runtime::heap::Heap;
 use crate::runtime::machine::Machine;
@@ -65,6 +65,15 @@ impl Turn<'_> {
         let [wait, timeout, need] = arguments.take_options(module);
         let waits = heap.truth(wait.or(Value::Bool(true)));
         let (callees, is_group) = self.callees(heap, receiver, need)?;
+        if members(callees).all(|callee| self.system.component(callee) == Some(Component::Database)) {
+            arguments.take(module, AUTONOMOUS);
+        }
+        if timeout == Value::None {
+            fatal!(
+                "Every call has a timeout. Leave it out for the default, or write a long one, such as days(1).",
+                "每次调用都有超时时间。省略则使用默认值，也可以写一个很长的时长，如 days(1)。"
+            );
+        }
         if let (Value::Transaction { number, .. }, Some(parameter)) = (receiver, module.symbol("_tx")) {
             arguments.keywords.push((parameter, Value::Int(number.into())));
         }
@@ -130,7 +139,7 @@ impl Turn<'_> {
         let index = match class.find_method(module, method, Location::START) {
             Ok(index) => index,
             Err(error) if class.component.is_some() => return Err(heap.unmodelled(error.message)),
-            Err(error) => return Err(Exception::fatal(error.message)),
+            Err(error) => return Err(Exception::mistake(error.message)),
         };
         let function = &module.functions[usize::from(index)];
         let is_redis = class.component == Some(Component::Redis);
@@ -143,7 +152,7 @@ impl Turn<'_> {
 
         let given = Arguments { positional: arguments.positional.clone(), keywords: arguments.keywords.clone() };
         match given.bind(module, function) {
-            Err(Exception::Fatal(mismatch)) if class.component.is_some() => {
+            Err(Exception::Mistake(mismatch)) if class.component.is_some() => {
                 let keywords: Vec<Symbol> = arguments.keywords.iter().map(|(keyword, _)| *keyword).collect();
                 let is_database = class.component == Some(Component::Database);
                 let clause = is_database.then(|| unmodelled::clause(module, class, index, &keywords)).flatten();
@@ -259,11 +268,7 @@ impl Turn<'_> {
                 let message = only(heap, message);
                 Err(heap.raise(*kind, message))
             }
-            // A real server takes any string, so a value that the model cannot handle is no mistake of the design.
-            Body::Misuse { message, .. } if self.system.component(from) == Some(Component::Redis) => {
-                Err(heap.unmodelled(message.clone()))
-            }
-            Body::Misuse { message, .. } => Err(Exception::fatal(message.clone())),
+            Body::Misuse { message, is_mistake, .. } => Err(Exception::mistake_if(*is_mistake, message.clone())),
             Body::Request { .. } | Body::SwitchMaster { .. } => Ok(Value::None),
         };
         self.run(machine, index, Some(input))

@@ -45,6 +45,8 @@ pub enum Body {
     Misuse {
         call: Call,
         message: Text,
+        /// Whether the real product refuses the request too. Otherwise it is an input error.
+        is_mistake: bool,
     },
     /// The sender has replaced this Redis primary.
     SwitchMaster {
@@ -85,7 +87,7 @@ impl Message {
         let (tag, call, packed) = match &self.body {
             Body::Request { call, arguments, .. } => (u8::from(call.is_some()), *call, Some(arguments)),
             Body::Response { call, value } => (2, Some(*call), Some(value)),
-            Body::Misuse { call, .. } => (3, Some(*call), None),
+            Body::Misuse { call, is_mistake, .. } => (3 + u8::from(!is_mistake), Some(*call), None),
             Body::SwitchMaster { old } => (0x40 + old, None, None),
             Body::Failure { call, kind, message } => (0x80 + kind.code(), Some(*call), Some(message)),
         };

@@ -389,9 +389,12 @@ impl Turn<'_> {
             }
             // Line 0 is inside a component, so the error goes to the caller. A limit is not the caller's mistake.
             (Err((exception, at)), _, Some(call)) if at.line == 0 && !heap.has_reached_limit() => {
-                Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message }))
+                // A type error in a component's own Python says nothing about the real product.
+                let is_database = self.system.component(self.process.me) == Some(Component::Database);
+                let is_mistake = is_database && matches!(exception, Exception::Mistake(_));
+                Some(Ok(Body::Misuse { call, message: heap.uncaught(exception, at).message, is_mistake }))
             }
-            (Err((exception, at)), ..) => return Err(heap.uncaught(exception, at)),
+            (Err((exception, at)), ..) => return Err(heap.stopped_by(exception, at)),
         };
 
         let Some((body, call)) = body.zip(task.call) else { return Ok(()) };
@@ -493,7 +496,7 @@ impl Turn<'_> {
 
 /// The error for a limit that is reached outside any instruction.
 pub(super) fn between_tasks<'m>(machine: &'m Machine) -> impl Fn(Exception) -> Box<crate::Error> + 'm {
-    |exception| machine.heap.uncaught(exception, Location::default())
+    |exception| machine.heap.stopped_by(exception, Location::default())
 }
 
 impl Host for Turn<'_> {
@@ -531,7 +534,7 @@ impl Host for Turn<'_> {
                 return self.builtin(heap, name, arguments.between(&self.system.module, name, count, count)?[0]);
             }
             Trap::SetField(node, name, value) => {
-                let index = self.own_field(node, self.system.field_index(node, name)?, name)?;
+                let index = self.own_field(node, self.system.field_to_assign(node, name)?, name)?;
                 self.fields[index] = value;
             }
             Trap::Transaction(database, number) => return self.transaction(database, number).map(Some),

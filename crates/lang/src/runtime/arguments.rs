@@ -42,8 +42,8 @@ impl Arguments {
         if let Some((keyword, _)) = self.keywords.first() {
             let keyword = module.name(*keyword);
             fatal!(
-                "{name}() has no keyword argument “{keyword}”. Remove it.",
-                "{name}() 没有关键字参数“{keyword}”。请删除。"
+                "{name}() has no keyword argument “{keyword}” here. Pass it by position, or remove it.",
+                "这里的 {name}() 没有关键字参数“{keyword}”。请按位置传入，或删除。"
             );
         }
 
@@ -51,8 +51,8 @@ impl Arguments {
         if !(least..=most).contains(&given) {
             let count = if least == most { most.to_string() } else { format!("{least}–{most}") };
             fatal!(
-                "Wrong number of arguments for {name}(): expected {count}, got {given}.",
-                "{name}() 的参数个数不对：应为 {count} 个，实际为 {given} 个。"
+                "Wrong number of arguments for {name}(): expected {count}, got {given}. Python's further arguments are not supported.",
+                "{name}() 的参数个数不对：应为 {count} 个，实际为 {given} 个。不支持 Python 中的其他参数。"
             );
         }
 
@@ -70,7 +70,7 @@ impl Arguments {
             if function.is_variadic {
                 names.insert(names.rfind(' ').map_or(0, |space| space + 1), '*');
             }
-            Exception::fatal(say!(
+            Exception::mistake(say!(
                 "{what}. The signature is {name}({names}).",
                 "{what:#}。函数签名是 {name}({names})。"
             ))
@@ -100,5 +100,8 @@ impl Arguments {
         }
     }
 }
+
+/// The option of a statement or a transaction that is meant to run beside an open transaction, on another connection.
+pub const AUTONOMOUS: &str = "autonomous";
 
 pub const CALL_OPTIONS: [&str; 3] = ["wait", "timeout", "need"];

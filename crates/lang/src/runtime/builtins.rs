@@ -19,7 +19,7 @@ impl Heap<'_> {
         let keys = keyword("key", &["min", "max", "sorted"]);
         let option = keyword("default", &["min", "max"])
             .or(keyword("reverse", &["sorted"]))
-            .or(keyword("start", &["enumerate"]));
+            .or(keyword("start", &["enumerate", "sum"]));
 
         let (least, most) = match name {
             "len" | "abs" | "repr" | "stored" | "sorted" | "reversed" | "min" | "max" => (1, 1),
@@ -60,10 +60,14 @@ impl Heap<'_> {
                 let is_base = class == self.type_name(self.plain(first)) || (class == "int" && actual == "bool");
                 Value::Bool(class == actual || is_base)
             }
+            "sum" if matches!(self.plain(option.or(second)), Value::Str(_)) => {
+                mistake!("sum() cannot add strings. Use \"\".join(…).", "sum() 不能拼接字符串。请使用 \"\".join(…)。")
+            }
             "sum" => {
                 // Only sequences add up differently in another order, and they need a start.
-                let items = if second == Value::Unset { self.collect_unordered(first)? } else { self.collect(first)? };
-                items.into_iter().try_fold(second.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?
+                let start = option.or(second);
+                let items = if start == Value::Unset { self.collect_unordered(first)? } else { self.collect(first)? };
+                items.into_iter().try_fold(start.or(Value::Int(0)), |sum, item| self.binary(Binary::Add, sum, item))?
             }
             "range" => {
                 self.range(if second == Value::Unset { [Value::Int(0), first, third] } else { [first, second, third] })?
@@ -105,6 +109,9 @@ impl Heap<'_> {
     fn parsed(&mut self, value: Value) -> Outcome<Value> {
         let Value::Str(_) = value else { return self.int(value).map(Value::Int) };
         let text = self.owned(value)?;
+        if text.chars().any(|letter| letter.is_numeric() && !letter.is_ascii()) {
+            fatal!("int() supports only the digits 0 to 9.", "int() 只支持数字 0 到 9。");
+        }
         let (sign, digits) = text.trim().split_at(usize::from(text.trim().starts_with(['+', '-'])));
         if !digits.split('_').all(|group| !group.is_empty() && group.bytes().all(|byte| byte.is_ascii_digit())) {
             return Err(self

@@ -1,14 +1,19 @@
 //! Equality, ordering and membership.
 
-use super::exception::Outcome;
+use super::exception::{Exception, Outcome};
 use super::heap::Heap;
 use super::value::{Kind, Value};
 use crate::bytecode::Comparison;
+use faultline_text::say;
 use std::cmp::Ordering;
 
 impl Heap<'_> {
     pub fn compare(&mut self, comparison: Comparison, left: Value, right: Value) -> Outcome<bool> {
         use Comparison::*;
+        let [left, right] = match comparison {
+            In | NotIn | Is | IsNot => [left, right],
+            _ => self.keys_as_sets([left, right])?,
+        };
         let are_sets = self.kind(left) == Some(Kind::Set) && self.kind(right) == Some(Kind::Set);
         Ok(match comparison {
             Equal | NotEqual => self.equal(left, right, 0)? == (comparison == Equal),
@@ -171,10 +176,13 @@ impl Heap<'_> {
             None if !matches!(value, Value::Transaction { .. }) => Ok(()),
             _ => {
                 let name = self.type_name(value);
-                fatal!(
+                let message = say!(
                     "A {name} cannot be a key or an element of a set. Use a tuple or a frozen dataclass.",
                     "{name} 不能作为键或集合元素。请改用元组或 frozen 的 dataclass。"
-                )
+                );
+                // Python can look a set up in a set.
+                let python_raises = matches!(self.kind(value), Some(Kind::List | Kind::Dict | Kind::Record { .. }));
+                Err(Exception::mistake_if(python_raises, message))
             }
         }
     }

@@ -75,7 +75,9 @@ impl ExceptionKind {
 pub enum Exception {
     /// An object of [`Kind::Exception`].
     Raised(Value),
-    /// A type error or a limit. The language leaves out whatever Python would do next.
+    /// An error that Python or the real product is known to raise too, such as a `TypeError`. It violates `no-errors`.
+    Mistake(Box<Text>),
+    /// Any other error, which says nothing about the design: an input error, or a [limit](Heap::limit).
     Fatal(Box<Text>),
 }
 
@@ -84,6 +86,15 @@ pub type Outcome<T> = Result<T, Exception>;
 impl Exception {
     pub fn fatal(message: Text) -> Exception {
         Exception::Fatal(Box::new(message))
+    }
+
+    pub fn mistake(message: Text) -> Exception {
+        Exception::Mistake(Box::new(message))
+    }
+
+    /// A mistake if Python is sure to raise too, and otherwise an input error.
+    pub fn mistake_if(python_raises: bool, message: Text) -> Exception {
+        if python_raises { Exception::mistake(message) } else { Exception::fatal(message) }
     }
 }
 
@@ -122,10 +133,18 @@ impl Heap<'_> {
         }
     }
 
+    /// The same as [`Heap::uncaught`], for an exception that ends the event or the evaluation.
+    pub fn stopped_by(&self, exception: Exception, at: Location) -> Box<Error> {
+        match exception {
+            Exception::Fatal(message) if !self.has_reached_limit() => self.uncaught(self.unmodelled(*message), at),
+            _ => self.uncaught(exception, at),
+        }
+    }
+
     /// The error for an exception that nothing has caught.
     pub fn uncaught(&self, exception: Exception, at: Location) -> Box<Error> {
         let value = match exception {
-            Exception::Fatal(message) => return Error::new(at, *message),
+            Exception::Mistake(message) | Exception::Fatal(message) => return Error::new(at, *message),
             Exception::Raised(value) => value,
         };
 

@@ -24,9 +24,9 @@ pub struct Heap<'a> {
     steps_left: Cell<u32>,
     steps_granted: u32,
     has_reached_limit: Cell<bool>,
-    /// Whether that limit is a feature which the components do not model.
+    /// Whether that limit is a feature which the language or a component lacks.
     pub is_unmodelled: Cell<bool>,
-    /// Whether one of the program's tasks is running. Only then are too many steps or levels an endless loop or recursion.
+    /// Whether one of the program's tasks is running. Only then are too many steps or levels the program's doing.
     pub runs_own_task: bool,
     /// Whether the code may have read [values from Redis](super::stored).
     pub is_redis_client: bool,
@@ -141,6 +141,11 @@ impl<'a> Heap<'a> {
         left.map(drop).ok_or_else(|| self.exhausted())
     }
 
+    /// Whether one of the program's tasks has used up the steps of its event.
+    pub(super) fn has_overrun(&self) -> bool {
+        self.steps_left.get() == 0 && !self.has_reached_limit()
+    }
+
     pub fn refund_step(&self) {
         self.steps_left.update(|left| left + 1);
     }
@@ -253,7 +258,19 @@ impl<'a> Heap<'a> {
     /// The error for a value of the wrong type.
     pub fn expected(&self, wanted: &str, value: Value) -> Exception {
         let actual = self.type_name(value);
-        Exception::fatal(say!("Expected {wanted} here, but got {actual}.", "此处应为 {wanted}，实际是 {actual}。"))
+        let message = say!("Expected {wanted} here, but got {actual}.", "此处应为 {wanted}，实际是 {actual}。");
+        Exception::mistake_if(self.is_ordinary(value), message)
+    }
+
+    /// Whether a value supports the same operators and built-in functions as in Python, so that a type error here is one there
+    /// too. A time stands for a float or a `datetime`, and ranges, views and `StrEnum`s can do more in Python.
+    pub(super) fn is_ordinary(&self, value: Value) -> bool {
+        use Kind::{Dict, List, Record, Set, Tuple};
+        match value {
+            Value::None | Value::Bool(_) | Value::Int(_) | Value::Str(_) | Value::Node(_) => true,
+            Value::Member { .. } => self.plain(value) == value,
+            _ => matches!(self.kind(value), Some(List | Tuple | Set | Dict | Record { .. } | Kind::Exception(_))),
+        }
     }
 
     pub fn int(&self, value: Value) -> Outcome<i64> {
@@ -281,7 +298,7 @@ impl<'a> Heap<'a> {
             Value::Duration(micros) => {
                 self.use_times(value, value);
                 let message = Text::new("A wait must last from 0 to 365 days.", "等待时长必须在 0 到 365 天之间。");
-                Err(if micros < 0 { Exception::fatal(message) } else { self.limit(message) })
+                Err(if micros < 0 { Exception::mistake(message) } else { self.limit(message) })
             }
             Value::Int(number) => Err(Exception::fatal(missing_unit(number))),
             _ => Err(self.expected("seconds(…)", value)),

@@ -1,6 +1,6 @@
 //! The interpreter. Whatever concerns nodes, time or the network goes to a [`Host`].
 
-use super::arguments::{Arguments, Values};
+use super::arguments::{AUTONOMOUS, Arguments, Values};
 use super::exception::{Exception, Outcome};
 use super::heap::Heap;
 use super::thread::Thread;
@@ -10,6 +10,7 @@ use crate::bytecode::{Class, Instruction, Module, Op, Symbol};
 use crate::error::Location;
 use crate::probe::ComparisonProbe;
 use crate::tracing::Site;
+use faultline_text::say;
 use std::borrow::Cow;
 
 /// The method of `redis.py` that stands for a queued command.
@@ -99,7 +100,9 @@ impl Machine<'_> {
     /// Continues at the innermost handler, or ends the thread.
     fn unwind(&mut self, thread: &mut Thread, exception: Exception) -> Option<Stop> {
         let at = thread.location(self.module);
-        let Exception::Raised(value) = exception else { return Some(Stop::Uncaught(exception, at)) };
+        let Exception::Raised(value) = exception else {
+            return Some(Stop::Uncaught(self.in_context(thread, exception), at));
+        };
         let at = self.heap.locate(value, at);
 
         while let Some(&frame) = thread.frames.last() {
@@ -112,6 +115,22 @@ impl Machine<'_> {
             thread.frames.pop();
         }
         Some(Stop::Uncaught(exception, at))
+    }
+
+    /// Whether an error that no program can catch is a mistake also depends on the blocks around it.
+    #[cold]
+    fn in_context(&self, thread: &Thread, error: Exception) -> Exception {
+        match error {
+            Exception::Mistake(message) if thread.catches_everything(self.module) => Exception::fatal(say!(
+                "{message} Python would catch this error in the “except” around it, which is not supported.",
+                "{message:#}在 Python 中，外层的 except 会捕获这个错误，但这里不支持。"
+            )),
+            // Only a `while` loop is taken to be endless. Other code may just be long.
+            Exception::Fatal(message) if self.heap.has_overrun() && thread.is_in_while(self.module) => {
+                Exception::Mistake(message)
+            }
+            _ => error,
+        }
     }
 
     /// Returns false if the thread must wait.
@@ -295,10 +314,16 @@ impl<'a> Machine<'a> {
                         }
                     }
                     Op::Parameter(index, site) => Trap::Parameter(index, arguments(thread, site)),
-                    Op::Transaction(nesting) => Trap::Transaction(
-                        node(heap, thread.pop())?,
-                        (thread.frames.len() as u32) << 8 | u32::from(nesting),
-                    ),
+                    Op::Transaction(nesting, is_autonomous) => {
+                        let database = node(heap, thread.pop())?;
+                        if !is_autonomous && thread.is_in_transaction(module, database) {
+                            fatal!(
+                                "This task is already inside a transaction on this database. To nest in it, write “with tx.savepoint():”. For a separate one that commits by itself, write transaction(autonomous=True).",
+                                "当前任务已处于该数据库的事务中。嵌套事务请写“with tx.savepoint():”；需要独立提交的事务，请写 transaction(autonomous=True)。"
+                            );
+                        }
+                        Trap::Transaction(database, (thread.frames.len() as u32) << 8 | u32::from(nesting))
+                    }
                     Op::BeginWait => Trap::BeginWait(thread.pop()),
                     Op::Park => Trap::Park,
                     _ => Trap::EndWait,
@@ -358,18 +383,43 @@ impl<'a> Machine<'a> {
             _ => false,
         };
         if is_remote {
+            self.check_connection(thread, receiver, name, &arguments)?;
             return Ok(Some(Trap::Call { receiver, method, arguments, line: thread.location(module).line }));
         }
 
         thread.stack.push(heap.method(module, heap.plain(receiver), name, arguments)?);
         Ok(None)
     }
+
+    /// Refuses a statement on a database inside a transaction on it. With some clients it would join the transaction, and with
+    /// others commit by itself.
+    fn check_connection(&self, thread: &Thread, receiver: Value, method: &str, arguments: &Arguments) -> Outcome<()> {
+        let Machine { module, heap, .. } = self;
+        let is_autonomous =
+            |(keyword, value): &(Symbol, Value)| module.name(*keyword) == AUTONOMOUS && heap.truth(*value);
+
+        for callee in heap.contents(receiver).iter().chain([&receiver]) {
+            // A sequence ignores transactions, so both readings of `next_id` agree.
+            if let Value::Node(node) = *callee
+                && thread.is_in_transaction(module, node)
+                && method != "next_id"
+                && !arguments.keywords.iter().any(is_autonomous)
+            {
+                let database = &heap.names[usize::from(node)];
+                fatal!(
+                    "{database}.{method}(…) runs inside a transaction on {database}, but is no part of it. Write tx.{method}(…), or move it out of the “with” block. To commit it by itself on another connection, add autonomous=True.",
+                    "{database}.{method}(…) 在 {database} 的事务块内执行，却不属于该事务。请写成 tx.{method}(…)，或移到 with 块之外；如果确实要在另一个连接上独立提交，请加上 autonomous=True。"
+                );
+            }
+        }
+        Ok(())
+    }
 }
 
 fn assigned(module: &Module, at: Location, value: Value) -> Outcome<Value> {
     if value == Value::Unset {
         let name = module.snippet(at);
-        fatal!(
+        mistake!(
             "“{name}” has no value yet. Assign it before this line runs.",
             "“{name}”还没有值。请在执行到这一行之前赋值。"
         );
@@ -385,7 +435,7 @@ fn node(heap: &Heap, value: Value) -> Outcome<u8> {
 fn next(heap: &mut Heap, locals: &mut [Value]) -> Outcome<Option<Value>> {
     let [iterable, Value::Int(index), Value::Int(size), ..] = locals else { return Ok(None) };
     if heap.guarded_size(*iterable) != *size {
-        fatal!(
+        mistake!(
             "The dict or set changed size during the loop. Loop over a copy: list(…).",
             "循环期间字典或集合的大小变了。请遍历它的副本：list(…)。"
         );

@@ -20,7 +20,7 @@ const METHODS: [(&str, &str); 6] = [
     ),
     (
         "str",
-        "join11 split02 rsplit02 partition11 replace22 format09 find11 count11 startswith11 endswith11 removeprefix11 removesuffix11 strip01 lstrip01 rstrip01 isdigit00 upper00 lower00",
+        "join11 split02 rsplit02 partition11 replace22 format09 find11 index11 count11 startswith11 endswith11 removeprefix11 removesuffix11 strip01 lstrip01 rstrip01 isdigit00 upper00 lower00",
     ),
 ];
 
@@ -40,8 +40,13 @@ impl Heap<'_> {
         let Some((_, bounds)) = signatures(Some(class)).find(|(own, _)| *own == name) else {
             let known: Vec<&str> = names(Some(class)).collect();
             let what = say!("{class} has no method “{name}”", "{class} 没有方法“{name}”");
-            let fix = say!("Check the value before the dot", "请检查点号前的值");
-            return Err(Exception::fatal(Error::unknown(Location::START, name, &known, what, fix).message));
+            let list = known.join(", ");
+            let fix = match known[..] {
+                [] => say!("Check the value before the dot", "请检查点号前的值"),
+                _ => say!("The supported ones are {list}", "支持的方法有 {list}"),
+            };
+            let message = Error::unknown(Location::START, name, &known, what, fix).message;
+            return Err(Exception::mistake_if(self.lacks_in_python(receiver, name), message));
         };
 
         // These take keywords, which the check of the argument count would refuse.
@@ -75,6 +80,22 @@ impl Heap<'_> {
             _ => return self.list_method(receiver, name, first, second),
         }
         Ok(Value::None)
+    }
+
+    /// Whether Python is known to have no such attribute either.
+    pub(super) fn lacks_in_python(&self, owner: Value, name: &str) -> bool {
+        let class = self.type_name(owner);
+        if name.starts_with('_') || names(Some(class)).any(|own| own == name) {
+            return false;
+        }
+
+        match class {
+            "None" | "list" | "tuple" => true,
+            "dict" => !matches!(name, "popitem" | "fromkeys"),
+            // Of these only the methods of other types are known to be missing.
+            "set" | "str" | "int" | "bool" => names(None).any(|other| other == name),
+            _ => matches!(self.kind(owner), Some(Kind::Record { .. })),
+        }
     }
 
     fn list_method(&mut self, list: Value, name: &str, first: Value, second: Value) -> Outcome<Value> {

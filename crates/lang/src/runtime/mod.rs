@@ -4,6 +4,7 @@ pub mod arguments;
 pub mod builtins;
 pub mod choice;
 mod compare;
+mod enclosing;
 pub mod exception;
 pub mod format;
 pub mod heap;

@@ -36,6 +36,10 @@ impl Heap<'_> {
             return Ok(result);
         }
 
+        if let (Modulo, template @ Str(_)) = (operator, self.plain(left)) {
+            return self.interpolated(template, right);
+        }
+
         let mut operands = [self.plain(left), self.plain(right)];
         if matches!((operator, left), (Divide | Modulo, Time(_)) | (Subtract, Duration(_))) {
             operands = self.since_epoch(operands);
@@ -76,7 +80,7 @@ impl Heap<'_> {
     pub fn augmented(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
         match (operator, self.kind(left)) {
             (Binary::Add, Some(Kind::List)) | (Binary::Or, Some(Kind::Dict)) => self.extend(left, right)?,
-            (_, Some(Kind::List | Kind::Set)) => {
+            (_, Some(Kind::List | Kind::Set)) if self.kind(right) != Some(Kind::Keys) => {
                 let result = self.binary(operator, left, right)?;
                 *self.items_mut(left)? = self.contents(result).to_vec();
             }
@@ -130,6 +134,7 @@ impl Heap<'_> {
 
     /// An operator on two containers.
     fn combined(&mut self, operator: Binary, left: Value, right: Value) -> Outcome<Value> {
+        let [left, right] = self.keys_as_sets([left, right])?;
         let kind = match (operator, self.kind(left), self.kind(right)) {
             (Binary::Add, Some(Kind::Group), Some(Kind::List)) | (Binary::Add, Some(Kind::List), Some(Kind::Group)) => {
                 Kind::List
@@ -150,6 +155,18 @@ impl Heap<'_> {
         let result = self.object(kind, self.contents(left).to_vec())?;
         self.extend(result, right)?;
         Ok(result)
+    }
+
+    /// Beside a set or other keys, a dict's keys stand for a set.
+    pub(super) fn keys_as_sets(&mut self, mut pair: [Value; 2]) -> Outcome<[Value; 2]> {
+        if pair.iter().all(|value| matches!(self.kind(*value), Some(Kind::Keys | Kind::Set))) {
+            for value in &mut pair {
+                if self.kind(*value) == Some(Kind::Keys) {
+                    *value = self.converted(Kind::Set, *value)?;
+                }
+            }
+        }
+        Ok(pair)
     }
 
     /// The elements of one set that are, or are not, in another.
@@ -175,19 +192,21 @@ impl Heap<'_> {
             () if types.contains(&"str") => {
                 Text::new("Use an f-string, str(…) or int(…)", "请使用 f-string、str(…) 或 int(…)")
             }
-            () => Text::new("Convert one of them", "请先转换类型"),
+            () => Text::new("Convert one of them, as with list(…) or set(…)", "请先转换类型，如 list(…) 或 set(…)"),
         };
 
+        // Python sorts sets by inclusion.
+        let are_ordinary = self.is_ordinary(left) && self.is_ordinary(right) && types != ["set"; 2];
+        let python_raises = are_ordinary || types.contains(&"None");
+
         let [left, right] = types;
-        let Some(operator) = operator else {
-            return Exception::fatal(say!(
-                "Cannot compare {left} with {right}. {fix}.",
-                "无法比较 {left} 和 {right} 的大小。{fix:#}。"
-            ));
+        let message = match operator {
+            None => say!("Cannot compare {left} with {right}. {fix}.", "无法比较 {left} 和 {right} 的大小。{fix:#}。"),
+            Some(operator) => say!(
+                "“{operator}” does not apply to {left} and {right}. {fix}.",
+                "“{operator}”不能用于 {left} 和 {right}。{fix:#}。"
+            ),
         };
-        Exception::fatal(say!(
-            "“{operator}” does not apply to {left} and {right}. {fix}.",
-            "“{operator}”不能用于 {left} 和 {right}。{fix:#}。"
-        ))
+        Exception::mistake_if(python_raises, message)
     }
 }

@@ -1,10 +1,11 @@
 //! The methods of strings.
 
 use super::arguments::Arguments;
-use super::exception::{ExceptionKind, Outcome};
+use super::exception::{Exception, ExceptionKind, Outcome};
 use super::heap::Heap;
 use super::value::{Kind, Value};
 use crate::bytecode::Module;
+use faultline_text::Text;
 
 impl Heap<'_> {
     pub(super) fn string_method(&mut self, string: Value, name: &str, first: Value, second: Value) -> Outcome<Value> {
@@ -26,6 +27,14 @@ impl Heap<'_> {
                 self.string(if name == "lstrip" { text } else { text.trim_end_matches(is_stripped) })
             }
             "split" | "rsplit" => self.split(&text, first, second, name == "rsplit"),
+            "startswith" | "endswith" if self.kind(first) == Some(Kind::Tuple) => {
+                for affix in self.collect(first)? {
+                    if self.searched(&text, name, &self.owned(affix)?, second)? == Value::Bool(true) {
+                        return Ok(Value::Bool(true));
+                    }
+                }
+                Ok(Value::Bool(false))
+            }
             _ => self.searched(&text, name, &self.owned(first)?, second),
         }
     }
@@ -37,7 +46,10 @@ impl Heap<'_> {
             "endswith" => Ok(Value::Bool(text.ends_with(wanted))),
             "removeprefix" => self.string(text.strip_prefix(wanted).unwrap_or(text)),
             "removesuffix" => self.string(text.strip_suffix(wanted).unwrap_or(text)),
-            "find" => Ok(Value::Int(text.find(wanted).map_or(-1, |start| text[..start].chars().count() as i64))),
+            "index" if !text.contains(wanted) => Err(self.raise_text(ExceptionKind::ValueError, "substring not found")),
+            "find" | "index" => {
+                Ok(Value::Int(text.find(wanted).map_or(-1, |start| text[..start].chars().count() as i64)))
+            }
             "count" => Ok(Value::Int(text.split(wanted).count() as i64 - 1)),
             "partition" if wanted.is_empty() => Err(self.raise_text(ExceptionKind::ValueError, "empty separator")),
             "partition" => {
@@ -85,6 +97,44 @@ impl Heap<'_> {
             parts.reverse();
         }
         self.strings(&parts).and_then(|parts| self.object(Kind::List, parts))
+    }
+
+    /// `template % values`, with the fields `%s`, `%r`, `%d` and `%i`.
+    pub(super) fn interpolated(&mut self, template: Value, values: Value) -> Outcome<Value> {
+        let template = self.owned(template)?;
+        let kind = self.kind(values);
+        let mut values = if kind == Some(Kind::Tuple) { self.collect(values)? } else { vec![values] }.into_iter();
+        let mut parts = Vec::new();
+        let mut rest = &*template;
+        let miscounted = Text::new(
+            "The string needs one %s or %d for each value after “%”.",
+            "字符串中 %s、%d 的个数必须与“%”后的值一致。",
+        );
+
+        while let Some((text, field)) = rest.split_once('%') {
+            parts.push(self.string(text)?);
+            let mut letters = field.chars();
+            parts.push(match letters.next() {
+                Some('%') => self.string("%")?,
+                Some(letter @ ('s' | 'r' | 'd' | 'i')) => {
+                    let Some(value) = values.next() else { return Err(Exception::mistake(miscounted)) };
+                    let value = if matches!(letter, 'd' | 'i') { Value::Int(self.int(value)?) } else { value };
+                    self.formatted(value, letter == 'r')?
+                }
+                _ => fatal!(
+                    "“%” fills only %s, %r and %d, without a width or a name. Use one of them, or an f-string.",
+                    "“%”只支持 %s、%r 和 %d，不能带宽度或名称。请改用其中之一，或使用 f-string。"
+                ),
+            });
+            rest = letters.as_str();
+        }
+
+        // Python lets a string without fields ignore anything that has subscripts, except a tuple.
+        if values.next().is_some() {
+            return Err(Exception::mistake_if(matches!(kind, None | Some(Kind::Tuple)), miscounted));
+        }
+        parts.push(self.string(rest)?);
+        self.joined("", &parts)
     }
 
     /// `str.format` with the fields `{}`, `{0}` and `{name}`.

@@ -3,6 +3,7 @@
 use super::arguments::Arguments;
 use super::exception::{Exception, ExceptionKind, Outcome};
 use super::heap::Heap;
+use super::methods::names;
 use super::value::{Kind, Value};
 use crate::bytecode::Module;
 use crate::error::{Error, Location};
@@ -99,9 +100,16 @@ impl<'a> Heap<'a> {
     }
 
     pub fn set_attribute(&mut self, owner: Value, name: &str, value: Value) -> Outcome<()> {
-        let index = self.field_of(owner, name)?;
-        if !self.kind(owner).is_some_and(Kind::is_mutable) {
-            fatal!(
+        let is_mutable = self.kind(owner).is_some_and(Kind::is_mutable);
+        let index = match self.field_of(owner, name) {
+            // Python would add the attribute to a dataclass.
+            Err(Exception::Mistake(message)) if matches!(self.kind(owner), Some(Kind::Record { .. })) => {
+                return Err(Exception::Fatal(message));
+            }
+            index => index?,
+        };
+        if !is_mutable {
+            mistake!(
                 "This dataclass is frozen. Make a changed copy with replace(value, {name}=…).",
                 "该 dataclass 是 frozen 的。请用 replace(value, {name}=…) 生成修改后的副本。"
             );
@@ -125,16 +133,28 @@ impl<'a> Heap<'a> {
     }
 
     fn field_of(&self, owner: Value, name: &str) -> Outcome<usize> {
-        match self.items(owner) {
+        let class = self.type_name(owner);
+        let message = match self.items(owner) {
             Some((Kind::Record { class, .. }, items)) if items.len() == self.class(class).names.len() => {
-                self.class(class).position(name, Location::START).map_err(|error| Exception::fatal(error.message))
+                match self.class(class).position(name, Location::START) {
+                    Ok(index) => return Ok(index),
+                    Err(error) => error.message,
+                }
             }
-            Some((Kind::Dict, _)) => fatal!(
+            _ if names(Some(class)).any(|own| own == name) => {
+                say!("Functions are not values. Call it: {name}(…).", "函数不能当作值使用。请调用它：{name}(…)。")
+            }
+            Some((Kind::Exception(_), _)) => say!(
+                "An exception has no “{name}” here. Read its message with str(…).",
+                "这里的异常没有“{name}”。请用 str(…) 读取异常消息。"
+            ),
+            Some((Kind::Dict, _)) => say!(
                 "A dict has no fields. Write row[\"{name}\"] instead of row.{name}.",
                 "字典没有字段。请写成 row[\"{name}\"]，而不是 row.{name}。"
             ),
-            _ => Err(self.expected("Node, dataclass", owner)),
-        }
+            _ => say!("Expected Node, dataclass here, but got {class}.", "此处应为 Node, dataclass，实际是 {class}。"),
+        };
+        Err(Exception::mistake_if(self.lacks_in_python(owner, name), message))
     }
 
     pub fn exception_name(&self, kind: ExceptionKind) -> &'a str {

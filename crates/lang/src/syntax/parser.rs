@@ -257,10 +257,11 @@ impl<'a> Parser<'a> {
         let resource = self.expression()?;
         let name = if self.accept("as") { Some(self.name()?) } else { None };
         if name.is_none() && !matches!(resource.call(), Some(("savepoint", _))) {
-            return Err(self.expected(Text::new(
-                "“as tx”, as in “with db.transaction() as tx:”",
-                "“as tx”，例如“with db.transaction() as tx:”",
-            )));
+            fail!(
+                self.peek().at,
+                "Expected “as tx” here. Write “with db.transaction() as tx:”, and call the block's statements on tx, as in tx.put(…).",
+                "此处应为“as tx”。请写成“with db.transaction() as tx:”，块内的语句在 tx 上调用，如 tx.put(…)。"
+            );
         }
         Ok(StatementKind::With { resource, name, body: self.block()? })
     }

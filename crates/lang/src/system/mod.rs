@@ -231,6 +231,14 @@ impl System {
         self.nodes[usize::from(node)].field_index(&self.module, name)
     }
 
+    /// Python would add a field that is not declared.
+    pub(crate) fn field_to_assign(&self, node: u8, name: Symbol) -> Outcome<usize> {
+        match self.field_index(node, name) {
+            Err(Exception::Mistake(message)) => Err(Exception::Fatal(message)),
+            index => index,
+        }
+    }
+
     /// A field's index, or else the value of one of [`NODE_ATTRIBUTES`].
     pub(crate) fn member(&self, heap: &mut Heap, node: u8, name: Symbol) -> Outcome<std::result::Result<usize, Value>> {
         let spec = &self.nodes[usize::from(node)];
@@ -336,6 +344,9 @@ impl NodeSpec {
 
     pub(crate) fn unknown_field(&self, module: &Module, name: &str) -> Exception {
         let known = &mut self.fields.iter().map(|field| field.name);
-        Exception::fatal(module.classes[self.class].unknown_field(module, known, name, self.at).message)
+        let class = &module.classes[self.class];
+        let is_method = module.symbol(name).is_some_and(|name| class.method(name).is_some());
+        let python_raises = !is_method && !name.starts_with("__") && !NODE_ATTRIBUTES.contains(&name);
+        Exception::mistake_if(python_raises, class.unknown_field(module, known, name, self.at).message)
     }
 }

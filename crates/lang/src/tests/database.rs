@@ -33,7 +33,7 @@ fn an_exception_rolls_back_and_a_return_commits() {
 try:
     with db.transaction() as tx:
         tx.put('counts', 'x', 2)
-        self.out = tx.get('counts', 'x'), db.get('counts', 'x')
+        self.out = tx.get('counts', 'x'), db.get('counts', 'x', autonomous=True)
         tx.insert('rows', 1, {})
 except DuplicateKey:
     with db.transaction() as tx:
@@ -159,7 +159,7 @@ with db.transaction() as tx:
 fn a_transaction_can_have_its_own_level() {
     for (level, out) in [("'read-committed'", "(1, 2)"), ("'repeatable-read'", "(1, 1)"), ("None", "(1, 2)")] {
         let body = format!(
-            "with db.transaction(isolation={level}) as tx:\n    first = tx.get('t', 1)\n    db.put('t', 1, 2)\n    self.out = first, tx.get('t', 1)"
+            "with db.transaction(isolation={level}) as tx:\n    first = tx.get('t', 1)\n    db.put('t', 1, 2, autonomous=True)\n    self.out = first, tx.get('t', 1)"
         );
         assert_eq!(outcome("t={1: 1}", &body)[0], out);
     }

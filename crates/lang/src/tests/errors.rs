@@ -262,7 +262,7 @@ redis, db = Redis(), Database(t={})";
         ("for n in range(40): queue.publish(n, wait=False)", "32 unfinished tasks"),
         ("for n in range(40): worker.consume(n, wait=False)", "32 unfinished tasks"),
         (
-            "with db.transaction() as tx:\n  for n in range(40): (db if n else tx).put('t', 1, n, wait=not n)",
+            "with db.transaction() as tx:\n  tx.put('t', 1, 0)\n  for n in range(40): db.put('t', 1, n, wait=False, autonomous=True)",
             "32 unfinished",
         ),
         ("worker.large()", "at most 4 KB"),
@@ -278,6 +278,7 @@ redis, db = Redis(), Database(t={})";
         ("redis.set('k', [0] * 1_900)\nwhile True: redis.lrem('k', 0, 1)", "used up its step budget"),
         (&format!("{nested}\nredis.set('k', x)"), "at most 32 deep"),
         (&format!("{nested}\nself.out = [x]"), "at most 32 deep"),
+        ("self.main()", "at most 32 deep"),
         ("redis.set('k', 1, px=days(400))", "365 days"),
     ];
     for (body, expected) in table {
@@ -289,7 +290,7 @@ redis, db = Redis(), Database(t={})";
         stop("for n in range(3): redis.set(n, 'a' * 2_000)", "redis = Redis()\nr = Redis(replica_of=redis)");
     assert!(replicated.1, "{replicated:?}");
 
-    for body in ["while True: pass", "self.main()", "sleep(ms(-1))", "db.get('missing', 1)"] {
+    for body in ["while True: pass", "sleep(ms(-1))", "db.get('missing', 1)"] {
         assert!(!stop(body, nodes).1, "{body}");
     }
 }

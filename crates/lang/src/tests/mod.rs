@@ -1,5 +1,6 @@
 //! Tests of the language, without the simulator.
 
+mod autonomous;
 mod components;
 mod database;
 mod errors;
@@ -13,6 +14,7 @@ mod redis;
 mod relational;
 mod tasks;
 mod unmodelled;
+mod unsupported;
 
 use crate::{Error, Module, System};
 use std::sync::Arc;

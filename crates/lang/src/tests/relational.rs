@@ -100,8 +100,9 @@ fn nowait_fails_where_the_lock_strengths_conflict() {
     for (held, conflicts) in modes.into_iter().zip(["...X", "..XX", ".XXX", "XXXX"]) {
         let mut body = format!("self.out = ''\nwith db.transaction() as tx:\n    tx.get('jobs', 1, {held}=True)");
         for wanted in modes {
-            body +=
-                &format!("\n    try:\n        db.get('jobs', 1, {wanted}=True, nowait=True)\n        self.out += '.'");
+            body += &format!(
+                "\n    try:\n        db.get('jobs', 1, {wanted}=True, nowait=True, autonomous=True)\n        self.out += '.'"
+            );
             body += "\n    except LockNotAvailable:\n        self.out += 'X'";
         }
         assert_eq!(run("postgresql", JOBS, &body).field("a.out"), conflicts, "{held}");
@@ -112,7 +113,7 @@ fn nowait_fails_where_the_lock_strengths_conflict() {
 fn an_advisory_lock_lasts_until_it_is_released_or_its_block_ends() {
     let body = "
 with db.transaction() as other:
-    with db.transaction() as tx:
+    with db.transaction(autonomous=True) as tx:
         tx.advisory_lock('a')
         tx.advisory_lock('b', session=True)
         self.out = [other.try_advisory_lock('a'), other.advisory_unlock('b')]
@@ -158,7 +159,7 @@ fn what_the_engine_lacks_is_refused() {
     for (engine, call, expected) in [
         ("mysql", "tx.get('jobs', 1, for_key_share=True)", "MySQL has no FOR KEY SHARE"),
         ("mysql", "tx.advisory_lock(1, shared=True)", "always exclusive"),
-        ("mysql", "db.advisory_lock(1)", "needs a connection"),
+        ("mysql", "db.advisory_lock(1, autonomous=True)", "needs a connection"),
         ("mysql", "tx.get('jobs', 1, nowait=True)", "locking read"),
         ("mysql", "tx.scan('jobs', {'id in': range(2)})", "list(…)"),
         ("postgresql", "tx.count('jobs', for_update=True)", "aggregate"),

@@ -1,13 +1,13 @@
 //! The mistakes with which a user's program compiles and runs, but no pass means anything.
 
-use super::Warning;
+use super::{Error, Location, Warning};
 use crate::Scenario;
 use crate::run::Run;
 use faultline_text::{Text, say};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputError {
-    /// A run has used something that the components do not model.
+    /// A run has used something that the language or a component lacks.
     Unmodelled(Warning),
     RunsNothing,
     /// A property returns something that always counts as true, such as a tuple.
@@ -34,6 +34,12 @@ impl InputError {
     pub fn of_search(scenario: &Scenario) -> Option<InputError> {
         let has_no_property = scenario.own_source()?.warning().is_some();
         InputError::of_run(scenario).or(has_no_property.then_some(InputError::NoProperty))
+    }
+
+    /// The line that a run has stopped at because it is not supported, as an error for the editor.
+    pub fn unsupported_line(scenario: &Scenario) -> Option<Error> {
+        let Warning { line, column, length, message, .. } = scenario.own_source()?.unmodelled(&scenario.values)?;
+        Some(Error { at: Location { line, column, length }, message, replacement: None })
     }
 
     /// `None` if it is about the whole program.
