@@ -72,7 +72,7 @@ fn the_search_finds_the_shallow_bugs_and_their_fixes_survive_the_same_faults() {
 #[test]
 fn fencing_needs_tokens_that_survive_a_restart() {
     let query = "fencing=on&pause=worker1@before:store:read-reply+20s&crash=redis@1s&restart=redis@2s";
-    let volatile = rewritten(source_of("lock.py"), "Redis(persist=True)", "Redis()");
+    let volatile = rewritten(source_of("lock.py"), "Redis(persist=True, appendfsync=\"always\")", "Redis()");
     assert_eq!(violated(&run_of(&volatile, query)), ["no-lost-update"]);
     assert!(violated(&run_of(source_of("lock.py"), query)).is_empty());
 }

@@ -15,7 +15,7 @@ const COMPONENTS: [[&str; 4]; 4] = [
         "if store.get('t', 1): return",
         "store.t.get(1) == 1",
     ],
-    ["Redis(persist=True)", "store.set('k', 1)", "store.delete('k')", "'k' in store.data"],
+    ["Redis(persist=True, appendfsync='always')", "store.set('k', 1)", "store.delete('k')", "'k' in store.data"],
     [
         "Queue(to=client)",
         "store.publish('write', key=1)",

@@ -16,7 +16,7 @@ class Worker(Node):
         self.is_working = True
         sleep(seconds(4))
         self.is_working = False
-workers, redis = many(Worker, 2), Redis(persist=True)
+workers, redis = many(Worker, 2), Redis(persist=True, appendfsync='always')
 assume(faults=1, max_pause=seconds(5), max_delay=seconds(5), clocks='synchronized')
 @always
 def exclusive():
@@ -54,7 +54,7 @@ class Client(Node):
         redis.set('k', 1, px=seconds(10))
         {steps}
         self.holds = {claim}
-client, redis = Client(), Redis(persist=True)
+client, redis = Client(), Redis(persist=True, appendfsync='always')
 assume(faults=1, reliable=[client], clocks='synchronized')
 @always
 def claim():
@@ -134,7 +134,10 @@ def is_gone():
     return not (client.is_overdue and 'k' in redis.data)
 ";
     assert_verdict(source, Verdict::Violated);
-    assert_ne!(verified_faults(&rewritten(source, "Redis()", "Redis(persist=True)"), ""), Some(1));
+    assert_ne!(
+        verified_faults(&rewritten(source, "Redis()", "Redis(persist=True, appendfsync='always')"), ""),
+        Some(1)
+    );
 }
 
 #[test]
@@ -157,7 +160,7 @@ class Client(Node):
     def ask(self):
         redis.get('x', timeout=seconds(20))
         self.is_answered = True
-client, redis = Client(), Redis(persist=True)
+client, redis = Client(), Redis(persist=True, appendfsync='always')
 assume(faults=1, reliable=[client], clocks='synchronized')
 @always
 def is_gone():
@@ -276,7 +279,7 @@ class Rival(Node):
         result = redis.{command}
         sleep(seconds(3))
         self.saw = int(result)
-owner, rival, redis = Owner(), Rival(), Redis(persist={persist})
+owner, rival, redis = Owner(), Rival(), Redis(persist={persist}, appendfsync='always')
 assume(faults={faults}, reliable=[owner, rival], max_pause={pause}, max_delay=ms(500), clocks='{clocks}')
 @always
 def never():

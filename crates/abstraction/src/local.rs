@@ -6,6 +6,9 @@
 //!
 //! The exception is a durable change that follows a send. One more guess then decides whether the node *stops* at that
 //! [stage](faultline_lang::Stage), where it stays until it crashes. If it would go on instead, the whole step covers that.
+//!
+//! If a Redis syncs in the background, a guess decides whether each step reaches the disk. A crash can therefore lose any
+//! suffix of its writes.
 
 use crate::clocks;
 use crate::design::{Design, Reduction};
@@ -209,11 +212,12 @@ impl Locals {
         let (mut process, mut report) = self.run(id, input, outcomes);
         let mut stopped = self.states[id].stopped.clone().filter(|_| input != Input::Crash);
         let stage = self.guess_stage(id, &process, &mut report, outcomes);
+        let disk = stage.as_ref().map(|stage| stage.disk.clone()).or(report.disk.take());
+        report.disk = disk.map(|fields| self.guess_fsync(id, fields, &mut report, outcomes));
         self.note_obstacle(id, input, outcomes, &process, &report);
-        if let Some(Stage { sent, disk, memory }) = stage {
+        if let Some(Stage { sent, memory, .. }) = stage {
             process.crash();
             report.sends.truncate(sent);
-            report.disk = Some(disk);
             stopped = Some(memory);
         }
 
@@ -256,6 +260,17 @@ impl Locals {
             }
         }
         None
+    }
+
+    /// The disk after an event that leaves these durable fields.
+    fn guess_fsync(&self, id: LocalId, fields: Packed, report: &mut TurnReport, outcomes: u32) -> Packed {
+        let Local { node, disk, .. } = &self.states[id];
+        let system = &self.design.system;
+        let can_lose = system.nodes[usize::from(*node)].syncs_in_background && self.design.role(*node).can_crash;
+        if can_lose && fields != *disk && guess(report, outcomes) {
+            return system.with_latest_role(*node, disk, &fields);
+        }
+        fields
     }
 
     fn detach(&mut self, id: LocalId, statement: MessageId) -> Reaction {

@@ -9,11 +9,12 @@ use crate::message::{Calls, MessageId};
 use crate::obstacle::{line_of, line_of_request};
 use crate::prover::Suspect;
 use crate::space::Step;
-use faultline_lang::{Timer, TimerKind, TurnReport};
+use faultline_lang::{Packed, Timer, TimerKind, TurnReport};
 use faultline_sim::choice::{ChoiceKind, Tally};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::payload::Subject;
+use faultline_sim::rules::BACKGROUND_FSYNC;
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::NodeId;
 
@@ -41,6 +42,9 @@ struct Node {
     stopped_after: Option<usize>,
     /// Its background tasks that have yet to start, each with when it was created and the index of its fault.
     late_tasks: Vec<(Timer, Instant, usize)>,
+    /// If it syncs in the background: its latest durable fields, and when it wrote those that have reached its disk.
+    written: Option<Packed>,
+    kept_writes: Vec<Instant>,
 }
 
 struct Schedule<'a> {
@@ -68,6 +72,8 @@ pub fn suspect(locals: &mut Locals, steps: Vec<Step>, properties: u32) -> Suspec
         timers: Vec::new(),
         stopped_after: None,
         late_tasks: Vec::new(),
+        written: None,
+        kept_writes: Vec::new(),
     };
     let nodes = all.clone().map(node).collect();
 
@@ -199,7 +205,16 @@ impl Schedule<'_> {
             None => InjectionPoint::At(at),
         };
         self.hold_stage(node, at + GAP);
-        self.faults.push(Fault::Crash { node: NodeId(node), place });
+
+        let Node { local, written, kept_writes, .. } = &mut self.nodes[usize::from(node)];
+        let kept = kept_writes.drain(..).filter(|write| *write + BACKGROUND_FSYNC >= at).count() as u32;
+        let loses_writes = written.take().is_some_and(|written| written != self.locals.states[*local].disk);
+        let node = NodeId(node);
+        self.faults.push(if loses_writes {
+            Fault::PowerLoss { node, place, kept }
+        } else {
+            Fault::Crash { node, place }
+        });
         at
     }
 
@@ -330,7 +345,10 @@ impl Schedule<'_> {
         }
 
         let writes = after.disk != before.disk;
-        if writes || (node.synced > at && !reaction.sends.is_empty()) {
+        if self.locals.design.system.nodes[usize::from(id)].syncs_in_background {
+            node.kept_writes.extend(writes.then_some(at));
+            node.written = report.disk.or(node.written.take());
+        } else if writes || (node.synced > at && !reaction.sends.is_empty()) {
             node.synced = at + self.locals.design.topology.nodes[usize::from(id)].fsync.sample(0);
         }
         node.local = reaction.local;

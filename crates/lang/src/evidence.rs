@@ -81,7 +81,7 @@ impl EvidenceProbe {
         let mut losable = Vec::new();
         for (node, spec) in (0..).zip(nodes) {
             for (index, field) in spec.fields.iter().enumerate() {
-                if names.contains(&field.name) && !field.is_durable {
+                if names.contains(&field.name) && (!field.is_durable || spec.syncs_in_background) {
                     losable.push((node, index));
                 }
             }

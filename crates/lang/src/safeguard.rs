@@ -5,7 +5,7 @@
 //! | a switch that is on | off |
 //! | `durable`, `wait_until`, `max(self.x, …)`, a transaction | without it |
 //! | a locking option such as `for_update`; `isolation`, `unique`, `foreign_keys`, `where`, `minimum` | without it |
-//! | `nx`, `px`, `ex`, `persist` | without it |
+//! | `nx`, `px`, `ex`, `persist`, `appendfsync` | without it |
 //! | `need` | `need=1` |
 //! | `delete_if` | `delete` |
 //! | an `except` clause | leaves the loop around it, or else raises again |
@@ -22,7 +22,7 @@ use crate::syntax::walk::{expressions, statements};
 use faultline_text::{Text, say};
 
 /// The keyword arguments that are safeguards, each with the value that turns it off.
-const OPTIONS: [(&str, &str); 16] = [
+const OPTIONS: [(&str, &str); 17] = [
     ("for_update", "False"),
     ("for_share", "False"),
     ("for_no_key_update", "False"),
@@ -34,6 +34,7 @@ const OPTIONS: [(&str, &str); 16] = [
     ("xx", "False"),
     ("gt", "False"),
     ("persist", "False"),
+    ("appendfsync", "\"everysec\""),
     ("where", "None"),
     ("minimum", "None"),
     ("px", "None"),

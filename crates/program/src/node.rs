@@ -2,7 +2,7 @@
 //!
 //! Writes and sends keep the program's order: a changed durable field is synced before any later message leaves the node,
 //! and is written only once the earlier ones have left. Observers see a handler's changes when they are on disk, so it is
-//! atomic to them unless a durable change follows a send.
+//! atomic to them unless a durable change follows a send. A Redis that syncs in the background waits for no fsync.
 
 use crate::batch::Batch;
 use crate::description::render::Presentation;
@@ -262,16 +262,18 @@ impl ProgramNode {
         }
     }
 
-    /// Turns the waiting batches into effects, up to the first that needs an fsync.
+    /// Turns the waiting batches into effects, up to the first that waits for an fsync.
     fn release(&mut self, effects: &mut Vec<Effect>) {
         while let Some(Batch { record, sends, memory }) = self.waiting.pop_front() {
-            let must_sync = record.is_some() || (!self.syncing.is_empty() && !sends.is_empty());
+            let needs_fsync = record.is_some() || (!self.syncing.is_empty() && !sends.is_empty());
             effects.extend(record.map(|fields| Effect::Write { record: Arc::new(Item::Record(fields)) }));
-            effects.extend(must_sync.then_some(Effect::Fsync));
+            effects.extend(needs_fsync.then_some(Effect::Fsync));
             effects.extend(sends.into_iter().map(|(to, message)| self.send(to, message)));
 
+            if needs_fsync && !self.syncs_in_background() {
+                return self.syncing.push(memory);
+            }
             match self.syncing.last_mut() {
-                _ if must_sync => return self.syncing.push(memory),
                 Some(last) => *last = memory,
                 None => self.reveal(Some(memory)),
             }
@@ -355,9 +357,17 @@ impl Node for ProgramNode {
         self.system().nodes[usize::from(self.me)].has_disk()
     }
 
+    fn syncs_in_background(&self) -> bool {
+        self.system().nodes[usize::from(self.me)].syncs_in_background
+    }
+
     fn crash(&mut self, kept: usize) {
+        let latest = self.unsynced.last().filter(|_| self.syncs_in_background()).cloned();
         if let Some(fields) = self.unsynced.drain(..).take(kept).next_back() {
             self.disk = fields;
+        }
+        if let Some(latest) = latest {
+            self.disk = self.system().with_latest_role(self.me, &self.disk, &latest);
         }
         self.written = self.disk.clone();
         self.report = None;
@@ -374,7 +384,7 @@ impl Node for ProgramNode {
         let identity = &mut Hashing(hasher);
         self.process.identify(identity);
         // Otherwise the disk and the visible fields follow from the memory.
-        if self.visible.is_none() || !self.syncing.is_empty() {
+        if self.visible.is_none() || !self.syncing.is_empty() || !self.unsynced.is_empty() {
             [&self.disk].into_iter().chain(&self.unsynced).for_each(|fields| fields.identify(identity));
             self.visible.iter().chain(&self.syncing).for_each(|memory| memory.identify_fields(identity));
             self.waiting.iter().for_each(|batch| batch.identify(identity));

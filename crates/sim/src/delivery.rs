@@ -132,10 +132,15 @@ impl World {
         }
     }
 
-    /// Drops the detached messages for a node that has crashed.
+    /// Drops the detached messages for a node that has crashed, unless they outlast that.
     pub(super) fn lose_detached(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
-        let is_lost = |flight: &Flight| flight.lateness == Lateness::Detached && flight.name.to == node;
-        while let Some((&index, _)) = self.flights.iter().find(|(_, flight)| is_lost(flight)) {
+        let is_lost = |world: &World, flight: &Flight| {
+            let transport = || world.nodes[flight.name.from.index()].transport(node, &*flight.payload);
+            flight.lateness == Lateness::Detached
+                && flight.name.to == node
+                && !(flight.arrived == 0 && transport().outlasts_crash_when_delayed())
+        };
+        while let Some((&index, _)) = self.flights.iter().find(|(_, flight)| is_lost(self, flight)) {
             self.flights.remove(&index);
             self.step(node, StepKind::Lose(index, Loss::ConnectionBroken), recorder);
             self.forget_lost_messages();

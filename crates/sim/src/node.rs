@@ -34,6 +34,10 @@ pub trait Node: Send + Sync {
     /// The number of unsynced records.
     fn unsynced(&self) -> usize;
     fn has_disk(&self) -> bool;
+    /// Whether nothing waits for its fsyncs, which then [take longer](crate::rules::BACKGROUND_FSYNC).
+    fn syncs_in_background(&self) -> bool {
+        false
+    }
     /// Discards the volatile state. Only the first `kept` unsynced records survive.
     fn crash(&mut self, kept: usize);
     /// Feeds the node's identity (volatile and durable state) to `hasher`.

@@ -9,6 +9,7 @@ use super::rules::{self, Route};
 use super::time::{Instant, Span};
 use super::trace::{FaultIndex, Local, LocalIndex, Loss, Message, NodeId, Step, StepKind};
 use super::world::{Action, Due, Flight, Lateness, Sync, Timer, World};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The faults that target one message.
@@ -142,8 +143,10 @@ impl World {
 
     fn begin_fsync(&mut self, node: NodeId, recorder: &mut dyn Recorder) {
         let now = self.now;
+        let is_background = self.nodes[node.index()].syncs_in_background();
         let runtime = &mut *self.runtimes[node.index()];
-        let Some((last, rest)) = rules::begin_fsync(runtime.last_record, &mut runtime.pending) else { return };
+        let waiting = if is_background { &mut VecDeque::new() } else { &mut runtime.pending };
+        let Some((last, rest)) = rules::begin_fsync(runtime.last_record, waiting) else { return };
 
         let draw = || {
             let mut hasher = Hasher::keyed(self.seed);
@@ -155,7 +158,8 @@ impl World {
 
         // Fsyncs complete in the order in which they began, whatever their durations.
         let earliest = runtime.syncs.back().map_or(now, |sync| sync.due.at + Span::micros(1));
-        let due = Due::sync((now + runtime.fsync.sample(draw)).max(earliest), &last.1);
+        let duration = if is_background { rules::BACKGROUND_FSYNC } else { runtime.fsync.sample(draw) };
+        let due = Due::sync((now + duration).max(earliest), &last.1);
 
         runtime.syncs.push_back(Sync { due, covered: std::mem::take(&mut runtime.uncovered), last, rest });
         if !runtime.is_disk_stalled {

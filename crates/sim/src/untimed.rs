@@ -105,7 +105,8 @@ impl World {
 
     /// Whether that node runs and waits for an fsync.
     pub fn is_syncing(&self, node: NodeId) -> bool {
-        self.status(node) == Status::Running && !self.runtimes[node.index()].syncs.is_empty()
+        let has_syncs = !self.runtimes[node.index()].syncs.is_empty();
+        self.status(node) == Status::Running && has_syncs && !self.nodes[node.index()].syncs_in_background()
     }
 
     /// Whether the node has ever written to its disk.

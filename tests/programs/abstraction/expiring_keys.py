@@ -8,7 +8,7 @@ class Client(Node):
         sleep(seconds(1))
         self.is_renewed = redis.pexpire("short", seconds(5))
 
-redis = Redis(persist=True)
+redis = Redis(persist=True, appendfsync="always")
 client = Client()
 
 @always

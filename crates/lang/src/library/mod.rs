@@ -33,7 +33,7 @@ impl Component {
     pub(crate) fn options(self) -> &'static [&'static str] {
         match self {
             Component::Database => &["engine", "isolation", "indexes", "unique", "primary_keys", "foreign_keys"],
-            Component::Redis => &["data", "persist", "replica_of"],
+            Component::Redis => &["data", "persist", "appendfsync", "replica_of"],
             Component::Queue => &["to", "redeliver", "max_retries", "dead_letter_queue"],
         }
     }

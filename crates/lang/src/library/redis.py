@@ -6,6 +6,7 @@ class Redis(Node):
     _peer = None
     expires = {}
     _is_watching = False
+    appendfsync = "everysec"
 
     def main(self):
         if not restarted():

@@ -1,10 +1,12 @@
 //! The options of `Redis` and `Queue`, which take effect once all nodes exist.
 
-use super::NodeSpec;
+use super::{NodeSpec, System};
 use crate::bytecode::Module;
 use crate::error::Result;
 use crate::library::Component;
+use crate::limits;
 use crate::runtime::heap::Heap;
+use crate::runtime::pack::{Destination, Packed};
 use crate::runtime::value::{Kind, Slice, Value};
 
 /// The positions of the fields in `redis.py` and `queue.py`.
@@ -14,6 +16,7 @@ const PERSIST: usize = 2;
 const REPLICA_OF: usize = 3;
 const PEER: usize = 4;
 const EXPIRES: usize = 5;
+const APPENDFSYNC: usize = 7;
 const TO: usize = 1;
 const REDELIVER: usize = 2;
 const DEAD_LETTERS: usize = 5;
@@ -41,7 +44,16 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
     for field in [DATA, EXPIRES] {
         spec.fields[field].is_durable = heap.truth(values[node][PERSIST]);
     }
-    for field in [ROLE, PERSIST, REPLICA_OF, EXPIRES] {
+    let policy = if let Value::Str(policy) = values[node][APPENDFSYNC] { heap.text(policy) } else { "" };
+    if !matches!(policy, "everysec" | "always") {
+        fail!(
+            at,
+            "“appendfsync” is \"everysec\" or \"always\". Other policies are not modelled.",
+            "appendfsync 只能是 \"everysec\" 或 \"always\"，其他策略未建模。"
+        );
+    }
+    spec.syncs_in_background = spec.fields[DATA].is_durable && policy == "everysec";
+    for field in [ROLE, PERSIST, APPENDFSYNC, REPLICA_OF, EXPIRES] {
         spec.fields[field].is_shown = false;
     }
 
@@ -74,6 +86,22 @@ fn redis(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &mut [Vec
         nodes[one].fields[ROLE].is_shown = true;
     }
     Ok(())
+}
+
+impl System {
+    /// The durable fields of a persistent Redis that has lost its writes after `kept`. Its role is in the configuration file,
+    /// which is synced at once.
+    pub fn with_latest_role(&self, node: u8, kept: &Packed, latest: &Packed) -> Packed {
+        if !self.nodes[usize::from(node)].fields[ROLE].is_durable {
+            return kept.clone();
+        }
+
+        // Only the keys come before it, so it has the same position among the durable fields.
+        let mut heap = self.heap(limits::STEPS);
+        let mut fields = heap.unpack(kept);
+        fields[ROLE] = heap.unpack(latest)[ROLE];
+        heap.pack(&fields, Destination::Storage).unwrap_or_else(|_| kept.clone())
+    }
 }
 
 fn queue(module: &Module, heap: &Heap, nodes: &mut [NodeSpec], values: &[Value], node: usize) -> Result<()> {

@@ -71,6 +71,8 @@ pub struct NodeSpec {
     pub actions: Vec<Symbol>,
     /// The durable fields before the first write.
     pub initial_disk: Packed,
+    /// Whether it is a Redis with `appendfsync everysec`, which responds before its writes are on disk.
+    pub syncs_in_background: bool,
     /// If it is a `Database`.
     pub schema: Option<Arc<Schema>>,
     /// Where it is created.

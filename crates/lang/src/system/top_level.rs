@@ -116,6 +116,7 @@ impl<'a> TopLevel<'a> {
                 initial: Packed::default(),
                 after_crash: Packed::default(),
                 schema: schema.clone(),
+                syncs_in_background: false,
             });
             self.values.push(values.clone());
         }

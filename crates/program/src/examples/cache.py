@@ -21,7 +21,7 @@ class Writer(Node):
         self.confirmed = True
 
 reader, writer = Reader(), Writer()
-redis = Redis(persist=True)  # The fix fails if Redis loses the key
+redis = Redis(persist=True, appendfsync="always")  # The fix fails if Redis loses the key
 db = Database(prices={"book": 10})
 
 @always

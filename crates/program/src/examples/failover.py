@@ -19,8 +19,8 @@ class Worker(Node):
 
 workers = many(Worker, 2)
 # Replication is asynchronous. A failover redirects calls to the replica.
-primary = Redis(persist=True)
-replica = Redis(persist=True, replica_of=primary)
+primary = Redis(persist=True, appendfsync="always")
+replica = Redis(persist=True, appendfsync="always", replica_of=primary)
 
 @always
 def mutual_exclusion():

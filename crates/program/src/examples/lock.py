@@ -32,8 +32,8 @@ class Store(Node):
         self.value = value
         self.writers.add(writer)
 
-# Without persistence, a restarted Redis would repeat a token.
-workers, redis, store = many(Worker, 2), Redis(persist=True), Store()
+# Unless it syncs every write, a restarted Redis would repeat a token.
+workers, redis, store = many(Worker, 2), Redis(persist=True, appendfsync="always"), Store()
 
 @always
 def no_lost_update():

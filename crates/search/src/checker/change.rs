@@ -12,7 +12,7 @@ use super::timing::Key;
 use super::ttl;
 use faultline_sim::choice::{LATE_START, USUAL_LATENESS};
 use faultline_sim::node::Visibility;
-use faultline_sim::rules::{Delivery, Oldest, Route, is_reset_delivered};
+use faultline_sim::rules::{BACKGROUND_FSYNC, Delivery, Oldest, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Loss, NodeId, StepKind};
 use smallvec::SmallVec;
@@ -69,10 +69,21 @@ impl<'a> StateChange<'a> {
             Move::Lose(message) => self.lose_doomed(message),
             Move::Inject(injection) => self.inject(injection)?,
             Move::Recover(hold) => self.recover(hold)?,
+            Move::StopSyncing(node) => {
+                self.react(node, Event::StopSyncing, Extent::UpToFsync, 0)?;
+                self.hold(Hold::Unsynced(node), Some(BACKGROUND_FSYNC));
+                // The fault is the power loss.
+                self.outcome.hold = None;
+            }
             Move::Stop(node) => {
                 self.state.stopped |= 1 << node.0;
                 self.remove(Key::End(Hold::Down(node)));
             }
+        }
+
+        // Each power loss that the run is committed to needs a fault.
+        if self.state.unsynced().count() > self.state.faults_left.into() {
+            return None;
         }
 
         self.state.is_recovering = matches!(step, Move::Recover(_)) && !self.state.holds.is_empty();
@@ -313,6 +324,8 @@ impl<'a> StateChange<'a> {
                 if entry.local.ttls.unwrap_or(0) != 0 && entry.visibility != Visibility::Nothing {
                     self.state.sweeping_late |= 1 << node.0;
                 }
+                // Its fsyncs wait for it to resume.
+                self.remove(Key::End(Hold::Unsynced(node)));
                 self.hold(Hold::Paused(node), self.model.space.faults.assumptions.pause_max);
                 self.show(node, StepKind::Strike(0), None);
             }
@@ -384,6 +397,10 @@ impl<'a> StateChange<'a> {
 
     /// With `kept`, it is a power loss that only so many unsynced writes survive.
     fn crash(&mut self, node: NodeId, kept: Option<u8>) -> Option<()> {
+        if self.state.holds.contains(&Hold::Unsynced(node)) {
+            (kept == Some(0)).then_some(())?;
+            self.release(Hold::Unsynced(node));
+        }
         self.release(Hold::Paused(node));
         self.hold(Hold::Down(node), self.model.space.faults.assumptions.downtime_max);
         self.state.starting &= !(1 << node.0);
@@ -391,7 +408,11 @@ impl<'a> StateChange<'a> {
         self.state.timing.remove_deadlines(is_lost, &mut self.model.zones);
         self.state.network.unmark(|state, own, _| state != Connection::Open && own == node);
         self.state.network.flights.iter_mut().for_each(|flight| flight.has_arrived &= flight.to != node);
-        self.state.network.flights.retain(|flight| flight.order != Order::Detached || flight.to != node);
+        let outlasts =
+            |it: &Flight| it.hold.is_some() && self.state.transport(self.model, it).outlasts_crash_when_delayed();
+        let flights = self.state.network.flights.iter().copied();
+        let flights = flights.filter(|it| it.order != Order::Detached || it.to != node || outlasts(it)).collect();
+        self.state.network.flights = flights;
 
         self.react(node, Event::Crash(kept), Extent::UpToFsync, 0)?;
 
@@ -437,7 +458,13 @@ impl<'a> StateChange<'a> {
                 self.show(node, StepKind::Strike(0), None);
                 self.send_resets();
             }
-            Hold::Paused(node) => self.react(node, Event::Resume, Extent::UpToFsync, 0)?,
+            Hold::Paused(node) => {
+                if self.state.holds.contains(&Hold::Unsynced(node)) {
+                    self.set(Key::End(Hold::Unsynced(node)), BACKGROUND_FSYNC + self.model.space.usual_burst, 0);
+                }
+                self.react(node, Event::Resume, Extent::UpToFsync, 0)?
+            }
+            Hold::Unsynced(_) => return None,
             Hold::Partition(cut) => {
                 let state = &*self.state;
                 let space = &self.model.space;

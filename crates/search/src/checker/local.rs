@@ -32,6 +32,8 @@ pub(super) struct Local {
     timers: Vec<Arc<dyn Payload>>,
     /// The number of records since the latest fsync began.
     uncovered: usize,
+    /// Whether its background fsyncs [no longer complete](super::moves::Move::StopSyncing).
+    has_stopped_syncing: bool,
     pub last_record: Option<Arc<dyn Payload>>,
     /// Those that are running, if it is a Redis whose TTLs are [deadlines](ttl).
     pub ttls: Option<Slots>,
@@ -58,6 +60,7 @@ pub(super) enum Input<'a> {
     Lapse(u8),
     Sweep,
     Sync,
+    StopSyncing,
     Disconnect(NodeId),
     Reset(NodeId),
     Custom(&'a CustomFaultCall),
@@ -106,6 +109,7 @@ impl Local {
             syncs: VecDeque::new(),
             timers: Vec::new(),
             uncovered: 0,
+            has_stopped_syncing: false,
             last_record: None,
             ttls: has_ttl_deadlines.then_some(0),
         };
@@ -139,7 +143,7 @@ impl Local {
 
     pub fn hash_into(&self, hasher: &mut Hasher) {
         self.node.hash_into(hasher);
-        hasher.bytes(self.ttls.as_slice());
+        hasher.bytes(self.ttls.as_slice()).bytes(&[self.has_stopped_syncing.into()]);
         hash_effects(self.pending.iter(), hasher);
         hasher.number(self.uncovered as u64).number(self.syncs.len() as u64).number(self.timers.len() as u64);
         self.syncs.iter().for_each(|sync| hash_effects(sync.rest.iter(), hasher.number(sync.covered as u64)));
@@ -222,6 +226,10 @@ impl Turn {
             Input::Custom(CustomFaultCall { key, arguments, .. }) => {
                 local.node_mut().intervene(now, key, arguments, &mut effects).then_some((StepKind::Strike(0), None))?
             }
+            Input::StopSyncing => {
+                local.has_stopped_syncing = true;
+                (StepKind::Strike(0), None)
+            }
             Input::Resume => (StepKind::Heal(0), None),
             Input::Crash(kept) => {
                 rules::crash(local.node_mut(), kept.map(usize::from));
@@ -229,6 +237,7 @@ impl Turn {
                 local.syncs = VecDeque::new();
                 local.timers = Vec::new();
                 local.uncovered = 0;
+                local.has_stopped_syncing = false;
                 (StepKind::Strike(0), None)
             }
         };
@@ -278,6 +287,12 @@ impl Turn {
                 local.uncovered += 1;
                 local.last_record = Some(record.clone());
                 self.record(StepKind::Write(0), Item::local(record));
+            }
+            Effect::Fsync if local.node.syncs_in_background() => {
+                let covered = std::mem::take(&mut local.uncovered);
+                if !local.has_stopped_syncing {
+                    local.node_mut().synced(self.now, covered, &mut Vec::new());
+                }
             }
             Effect::Fsync => {
                 let Some((last, rest)) = rules::begin_fsync(local.last_record.clone(), &mut local.pending) else {

@@ -10,6 +10,9 @@
 //! A liveness property must be true from some point on: once all faults have ended, it may be false neither where the run
 //! stops nor on any cycle. Every counterexample is [replayed](replay) as an ordinary timed run before it is reported.
 //!
+//! A Redis that syncs in the background is taken to sync at once, until a [move](moves::Move::StopSyncing) commits the run to a
+//! power loss within the next second. Only those runs have unsynced writes in their states.
+//!
 //! Once a run's faults are used up, independent actions of a program's nodes are explored in one order (ample sets).
 //!
 //! A [proof] names the runs inside the assumptions that it does not cover.

@@ -46,6 +46,11 @@ impl Ordinals {
     pub fn count(&mut self, node: NodeId, to: Option<NodeId>, payload: &dyn Payload) -> &mut u16 {
         self.0.entry((node, to, payload.kind(), payload.subject())).or_default()
     }
+
+    /// How many records a node has written.
+    pub fn records(&self, node: NodeId) -> u16 {
+        self.0.iter().filter(|((own, to, ..), _)| (*own, *to) == (node, None)).map(|(_, count)| count).sum()
+    }
 }
 
 impl Model {

@@ -27,6 +27,8 @@ pub(super) enum Move {
     Recover(Hold),
     /// A node that is down will never restart, so the limit on downtime does not apply to it.
     Stop(NodeId),
+    /// A node that syncs in the background will lose power before any of its next writes is on disk.
+    StopSyncing(NodeId),
 }
 
 /// A step of the design.
@@ -109,6 +111,8 @@ pub(super) enum Hold {
     Partition(u16),
     /// The message with this tag is delayed.
     Message(u8),
+    /// The node has [stopped syncing](Move::StopSyncing). Its power loss ends this.
+    Unsynced(NodeId),
 }
 
 impl Action {
@@ -162,6 +166,7 @@ impl Hold {
             Hold::Paused(node) => u64::from(node.0) << 8 | 1,
             Hold::Partition(cut) => u64::from(cut) << 8 | 2,
             Hold::Message(tag) => u64::from(tag) << 8 | 3,
+            Hold::Unsynced(node) => u64::from(node.0) << 8 | 4,
         }
     }
 }

@@ -52,6 +52,8 @@ pub(super) struct Script {
     pub faults: Vec<Fault>,
     /// The messages that were in flight when the path ended. Any other that has no cue has no effect.
     pub undelivered: Vec<MessageName>,
+    /// Each power loss of a node that syncs in the background, with how many of its records survive, synced or not.
+    pub surviving: Vec<(usize, u16)>,
 }
 
 /// Faults are named by their index in the script.
@@ -178,6 +180,8 @@ struct ScriptWriter<'a> {
     holds: Vec<(Hold, usize)>,
     /// The same for the duplicates that arrive in the instant of their original.
     copies: Vec<(MessageName, usize)>,
+    /// Each node that has stopped syncing, with how many records it had written by then.
+    unsynced: Vec<(NodeId, u16)>,
     /// Where the latest action was interrupted.
     interrupted: Option<InjectionPoint>,
     picks: Picks,
@@ -194,6 +198,7 @@ impl<'a> ScriptWriter<'a> {
             script: Script::default(),
             holds: Vec::new(),
             copies: Vec::new(),
+            unsynced: Vec::new(),
             interrupted: None,
             picks: Picks::default(),
             tally: Tally::default(),
@@ -208,12 +213,10 @@ impl<'a> ScriptWriter<'a> {
         self.mark(latest);
         for (number, step) in (1..).zip(moves.iter().copied()) {
             let count = self.script.cues.len();
+            let next = moves[number as usize..].iter().find(|it| !matches!(it, Move::StopSyncing(_) | Move::Choose(_)));
             if let Some(fault) = self.late_task_started_by(step) {
                 self.script.cues.push(Cue::End(fault, Span::ZERO));
-            } else if matches!(
-                (step, moves.get(number as usize)),
-                (Move::Reach(_) | Move::Lapse(..), Some(Move::Apply(..)))
-            ) {
+            } else if matches!((step, next), (Move::Reach(_) | Move::Lapse(..), Some(Move::Apply(..)))) {
                 self.script.cues.push(Cue::Instant);
             }
             self.follow(step)?;
@@ -286,6 +289,7 @@ impl<'a> ScriptWriter<'a> {
     }
 
     fn follow(&mut self, step: Move) -> Option<()> {
+        self.note_lost_writes(step);
         self.cue(step)?;
         let timing = self.state.timing.clone();
         let mut change = StateChange::new(&mut self.state, self.model);
@@ -340,6 +344,22 @@ impl<'a> ScriptWriter<'a> {
         Some(())
     }
 
+    fn note_lost_writes(&mut self, step: Move) {
+        let (Move::StopSyncing(node) | Move::Inject(Injection::PowerLoss(node, _))) = step else { return };
+        if !self.model.space.topology.nodes[node.index()].node.syncs_in_background() {
+            return;
+        }
+
+        let written = self.model.ordinals.as_ref().map_or(0, |ordinals| ordinals.records(node));
+        match (step, self.unsynced.iter().position(|(other, _)| *other == node)) {
+            (Move::StopSyncing(_), _) => self.unsynced.push((node, written)),
+            (_, known) => {
+                let surviving = known.map_or(written, |index| self.unsynced.remove(index).1);
+                self.script.surviving.push((self.script.faults.len(), surviving));
+            }
+        }
+    }
+
     /// Adds the cues and the fault of a move that is about to be made.
     fn cue(&mut self, step: Move) -> Option<()> {
         let Model { space, tables, .. } = &*self.model;
@@ -349,7 +369,12 @@ impl<'a> ScriptWriter<'a> {
         let arrives = |message| Cue::Event(Scheduled::Arrives(name(message)));
 
         match step {
-            Move::Choose(_) | Move::Reach(_) | Move::Miss(_) | Move::Lapse(..) | Move::Stop(_) => {}
+            Move::Choose(_)
+            | Move::Reach(_)
+            | Move::Miss(_)
+            | Move::Lapse(..)
+            | Move::Stop(_)
+            | Move::StopSyncing(_) => {}
             Move::Apply(Action::Arrive(_) | Action::Expire(Deadline::Ttl(..)), _) => {}
             Move::Apply(Action::Start(node), _) => cues.push(Cue::Start(node)),
             Move::Wait(_) => {

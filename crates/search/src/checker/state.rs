@@ -126,6 +126,11 @@ impl State {
         self.holds.contains(&Hold::Paused(node))
     }
 
+    /// The nodes that are about to lose power, and with it their latest writes.
+    pub fn unsynced(&self) -> impl Iterator<Item = NodeId> {
+        self.holds.iter().filter_map(|hold| if let Hold::Unsynced(node) = hold { Some(*node) } else { None })
+    }
+
     pub fn is_running(&self, node: NodeId) -> bool {
         !self.is_down(node) && !self.is_paused(node)
     }
@@ -152,7 +157,7 @@ impl State {
             is_queued: false,
             is_receiver_down: hold == Hold::Down(flight.to),
         };
-        flight.is_datagram() && flight.hold.is_none() && matches!(transit.delivery(), Delivery::Lost(_))
+        !flight.is_connected && flight.hold.is_none() && matches!(transit.delivery(), Delivery::Lost(_))
     }
 
     pub fn is_doomed(&self, space: &Space, flight: &Flight) -> bool {

@@ -6,7 +6,7 @@ use faultline_scenario::Scenario;
 use faultline_sim::choice::ChoiceKind;
 use faultline_sim::driver::{Choice, Driver, Limits, Next};
 use faultline_sim::fault::{FAULTS_MAX, Fault, InjectionPoint};
-use faultline_sim::name::MessageName;
+use faultline_sim::name::{LocalName, MessageName};
 use faultline_sim::node::Node;
 use faultline_sim::recorder::Recorder;
 use faultline_sim::schedule::Scheduled;
@@ -104,6 +104,8 @@ struct Log {
     began: Vec<(usize, Instant)>,
     /// That of the latest step.
     now: Instant,
+    /// The records that no fsync and no restart has followed.
+    unsynced: Vec<LocalName>,
 }
 
 fn set_length(fault: &mut Fault, length: Span) {
@@ -150,7 +152,21 @@ impl Attempt<'_> {
 
     fn advance(&mut self) -> Result<bool, Stop> {
         self.plan.actions_left = self.plan.actions_left.checked_sub(1).ok_or(Stop::Failed)?;
-        Ok(self.driver.advance(&mut self.log).is_none())
+        let struck = self.log.began.len();
+        let goes_on = self.driver.advance(&mut self.log).is_none();
+        if let Some((index, _)) = self.log.began.get(struck) {
+            self.keep_surviving_writes(*index)?;
+        }
+        Ok(goes_on)
+    }
+
+    /// A power loss counts only the unsynced writes, and which those are depends on its time.
+    fn keep_surviving_writes(&mut self, index: usize) -> Result<(), Stop> {
+        let Some((_, surviving)) = self.script.surviving.iter().find(|(own, _)| *own == index) else { return Ok(()) };
+        let Fault::PowerLoss { node, kept, .. } = &mut self.plan.faults[index] else { return Ok(()) };
+        let wanted = self.log.unsynced.iter().filter(|it| it.node == *node && it.ordinal <= u32::from(*surviving));
+        let wanted = wanted.count() as u32;
+        if std::mem::replace(kept, wanted) == wanted { Ok(()) } else { Err(Stop::Amended) }
     }
 
     /// Applies the effects of the latest handler.
@@ -159,10 +175,12 @@ impl Attempt<'_> {
         Ok(())
     }
 
-    /// The enabled events by due time, without the messages that are held.
+    /// The enabled events by due time, without the messages that are held and the fsyncs that nothing waits for.
     fn choices(&self) -> Vec<Choice> {
         let mut choices = self.driver.choices();
-        choices.retain(|choice| choice.due < Instant::START + OPEN);
+        let is_background =
+            |it| matches!(it, Scheduled::Syncs(node) if self.driver.nodes()[node.index()].syncs_in_background());
+        choices.retain(|choice| choice.due < Instant::START + OPEN && !is_background(choice.action));
         choices
     }
 
@@ -407,9 +425,17 @@ impl Recorder for Log {
                 let name = self.trace.local(index).name;
                 Scheduled::Fires { node, kind: name.kind, subject: name.subject }
             }
-            StepKind::Durable(_) => Scheduled::Syncs(node),
+            StepKind::Write(index) => return self.unsynced.push(self.trace.local(index).name),
+            StepKind::Durable(index) => {
+                let last = self.trace.local(index).name;
+                self.unsynced.retain(|record| record.node != node || record.ordinal > last.ordinal);
+                Scheduled::Syncs(node)
+            }
             StepKind::Disconnected(peer) => Scheduled::Disconnects { node, peer },
-            StepKind::Start => return self.started.push(node),
+            StepKind::Start => {
+                self.unsynced.retain(|record| record.node != node);
+                return self.started.push(node);
+            }
             StepKind::Strike(index) => return self.began.push((index.into(), at)),
             _ => return,
         };

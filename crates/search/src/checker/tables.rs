@@ -38,6 +38,7 @@ pub(super) enum Event {
     Lapse(u8),
     Sweep,
     Sync,
+    StopSyncing,
     Disconnect(NodeId),
     Reset(NodeId),
     /// By its index among the space's custom faults.
@@ -386,6 +387,7 @@ impl Tables {
             Event::Lapse(slot) => Input::Lapse(slot),
             Event::Sweep => Input::Sweep,
             Event::Sync => Input::Sync,
+            Event::StopSyncing => Input::StopSyncing,
             Event::Disconnect(peer) => Input::Disconnect(peer),
             Event::Reset(peer) => Input::Reset(peer),
             Event::Custom(index) => Input::Custom(&space.custom_faults[usize::from(index)]),

@@ -41,7 +41,7 @@ impl Transition {
     pub fn is_ordinary(&self) -> bool {
         !self.moves.iter().any(|step| match step {
             Move::Choose(picks) => picks.skips_consumer,
-            _ => matches!(step, Move::Inject(_) | Move::Recover(_) | Move::Stop(_)),
+            _ => matches!(step, Move::Inject(_) | Move::Recover(_) | Move::Stop(_) | Move::StopSyncing(_)),
         })
     }
 
@@ -166,6 +166,7 @@ impl Expansion<'_> {
         if state.faults_left > 0 {
             self.withhold();
             self.duplicate();
+            self.delay_beyond_crash();
             self.cut_off_sessions(&waits);
         }
 
@@ -204,6 +205,9 @@ impl Expansion<'_> {
             let Some(reaction) = self.add(moves(None)).and_then(|outcome| outcome.reaction) else { continue };
             if let Some(node) = interruptible {
                 self.interrupt(node, reaction, |effects| moves(Some(effects)));
+                if self.may_stop_syncing(node, reaction) {
+                    self.add([before, &[Move::StopSyncing(node)], choice, &[step(None)]].concat().into());
+                }
             }
 
             let reaction = self.model.tables.reaction(reaction);
@@ -236,6 +240,9 @@ impl Expansion<'_> {
 
     fn recover(&mut self, hold: Hold, waits: &[Move]) {
         let state = self.state;
+        if let Hold::Unsynced(_) = hold {
+            return;
+        }
         if let Hold::Down(node) = hold {
             if contains(state.stopped, node) {
                 return;
@@ -269,6 +276,14 @@ impl Expansion<'_> {
         let injected = before.iter().filter(|step| matches!(step, Move::Inject(_))).count();
         let interruptible = action.node().filter(|_| usize::from(self.state.faults_left) > injected);
         self.handle(before, interruptible, &|effects| Move::Apply(action, effects));
+    }
+
+    /// Whether a power loss can undo a reaction's writes after it has responded.
+    fn may_stop_syncing(&mut self, node: NodeId, reaction: ReactionId) -> bool {
+        self.model.space.topology.nodes[node.index()].node.syncs_in_background()
+            && self.model.tables.reaction(reaction).outputs.iter().any(|it| matches!(it, Output::Write(_)))
+            && !self.state.holds.contains(&Hold::Unsynced(node))
+            && self.allows(Injection::PowerLoss(node, 0))
     }
 
     /// `partly` gives the moves that run a handler up to so many of its sends and writes.
@@ -396,6 +411,21 @@ impl Expansion<'_> {
         for cut in self.new_cuts().filter(separates).collect::<SmallVec<[u16; 64]>>() {
             for wait in waits.chunks(1) {
                 self.inject(wait, Injection::Partition(cut), &[]);
+            }
+        }
+    }
+
+    /// A delay does not commute with the crash of its receiver if it lets a request reach the restarted server.
+    fn delay_beyond_crash(&mut self) {
+        let state = self.state;
+        for action in self.urgent.iter().filter(|_| state.faults_left > 1) {
+            let Action::Deliver(message) = *action else { continue };
+            let flight = state.network.flight(message);
+            if flight.is_connected
+                && state.transport(self.model, flight).outlasts_crash_when_delayed()
+                && self.allows(Injection::Delay(message))
+            {
+                self.crash_after(&[Move::Inject(Injection::Delay(message))], message.to);
             }
         }
     }

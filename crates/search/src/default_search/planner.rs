@@ -418,6 +418,10 @@ fn is_noticed(setup: &Setup, source: Source) -> bool {
 fn is_redundant(setup: &Setup, second: &Candidate, site: &Site) -> bool {
     match &second.faults[..] {
         [Fault::Crash { node, .. }] => *node != site.node(),
+        // An acknowledged write can be lost until its fsync.
+        [Fault::PowerLoss { node, .. }] if setup.topology.nodes[node.index()].node.syncs_in_background() => {
+            !matches!(site.anchor, Anchor::Durable(_))
+        }
         [Fault::PowerLoss { .. }] => !matches!(site.anchor, Anchor::Writes(_)),
         [Fault::Partition { one_way: true, .. }] => site.is_connected,
         [Fault::Partition { groups, .. }] => is_partial(setup, groups) || groups.iter().all(|side| side.len() > 1),

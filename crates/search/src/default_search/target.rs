@@ -135,8 +135,13 @@ impl Target<'_> {
             };
             let node = site.node();
             let restart = Fault::Restart { node, place: InjectionPoint::At(begins + TICK) };
-            let faults = vec![Fault::Crash { node, place }, restart];
-            Some(Candidate::new(faults, FaultKind::Crash.into(), begins, begins + TICK))
+            let crash = if self.setup.topology.nodes[node.index()].node.syncs_in_background() {
+                Fault::PowerLoss { node, place, kept: 0 }
+            } else {
+                Fault::Crash { node, place }
+            };
+            let kind = crash.kind()?.into();
+            Some(Candidate::new(vec![crash, restart], kind, begins, begins + TICK))
         };
         self.sites.iter().filter(|site| site.rank == 0).filter_map(amnesia).collect()
     }

@@ -20,7 +20,7 @@ class Coordinator(Node):
 
 
 shards = many(Shard, 3)
-redis = Redis(persist=True)
+redis = Redis(persist=True, appendfsync="always")
 coordinator = Coordinator()
 
 

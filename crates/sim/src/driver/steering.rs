@@ -205,7 +205,8 @@ impl World {
         self.enabled_due().any(|(due, action)| match action {
             Action::Fire { .. } | Action::Break { .. } => false,
             Action::Disconnect { .. } => due.at <= self.now,
-            Action::Perform(_) | Action::Start(_) | Action::Sync(_) | Action::Deliver(_) => true,
+            Action::Sync(node) => !self.nodes[node.index()].syncs_in_background(),
+            Action::Perform(_) | Action::Start(_) | Action::Deliver(_) => true,
         })
     }
 

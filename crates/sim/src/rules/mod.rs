@@ -10,6 +10,7 @@ pub use transport::{Content, Oldest, Overtaking, Party, Transport, has_connectio
 use super::network::{NodeSet, set_of};
 use super::node::Node;
 use super::role::Effect;
+use super::time::Span;
 use super::trace::{Loss, NodeId};
 use serde::Serialize;
 use std::collections::VecDeque;
@@ -134,6 +135,9 @@ impl ConnectionState {
 pub fn begin_fsync<Record>(last: Option<Record>, pending: &mut VecDeque<Effect>) -> Option<(Record, Vec<Effect>)> {
     Some((last?, pending.drain(..).collect()))
 }
+
+/// How long an fsync takes that nothing waits for. Redis starts one every second, so each write is at risk for up to that long.
+pub const BACKGROUND_FSYNC: Span = Span::seconds(1);
 
 /// Crashes a process. A power loss keeps only the first `kept` of its unsynced writes; any other crash keeps them all.
 pub fn crash(node: &mut dyn Node, kept: Option<usize>) {

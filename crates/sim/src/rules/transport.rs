@@ -93,7 +93,7 @@ impl Transport {
         }
     }
 
-    /// Whether it leaves its connection if it is delayed. Only a crash of its receiver loses it after that.
+    /// Whether it leaves its connection if it is delayed. Only a crash of its receiver can lose it after that.
     pub fn detaches_when_delayed(self) -> bool {
         matches!(self, Transport::PooledRequest | Transport::PooledStatement | Transport::PooledResponse)
     }
@@ -101,6 +101,12 @@ impl Transport {
     /// Whether it also does so at a paused server, which resumes with its connections in any order.
     pub fn detaches_at_paused_server(self) -> bool {
         matches!(self, Transport::PooledRequest | Transport::PooledStatement)
+    }
+
+    /// Whether it can reach a restarted server if it is delayed throughout the crash. The delay may be in opening its
+    /// connection, which a statement of a transaction has already.
+    pub fn outlasts_crash_when_delayed(self) -> bool {
+        self == Transport::PooledRequest
     }
 
     /// Whether it stays on its connection while that is open, and [may leave it](Transport::survives_close) when it closes.

@@ -33,7 +33,7 @@ class Api(Node):
                 pass
 
 admin, api = Admin(), Api()
-db, redis = Database(prices={"book": 10}), Redis(data={"book": 10}, persist=True)
+db, redis = Database(prices={"book": 10}), Redis(data={"book": 10}, persist=True, appendfsync="always")
 assume(reliable=[admin])
 
 @eventually

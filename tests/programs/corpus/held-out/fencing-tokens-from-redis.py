@@ -25,8 +25,8 @@ class Controller(Node):
                 sleep(seconds(2))
 
 controllers, device = many(Controller, 2), Device()
-redis = Redis(persist=True)
-replica = Redis(persist=True, replica_of=redis)
+redis = Redis(persist=True, appendfsync="always")
+replica = Redis(persist=True, appendfsync="always", replica_of=redis)
 
 @always
 def distinct_epochs():

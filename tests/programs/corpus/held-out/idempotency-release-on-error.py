@@ -32,7 +32,7 @@ class Api(Node):
         return "done"
 
 client, api = Client(), Api()
-redis, db = Redis(persist=True), Database(credit={"ann": 0})
+redis, db = Redis(persist=True, appendfsync="always"), Database(credit={"ann": 0})
 assume(reliable=[client], max_pause=minutes(5), max_delay=minutes(5), clocks="synchronized")
 
 @always

@@ -31,8 +31,8 @@ class Migrator(Node):
             sleep(seconds(6))
 
 migrators = many(Migrator, 2)
-redis = Redis(persist=True)
-replica = Redis(persist=True, replica_of=redis)
+redis = Redis(persist=True, appendfsync="always")
+replica = Redis(persist=True, appendfsync="always", replica_of=redis)
 assume(reliable=[migrators], clocks="synchronized")
 
 @always

@@ -29,7 +29,7 @@ class Auth(Node):
             self.used.add(link["id"])
         return redis.set(f"used:{link['id']}", 1, nx=True, px=LIFETIME * 5)
 
-user, auth, redis = User(), Auth(), Redis(persist=True)
+user, auth, redis = User(), Auth(), Redis(persist=True, appendfsync="always")
 assume(reliable=[user])
 
 @always

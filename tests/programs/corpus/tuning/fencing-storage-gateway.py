@@ -36,7 +36,7 @@ class Worker(Node):
                 pass
             sleep(seconds(4))
 
-workers, storage, redis = many(Worker, 2), Storage(), Redis(persist=True)
+workers, storage, redis = many(Worker, 2), Storage(), Redis(persist=True, appendfsync="always")
 
 @always
 def tokens_in_order():

@@ -19,8 +19,8 @@ class Buyer(Node):
             tx.insert("orders", self.name, {"item": "console"})
 
 buyers = many(Buyer, 3)
-primary = Redis(persist=True)
-replica = Redis(persist=True, replica_of=primary)
+primary = Redis(persist=True, appendfsync="always")
+replica = Redis(persist=True, appendfsync="always", replica_of=primary)
 db = Database(stock={"console": STOCK}, orders={})
 assume(reliable=[buyers])
 

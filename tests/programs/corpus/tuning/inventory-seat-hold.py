@@ -31,7 +31,7 @@ class Fraud(Node):
         return buyer not in self.blocked
 
 checkouts, fraud = many(Checkout, 2), Fraud()
-redis, db = Redis(persist=True), Database(sales={})
+redis, db = Redis(persist=True, appendfsync="always"), Database(sales={})
 assume(reliable=[db], max_pause=seconds(4), max_delay=seconds(4), clocks="synchronized")
 
 @always

@@ -35,7 +35,7 @@ class Worker(Node):
             sleep(seconds(5))
 
 workers = many(Worker, 2)
-a, b, c = Redis(persist=FIX), Redis(persist=FIX), Redis(persist=FIX)
+a, b, c = Redis(persist=FIX, appendfsync="always"), Redis(persist=FIX, appendfsync="always"), Redis(persist=FIX, appendfsync="always")
 assume(reliable=[workers], clocks="synchronized")
 
 @always

@@ -27,7 +27,7 @@ class Worker(Node):
         redis.lrem("processing", 0, job)
 
 worker = Worker()
-redis = Redis(data={"jobs": ["video-1", "video-2"]}, persist=True)
+redis = Redis(data={"jobs": ["video-1", "video-2"]}, persist=True, appendfsync="always")
 
 @eventually
 def all_finished():

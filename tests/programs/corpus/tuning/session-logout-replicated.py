@@ -42,8 +42,8 @@ class Api(Node):
         primary.delete(f"session:{user}")
 
 browser, api, db = Browser(), Api(), Database(logouts={})
-primary = Redis(persist=True)
-replica = Redis(persist=True, replica_of=primary)
+primary = Redis(persist=True, appendfsync="always")
+replica = Redis(persist=True, appendfsync="always", replica_of=primary)
 assume(reliable=[browser])
 
 @always

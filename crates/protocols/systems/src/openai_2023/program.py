@@ -59,7 +59,7 @@ class Server(Node):
 alice = User(arrives=ms(1))
 bob = User(arrives=ms(6))
 server = Server()
-redis = Redis(data={"alice": {"owner": "alice"}, "bob": {"owner": "bob"}}, persist=True)
+redis = Redis(data={"alice": {"owner": "alice"}, "bob": {"owner": "bob"}}, persist=True, appendfsync="always")
 
 
 @always
