@@ -92,6 +92,8 @@ impl Heap<'_> {
         match class {
             "None" | "list" | "tuple" => true,
             "dict" => !matches!(name, "popitem" | "fromkeys"),
+            // With redis-py, a number from Redis is a string.
+            "int" if self.is_redis_client => false,
             // Of these only the methods of other types are known to be missing.
             "set" | "str" | "int" | "bool" => names(None).any(|other| other == name),
             _ => matches!(self.kind(owner), Some(Kind::Record { .. })),

@@ -197,7 +197,9 @@ impl Heap<'_> {
 
         // Python sorts sets by inclusion.
         let are_ordinary = self.is_ordinary(left) && self.is_ordinary(right) && types != ["set"; 2];
-        let python_raises = are_ordinary || types.contains(&"None");
+        // With redis-py, a number from Redis is a string.
+        let may_be_strings = self.is_redis_client && types.contains(&"int") && types.contains(&"str");
+        let python_raises = (are_ordinary && !may_be_strings) || types.contains(&"None");
 
         let [left, right] = types;
         let message = match operator {

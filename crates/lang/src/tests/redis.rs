@@ -212,6 +212,17 @@ fn a_use_that_means_the_same_for_a_string_is_accepted() {
 }
 
 #[test]
+fn a_number_that_is_used_as_a_string_is_an_input_error() {
+    for (expression, expected) in [
+        ("'order:' + redis.get('one')", "str(…)"),
+        ("redis.get('one').isdigit()", "isdigit"),
+        ("redis.get('text').decode()", "decode"),
+    ] {
+        assert!(refusal(&format!("self.out = {expression}")).contains(expected), "{expression}");
+    }
+}
+
+#[test]
 fn a_number_that_is_compared_with_its_string_is_an_input_error() {
     for test in ["redis.get('one') == '1'", "'0' in redis.smembers('s')", "'0' not in redis.lrange('l', 0, -1)"] {
         assert!(refusal(&format!("self.out = {test}")).contains("int(…) or str(…)"), "{test}");
