@@ -291,8 +291,22 @@ fn the_reductions_hide_nothing_in_random_transactions() {
     assert!(ended.count() >= 12);
 }
 
+#[test]
+fn the_reductions_hide_nothing_when_keys_move() {
+    let ended = (0..64).filter(|seed| assert_covers_the_full_search(&transactional::moving_keys(*seed), 100_000, 20));
+    assert!(ended.count() >= 52);
+}
+
 mod release {
     use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn the_reductions_hide_nothing_when_many_keys_move() {
+        let ended =
+            (64..2_000).filter(|seed| assert_covers_the_full_search(&transactional::moving_keys(*seed), 200_000, 50));
+        assert!(ended.count() >= 1_700);
+    }
 
     #[test]
     #[ignore = "release"]

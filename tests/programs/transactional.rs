@@ -1,4 +1,4 @@
-//! Random programs with transactions, late writes, tokens and leases.
+//! Random programs with transactions, late writes, tokens and leases, and with keys that move while a statement waits.
 
 use faultline::sim::fingerprint::mix;
 
@@ -31,14 +31,56 @@ const REDIS_COMMANDS: [&str; 5] = [
     "result = redis.set('value', 2 if result else 1)",
     "result = redis.delete('value')",
 ];
-const DATABASES: [&str; 6] = [
+/// PostgreSQL's read uncommitted is its read committed.
+const DATABASES: [&str; 8] = [
     "engine='postgresql'",
-    "engine='postgresql'",
+    "engine='postgresql', isolation='read uncommitted'",
     "engine='postgresql', isolation='repeatable read'",
     "engine='postgresql', isolation='serializable'",
     "engine='mysql'",
     "engine='mysql', isolation='read committed'",
+    "engine='mysql', isolation='read uncommitted'",
+    "engine='mysql', isolation='serializable'",
 ];
+
+const INDEXES: [&str; 4] = ["unique=['seats(tag)']", "unique=['seats(tag)']", "indexes=['seats(tag)']", "indexes=[]"];
+const SEATS: [&str; 4] =
+    ["{2: {'tag': 2}}", "{2: {'tag': 2}}", "{1: {'tag': None}, 2: {'tag': 2}}", "{2: {'tag': 2}, 3: {'tag': 3}}"];
+/// Each moves the row 2 or its tag, up or down in an index, or gives its place to another row.
+const MOVES: [&str; 13] = [
+    "{db}.update_where('seats', {'id': 2}, add={'id': -2})",
+    "{db}.update('seats', 2, {'tag': None})\n{db}.put('seats', 1, {'tag': 2})",
+    "{db}.update('seats', 2, {'tag': None})\n{db}.put('seats', 3, {'tag': 2})",
+    "{db}.delete('seats', 2)\n{db}.insert('seats', 1, {'tag': 2})",
+    "{db}.delete('seats', 2)\n{db}.insert('seats', 2, {'tag': 2})",
+    "{db}.update('seats', 2, {'id': 0})",
+    "{db}.update('seats', 2, {'id': 4})",
+    "{db}.update('seats', 2, {'id': 0})\n{db}.insert('seats', 2, {'tag': 1})",
+    "{db}.update('seats', 2, {'tag': 1})",
+    "{db}.update('seats', 2, {'tag': 4})\n{db}.upsert('seats', 1, {'tag': 2}, changes={'tag': 2})",
+    "{db}.update_where('seats', {'tag': 2}, changes={'tag': 1})",
+    "{db}.update_where('seats', {'tag': 2}, changes={'id': 0})",
+    "{db}.delete_where('seats', {'tag': 2})\n{db}.put('seats', 0, {'tag': 2})",
+];
+/// Each looks for that row, or wants its place.
+const LOOKUPS: [&str; 14] = [
+    "sorted({db}.scan('seats', {'tag': 2}, for_update=True))",
+    "sorted({db}.scan('seats', {'tag': 2}, for_share=True))",
+    "sorted({db}.scan('seats', {'tag': 2}, for_update=True, skip_locked=True))",
+    "sorted({db}.scan('seats', {'tag': 2}))",
+    "sorted({db}.scan('seats', {'tag >=': 1}, for_update=True))",
+    "sorted({db}.scan('seats', for_update=True))",
+    "{db}.get('seats', 2, for_update=True)",
+    "{db}.update('seats', 2, {'is_seen': True})",
+    "{db}.update_where('seats', {'tag': 2}, changes={'is_seen': True})",
+    "{db}.update_where('seats', {'tag >=': 1}, changes={'is_seen': True})",
+    "{db}.delete_where('seats', {'tag': 2})",
+    "{db}.insert('seats', 1, {'tag': 2}, if_absent=True)",
+    "{db}.upsert('seats', 5, {'tag': 2}, changes={'is_seen': True})",
+    "{db}.update('seats', 2, {'id': 1})",
+];
+/// A transaction that only locks that row. Both other statements can wait for it, also after its client has given up.
+const LOCKS: [&str; 2] = ["{db}.get('seats', 2, for_update=True)", "{db}.scan('seats', {'tag': 2}, for_update=True)"];
 
 struct Dice(u64);
 
@@ -114,6 +156,45 @@ def observed():
     return {stored} >= 0 and all(worker.outcome != 'never' for worker in workers)
 "
     )
+}
+
+/// One node moves a key while another looks for it. Its invariant is always true, and reads the table and what was found.
+pub fn moving_keys(seed: u64) -> String {
+    let mut dice = Dice(mix(seed));
+    let database = DATABASES[seed as usize % DATABASES.len()];
+    let index = dice.pick(&INDEXES);
+    let seats = dice.pick(&SEATS);
+
+    let has_holder = dice.roll(3) == 0;
+    let holder = if has_holder { attempt(dice.pick(&LOCKS), true) } else { String::new() };
+    let mover = attempt(dice.pick(&MOVES), !has_holder);
+    let finder = attempt(&format!("self.found = [{}]", dice.pick(&LOOKUPS)), dice.roll(2) == 0);
+    format!(
+        "
+class Mover(Node):
+    def main(self):{holder}{mover}
+class Finder(Node):
+    found = None
+    def main(self):{finder}
+mover, finder = Mover(), Finder()
+db = Database(seats={seats}, {index}, {database})
+assume(reliable=[mover, finder, db])
+@always
+def observed():
+    return len(db.seats) >= 0 and finder.found != 'never'
+"
+    )
+}
+
+/// These statements in a method's body, which goes on if they fail.
+fn attempt(statements: &str, is_transaction: bool) -> String {
+    let body = if is_transaction {
+        format!("with db.transaction() as tx:\n{statements}").replace("{db}", "tx").replace('\n', "\n    ")
+    } else {
+        statements.replace("{db}", "db")
+    };
+    let body = body.replace('\n', "\n    ");
+    format!("\ntry:\n    {body}\nexcept (Timeout, Failed):\n    pass").replace('\n', "\n        ")
 }
 
 /// The lines of one step of a transaction.

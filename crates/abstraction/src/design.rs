@@ -70,7 +70,8 @@ pub enum Reduction {
     /// its locks. `SKIP LOCKED` may skip any row.
     ///
     /// It is not used with an `ordered` client, a foreign key, `next_id()`, a locking scan that can wait between two
-    /// rows, or InnoDB's read uncommitted or serializable.
+    /// rows, or InnoDB's read uncommitted or serializable. Nor is it in InnoDB if a statement can wait in a secondary
+    /// index, or changes a primary key.
     Rollbacks,
     /// A statement arrives only when it need not wait for a lock. It needs `Rollbacks`.
     ///

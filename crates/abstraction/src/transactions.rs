@@ -14,7 +14,8 @@ use crate::moves::Inputs;
 use crate::ordering;
 use crate::site::{Contents, Sites};
 use faultline_database::{
-    Access, Action, Assignment, Database, Engine, Event, Isolation, PRIMARY, Plan, Query, Statement, Wait,
+    Access, Action, Assignment, Column, Database, Engine, Event, Isolation, PRIMARY, Plan, Query, Schema, Statement,
+    Wait,
 };
 use faultline_lang::{Body, Process, TurnReport};
 use smallvec::{SmallVec, smallvec};
@@ -46,7 +47,9 @@ fn needs_late_rollbacks(database: &Database, events: &[Event]) -> bool {
         Event::Started(_, Statement::Begin(begin)) => {
             begin.isolation.is_some_and(|isolation| is_affected_by_waits(schema.engine, isolation))
         }
-        Event::Started(_, Statement::Query(query)) => can_wait_between_rows(database, query),
+        Event::Started(_, Statement::Query(query)) => {
+            can_wait_between_rows(database, query) || can_lose_its_place(schema, query)
+        }
         _ => false,
     })
 }
@@ -58,14 +61,36 @@ fn is_affected_by_waits(engine: Engine, isolation: Isolation) -> bool {
 
 /// Such a statement can see one row as it was before its wait, and another as it was after.
 fn can_wait_between_rows(database: &Database, query: &Query) -> bool {
-    query.locking().is_some_and(|locking| locking.wait == Wait::Block)
-        && !matches!(query.action, Action::Insert(..))
+    can_wait_in_scan(query)
         && !Plan::of(database.schema(), query).finds_one_row()
         && ordering::has_several_rows(database, query.table)
 }
 
+/// After a wait, InnoDB goes on from the index record that it has waited for. It misses a row that has moved before that
+/// record meanwhile, which neither an earlier nor a later arrival would. Even one row, or one unique value, can move so.
+fn can_lose_its_place(schema: &Schema, query: &Query) -> bool {
+    // In a secondary index any write can move a record, so the waiting statement is the one to look for.
+    let waits_in_index = can_wait_in_scan(query) && uses_secondary_index(schema, query);
+    schema.engine == Engine::InnoDb && (waits_in_index || changes_primary_key(query))
+}
+
+fn can_wait_in_scan(query: &Query) -> bool {
+    query.locking().is_some_and(|locking| locking.wait == Wait::Block) && !matches!(query.action, Action::Insert(..))
+}
+
+fn uses_secondary_index(schema: &Schema, query: &Query) -> bool {
+    matches!(Plan::of(schema, query).access(), Access::Index(index) if index != PRIMARY)
+}
+
+fn changes_primary_key(query: &Query) -> bool {
+    query.assignments().iter().any(|assignment| match assignment {
+        Assignment::Set(column, _) | Assignment::Add(column, _) => matches!(column, Column::Key | Column::KeyPart(..)),
+        Assignment::Replace(_) | Assignment::Merge(_) => false,
+    })
+}
+
 /// PostgreSQL takes a snapshot before it waits. At read committed, that matters only if another row can take over the key that
-/// the statement has looked up.
+/// the statement has looked up. InnoDB has no such snapshot, and its cases are those of [`needs_late_rollbacks`].
 fn needs_waits(database: &Database, events: &[Event]) -> bool {
     let schema = database.schema();
     if schema.engine != Engine::Postgres {
@@ -78,9 +103,8 @@ fn needs_waits(database: &Database, events: &[Event]) -> bool {
     events.iter().any(|event| match event {
         Event::Started(_, Statement::Begin(begin)) => begin.isolation >= Some(Isolation::RepeatableRead),
         Event::Started(session, Statement::Query(query)) => {
-            let moves_row = query.assignments().iter().any(|assignment| matches!(assignment, Assignment::Set(..)));
-            let frees_key = moves_row || query.action == Action::Delete;
-            let uses_index = matches!(Plan::of(schema, query).access(), Access::Index(index) if index != PRIMARY);
+            let frees_key = changes_primary_key(query) || query.action == Action::Delete;
+            let uses_index = uses_secondary_index(schema, query);
             (frees_key && database.transactions().any(|open| open == *session))
                 || (uses_index && query.locking().is_some() && ordering::has_several_rows(database, query.table))
         }
