@@ -21,7 +21,7 @@ test("an edited assumption is searched, survives a reload, and moves the violati
     assert.match(await concluded(page), /^Verified: /);
     await openDetails(page);
     assert.equal(await page.locator(".assumed").innerText(), "Assumes no faults.");
-    assert.match(await page.locator(".beyond").innerText(), /is violated if any fault occurs/);
+    assert.match(await page.locator(".beyond").innerText(), /is violated with 1 fault/);
   });
 });
 

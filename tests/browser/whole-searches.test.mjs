@@ -17,13 +17,14 @@ test("a fixed design is verified, as on the command line", async () => {
     await page.locator("#default-search").click();
     const brief = [await concluded(page), ...(await page.locator(".brief p").allInnerTexts())];
     assert.match(brief[0], /^Verified: /);
+    assert.match(brief[1], /^The proof covers this workload with up to 2 faults, .*races inside SQL statements/);
     assert.ok(printed.startsWith(`✓ ${brief.join("\n")}\nAdd --verbose`), printed);
     assert.ok(await page.locator(".assumed").isHidden());
 
     await openDetails(page);
     assert.deepEqual(await verdicts(page), ["verified", "verified", "verified"]);
     assert.deepEqual(await page.locator(".verdict-table td").allInnerTexts(), native.verdicts.map(({ detail }) => detail.en));
-    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes any number of faults/);
+    assert.match(await page.locator(".assumed").first().innerText(), /^Assumes up to 2 faults/);
     assert.equal(await page.locator("#search-longer").count(), 0);
   });
 });

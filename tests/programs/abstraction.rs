@@ -99,7 +99,7 @@ fn assert_reaches_the_samples(
         Request { properties: vec![program::NO_ERRORS.to_owned()], ..Request::of(&Link::of(scenario.clone())) };
     let mut sampler = Search::new(&request, KNOWN).expect("a search");
     let topology = scenario.protocol.topology(&scenario.values);
-    let bounds = proof.filter(|proof| !proof.conditions.is_empty()).map(|proof| &proof.bounds);
+    let bounds = proof.filter(|proof| proof.is_bounded()).map(|proof| &proof.bounds);
 
     for _ in 0..runs {
         let faults = sampler.next_sample();

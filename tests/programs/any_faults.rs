@@ -11,6 +11,14 @@ fn reason(source: &str) -> String {
     note.unwrap_or_else(|| panic!("{verdicts:#?}")).to_owned()
 }
 
+/// Whether the first property has that proof, but for races inside statements.
+fn is_proved_but_for_races(source: &str) -> bool {
+    let verdicts = verdicts_of(source, "", STEPS);
+    let row = &verdicts.rows[0];
+    let is_uncounted = verdicts.notes.iter().any(|note| note.en.ends_with("does not depend on the number of faults."));
+    is_uncounted && !row.any_faults && row.exceptions.en == " (except for races inside SQL statements)"
+}
+
 const COUNTER: &str = "\
 class Client(Node):
     def main(self):
@@ -47,11 +55,11 @@ fn an_invariant_is_verified_for_any_number_of_faults_and_liveness_is_not() {
 #[test]
 fn a_timestamp_costs_the_proof_only_if_an_index_is_searched_by_it() {
     let source = design("clock-poller.py");
-    assert!(verdicts_of(&source, "", STEPS).rows[0].any_faults);
+    assert!(is_proved_but_for_races(&source));
 
     let indexed = rewritten(&source, "param(False)", "param(True)");
     assert!(reason(&indexed).starts_with("line 10 depends on the value of a clock"));
-    assert!(verdicts_of(&rewritten(&indexed, "\"jobs(due)\"", ""), "", STEPS).rows[0].any_faults);
+    assert!(is_proved_but_for_races(&rewritten(&indexed, "\"jobs(due)\"", "")));
 }
 
 #[test]
@@ -127,7 +135,7 @@ assume(faults=1)
 def known():
     return db.jobs[1]['state'] in ('new', 'done')
 ";
-    assert!(verdicts_of(source, "", STEPS).rows[0].any_faults);
+    assert!(is_proved_but_for_races(source));
 
     let repeated = rewritten(source, ", where={'state': 'new'}", "");
     assert!(reason(&repeated).starts_with("a repeated update on line 4 changes only a timestamp"));

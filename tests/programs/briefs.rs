@@ -49,7 +49,7 @@ fn a_violation_beyond_the_assumptions_is_not_also_called_unconfirmed() {
     let DefaultSearchReport { brief, verdicts, .. } = report("power-loss-ids.py", "");
     assert_eq!(brief.verdict, Verdict::Verified);
     assert!(
-        brief.scope[0].en.contains("with up to 1 fault") && brief.scope[1].en.contains("with more than 1 fault"),
+        brief.scope[0].en.contains("with up to 1 fault") && brief.scope[1].en.contains("with 2 faults"),
         "{brief:#?}"
     );
     assert!(

@@ -77,8 +77,8 @@ fn the_first_line_says_that_only_liveness_lacks_a_proof() {
     let source = format!("{RETRIED}assume(faults=4)\n");
     let DefaultSearchReport { brief, .. } = report_within(&source, "", 100_000);
     assert_eq!(brief.verdict, Verdict::NoViolationFound);
-    assert!(brief.summary().en.starts_with("The invariants are verified. Liveness was only sampled"), "{brief:#?}");
-    assert!(brief.scope[0].en.starts_with("The proof covers this workload for any number of faults"), "{brief:#?}");
+    assert!(brief.summary().en.starts_with("The invariants are verified, but liveness was only sampled"), "{brief:#?}");
+    assert!(brief.scope[0].en.starts_with("The proof covers this workload with up to 4 faults"), "{brief:#?}");
 
     // The advice works.
     let Some(NextStep::Change(advice)) = &brief.next else { panic!("{brief:#?}") };

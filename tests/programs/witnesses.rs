@@ -89,7 +89,7 @@ fn a_proof_names_what_it_leaves_out_and_its_workload() {
     for (file, query, exclusion) in [
         ("slow-link.py", "", "except for slow links"),
         ("disk-stall.py", "assume.faults=1", "disk stalls"),
-        ("two-indexes.py", "", "each SQL statement is one step"),
+        ("two-indexes.py", "", "races inside SQL statements"),
     ] {
         let verdicts = checked(file, query);
         let (_, headline) = verdicts.headline(&link_of(&design(file), query).scenario);

@@ -12,7 +12,7 @@ use faultline_sim::trace::{Message, MessageIndex, NodeId, Step, StepKind};
 use faultline_text::{Text, say};
 use std::sync::Arc;
 
-const MARGIN_MAX: u32 = 8;
+const MARGIN_MAX: u32 = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Resource {

@@ -1,6 +1,6 @@
 //! The passes of a proof: which bounds each has, and what its result means.
 
-use crate::bounds::Bounds;
+use crate::bounds::{Bounds, Resource};
 use crate::design::{Design, Reduction};
 use crate::local::Input;
 use crate::model::Pass;
@@ -14,7 +14,7 @@ use faultline_sim::time::Instant;
 use faultline_text::Text;
 use std::sync::{Arc, Mutex};
 
-/// A proof and the passes that widen its bounds get one part in this many of the budget.
+/// By default, a proof and the passes that widen its bounds get one part in this many of the budget.
 const REFINEMENT_SHARE: u64 = 8;
 /// Overlapping duplicates usually multiply a pass's work by more than this.
 const DUPLICATES_FACTOR: u64 = 8;
@@ -39,13 +39,15 @@ pub struct Prover {
 pub struct Budget {
     /// Of all passes, in memoised transitions.
     pub work: u64,
+    /// The part of that after which a proof's bounds are no longer widened.
+    pub refinement_work: u64,
     pub states: u64,
     pub memory_bytes: u64,
 }
 
 impl Budget {
     pub fn of(work: u64) -> Budget {
-        Budget { work, states: u64::MAX, memory_bytes: u64::MAX }
+        Budget { work, refinement_work: work / REFINEMENT_SHARE, states: u64::MAX, memory_bytes: u64::MAX }
     }
 }
 
@@ -59,14 +61,22 @@ pub struct Proof {
     pub transitions: u64,
     pub depth: u32,
     pub memory_bytes: u64,
-    /// The bounds that have cut off a run, in words that follow "with".
+    /// The bounds that have cut off a run, in words that follow "with". That on crashes is not among them, because it allows
+    /// as many as the design assumes faults.
     pub conditions: Vec<Text>,
-    /// Whether one of those limits the number of faults.
+    /// Whether a bound limits the number of faults.
     pub counts_faults: bool,
     /// Whether it leaves out a retry or a duplicate that overlaps its original. A single fault can cause that, so a narrow
     /// proof verifies nothing by itself.
     pub is_narrow: bool,
     pub bounds: Bounds,
+}
+
+impl Proof {
+    /// Whether any bound has cut off a run.
+    pub fn is_bounded(&self) -> bool {
+        self.counts_faults || !self.conditions.is_empty()
+    }
 }
 
 /// A violation in the abstraction. It counts only if a timed run reproduces it.
@@ -176,7 +186,7 @@ impl Prover {
     }
 
     fn pass_work_max(&self) -> u64 {
-        if self.is_refining() { self.discarded_work + self.budget.work / REFINEMENT_SHARE } else { self.budget.work }
+        if self.is_refining() { self.discarded_work + self.budget.refinement_work } else { self.budget.work }
     }
 
     fn begin(&mut self) {
@@ -265,7 +275,8 @@ impl Prover {
 
         let mut space = self.pass.space();
         let Design { bounds, system, .. } = space.design();
-        let conditions = space.exceeded.iter().map(|resource| bounds.stated(*resource, system)).collect();
+        let stated = space.exceeded.iter().filter(|resource| **resource != Resource::Crashes);
+        let conditions = stated.map(|resource| bounds.stated(*resource, system)).collect();
         let is_narrow = bounds.exclude_duplicates(&space.exceeded);
         self.proof = Some(Proof {
             properties: self.pass.open,

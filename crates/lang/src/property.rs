@@ -151,7 +151,7 @@ impl System {
             && !code.any(|it| matches!(it.op, Op::Method(name, _) if name == main))
     }
 
-    fn code_of(&self, node: u8) -> Vec<Op> {
+    pub(crate) fn code_of(&self, node: u8) -> Vec<Op> {
         self.module.reachable_code(self.class(node).methods.iter().map(|(_, function)| *function).collect(), &[])
     }
 

@@ -37,8 +37,8 @@ pub fn modelled(has_database: bool) -> &'static [Text] {
 pub fn not_modelled(module: &Module) -> Vec<Text> {
     let component = |component| match component {
         Component::Database => Text::new(
-            "Database: query plans, undeclared foreign keys, table locks, triggers, lock timeouts, InnoDB's purge, races inside a statement combined with faults, replicas, and pools that run out of connections. A partitioned client keeps its locks for only 30 s, and a ROLLBACK is never overtaken.",
-            "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、语句内部的竞争与故障的组合，从库，以及连接池耗尽。被分区隔开的客户端只会持锁 30 秒，ROLLBACK 总是先于后续请求到达。",
+            "Database: query plans, undeclared foreign keys, table locks, triggers, lock timeouts, InnoDB's purge, replicas, and pools that run out of connections. A partitioned client keeps its locks for only 30 s, and a ROLLBACK is never overtaken.",
+            "Database：执行计划、未声明的外键、表锁、触发器、锁等待超时、InnoDB 的 purge、从库，以及连接池耗尽。被分区隔开的客户端只会持锁 30 秒，ROLLBACK 总是先于后续请求到达。",
         ),
         Component::Redis => Text::new(
             "Redis: eviction, RDB snapshots, Sentinel's own election, and clients that look the primary up again or resend a command by themselves. Lettuce, Redisson and redis-py resend by default, so an INCR may count twice.",

@@ -18,6 +18,8 @@ pub enum Breach {
     TooManyFaults(u8),
     NeverRestarts(NodeId),
     NeverHeals,
+    /// A stalled disk.
+    NeverResumes(NodeId),
     /// A node that is assumed not to.
     Crashes(NodeId),
     Pauses(NodeId),
@@ -68,6 +70,36 @@ fn exceeded(limit: Option<Span>, length: Span) -> Option<Span> {
 }
 
 impl Breach {
+    /// Whether it is a fault that never ends. Only a liveness violation can need that.
+    pub fn is_permanent(self) -> bool {
+        matches!(self, Breach::NeverRestarts(_) | Breach::NeverHeals | Breach::NeverResumes(_))
+    }
+
+    /// Drops the assumption that it breaks, so that a run's next breach shows.
+    pub fn grant(self, assumptions: &mut Assumptions) {
+        match self {
+            Breach::TooManyFaults(_) => assumptions.faults = u8::MAX,
+            Breach::NeverRestarts(_) => assumptions.stops = u8::MAX,
+            Breach::NeverHeals | Breach::NeverResumes(_) => {}
+            Breach::Crashes(node) | Breach::Pauses(node) => {
+                assumptions.clients.retain(|client| *client != node);
+                assumptions.reliable.retain(|reliable| *reliable != node);
+            }
+            Breach::DiskStalls(node) => {
+                assumptions.reliable.retain(|reliable| *reliable != node);
+                assumptions.pause_max = None;
+            }
+            Breach::ClockFails(node) => {
+                assumptions.reliable.retain(|reliable| *reliable != node);
+                assumptions.clocks = Clocks::Unreliable;
+            }
+            Breach::LongPause(_) => assumptions.pause_max = None,
+            Breach::LongDelay(_) => assumptions.delay_max = None,
+            Breach::LongDowntime(_) => assumptions.downtime_max = None,
+            Breach::Excluded(key) => assumptions.excluded.retain(|excluded| *excluded != key),
+        }
+    }
+
     /// As a condition: "if db never restarts".
     pub fn condition(self, scenario: &Scenario, topology: &Topology) -> Text {
         let about = |node, en: &str, zh: &str| {
@@ -82,6 +114,7 @@ impl Breach {
             }
             Breach::NeverRestarts(node) => about(node, "never restarts", "一直不重启"),
             Breach::NeverHeals => Text::new("if a partition never heals", "如果网络分区一直不恢复"),
+            Breach::NeverResumes(node) => about(node, "has a disk that stays stalled", "的磁盘一直卡顿"),
             Breach::Crashes(node) => about(node, "crashes", "宕机"),
             Breach::Pauses(node) => about(node, "pauses", "停顿"),
             Breach::DiskStalls(node) => about(node, "has a stalled disk", "的磁盘卡顿"),

@@ -375,7 +375,7 @@ pub(crate) fn unended(driver: &Driver, added: &[Fault], stops: u8) -> Option<Bre
         }
         Fault::Partition { lasting: None, .. } => Some(Breach::NeverHeals),
         Fault::Intervention { node, key: STALL, .. } => {
-            driver.world().is_disk_stalled(node).then_some(Breach::DiskStalls(node))
+            driver.world().is_disk_stalled(node).then_some(Breach::NeverResumes(node))
         }
         _ => None,
     };
@@ -391,9 +391,10 @@ fn until_last_relapse(scenario: Scenario, property: &Property) -> Option<Scenari
 }
 
 /// A getter and a setter for one of a fault's times, in microseconds.
-type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
+pub(crate) type Time = (fn(&Fault) -> Option<i64>, fn(&mut Fault, i64));
 
-const TIMES: [Time; 3] = [(read_instant, write_instant), (read_span, write_span), (read_slowness, write_slowness)];
+pub(crate) const TIMES: [Time; 3] =
+    [(read_instant, write_instant), (read_span, write_span), (read_slowness, write_slowness)];
 
 fn read_instant(fault: &Fault) -> Option<i64> {
     match fault.injection_point() {

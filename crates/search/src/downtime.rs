@@ -3,13 +3,25 @@
 use faultline_protocol::Assumptions;
 use faultline_sim::fault::Fault;
 use faultline_sim::time::{Instant, Span};
-use faultline_sim::trace::{NodeId, StepKind, Trace};
+use faultline_sim::trace::{NodeId, StepKind, StretchKind, Trace};
 
 #[derive(Clone, Copy)]
 pub(crate) struct DowntimeLimit {
     pub longest: Span,
     /// How many nodes may stay down instead.
     stops: u8,
+}
+
+pub(crate) struct Downtime {
+    pub node: NodeId,
+    pub begins: Instant,
+    pub ends: Option<Instant>,
+}
+
+pub(crate) fn downtimes(trace: &Trace) -> Vec<Downtime> {
+    let at = |event| trace.event(event).at;
+    let down = trace.stretches.iter().filter(|stretch| stretch.what == StretchKind::Down);
+    down.map(|it| Downtime { node: it.node, begins: at(it.from), ends: it.to.map(at) }).collect()
 }
 
 impl DowntimeLimit {

@@ -1,6 +1,7 @@
 //! The faults that a search may add to a run. The plan, the sampler and the model checker share this one definition.
 
 use crate::budget::{Allowance, Budget};
+use crate::threshold::with_duration;
 use faultline_protocol::Assumptions;
 use faultline_protocol::assumptions::DUPLICATES;
 use faultline_scenario::Scenario;
@@ -114,9 +115,13 @@ impl FaultSpace {
             fault.is_recovery() || self.is_postponement(fault) || orders_steps
         };
         let counted = faults.iter().filter(|fault| !is_free(fault)).count();
+        let free = self.actions_in(faults).min(self.free_actions);
+        (counted - usize::from(free)).min(u8::MAX.into()) as u8
+    }
+
+    pub fn actions_in(&self, faults: &[Fault]) -> u8 {
         let is_action = |fault: &&Fault| matches!(fault, Fault::Intervention { key, .. } if self.is_action(key));
-        let free = faults.iter().filter(is_action).count().min(self.free_actions.into());
-        (counted - free).min(u8::MAX.into()) as u8
+        faults.iter().filter(is_action).count().min(u8::MAX.into()) as u8
     }
 
     /// Why the assumptions exclude these faults, whether or not they end.
@@ -124,6 +129,40 @@ impl FaultSpace {
         let most = self.assumptions.faults;
         let too_many = (self.count(faults) > most).then_some(Breach::TooManyFaults(most));
         faults.iter().find_map(|fault| breach(&self.assumptions, fault)).or(too_many)
+    }
+
+    /// All the reasons, with their number first.
+    pub fn breaches(&self, faults: &[Fault]) -> Vec<Breach> {
+        let mut all = Vec::new();
+        // One node can break several assumptions with several faults, and granting one of them grants the others.
+        for part in faults.chunks(1).chain([faults]).filter(|part| self.breach(part).is_some()) {
+            let mut granted = self.clone();
+            let mut latest = None;
+            while let Some(breach) = granted.breach(part).filter(|breach| latest != Some(*breach)) {
+                if !all.contains(&breach) {
+                    all.insert(if matches!(breach, Breach::TooManyFaults(_)) { 0 } else { all.len() }, breach);
+                }
+                breach.grant(&mut granted.assumptions);
+                latest = Some(breach);
+            }
+        }
+        all
+    }
+
+    /// Whether a fault commits this breach by itself.
+    pub fn is_culprit(&self, fault: &Fault, breach: Breach) -> bool {
+        self.breaches(std::slice::from_ref(fault)).contains(&breach)
+    }
+
+    /// If the breach is that of a longest length: with the faults that commit it cut to that length.
+    pub fn shortened(&self, faults: &[Fault], breach: Breach) -> Vec<Fault> {
+        let mut shorter = faults.to_vec();
+        if let Breach::LongPause(longest) | Breach::LongDelay(longest) = breach {
+            for index in (0..faults.len()).filter(|index| self.is_culprit(&faults[*index], breach)) {
+                shorter = with_duration(&shorter, index, longest);
+            }
+        }
+        shorter
     }
 
     /// Whether the user's choice of kinds, if there is one, allows these faults together.

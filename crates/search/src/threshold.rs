@@ -35,7 +35,7 @@ const LADDER_MILLIS: [u64; 22] = [
 const SAMPLES_MAX: usize = 4;
 
 /// A fault's duration, if it has one, and the noun for it.
-fn duration(fault: &Fault) -> Option<(Span, Text)> {
+pub(crate) fn duration(fault: &Fault) -> Option<(Span, Text)> {
     Some(match *fault {
         Fault::Pause { lasting, .. } => (lasting, Text::new("pause", "停顿")),
         Fault::Partition { lasting: Some(lasting), .. } => (lasting, Text::new("partition", "网络分区")),
@@ -48,7 +48,7 @@ fn duration(fault: &Fault) -> Option<(Span, Text)> {
     })
 }
 
-fn with_duration(faults: &[Fault], index: usize, duration: Span) -> Vec<Fault> {
+pub(crate) fn with_duration(faults: &[Fault], index: usize, duration: Span) -> Vec<Fault> {
     let mut faults = faults.to_vec();
     match &mut faults[index] {
         Fault::Pause { lasting: span, .. }

@@ -31,7 +31,7 @@ pub struct Row {
     pub threshold: Option<Text>,
     /// The most faults with which the model checker has verified it.
     pub verified_faults: Option<u8>,
-    /// Whether it is verified for any number of faults. `verified_faults` is then the assumed number.
+    /// Whether it is verified for any number of faults, with no bound or exception. `verified_faults` is then the assumed number.
     #[serde(default)]
     pub any_faults: bool,
     /// What its proof leaves out, in parentheses that follow the word "verified". Empty if there is nothing, or no proof.
@@ -137,11 +137,11 @@ impl Row {
         Row { exceptions, ..Row::verified(property, detail) }
     }
 
-    pub(crate) fn proved_for_any_faults(property: &Property, exceptions: Text, states: u64) -> Row {
+    pub(crate) fn proved_for_any_faults(property: &Property, states: u64) -> Row {
         let number = grouped(states);
         let states = counted(states, "state");
-        let detail = say!("{ANY_FAULTS}{exceptions}: {states}", "{ANY_FAULTS:#}{}：{number} 个状态", exceptions.zh);
-        Row { exceptions, any_faults: true, ..Row::verified(property, detail) }
+        let detail = say!("{ANY_FAULTS}: {states}", "{ANY_FAULTS:#}：{number} 个状态");
+        Row { any_faults: true, ..Row::verified(property, detail) }
     }
 
     pub(crate) fn no_violation(property: &Property, detail: Text, is_complete: bool) -> Row {
@@ -279,7 +279,7 @@ impl Verdicts {
         let weakest = self.weakest_proof();
         let exceptions = weakest.map_or(Text::NONE, |row| row.exceptions.clone());
         if weakest.is_some_and(|row| row.any_faults) {
-            say!("Verified for any number of faults{exceptions}", "任意次故障下均已验证{}", exceptions.zh)
+            Text::new("Verified for any number of faults", "任意次故障下均已验证")
         } else {
             say!("Verified under the assumptions{exceptions}", "在假设范围内已验证{}", exceptions.zh)
         }

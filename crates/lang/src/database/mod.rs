@@ -74,4 +74,21 @@ impl System {
             own.chain(functions.iter().filter(|function| !function.is_method)).flat_map(|function| &function.code);
         class.component.is_none() && code.any(|instruction| matches!(instruction.op, Op::Transaction(..)))
     }
+
+    /// Whether the program may send a `Database` anything but plain reads. A method of the same name on anything else counts too.
+    pub fn may_take_database_locks(&self) -> bool {
+        let module = &self.module;
+        let own = (0..self.nodes.len() as u8).filter(|node| self.component(*node).is_none());
+        own.flat_map(|node| self.code_of(node)).any(|op| {
+            let Op::Method(method, site) = op else { return matches!(op, Op::Transaction(_)) };
+            let site = &module.sites[usize::from(site)];
+            let asks_for_lock = site.keywords.iter().any(|keyword| module.name(*keyword).starts_with("for_"));
+            match module.name(method) {
+                "get" | "scan" | "count" => asks_for_lock || site.positional > 2,
+                "sum" | "min" | "max" => asks_for_lock || site.positional > 3,
+                "insert" | "put" | "upsert" | "update" | "add" | "delete" | "update_where" | "delete_where" => true,
+                name => name.contains("advisory"),
+            }
+        })
+    }
 }

@@ -5,7 +5,7 @@ use faultline_sim::choice::USUAL_LATENESS;
 use faultline_sim::fault_kind::FaultKind;
 use faultline_text::{Text, say};
 
-/// Every run with up to this many faults satisfies a property, apart from the [exclusions](Proof::exclusions).
+/// Every run with up to this many faults satisfies a property, apart from the [exclusions](Proof::excluded).
 #[derive(Clone, Copy)]
 pub(crate) struct Proof {
     pub faults: u8,
@@ -57,19 +57,12 @@ impl Proof {
         let resets = self.omits_resets.then_some(Exclusion::Resets);
         let drift = self.omits_drift.then_some(Exclusion::Drift);
         let stalled_tasks = self.omits_stalled_tasks.then_some(Exclusion::StalledTasks);
-        [slow_links, disk_stalls, resets, stalled_tasks, drift, self.retries_max.map(Exclusion::Retries)]
-            .into_iter()
-            .flatten()
-            .collect()
-    }
-
-    /// The same as nouns.
-    pub fn exclusions(&self) -> Vec<Text> {
-        self.excluded().into_iter().map(Exclusion::noun).collect()
+        let retries = self.retries_max.map(Exclusion::Retries);
+        [retries, slow_links, disk_stalls, resets, stalled_tasks, drift].into_iter().flatten().collect()
     }
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Exclusion {
     SlowLinks,
     DiskStalls,

@@ -15,6 +15,8 @@ const WORK_PER_TWO_STEPS: u64 = 3;
 /// A smaller budget would not repay the setup.
 const STEPS_MIN: u64 = 1_000;
 const BEGINNING_SHARE: u64 = 64;
+/// A proof's bounds are widened until one part in this many of its budget is used.
+const REFINEMENT_SHARE: u64 = 2;
 
 #[derive(Default)]
 pub(super) struct AnyFaults {
@@ -86,9 +88,9 @@ impl AnyFaults {
 
         self.suspect = prover.advance();
         self.work = prover.work();
+        self.proof = prover.proof().cloned();
         if let Some(prover) = self.prover.take_if(|prover| prover.is_done()) {
             self.is_done = true;
-            self.proof = prover.proof().cloned();
             self.obstacle = prover.obstacle().cloned();
             self.is_too_large = prover.is_too_large();
         }
@@ -105,6 +107,7 @@ impl AnyFaults {
         let design = Design::of(topology, &space.assumptions, space.free_actions, Instant::START + scenario.until)?;
         let properties = open.iter().fold(0, |bits, (property, _)| bits | bit(setup, property));
         let mut budget = Budget::of(self.work_max);
+        budget.refinement_work = self.work_max / REFINEMENT_SHARE;
         budget.states = limits.states_max;
         budget.memory_bytes = limits.memory_bytes_max;
         Some(Prover::new(design, properties, budget))

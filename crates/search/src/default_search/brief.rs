@@ -8,7 +8,6 @@ use crate::checker::End;
 use crate::verdicts::{Row, Verdict, Verdicts};
 use faultline_check::PropertyKind;
 use faultline_program::ProgramNode;
-use faultline_scenario::assumptions::Breach;
 use faultline_scenario::program::{InputError, NO_ERRORS, unreached_lines};
 use faultline_scenario::words::{instant, span};
 use faultline_sim::fault::Fault;
@@ -102,7 +101,10 @@ impl Search {
         let title = &headline.title;
 
         match (violated.count(), headline.verdict) {
-            (0, Verdict::Verified) => Some(say!("“{title}” is verified.", "“{title:#}”已验证。")),
+            (0, Verdict::Verified) => {
+                let limits = self.limits(&verdicts.rows[..1], |_| true);
+                Some(say!("“{title}” is verified{limits}.", "“{title:#}”已验证{}。", limits.zh))
+            }
             (0, Verdict::NoViolationFound) => {
                 Some(say!("No violation of “{title}” was found.", "未发现“{title:#}”的反例。"))
             }
@@ -132,11 +134,11 @@ impl Search {
             }
             (Verdict::Verified, ..) => Text::new("Verified: no property is violated.", "已验证：所有性质都成立。"),
             _ if self.lacks_only_liveness(verdicts) && self.status == Status::Complete => Text::new(
-                "The invariants are verified. Liveness was only sampled.",
+                "The invariants are verified, but liveness was only sampled.",
                 "不变式已验证；活性只做了抽样检查。",
             ),
             _ if self.lacks_only_liveness(verdicts) => Text::new(
-                "The invariants are verified. Liveness was only sampled, until the budget ran out.",
+                "The invariants are verified, but liveness was only sampled, until the budget ran out.",
                 "不变式已验证；活性只做了抽样检查，且预算已用完。",
             ),
             _ if self.status == Status::Complete => {
@@ -161,12 +163,23 @@ impl Search {
     fn proof_scope(&self, verdicts: &Verdicts) -> Option<Text> {
         let weakest = verdicts.weakest_proof()?;
         let faults = proved_faults(weakest.any_faults, weakest.verified_faults?);
-        let limits = self.main_exceptions(verdicts.rows.iter().position(|row| row.property == weakest.property)?);
+        let limits = self.limits(&verdicts.rows, |row| row.verdict == Verdict::Verified);
         Some(say!(
             "The proof covers this workload {faults}{limits}.",
             "证明覆盖当前负载{faults:#}的情况{}。",
             limits.zh
         ))
+    }
+
+    /// Every bound and exception of the wanted rows' proofs, as a clause that follows their extent.
+    fn limits(&self, rows: &[Row], is_wanted: fn(&Row) -> bool) -> Text {
+        let mut proofs = Vec::new();
+        for (index, (row, property)) in rows.iter().zip(&self.setup.properties).enumerate() {
+            if is_wanted(row) && property.kind != PropertyKind::Sometimes {
+                proofs.extend(self.stated_proof(index));
+            }
+        }
+        self.exceptions(&proofs).clause()
     }
 
     /// Whether the design has invariants of its own, and every property that is not verified is about liveness.
@@ -196,11 +209,13 @@ impl Search {
             }
             (Some(Row { verdict: Verdict::Verified, title, any_faults, verified_faults: Some(faults), .. }), _) => {
                 let faults = proved_faults(*any_faults, *faults);
-                say!("“{title}” is verified {faults}. ", "“{title:#}”在{faults:#}时已验证。")
+                let limits = self.limits(&verdicts.rows[..1], |_| true);
+                say!("“{title}” is verified {faults}{limits}. ", "“{title:#}”在{faults:#}时已验证{}。", limits.zh)
             }
             (_, Some(faults)) => {
                 let faults = proved_faults(false, faults);
-                say!("Verified {faults}. ", "{faults:#}时已验证。")
+                let limits = self.limits(&verdicts.rows, |_| true);
+                say!("Verified {faults}{limits}. ", "{faults:#}时已验证{}。", limits.zh)
             }
             _ => Text::NONE,
         };
@@ -227,18 +242,9 @@ impl Search {
 
     /// Hardly any design makes progress through a fault that never ends, so only the details say that.
     fn first_beyond(&self) -> Option<Text> {
-        let Search { setup, findings, .. } = self;
-        let condition = findings.0.iter().find_map(|finding| match (&finding.beyond, &finding.with_more_faults) {
-            (Some((_, breach)), _) if !matches!(breach, Breach::NeverRestarts(_) | Breach::NeverHeals) => {
-                Some(breach.condition(&setup.scenario, &setup.topology))
-            }
-            (_, Some(found)) => {
-                let count = setup.space.count(&found.added);
-                let faults = counted(count.into(), "fault");
-                Some(say!("with {faults}", "如果发生 {count} 个故障"))
-            }
-            (_, None) => None,
-        })?;
+        let findings = self.findings.0.iter();
+        let mut all = findings.flat_map(|finding| finding.beyond.iter().chain(&finding.with_more_faults));
+        let condition = all.find(|excluded| !excluded.is_permanent())?.condition(&self.setup);
         Some(say!("Beyond its assumptions, it fails {condition}.", "在假设之外：{condition:#}，就有性质不成立。"))
     }
 

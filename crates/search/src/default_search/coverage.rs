@@ -7,7 +7,6 @@ use super::report::Status;
 use super::search::Search;
 use crate::verdicts::{Verdict, Verdicts};
 use faultline_check::PropertyKind;
-use faultline_scenario::assumptions::Breach;
 use faultline_scenario::program::unreached_lines;
 use faultline_scenario::words::instant;
 use faultline_sim::time::{Instant, Span};
@@ -69,7 +68,7 @@ impl Search {
             result: match finding {
                 _ if finding.is_violated_already() => PropertyResult::AlreadyViolated,
                 Finding { counterexample: Some(_), .. } => PropertyResult::Violated,
-                Finding { beyond: Some((_, Breach::NeverRestarts(_) | Breach::NeverHeals)), .. } => {
+                Finding { beyond: Some(beyond), .. } if beyond.breaches.iter().all(|it| it.is_permanent()) => {
                     PropertyResult::ViolatedIfPermanent
                 }
                 _ if self.status == Status::Found => PropertyResult::Stopped,

@@ -1,18 +1,32 @@
-//! Which of a proof's exceptions can affect this design. The short verdict names those; the details list them all.
+//! What a property's proof leaves out. Its row and the verdict's second sentence name all of it, and the
+//! [guided runs](super::sampler::Guided) search it.
 
 use super::execution::{Execution, Setup};
 use super::search::Search;
-use crate::checker::Exclusion;
-use faultline_program::ProgramNode;
+use crate::checker::{self, Exclusion};
 use faultline_program::preemption::is_database;
+use faultline_program::{ProgramNode, System};
 use faultline_sim::network::NodeSet;
 use faultline_sim::trace::{NodeId, StepKind};
 use faultline_text::{Text, say};
 use std::collections::BTreeSet;
 
-/// A second exception is named only if both together have at most this many words.
-const WORDS_MAX: usize = 14;
-const RACES: Text = Text::new("races inside SQL statements", "SQL 语句内部的竞争");
+/// The proof that a property's row states.
+#[derive(Clone, Copy)]
+pub(super) enum Stated<'a> {
+    /// It may be for fewer faults than assumed.
+    Timed(checker::Proof),
+    Untimed(&'a faultline_abstraction::Proof),
+}
+
+/// What has cut off runs in one or several proofs.
+#[derive(Default)]
+pub(super) struct Exceptions<'a> {
+    /// Phrases that follow "with".
+    bounds: Vec<&'a Text>,
+    pub has_races: bool,
+    exclusions: Vec<Exclusion>,
+}
 
 /// What the timed runs have shown about the design.
 #[derive(Default)]
@@ -21,23 +35,67 @@ pub(super) struct Exposure {
     has_busy_link: bool,
     /// Whether a node has had a message or a timeout after a write. Otherwise a disk stall is a pause.
     has_busy_writer: bool,
+    /// Whether any statement can take a lock. Plain reads have only one step.
+    takes_locks: bool,
     /// The nodes that have sent statements to a database.
     database_clients: NodeSet,
 }
 
+impl Exceptions<'_> {
+    pub fn is_empty(&self) -> bool {
+        self.bounds.is_empty() && !self.has_races && self.exclusions.is_empty()
+    }
+
+    pub fn has_drift(&self) -> bool {
+        self.exclusions.contains(&Exclusion::Drift)
+    }
+
+    /// As a clause that follows the proof's extent.
+    pub fn clause(&self) -> Text {
+        match (self.bounds(), self.gaps()) {
+            (None, None) => Text::NONE,
+            (None, Some(gaps)) => say!(", except for {gaps}", "，但不包括{gaps:#}"),
+            (Some(bounds), None) => say!(", but only with {bounds}", "，前提是{bounds:#}"),
+            (Some(bounds), Some(gaps)) => {
+                say!(", but only with {bounds}, and it leaves out {gaps}", "，前提是{bounds:#}；不包括{gaps:#}")
+            }
+        }
+    }
+
+    /// In parentheses that follow the word "verified".
+    pub fn parenthesis(&self) -> Text {
+        match (self.bounds(), self.gaps()) {
+            (None, None) => Text::NONE,
+            (None, Some(gaps)) => say!(" (except for {gaps})", "（未覆盖的情况：{gaps:#}）"),
+            (Some(bounds), None) => say!(" (with {bounds})", "（前提：{bounds:#}）"),
+            (Some(bounds), Some(gaps)) => {
+                say!(" (with {bounds}; except for {gaps})", "（前提：{bounds:#}；未覆盖的情况：{gaps:#}）")
+            }
+        }
+    }
+
+    fn bounds(&self) -> Option<Text> {
+        let en = Text::list(self.bounds.iter().copied().cloned());
+        let zh = self.bounds.iter().map(|bound| &*bound.zh).collect::<Vec<_>>().join("，");
+        (!self.bounds.is_empty()).then(|| say!("{en}", "{zh}"))
+    }
+
+    fn gaps(&self) -> Option<Text> {
+        let races = self.has_races.then_some(Text::new("races inside SQL statements", "SQL 语句内部的竞争"));
+        let gaps: Vec<Text> = races.into_iter().chain(self.exclusions.iter().map(|it| it.noun())).collect();
+        (!gaps.is_empty()).then(|| Text::list(gaps))
+    }
+}
+
 impl Exposure {
     pub fn of(setup: &Setup, base: &Execution) -> Exposure {
-        let mut exposure = Exposure::default();
-        exposure.learn(setup, base, true);
+        let takes_locks = setup.has_database() && system(setup).is_some_and(System::may_take_database_locks);
+        let mut exposure = Exposure { takes_locks, ..Exposure::default() };
+        exposure.learn(setup, base);
         exposure
     }
 
-    /// A run with a known behaviour shows nothing new.
-    pub fn learn(&mut self, setup: &Setup, run: &Execution, is_new: bool) {
-        if !is_new {
-            return;
-        }
-
+    pub fn learn(&mut self, setup: &Setup, run: &Execution) {
         let trace = run.trace();
         let mut links = BTreeSet::new();
         for message in &trace.messages {
@@ -59,100 +117,72 @@ impl Exposure {
         }
     }
 
-    /// Whether two statements can run at once: they come from two nodes, or from one with several tasks.
-    fn has_concurrent_statements(&self, setup: &Setup) -> bool {
-        let Some(node) = setup.topology.nodes.first().and_then(|spec| ProgramNode::of(&*spec.node)) else {
-            return false;
-        };
+    /// Whether two statements can race with this many faults. After a fault, even one task's next statement can meet its
+    /// late one. Without any, they must come from two nodes, or from one with several tasks.
+    fn has_races(&self, setup: &Setup, faults: u8) -> bool {
+        let Some(system) = system(setup).filter(|_| self.takes_locks) else { return false };
         let mut clients = setup.injector.nodes().filter(|node| self.database_clients >> node.0 & 1 == 1);
-        self.database_clients.count_ones() > 1 || clients.any(|NodeId(client)| !node.system().has_only_main(client))
-    }
-
-    fn is_affected_by(&self, exclusion: Exclusion) -> bool {
-        match exclusion {
-            Exclusion::SlowLinks => self.has_busy_link,
-            Exclusion::DiskStalls => self.has_busy_writer,
-            // The model checker names these only if it has seen them.
-            Exclusion::Resets | Exclusion::Drift | Exclusion::Retries(_) | Exclusion::StalledTasks => true,
-        }
+        faults > 0
+            || self.database_clients.count_ones() > 1
+            || clients.any(|NodeId(client)| !system.has_only_main(client))
     }
 }
 
-/// What a proof leaves out, as a phrase.
-enum Exception {
-    /// It follows "with".
-    Bound(Text),
-    /// It follows "except for".
-    Gap(Text),
-}
-
-impl Exception {
-    fn words(&self) -> usize {
-        let (Exception::Bound(phrase) | Exception::Gap(phrase)) = self;
-        phrase.en.split(' ').count()
-    }
+fn system(setup: &Setup) -> Option<&System> {
+    Some(ProgramNode::of(&*setup.topology.nodes.first()?.node)?.system())
 }
 
 impl Search {
-    /// The one or two exceptions to a property's proof that matter most, as a clause that follows the proof's extent. It is
-    /// empty if none can affect the design.
-    pub(super) fn main_exceptions(&self, index: usize) -> Text {
-        let all = self.exceptions(index);
-        let (clause, named) = match &all[..] {
-            [] => return Text::NONE,
-            [first, second, ..] if first.words() + second.words() <= WORDS_MAX => (clause_of_both(first, second), 2),
-            [first, ..] => (clause_of(first), 1),
-        };
-        match all.len() - named {
-            0 => clause,
-            more => say!("{clause} ({more} more in the details)", "{}（另有 {more} 项见详情）", clause.zh),
-        }
+    /// Of the two proofs, the one that says more. The model checker's does if it is for all assumed faults, and either
+    /// leaves out nothing more, or the other's bounds count faults too.
+    pub(super) fn stated_proof(&self, index: usize) -> Option<Stated<'_>> {
+        let timed = self.proof(index);
+        let Some(untimed) = self.provisional_proof(index) else { return timed.map(Stated::Timed) };
+
+        let whole = timed.filter(|timed| timed.faults == self.setup.space.budget.in_all() && untimed.is_bounded());
+        let better = whole.filter(|timed| untimed.counts_faults || self.exclusions(*timed).is_empty());
+        Some(better.map_or(Stated::Untimed(untimed), Stated::Timed))
     }
 
-    /// Those that need no fault come first, and the rarest faults last.
-    fn exceptions(&self, index: usize) -> Vec<Exception> {
-        let mut without_faults = Vec::new();
-        let mut with_faults = Vec::new();
-        if self.exposure.has_concurrent_statements(&self.setup) {
-            without_faults.push(Exception::Gap(RACES));
-        }
+    /// Whether a proof is for any number of faults: nothing has cut off a run, however many it has.
+    pub(super) fn is_unlimited(&self, proof: Stated) -> bool {
+        matches!(proof, Stated::Untimed(proof) if !proof.is_bounded()) && !self.exposure.takes_locks
+    }
 
-        if let Some(proof) = self.whole_timed_proof(index) {
-            let mut exclusions = proof.excluded();
-            exclusions.retain(|it| self.exposure.is_affected_by(*it));
-            for exclusion in exclusions {
-                let gap = Exception::Gap(exclusion.noun());
-                match exclusion {
-                    Exclusion::Drift => without_faults.insert(0, gap),
-                    Exclusion::Retries(_) => with_faults.insert(0, gap),
-                    Exclusion::SlowLinks | Exclusion::DiskStalls | Exclusion::Resets | Exclusion::StalledTasks => {
-                        with_faults.push(gap)
-                    }
+    /// Those of all these proofs, each once.
+    pub(super) fn exceptions<'a>(&self, proofs: &[Stated<'a>]) -> Exceptions<'a> {
+        let mut all = Exceptions::default();
+        for proof in proofs {
+            let faults = match *proof {
+                Stated::Timed(proof) => {
+                    let mut exclusions = self.exclusions(proof);
+                    exclusions.retain(|exclusion| !all.exclusions.contains(exclusion));
+                    all.exclusions.append(&mut exclusions);
+                    proof.faults
                 }
-            }
-        } else if let Some(proof) = self.any_faults_proof(index) {
-            with_faults.extend(proof.conditions.iter().cloned().map(Exception::Bound));
+                Stated::Untimed(proof) => {
+                    let mut bounds: Vec<&Text> = proof.conditions.iter().collect();
+                    bounds.retain(|bound| !all.bounds.contains(bound));
+                    all.bounds.append(&mut bounds);
+                    self.setup.space.budget.in_all()
+                }
+            };
+            all.has_races |= self.exposure.has_races(&self.setup, faults);
         }
-
-        without_faults.append(&mut with_faults);
-        without_faults
+        all
     }
-}
 
-fn clause_of(exception: &Exception) -> Text {
-    match exception {
-        Exception::Bound(bound) => say!(", with {bound}", "，前提是{bound:#}"),
-        Exception::Gap(gap) => say!(", except for {gap}", "，但不包括{gap:#}"),
+    /// Those that can affect the design. Only all single faults can show that one cannot.
+    fn exclusions(&self, proof: checker::Proof) -> Vec<Exclusion> {
+        let mut exclusions = proof.excluded();
+        if self.planner.singles.is_complete() {
+            exclusions.retain(|exclusion| match exclusion {
+                Exclusion::SlowLinks => self.exposure.has_busy_link,
+                Exclusion::DiskStalls => self.exposure.has_busy_writer,
+                // The model checker names these only if it has seen them.
+                Exclusion::Resets | Exclusion::StalledTasks | Exclusion::Drift | Exclusion::Retries(_) => true,
+            });
+        }
+        exclusions
     }
-}
-
-fn clause_of_both(first: &Exception, second: &Exception) -> Text {
-    let start = clause_of(first);
-    let rest = match (first, second) {
-        (Exception::Bound(_), Exception::Bound(bound)) => say!(" and {bound}", "，且{bound:#}"),
-        (Exception::Gap(_), Exception::Gap(gap)) => say!(" and {gap}", "和{gap:#}"),
-        (_, Exception::Bound(bound)) => say!(", and with {bound}", "，且前提是{bound:#}"),
-        (_, Exception::Gap(_)) => clause_of(second),
-    };
-    say!("{start}{rest}", "{}{}", start.zh, rest.zh)
 }

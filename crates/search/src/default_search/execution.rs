@@ -7,7 +7,7 @@ use super::sites::class_of;
 use crate::budget::Budget;
 use crate::counterexample::{Found, unended};
 use crate::cycles::{self, CycleDetector};
-use crate::downtime::DowntimeLimit;
+use crate::downtime::{Downtime, DowntimeLimit, downtimes};
 use crate::fault_space::FaultSpace;
 use crate::injection::Injector;
 use crate::watch::{Record, Tape, Watch};
@@ -50,8 +50,10 @@ pub(super) struct Execution {
     pub has_cycle: bool,
     /// Whether it can return to an earlier state, which would make a pending property a violation.
     pub may_cycle: bool,
-    /// The added fault from which it has not recovered, or not in time.
+    /// The first added fault from which it has not recovered, or not in time.
     pub unended: Option<Breach>,
+    /// All from which it has not recovered.
+    all_unended: Vec<Breach>,
     /// The limit on downtime, if it is exceeded after this instant.
     overdue: Option<(Span, Instant)>,
     /// Those that a program has evaluated.
@@ -141,24 +143,44 @@ impl Setup {
         !self.scenario.protocol.service_properties().contains(&property.id)
     }
 
-    /// Why the assumptions exclude a counterexample. One of a safety property could always go on with a recovery.
-    pub fn breach_of(&self, found: &Found) -> Option<Breach> {
-        let run =
-            || self.execute(&found.added, Instant::START + found.scenario.until, &vec![false; self.properties.len()]);
-        let unended = || run().unended;
-        let breach = self.space.breach(&found.added);
-        if found.property.kind != PropertyKind::Eventually {
-            let long_downtime = self.space.assumptions.downtime_max.and_then(|_| run().long_downtime(found.instant));
-            return breach.filter(|it| !matches!(it, Breach::TooManyFaults(_))).or(long_downtime).or(breach);
+    /// Why the assumptions exclude a counterexample. Empty if they do not.
+    pub fn breaches_of(&self, found: &Found) -> Vec<Breach> {
+        if found.property.kind != PropertyKind::Eventually && self.space.assumptions.downtime_max.is_none() {
+            return self.space.breaches(&found.added);
+        }
+        let until = Instant::START + found.scenario.until;
+        let run = self.execute(&found.added, until, &vec![false; self.properties.len()]);
+        self.breaches_in(&found.added, &run, found.property, found.instant)
+    }
+
+    /// The same for a run that violates a property at an instant. One of a safety property could always go on with a recovery.
+    pub fn breaches_in(&self, added: &[Fault], run: &Execution, property: &Property, at: Instant) -> Vec<Breach> {
+        let mut breaches = self.space.breaches(added);
+        if property.kind != PropertyKind::Eventually {
+            breaches.extend(run.long_downtime(at));
+            return breaches;
         }
 
-        // A partition that never heals stops all progress, whichever excluded fault comes before it.
-        let never_heals = found.added.iter().any(|fault| matches!(fault, Fault::Partition { lasting: None, .. }));
-        match breach {
-            Some(Breach::LongDelay(_) | Breach::TooManyFaults(_)) => breach,
-            Some(_) if never_heals => Some(Breach::NeverHeals),
-            _ => breach.or_else(unended),
+        // It goes without saying that a partition which never heals is too long.
+        let ending = || added.iter().filter(|fault| !matches!(fault, Fault::Partition { lasting: None, .. }));
+        breaches.retain(|breach| {
+            !matches!(breach, Breach::LongDelay(_)) || ending().any(|fault| self.space.is_culprit(fault, *breach))
+        });
+        for breach in &run.all_unended {
+            if !breaches.contains(breach) {
+                breaches.push(*breach);
+            }
         }
+
+        // Likewise for a node that never restarts.
+        if let Some((longest, _)) = run.overdue {
+            let stays_down = breaches.iter().any(|breach| matches!(breach, Breach::NeverRestarts(_)));
+            let is_late = |it: &Downtime| it.ends.is_some_and(|ends| ends > it.begins + longest);
+            if !stays_down || downtimes(run.trace()).iter().any(is_late) {
+                breaches.push(Breach::LongDowntime(longest));
+            }
+        }
+        breaches
     }
 
     /// Runs the scenario with these faults after its own, and checks the properties that are `unsettled`.
@@ -227,6 +249,8 @@ impl Setup {
         let overdue = DowntimeLimit::of(&self.space.assumptions).and_then(|limit| {
             Some((limit.longest, limit.kept_until(record.trace(), &faults, self.scenario.faults.len())?))
         });
+        let all_unended: Vec<Breach> =
+            added.chunks(1).filter_map(|fault| unended(&driver, fault, self.space.assumptions.stops)).collect();
         Execution {
             record,
             ending,
@@ -237,8 +261,8 @@ impl Setup {
             limit: ending.is_limit().then(|| limit(&driver)),
             has_cycle: cycle.is_some(),
             may_cycle: ending != Ending::Quiescent && cycles::can_repeat(&driver),
-            unended: unended(&driver, added, self.space.assumptions.stops)
-                .or(overdue.map(|(longest, _)| Breach::LongDowntime(longest))),
+            unended: all_unended.first().copied().or(overdue.map(|(longest, _)| Breach::LongDowntime(longest))),
+            all_unended,
             overdue,
             durations,
             reads_clock,

@@ -2,6 +2,7 @@
 
 use super::execution::{Execution, Setup};
 use super::planner::Scope;
+use super::reasons::{Excluded, repaired};
 use super::request::Outage;
 use super::simplification::simplified;
 use crate::counterexample::{Found, NUDGES, Trial};
@@ -29,12 +30,10 @@ pub(super) struct Finding {
     pub counterexample: Option<Found>,
     /// How long that counterexample's faults must last, or the evidence that its run is stuck.
     pub threshold: Option<Text>,
-    /// The search goes on for one inside them.
-    pub beyond: Option<(Found, Breach)>,
-    /// How long the faults of that one must last.
-    pub beyond_threshold: Option<Text>,
+    /// The search goes on for one inside them, and for one that breaks fewer of them.
+    pub beyond: Option<Excluded>,
     /// One that only has more faults than assumed.
-    pub with_more_faults: Option<Found>,
+    pub with_more_faults: Option<Excluded>,
     /// For a liveness property: the fewest faults of a run that ended with it pending, which neither proves nor refutes it.
     pub pending_with: Option<u8>,
     /// The faults of the first such run.
@@ -57,7 +56,12 @@ impl Finding {
     pub fn is_refuted(&self) -> bool {
         self.counterexample.is_some()
             || self.with_more_faults.is_some()
-            || matches!(self.beyond, Some((_, Breach::TooManyFaults(_))))
+            || self.beyond.as_ref().is_some_and(Excluded::has_only_more_faults)
+    }
+
+    /// Whether a violation with this many breaches would be news.
+    fn wants(&self, breaches: usize) -> bool {
+        breaches == 0 || self.beyond.as_ref().is_none_or(|known| breaches < known.breaches.len())
     }
 
     /// Whether the scenario violates it without a further fault.
@@ -75,7 +79,7 @@ impl Findings {
     /// The same for a run beyond them.
     pub fn unsettled_beyond(&self, setup: &Setup) -> Vec<bool> {
         let is_open = |(property, finding): (&&Property, &Finding)| {
-            property.kind != PropertyKind::Sometimes && finding.counterexample.is_none() && finding.beyond.is_none()
+            property.kind != PropertyKind::Sometimes && finding.counterexample.is_none() && finding.wants(1)
         };
         setup.properties.iter().zip(&self.0).map(is_open).collect()
     }
@@ -105,25 +109,19 @@ impl Findings {
 
     /// Confirms and shrinks what a run violates. Returns the steps that this cost beyond the run's own.
     pub fn examine(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution, is_new: bool) -> u64 {
-        let excluded = setup.space.breach(added);
-        self.confirm_violations(setup, scope, added, run, excluded);
+        self.confirm_violations(setup, scope, added, run);
 
-        if excluded.is_none() && run.long_downtime(run.trace().end()).is_none() {
+        if setup.space.breach(added).is_none() && run.long_downtime(run.trace().end()).is_none() {
             run.reached.iter().for_each(|index| self.0[*index].is_reached = true);
             run.limits.iter().for_each(|(index, limit)| self.0[*index].limit = Some(limit.clone()));
         }
 
-        let excluded = excluded.or(run.unended);
+        // Looking for a cycle is costly, so it is skipped for a known behaviour. The property then counts as not
+        // checked, unless the model checker decides it.
+        let is_decidable = run.ending == Ending::Quiescent || run.has_cycle || (run.may_cycle && is_new);
         let mut steps = 0;
-        for index in run.pending.iter().copied() {
-            if run.ending.is_limit() || (excluded.is_some() && self.0[index].beyond.is_some()) {
-                continue;
-            }
-
-            // Looking for a cycle is costly, so it is skipped for a known behaviour. The property then counts as not
-            // checked, unless the model checker decides it.
-            if run.ending == Ending::Quiescent || run.has_cycle || (run.may_cycle && is_new) {
-                self.confirm(setup, scope, added, index, run.trace().end(), excluded);
+        for index in run.pending.iter().copied().filter(|_| is_decidable && !run.ending.is_limit()) {
+            if self.confirm(setup, scope, added, run, index, run.trace().end()) {
                 steps += run.steps() * CYCLE_CHECK_RUNS;
             }
         }
@@ -132,19 +130,9 @@ impl Findings {
     }
 
     /// Confirms and shrinks the safety properties' violations.
-    pub fn confirm_violations(
-        &mut self,
-        setup: &Setup,
-        scope: Scope,
-        added: &[Fault],
-        run: &Execution,
-        excluded: Option<Breach>,
-    ) {
+    pub fn confirm_violations(&mut self, setup: &Setup, scope: Scope, added: &[Fault], run: &Execution) {
         for (index, at) in &run.violated {
-            let long_downtime = run.long_downtime(*at);
-            if long_downtime.is_none() || self.0[*index].beyond.is_none() {
-                self.confirm(setup, scope, added, *index, *at, excluded.or(long_downtime));
-            }
+            self.confirm(setup, scope, added, run, *index, *at);
         }
     }
 
@@ -173,63 +161,80 @@ impl Findings {
         let found = fits.then(|| shrunk(faults)).flatten().filter(|found| setup.space.is_chosen(&found.added));
         let Some(found) = found else { return false };
 
-        match setup.breach_of(&found) {
-            None => self.accept(setup, scope, index, found),
-            Some(Breach::TooManyFaults(_)) => self.note_too_many(setup, scope, index, found),
-            Some(breach) => {
-                if setup.looks_beyond && self.0[index].beyond.is_none() {
-                    self.exclude(setup, scope, index, found, breach);
-                }
-                return self.0[index].counterexample.is_some();
-            }
+        if matches!(setup.breaches_of(&found)[..], [] | [Breach::TooManyFaults(_)]) || setup.looks_beyond {
+            self.note(setup, scope, index, found);
         }
-        true
+        self.0[index].is_refuted()
     }
 
+    /// Returns whether it has tried, which it does not if it knows as good a violation.
     fn confirm(
         &mut self,
         setup: &Setup,
         scope: Scope,
         added: &[Fault],
+        run: &Execution,
         index: usize,
         at: Instant,
-        excluded: Option<Breach>,
-    ) {
-        let trial = trial(setup, scope, at, excluded.is_none());
-        let Some(found) = trial.minimised(added.to_vec(), setup.properties[index]) else { return };
-        // Shrinking may have removed the fault that the assumptions exclude.
-        match excluded.and_then(|_| setup.breach_of(&found)) {
-            Some(breach @ Breach::TooManyFaults(_)) => match with_assumed_faults(setup, scope, &found) {
-                Some(found) => self.accept(setup, scope, index, found),
-                None => self.exclude(setup, scope, index, found, breach),
-            },
-            Some(breach) => self.exclude(setup, scope, index, found, breach),
-            None => self.accept(setup, scope, index, found),
+    ) -> bool {
+        let property = setup.properties[index];
+        let breaches = setup.breaches_in(added, run, property, at);
+        if !self.0[index].wants(breaches.len()) {
+            return false;
+        }
+
+        let mut trial = trial(setup, scope, at, breaches.is_empty());
+        if run.unended.is_none() {
+            let assumptions = &setup.space.assumptions;
+            trial = trial.after_recovery(assumptions.stops).restarting_within(DowntimeLimit::of(assumptions));
+        }
+        match trial.minimised(added.to_vec(), property) {
+            Some(found) if breaches.is_empty() => self.accept(setup, scope, index, found),
+            Some(found) => {
+                if let Some(excluded) = self.classify(setup, scope, index, found) {
+                    self.exclude(index, excluded);
+                }
+            }
+            None => {}
+        }
+        true
+    }
+
+    /// Records a counterexample from a stage that does not count its faults.
+    pub fn note(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
+        match self.classify(setup, scope, index, found) {
+            Some(excluded) if excluded.has_only_more_faults() => {
+                self.0[index].with_more_faults.get_or_insert(excluded);
+            }
+            Some(excluded) => self.exclude(index, excluded),
+            None => {}
         }
     }
 
-    /// Records a counterexample that has more faults than assumed, unless it can do with fewer.
-    pub fn note_too_many(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) {
-        match with_assumed_faults(setup, scope, &found) {
-            Some(found) => self.accept(setup, scope, index, found),
-            None => drop(self.0[index].with_more_faults.get_or_insert(found)),
+    /// Accepts a counterexample if it can do without its breaches. Otherwise it returns it with those that it needs.
+    fn classify(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found) -> Option<Excluded> {
+        let mut found = repaired(setup, scope, found);
+        let mut threshold = None;
+        // The threshold may be far above the assumed limit, or below it.
+        if setup.breaches_of(&found).iter().any(|it| matches!(it, Breach::LongPause(_) | Breach::LongDelay(_))) {
+            (found, threshold) = shorten(setup, scope, found, false);
         }
-    }
 
-    /// Records a counterexample beyond the assumptions. If its fault is only too long, that is shortened, because the
-    /// threshold may be far above the assumed limit.
-    pub fn exclude(&mut self, setup: &Setup, scope: Scope, index: usize, found: Found, breach: Breach) {
-        let (found, threshold) = match breach {
-            Breach::LongPause(_) | Breach::LongDelay(_) => shorten(setup, scope, found, false),
-            _ => (found, None),
+        let breaches = setup.breaches_of(&found);
+        let inside = match breaches[..] {
+            [] => Some(found.clone()),
+            [Breach::TooManyFaults(_)] => with_assumed_faults(setup, scope, &found),
+            _ => None,
         };
+        let Some(inside) = inside else { return Some(Excluded { found, breaches, threshold }) };
+        self.accept(setup, scope, index, inside);
+        None
+    }
 
-        // The shorter fault may be inside the assumptions after all.
-        if threshold.is_some() && setup.breach_of(&found).is_none() {
-            return self.accept(setup, scope, index, found);
+    fn exclude(&mut self, index: usize, excluded: Excluded) {
+        if self.0[index].wants(excluded.breaches.len()) {
+            self.0[index].beyond = Some(excluded);
         }
-        self.0[index].beyond = Some((found, breach));
-        self.0[index].beyond_threshold = threshold;
     }
 
     /// Records a counterexample inside the assumptions, with its faults as plain and as short as they can be.
@@ -255,7 +260,7 @@ fn with_assumed_faults(setup: &Setup, scope: Scope, found: &Found) -> Option<Fou
     let trial = trial(setup, scope, found.instant + NUDGES[NUDGES.len() - 1], true);
     let fewer = std::iter::successors(Some(found.added.clone()), |faults| trial.without_one(faults, found.property));
     let faults = fewer.skip(1).find(|faults| setup.space.contains(faults))?;
-    trial.minimised(faults, found.property).filter(|found| setup.breach_of(found).is_none())
+    trial.minimised(faults, found.property).filter(|found| setup.breaches_of(found).is_empty())
 }
 
 /// The counterexample with its faults as short as they can be, and the sentence about their thresholds.

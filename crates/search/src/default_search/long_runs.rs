@@ -95,7 +95,7 @@ impl LongRuns {
             // Data that has grown for days can make a handler look like an endless loop.
             let error = run.violated.iter().position(|(index, _)| setup.properties[*index].id == NO_ERRORS);
             run.violated.truncate(error.unwrap_or(usize::MAX));
-            findings.confirm_violations(setup, scope, &[], &run, None);
+            findings.confirm_violations(setup, scope, &[], &run);
         }
     }
 

@@ -12,7 +12,8 @@
 //! - The [model checker](crate::checker) tries to verify the rest for the assumed number.
 //! - The plan and the sampler run again for [fewer faults](fewer_faults), where those have no proof.
 //! - [Random walks](crate::random_walk) reach violations that take many faults, such as several elections.
-//! - [Races](races) inside SQL statements come last, because typing cannot reproduce them.
+//! - [Races](races) inside SQL statements come late, because typing cannot reproduce them.
+//! - [Guided runs](sampler::Guided) spend the rest of the budget on a proof's [exceptions], if it has any.
 //!
 //! A planned pause or delay starts out a third longer than the design's longest duration. A sampled one lasts up to 100
 //! times as long, or up to an hour if that is longer.
@@ -27,12 +28,14 @@ mod execution;
 mod fewer_faults;
 mod findings;
 mod frontier;
+mod gaps;
 mod lasso;
 mod lengths;
 mod long_runs;
 mod no_proof;
 mod planner;
 mod races;
+mod reasons;
 mod report;
 mod request;
 mod rows;

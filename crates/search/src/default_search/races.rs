@@ -1,4 +1,5 @@
-//! The stage that tries races inside SQL statements. Every other stage runs a statement until it waits.
+//! The stage that tries races inside SQL statements. The [guided runs](super::sampler::Guided) combine them with faults, and
+//! every other stage runs a statement until it waits.
 //!
 //! It preempts each step of each statement of the scenario's own run, and resumes it after each of the requests that arrive
 //! meanwhile. Then it does the same to every run that has behaved in a new way.
@@ -10,7 +11,7 @@ use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, Step, StepKind};
 use std::collections::VecDeque;
 
-const PREEMPTIONS_MAX: usize = 3;
+pub(super) const PREEMPTIONS_MAX: usize = 3;
 /// The longest preemption, in message latencies: enough for another session's whole transaction.
 const LATENCIES_MAX: u64 = 100;
 const MICROS_PER_MILLI: u64 = 1_000;
@@ -41,8 +42,7 @@ struct Preemption {
 impl Races {
     pub fn new(setup: &Setup, base: &Execution, from: Instant) -> Races {
         let databases = setup.injector.nodes().filter(|node| is_database(*node, &setup.topology)).collect();
-        let longest = LATENCIES_MAX * setup.topology.base_latency.as_micros() / MICROS_PER_MILLI;
-        let longest_millis = longest.clamp(1, MILLIS_MAX.into()) as u32;
+        let longest_millis = longest_preemption_millis(setup);
 
         let mut races = Races { databases, longest_millis, ..Races::default() };
         races.extend(&[], base, from);
@@ -111,6 +111,20 @@ impl Races {
     }
 }
 
+pub(super) fn longest_preemption_millis(setup: &Setup) -> u32 {
+    let longest = LATENCIES_MAX * setup.topology.base_latency.as_micros() / MICROS_PER_MILLI;
+    longest.clamp(1, MILLIS_MAX.into()) as u32
+}
+
+/// Whether each preemption among these faults has held a step, and has outlasted no timer of another node.
+pub(super) fn are_only_races(faults: &[Fault], run: &Execution) -> bool {
+    let timers = || run.trace().steps.iter().filter(|step| matches!(step.kind, StepKind::Fire(_)));
+    faults.iter().filter_map(Preemption::of).all(|it| {
+        timers().any(|timer| (timer.node, timer.at) == (it.node, it.end()))
+            && !timers().any(|timer| timer.node != it.node && it.at < timer.at && timer.at <= it.end())
+    })
+}
+
 /// When a database executes anything.
 fn instants(run: &Execution, node: NodeId, from: Instant) -> Vec<Instant> {
     let events = run.trace().steps.iter().filter(|step| matches!(step.kind, StepKind::Deliver(_) | StepKind::Fire(_)));
@@ -136,6 +150,14 @@ impl Race {
 }
 
 impl Preemption {
+    fn of(fault: &Fault) -> Option<Preemption> {
+        let Fault::Intervention { node, place: InjectionPoint::At(at), key: PREEMPT, arguments } = fault else {
+            return None;
+        };
+        let [step, millis] = arguments[..] else { return None };
+        Some(Preemption { node: *node, at: *at, step, millis })
+    }
+
     fn end(self) -> Instant {
         self.at + Span::millis(self.millis.into())
     }

@@ -1,6 +1,7 @@
 //! The result of the default search, as every front end shows it.
 
 use super::coverage::Coverage;
+use super::exceptions::Stated;
 use super::search::Search;
 use crate::Search as _;
 use crate::brief::Brief;
@@ -175,22 +176,23 @@ impl Search {
         };
 
         let mut own = verdicts.rows.iter().take(self.findings.0.len()).enumerate();
-        let proved =
-            own.find_map(|(index, row)| Some((row, self.provisional_proof(index).filter(|it| self.is_unlimited(it))?)));
+        let proved = own.find_map(|(index, row)| Some((row, Stated::Untimed(self.provisional_proof(index)?))));
         let Some((Row { title, .. }, proof)) = proved.filter(|(row, _)| row.property != NO_ERRORS) else {
             return activity;
         };
-        let bounds = if proof.conditions.is_empty() {
-            Text::NONE
-        } else {
-            Text::new(", within bounds", "（限于一定边界内）")
-        };
+        if self.is_unlimited(proof) {
+            return say!(
+                "{activity} Provisional result: “{title}” is {ANY_FAULTS}.",
+                "{}初步结果：“{}”在{ANY_FAULTS:#}。",
+                activity.zh,
+                title.zh
+            );
+        }
         say!(
-            "{activity} Provisional result: “{title}” is {ANY_FAULTS}{bounds}.",
-            "{}初步结果：“{}”在{ANY_FAULTS:#}{}。",
+            "{activity} Provisional result: “{title}” has a proof, which leaves out some runs.",
+            "{}初步结果：“{}”已有证明，但未覆盖所有运行。",
             activity.zh,
-            title.zh,
-            bounds.zh
+            title.zh
         )
     }
 }

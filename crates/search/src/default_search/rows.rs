@@ -1,7 +1,9 @@
 //! The default search's verdicts.
 
+use super::exceptions::Stated;
 use super::execution::Setup;
 use super::findings::Finding;
+use super::reasons::Excluded;
 use super::report::Status;
 use super::search::Search;
 use crate::checker::{End, Proof};
@@ -10,7 +12,7 @@ use crate::fault_space::is_preemption;
 use crate::verdicts::{Beyond, Row, Verdict, Verdicts};
 use faultline_check::{Property, PropertyKind};
 use faultline_protocol::{Parameter, Value};
-use faultline_scenario::assumptions::{Breach, stated, stated_for_any_faults};
+use faultline_scenario::assumptions::{stated, stated_for_any_faults};
 use faultline_scenario::notation::Notation;
 use faultline_scenario::program::{NO_ERRORS, warnings};
 use faultline_sim::fault::Fault;
@@ -25,27 +27,19 @@ impl crate::Search for Search {
     fn verdicts(&self) -> Verdicts {
         let scenario = &self.setup.scenario;
         let topology = &self.setup.topology;
-        let all = || self.setup.properties.iter().zip(&self.findings.0);
-        let beyond = all().filter(|(_, finding)| finding.counterexample.is_none()).filter_map(|(property, finding)| {
-            let (found, breach) = finding.beyond.as_ref()?;
-            let title = &property.title;
-            let condition = breach.condition(scenario, topology);
-            let sentence = match &finding.beyond_threshold {
-                Some(threshold) => say!(
-                    "“{title}” is violated by a fault that lasts longer than assumed. {threshold}",
-                    "故障时长超出假设时，“{title:#}”可能不成立。{threshold:#}"
-                ),
-                None => say!("“{title}” is violated {condition}.", "{condition:#}，“{title:#}”就不成立。"),
-            };
-            Some(Beyond { sentence, counterexample: Counterexample::of(found) })
-        });
+        let mut beyond = Vec::new();
+        for finding in self.findings.0.iter().filter(|finding| finding.counterexample.is_none()) {
+            let is_listed = finding.beyond.as_ref().is_some_and(Excluded::has_only_more_faults);
+            let with_more_faults = finding.with_more_faults.as_ref().filter(|_| !is_listed);
+            beyond.extend(finding.beyond.iter().chain(with_more_faults).map(|excluded| self.beyond(excluded)));
+        }
 
         let warnings = match self.status {
             Status::Searching => Vec::new(),
             status => warnings(scenario, status != Status::Found),
         };
         let mut verdicts = Verdicts::warned(scenario, self.rows(), warnings);
-        verdicts.beyond = beyond.chain(self.findings.0.iter().filter_map(|it| self.with_more_faults(it))).collect();
+        verdicts.beyond = beyond;
         let is_unlimited =
             |(row, property): (&Row, &&Property)| row.any_faults || property.kind == PropertyKind::Sometimes;
         let state = if verdicts.rows.iter().zip(&self.setup.properties).all(is_unlimited) {
@@ -89,24 +83,23 @@ impl Search {
             return Row::reachable(&self.setup.scenario, property, finding.is_reached, is_finished);
         }
 
-        let row = match (obstacle, any_faults, self.whole_timed_proof(index)) {
-            (Some(why), ..) => Row::not_checked(property, &why),
-            (.., Some(proof)) => Row::proved(property, self.exclusions(proof.exclusions()), proof.states),
-            (_, Some(proof), _) if self.is_unlimited(proof) => {
-                Row::proved_for_any_faults(property, self.bounds(proof), proof.states)
+        let space = &self.setup.space;
+        let stated = self.stated_proof(index);
+        let exceptions = self.exceptions(stated.as_slice());
+        // What a proof leaves out is searched before it counts.
+        let is_final = self.status != Status::Searching || exceptions.is_empty();
+        let row = match (obstacle, stated.filter(|_| is_final)) {
+            (Some(why), _) => Row::not_checked(property, &why),
+            (_, Some(stated @ Stated::Untimed(proof))) if self.is_unlimited(stated) => {
+                Row::proved_for_any_faults(property, proof.states)
             }
-            (_, Some(proof), _) => Row::proved(property, self.bounds(proof), proof.states),
-            _ => Row::no_violation(property, self.extent(property, proof), is_finished),
+            (_, Some(Stated::Untimed(proof))) => Row::proved(property, exceptions.parenthesis(), proof.states),
+            (_, Some(Stated::Timed(proof))) if proof.faults == space.budget.in_all() && !space.is_restricted => {
+                Row::proved(property, exceptions.parenthesis(), proof.states)
+            }
+            _ => Row::no_violation(property, self.extent(property, proof.filter(|_| is_final)), is_finished),
         };
         Row { verified_faults, ..row }
-    }
-
-    /// The model checker's proof for all assumed faults, unless there is one for any number.
-    pub(super) fn whole_timed_proof(&self, index: usize) -> Option<Proof> {
-        let space = &self.setup.space;
-        let is_superseded = self.any_faults_proof(index).is_some_and(|proof| self.is_unlimited(proof));
-        self.proof(index)
-            .filter(|proof| proof.faults == space.budget.in_all() && !space.is_restricted && !is_superseded)
     }
 
     /// The first violating path of the model checker that no timed run reproduces.
@@ -121,21 +114,15 @@ impl Search {
         None
     }
 
-    /// Whether a proof is for any number of faults. Its bounds may count them. And if none are assumed, no run has tried
-    /// what lies outside the bounds.
-    pub(super) fn is_unlimited(&self, proof: &faultline_abstraction::Proof) -> bool {
-        proof.conditions.is_empty() || (!proof.counts_faults && self.setup.space.budget.in_all() > 0)
-    }
-
-    fn with_more_faults(&self, finding: &Finding) -> Option<Beyond> {
-        let is_listed =
-            finding.counterexample.is_some() || matches!(finding.beyond, Some((_, Breach::TooManyFaults(_))));
-        let found = finding.with_more_faults.as_ref().filter(|_| !is_listed)?;
-        let title = &found.property.title;
-        let count = self.setup.space.count(&found.added);
-        let faults = counted(count.into(), "fault");
-        let sentence = say!("“{title}” is violated with {faults}.", "发生 {count} 个故障时，“{title:#}”可能不成立。");
-        Some(Beyond { sentence, counterexample: Counterexample::of(found) })
+    fn beyond(&self, excluded: &Excluded) -> Beyond {
+        let title = &excluded.found.property.title;
+        let condition = excluded.condition(&self.setup);
+        let threshold = excluded.threshold.as_ref().map_or(Text::NONE, |it| say!(" {it}", "{it:#}"));
+        let sentence = say!(
+            "“{title}” is violated {condition}.{threshold}",
+            "{condition:#}，“{title:#}”就可能不成立。{threshold:#}"
+        );
+        Beyond { sentence, counterexample: Counterexample::of(&excluded.found) }
     }
 
     /// Why finding no violation of a property says nothing. A proof makes up for the runs with as many faults.
@@ -169,7 +156,7 @@ impl Search {
         let Some(proof @ Proof { faults, states, .. }) = proof else {
             return say!("no violation in {runs}", "{number}，未发现反例");
         };
-        let exclusions = self.exclusions(proof.exclusions());
+        let exclusions = self.exceptions(&[Stated::Timed(proof)]).parenthesis();
         let zh = &exclusions.zh;
         if faults == most {
             let number = grouped(states);
@@ -192,37 +179,12 @@ impl Search {
         }
     }
 
-    /// What a proof leaves out, in parentheses that follow the word "verified".
-    fn exclusions(&self, gaps: Vec<Text>) -> Text {
-        let gaps = (!gaps.is_empty())
-            .then(|| Text::list(gaps))
-            .map(|gaps| say!("except for {gaps}", "未覆盖的情况：{gaps:#}"));
-        self.parenthesis(gaps)
-    }
-
-    /// The same for a proof for any number of faults.
-    pub(super) fn bounds(&self, proof: &faultline_abstraction::Proof) -> Text {
-        let conditions = &proof.conditions;
-        let en = Text::list(conditions.clone());
-        let zh = conditions.iter().map(|it| &*it.zh).collect::<Vec<_>>().join("，");
-        self.parenthesis((!conditions.is_empty()).then(|| say!("with {en}", "前提：{zh}")))
-    }
-
-    fn parenthesis(&self, gaps: Option<Text>) -> Text {
-        let statements =
-            self.setup.has_database().then_some(Text::new("each SQL statement is one step", "每条 SQL 语句视为一步"));
-
-        let clauses =
-            gaps.into_iter().chain(statements).reduce(|all, next| say!("{all}; {next}", "{}；{}", all.zh, next.zh));
-        clauses.map_or(Text::NONE, |clauses| say!(" ({clauses})", "（{}）", clauses.zh))
-    }
-
     /// A counterexample may force an order of events with entries that look like faults.
     fn reordering(&self, found: &Found) -> Option<Text> {
         if found.added.iter().any(is_preemption) {
             return Some(Text::new(
-                "A race inside a statement: the database runs another session while one is preempted. That needs no fault.",
-                "语句内部的竞争：一个会话被抢占时，数据库执行了另一个会话。这不需要任何故障。",
+                "A race inside a statement: the database runs another session while one is preempted. That does not count as a fault.",
+                "语句内部的竞争：一个会话被抢占时，数据库执行了另一个会话。抢占不计为故障。",
             ));
         }
 
@@ -282,7 +244,7 @@ impl Search {
         let Some(checker) = &self.checker else { return Vec::from_iter(partition) };
 
         let has_proof = verdicts.rows.iter().any(|row| row.verified_faults.is_some() && self.is_claimed(row));
-        let scope = has_proof.then(|| self.workload()).into_iter().chain(self.outside_the_bounds(verdicts));
+        let scope = has_proof.then(|| self.workload()).into_iter().chain(self.further_proofs(verdicts));
         let reason = self.any_faults_obstacle().map(|reason| {
             say!("No proof for any number of faults: {reason}", "未能证明任意次故障下都成立：{}", reason.zh)
         });
@@ -290,7 +252,7 @@ impl Search {
         self.unreproduced_path()
             .into_iter()
             .chain(scope)
-            .chain(self.races_tried())
+            .chain(self.gaps_tried())
             .chain(reason)
             .chain(gaps)
             .chain(partition)
@@ -324,35 +286,53 @@ impl Search {
         }
     }
 
-    fn races_tried(&self) -> Option<Text> {
-        let count = Some(self.races.runs).filter(|runs| *runs > 0)?;
+    /// The runs that were aimed at what no proof covers.
+    fn gaps_tried(&self) -> Option<Text> {
+        let count = Some(self.races.runs + self.guided.runs).filter(|runs| *runs > 0)?;
         let runs = counted(count, "run");
-        Some(say!(
-            "Races inside SQL statements were tried in {runs}, without further faults and not exhaustively.",
-            "另用 {} 次运行尝试了 SQL 语句内部的竞争（未叠加其他故障，也未穷尽）。",
-            grouped(count)
-        ))
+        let number = grouped(count);
+        Some(if self.guided.runs > 0 {
+            say!(
+                "What the proof leaves out was searched in {runs}, but not exhaustively.",
+                "另用 {number} 次运行搜索了证明未覆盖的情况（未穷尽）。"
+            )
+        } else {
+            say!(
+                "Races inside SQL statements were tried in {runs}, without further faults and not exhaustively.",
+                "另用 {number} 次运行尝试了 SQL 语句内部的竞争（未叠加其他故障，也未穷尽）。"
+            )
+        })
     }
 
-    /// What the model checker adds to the proofs for any number of faults that have bounds.
-    fn outside_the_bounds(&self, verdicts: &Verdicts) -> Option<Text> {
-        let is_bounded = |index: &usize| {
-            let row = &verdicts.rows[*index];
-            row.any_faults
+    /// Where the rows say less than the two proofs have shown together.
+    fn further_proofs(&self, verdicts: &Verdicts) -> Vec<Text> {
+        let mut is_uncounted = false;
+        let mut timed = Vec::new();
+        for (index, row) in verdicts.rows.iter().enumerate().take(self.findings.0.len()) {
+            if let Some(Stated::Untimed(proof)) = self.stated_proof(index)
+                && row.verdict == Verdict::Verified
                 && self.is_claimed(row)
-                && self.any_faults_proof(*index).is_some_and(|it| !it.conditions.is_empty())
-        };
-        let proofs = (0..self.findings.0.len()).filter(is_bounded).map(|index| self.proof(index));
-        let proof = proofs.min_by_key(|proof| proof.map(|it| it.faults))?.filter(|proof| proof.faults > 0)?;
+            {
+                is_uncounted |= !proof.counts_faults && row.exceptions != Text::NONE;
+                timed.extend(proof.is_bounded().then(|| self.proof(index)));
+            }
+        }
 
-        let count = proof.faults;
-        let faults = counted(count.into(), "fault");
-        let exclusions = self.exclusions(proof.exclusions());
-        Some(say!(
-            "Without the bounds in parentheses, the same properties are verified with up to {faults}{exclusions}.",
-            "不满足括号中的前提时，这些性质在不超过 {count} 个故障时已验证{}。",
-            exclusions.zh
-        ))
+        let mut notes = Vec::from_iter(is_uncounted.then_some(Text::new(
+            "Apart from what the parentheses leave out, the proof of the invariants does not depend on the number of faults.",
+            "除括号中未覆盖的情况外，不变式的证明与故障次数无关。",
+        )));
+        let weakest = timed.into_iter().min_by_key(|proof| proof.map(|it| it.faults)).flatten();
+        if let Some(proof @ Proof { faults: count @ 1.., .. }) = weakest {
+            let faults = counted(count.into(), "fault");
+            let exceptions = self.exceptions(&[Stated::Timed(proof)]).parenthesis();
+            notes.push(say!(
+                "Without the bounds in parentheses, the same properties are verified with up to {faults}{exceptions}.",
+                "不满足括号中的前提时，这些性质在不超过 {count} 个故障时已验证{}。",
+                exceptions.zh
+            ));
+        }
+        notes
     }
 
     /// The nodes and the settings that a proof is about. Times are left out, since they rarely shape the workload.

@@ -1,6 +1,7 @@
 //! How the default search divides its budget among the plan, the sampler, random walks and the two proofs.
 
 use super::planner::Section;
+use super::sampler::Aim;
 use super::search::{Search, Walker};
 
 /// A step of a timed run costs about as much as this many transitions of the model checker.
@@ -27,6 +28,7 @@ pub(super) struct Spent {
     pub walks: u64,
     pub races: u64,
     pub choices: u64,
+    pub guided: u64,
     /// In transitions, once the model checker has had its early turn.
     pub early_check: Option<u64>,
 }
@@ -43,13 +45,14 @@ pub(super) enum Work {
     Check,
     Race,
     Choose,
+    Guided(Aim),
 }
 
 impl Search {
     /// How many steps the timed runs have taken.
     pub fn steps(&self) -> u64 {
-        let Spent { singles, lengths, actions, pairs, beyond, samples, choices, .. } = self.spent;
-        singles + lengths + actions + pairs + beyond + samples + choices
+        let Spent { singles, lengths, actions, pairs, beyond, samples, choices, guided, .. } = self.spent;
+        singles + lengths + actions + pairs + beyond + samples + choices + guided
     }
 
     /// The stages come in the order of how soon they usually find a violation, and of how simple that is.
@@ -125,11 +128,12 @@ impl Search {
             (self.wants_races(), u64::MAX, Work::Race),
         ];
         let wanted = turns.into_iter().filter(|(is_wanted, ..)| *is_wanted);
-        wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work)
+        let turn = wanted.min_by_key(|(_, spent, _)| *spent).map(|(.., work)| work);
+        turn.or_else(|| self.wanted_aim().map(Work::Guided))
     }
 
     /// A proof makes the pairs and the other lengths unnecessary, and one without bounds the single faults too. The sampler
-    /// still tries what it leaves out.
+    /// and the guided runs try what it leaves out.
     ///
     /// A program's single faults have a budget of their own, so that nothing else can crowd them out.
     fn wants(&self, section: Section) -> bool {

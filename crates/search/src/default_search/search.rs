@@ -12,7 +12,7 @@ use super::planner::{Planner, Scope, Section};
 use super::races::Races;
 use super::report::Status;
 use super::request::{Options, Outage, OutageKind, Request};
-use super::sampler::Sampler;
+use super::sampler::{Guided, Sampler};
 use super::schedule::{STEP_COST, Spent, Work};
 use super::source::Source;
 use crate::checker::{Checker, End, Proof, Statistics};
@@ -37,7 +37,7 @@ use faultline_sim::trace::Ending;
 use faultline_text::Text;
 
 /// Setting up a run costs about as much as this many steps.
-const RUN_OVERHEAD_STEPS: u64 = 40;
+pub(super) const RUN_OVERHEAD_STEPS: u64 = 40;
 /// A step of a random walk costs about as much as this many steps of a timed run.
 const WALK_STEP_COST: u64 = 5;
 /// The model checker does this much work at a time.
@@ -61,6 +61,7 @@ pub struct Search {
     pub(super) setup: Setup,
     pub(super) planner: Planner,
     pub(super) sampler: Sampler,
+    pub(super) guided: Guided,
     pub(super) findings: Findings,
     pub(super) status: Status,
     pub(super) runs: u64,
@@ -196,6 +197,7 @@ impl Search {
             allows_one_way_backlog: false,
             is_checkable,
             sampler: Sampler::new(&setup, &base, &sources, scope, setup.scenario.seed),
+            guided: Guided::new(setup.scenario.seed),
             planner: Planner::new(&setup, &base, sources, scope),
             setup,
             findings,
@@ -312,6 +314,7 @@ impl Search {
                 Some(Work::Check) => self.check(),
                 Some(Work::Race) => self.race(),
                 Some(Work::Choose) => self.choose(),
+                Some(Work::Guided(aim)) => self.run_guided(aim),
                 None => self.stop(),
             }
             self.update_status();
@@ -378,7 +381,7 @@ impl Search {
             self.note_pending(&candidate.faults, &run, is_new);
             self.note_limit(&run, &candidate.faults);
             self.note_lengths(&run, &candidate.faults);
-            self.exposure.learn(&self.setup, &run, is_new);
+            self.note_behaviour(&candidate, &run, is_new);
             self.learn_durations(&run.durations);
         }
         self.latest = candidate.faults;
@@ -395,16 +398,21 @@ impl Search {
         let (run, steps) = self.execute(&candidate, &self.findings.unsettled());
         let is_new = self.sampler.learn(&self.setup, scope, &candidate, &run);
         self.spent.samples += steps + self.findings.examine(&self.setup, scope, &candidate.faults, &run, is_new);
+        self.note_sample(candidate, &run, is_new);
+    }
+
+    /// Takes in a run whose faults were drawn at random.
+    pub(super) fn note_sample(&mut self, candidate: Candidate, run: &Execution, is_new: bool) {
         self.runs += 1;
 
         // Only a program's run is extended far enough for a pending property to be a sign of a bug. A sample may last for
         // hours, so one that reaches a limit says nothing about the design.
         if self.setup.is_program() {
-            self.note_pending(&candidate.faults, &run, is_new);
+            self.note_pending(&candidate.faults, run, is_new);
         }
         self.setup.reads_clock |= run.reads_clock;
-        self.note_lengths(&run, &candidate.faults);
-        self.exposure.learn(&self.setup, &run, is_new);
+        self.note_lengths(run, &candidate.faults);
+        self.note_behaviour(&candidate, run, is_new);
         self.learn_durations(&run.durations);
         self.latest = candidate.faults;
     }
@@ -455,7 +463,7 @@ impl Search {
     }
 
     /// The run with a candidate's faults and their aftermath, and its cost in steps.
-    fn execute(&self, candidate: &Candidate, unsettled: &[bool]) -> (Execution, u64) {
+    pub(super) fn execute(&self, candidate: &Candidate, unsettled: &[bool]) -> (Execution, u64) {
         let setup = &self.setup;
         let latest = Instant::from_micros(TIME_MAX_MICROS);
 
@@ -537,7 +545,7 @@ impl Search {
             // An interleaving is only for a protocol that claims to tolerate any. A timed run must count its faults.
             match setup.space.breach(&found.added).filter(|_| !found.is_order_only()) {
                 None => self.findings.accept(setup, self.planner.scope, index, found),
-                Some(Breach::TooManyFaults(_)) => self.findings.note_too_many(setup, self.planner.scope, index, found),
+                Some(Breach::TooManyFaults(_)) => self.findings.note(setup, self.planner.scope, index, found),
                 Some(_) => {}
             }
         }
@@ -591,16 +599,15 @@ impl Search {
         self.proof(index).is_some_and(|proof| proof.faults == self.setup.space.budget.in_all())
     }
 
-    /// A proof that nothing has refuted so far. A narrow one only adds to the model checker's.
+    /// A proof that nothing has refuted so far. A narrow one verifies nothing.
     pub(super) fn provisional_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
         let proof = self.any_faults.proof(&self.setup, index)?;
-        let covers_duplicates = !proof.is_narrow || (self.is_proved(index) && self.setup.space.budget.in_all() > 0);
-        (covers_duplicates && !self.findings.0[index].is_refuted()).then_some(proof)
+        (!proof.is_narrow && !self.findings.0[index].is_refuted()).then_some(proof)
     }
 
     /// A run that exceeds its bounds can still refute it, so one with bounds counts only once the search is over.
     pub(super) fn any_faults_proof(&self, index: usize) -> Option<&faultline_abstraction::Proof> {
-        self.provisional_proof(index).filter(|proof| proof.conditions.is_empty() || self.status != Status::Searching)
+        self.provisional_proof(index).filter(|proof| !proof.is_bounded() || self.status != Status::Searching)
     }
 
     /// For each property, whether it is neither settled nor verified for any number of faults.

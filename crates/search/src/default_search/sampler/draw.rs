@@ -301,7 +301,7 @@ impl<'a> Draw<'a> {
         if self.random.one_in(2) { InjectionPoint::Before(site.anchor) } else { InjectionPoint::After(site.anchor) }
     }
 
-    fn sent_message(&mut self, may_be_connected: bool) -> Option<(&'a Site, MessageName)> {
+    pub fn sent_message(&mut self, may_be_connected: bool) -> Option<(&'a Site, MessageName)> {
         let site =
             self.site(&|site| matches!(site.anchor, Anchor::Sends(_)) && (may_be_connected || !site.is_connected))?;
         let Anchor::Sends(message) = site.anchor else { return None };
@@ -357,12 +357,12 @@ impl<'a> Draw<'a> {
     }
 
     /// About as long as a few messages take.
-    fn brief(&mut self) -> Span {
+    pub fn brief(&mut self) -> Span {
         self.random.logarithmic(SHORTEST, self.setup.topology.base_latency.times(16).max(SHORTEST))
     }
 
     /// Far beyond every timeout.
-    fn long(&mut self) -> Span {
+    pub fn long(&mut self) -> Span {
         let outlasting = self.durations.outlasting();
         let drawn = self.random.logarithmic(outlasting, outlasting.times(LONG_FACTOR).max(LONG_MIN));
         self.capped(drawn)
@@ -396,12 +396,12 @@ impl<'a> Draw<'a> {
     }
 
     /// One of the design's own durations.
-    fn timeout(&mut self) -> Span {
+    pub fn timeout(&mut self) -> Span {
         let index = self.random.index(self.durations.iter().count());
         self.durations.iter().nth(index).unwrap_or(self.durations.outlasting())
     }
 
-    fn capped(&self, duration: Span) -> Span {
+    pub fn capped(&self, duration: Span) -> Span {
         duration.max(TICK).min(if self.scope.allows_permanent { DURATION_MAX } else { self.scope.longest })
     }
 }

@@ -6,7 +6,9 @@
 //! A run that behaves in a new way is extended several times.
 
 mod draw;
+mod guided;
 mod random;
+mod variation;
 
 use super::candidate::Candidate;
 use super::choices::Occasion;
@@ -21,6 +23,9 @@ use faultline_sim::fingerprint::{Hasher, hash_into};
 use random::Random;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+
+pub(super) use guided::Guided;
+pub(super) use variation::Aim;
 
 /// The most kinds of fault in one trial.
 const KINDS_MAX: usize = 4;

@@ -1,0 +1,231 @@
+//! The reason under *Beyond its assumptions* has all that its run needs, and nothing else.
+
+use super::*;
+use faultline::check::PropertyKind;
+use faultline::scenario::Scenario;
+use faultline::scenario::assumed::in_force;
+use faultline::scenario::assumptions::{breach, free_actions};
+use faultline::search::Beyond;
+use faultline::sim::fault::{Fault, InjectionPoint};
+use faultline::sim::time::{Instant, Span};
+use faultline::sim::trace::{NodeId, Stretch, StretchKind};
+use faultline_protocol::assumptions::DUPLICATES;
+use faultline_protocol::{Assumptions, Clocks};
+
+const STEPS: u64 = 40_000;
+
+/// What a design tolerates.
+#[derive(Clone)]
+struct Granted {
+    assumptions: Assumptions,
+    actions: usize,
+    may_stay_down: Vec<NodeId>,
+    allows_endless_partition: bool,
+}
+
+impl Granted {
+    fn of(run: &Run) -> Granted {
+        Granted {
+            assumptions: in_force(&run.scenario, &run.topology),
+            actions: free_actions(&run.scenario, &run.topology).unwrap_or(0).into(),
+            may_stay_down: Vec::new(),
+            allows_endless_partition: false,
+        }
+    }
+
+    /// Grants exactly what a phrase says, as its reader would.
+    fn grant(&mut self, phrase: &str, run: &Run) {
+        let assumptions = &mut self.assumptions;
+        let node = |name| run.topology.named(name).unwrap_or_else(|| panic!("{phrase}"));
+        let length = |number, unit| Some(format!("{number}{unit}").parse::<Span>().ok().expect("a length"));
+        match phrase.split(' ').filter(|word| !["with", "if"].contains(word)).collect::<Vec<_>>()[..] {
+            [count, "fault" | "faults"] => assumptions.faults = count.parse().expect("a number"),
+            [count, "action" | "actions"] => self.actions = count.parse().expect("a number"),
+            [name, "never", "restarts"] => self.may_stay_down.push(node(name)),
+            ["a", "partition", "never", "heals"] => self.allows_endless_partition = true,
+            ["a", "pause", "lasts", number, unit] => assumptions.pause_max = length(number, unit),
+            ["a", "downtime", "lasts", number, unit] => assumptions.downtime_max = length(number, unit),
+            ["a", .., "lasts", number, unit] => assumptions.delay_max = length(number, unit),
+            ["a", "message", "is", "duplicated"] => assumptions.excluded.retain(|key| *key != DUPLICATES),
+            [name, "crashes" | "pauses"] => assumptions.reliable.retain(|it| *it != node(name)),
+            [name, "has", "a", "faulty", "clock"] => {
+                assumptions.reliable.retain(|it| *it != node(name));
+                assumptions.clocks = Clocks::Unreliable;
+            }
+            [name, "has", "a", "stalled", "disk"] => {
+                assumptions.reliable.retain(|it| *it != node(name));
+                assumptions.pause_max = None;
+            }
+            _ => panic!("an unknown reason: {phrase}"),
+        }
+    }
+
+    fn contains(&self, run: &Run, is_liveness: bool, violation: Instant) -> bool {
+        let Scenario { faults, protocol, .. } = &run.scenario;
+        let is_action =
+            |it: &&Fault| matches!(it, Fault::Intervention { key, .. } if protocol.requests().contains(key));
+        let is_counted = |it: &&Fault| !(it.is_recovery() || it.is_free_choice() || matches!(it, Fault::First { .. }));
+        let count =
+            faults.iter().filter(is_counted).count() - faults.iter().filter(is_action).count().min(self.actions);
+
+        let is_endless = |it: &Fault| is_liveness && matches!(it, Fault::Partition { lasting: None, .. });
+        let is_allowed = |it: &Fault| {
+            if is_endless(it) { self.allows_endless_partition } else { breach(&self.assumptions, it).is_none() }
+        };
+        let down = down_at_the_end(run);
+        let has_recovered =
+            down.len() <= self.assumptions.stops.into() || down.iter().all(|node| self.may_stay_down.contains(node));
+        let is_in_time = |stretch: &Stretch| {
+            let at = |event| run.trace.event(event).at;
+            let ends = if is_liveness { stretch.to.map(at) } else { Some(stretch.to.map_or(violation, at).min(violation)) };
+            self.assumptions.downtime_max.zip(ends).is_none_or(|(longest, ends)| ends <= at(stretch.from) + longest)
+        };
+        let restarts_in_time = run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down).all(is_in_time);
+        restarts_in_time && count <= self.assumptions.faults.into() && faults.iter().all(is_allowed) && (has_recovered || !is_liveness)
+    }
+}
+
+fn down_at_the_end(run: &Run) -> Vec<NodeId> {
+    let lasting = run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down && it.to.is_none());
+    lasting.map(|it| it.node).collect()
+}
+
+fn phrases(beyond: &Beyond) -> Vec<&str> {
+    let (_, condition) = beyond.sentence.en.split_once("” is violated ").expect("a reason");
+    let condition = condition.split(". Threshold").next().expect("a reason").trim_end_matches('.');
+    condition.split(", ").flat_map(|part| part.split(" and ")).collect()
+}
+
+fn assert_is_exact(beyond: &Beyond) {
+    let found = &beyond.counterexample;
+    let scenario = Link::read(&found.link, KNOWN).expect("a link").scenario;
+    let is_liveness = scenario.property(&found.property).is_ok_and(|it| it.kind == PropertyKind::Eventually);
+    let run = Run::of(scenario.clone());
+    let context = format!("{} {}", beyond.sentence, found.link);
+
+    let phrases = phrases(beyond);
+    let granting = |phrases: &[&str]| {
+        let mut granted = Granted::of(&run);
+        phrases.iter().for_each(|phrase| granted.grant(phrase, &run));
+        granted.contains(&run, is_liveness, found.instant)
+    };
+    assert!(granting(&phrases) && !granting(&[]), "{context}");
+
+    // One assumption covers all faults of a node, and one number both faults and actions.
+    for phrase in &phrases {
+        let subject = |phrase: &str| match phrase.split(' ').collect::<Vec<_>>()[..] {
+            [.., "fault" | "faults" | "action" | "actions"] => "number".to_owned(),
+            ["if", name, "crashes" | "pauses" | "has", ..] => name.to_owned(),
+            _ => phrase.to_owned(),
+        };
+        let others: Vec<&str> = phrases.iter().copied().filter(|other| subject(other) != subject(phrase)).collect();
+        assert!(!granting(&others), "“{phrase}” is needless: {context}");
+    }
+
+    // The violation needs each fault, and each node that is said to stay down.
+    let holds = |faults: Vec<Fault>| {
+        let run = Run::of(Scenario { faults, until: scenario.until.times(2) + Span::seconds(120), ..scenario.clone() });
+        !violated(&run).contains(&&*found.property)
+    };
+    for index in (0..scenario.faults.len()).filter(|index| !scenario.faults[*index].is_recovery()) {
+        assert!(holds([&scenario.faults[..index], &scenario.faults[index + 1..]].concat()), "fault {index}: {context}");
+    }
+    for name in phrases.iter().filter_map(|it| it.strip_prefix("if ")?.strip_suffix(" never restarts")) {
+        let node = run.topology.named(name).expect("a node");
+        let restart = Fault::Restart { node, place: InjectionPoint::At(Instant::START + scenario.until) };
+        assert!(holds([&scenario.faults[..], &[restart]].concat()), "{name} may restart: {context}");
+    }
+}
+
+/// Each breaks something else first. `NODES` stands for all of a program's nodes.
+const ASSUMPTIONS: [&str; 6] = [
+    "assume.faults=0&assume.max-downtime=100ms",
+    "assume.faults=0",
+    "assume.faults=1&assume.stops=1",
+    "assume.reliable=NODES&assume.max-delay=100ms",
+    "assume.faults=0&assume.reliable=NODES&assume.max-pause=100ms&assume.max-delay=100ms&assume.clocks=synchronized",
+    "assume.max-pause=100ms&assume.max-delay=100ms&assume.clocks=synchronized",
+];
+
+/// Checks every reason, and returns their phrases.
+fn reasons(source: &str, query: &str) -> Vec<String> {
+    let names: Vec<&str> = run_of(source, "").topology.nodes.iter().map(|node| node.name).collect();
+    let verdicts = verdicts_of(source, &query.replace("NODES", &names.join(",")), STEPS);
+    verdicts.beyond.iter().for_each(assert_is_exact);
+    verdicts.beyond.iter().map(|beyond| phrases(beyond).join(" + ")).collect()
+}
+
+#[test]
+fn a_node_that_must_stay_down_is_the_reason_and_not_the_number_of_faults() {
+    let reasons = reasons(&design("restart-replays-request.py"), "assume.faults=1");
+    assert!(matches!(&reasons[..], [only] if only.ends_with("never restarts") && !only.contains('+')), "{reasons:?}");
+}
+
+const LEASE: &str = "\
+class Holder(Node):
+    has_overrun = durable(False)
+    def main(self):
+        expiry = now() + seconds(10)
+        sleep(seconds(1))
+        self.has_overrun = now() > expiry
+holder = Holder()
+@always
+def within_the_lease():
+    return not holder.has_overrun
+";
+
+const COUNTED: &str = "\
+class Server(Node):
+    hits = 0
+    @action
+    def click(self):
+        self.hits += 1
+    def hit(self):
+        self.hits += 1
+class Client(Node):
+    def main(self):
+        server.hit(wait=False)
+client, server = Client(), Server()
+@always
+def few():
+    return server.hits <= 2
+";
+
+#[test]
+fn each_kind_of_assumption_is_named_with_what_the_run_needs() {
+    let with = |source: &str, options: &str| reasons(&format!("{source}assume({options})\n"), "");
+    assert_eq!(with(LEASE, "max_pause=seconds(2), clocks='synchronized'"), ["if a pause lasts 9.1 s"]);
+    let late = rewritten(LEASE, "now() + seconds(10)", "seconds(10)");
+    let lengths = with(&late, "max_downtime=seconds(2), max_pause=seconds(2), clocks='synchronized', faults=1");
+    assert!(matches!(&lengths[..], [only] if only.contains(" lasts ")), "{lengths:?}");
+    assert_eq!(with(LEASE, "faults=0, reliable=[holder]").len(), 1);
+    assert_eq!(with(COUNTED, "faults=0, actions=1, duplicates=False, reliable=[client]"), ["with 2 actions"]);
+
+    let once = rewritten(&rewritten(COUNTED, "    @action\n", ""), "<= 2", "<= 1");
+    assert_eq!(with(&once, "duplicates=False, reliable=[client]").len(), 1);
+}
+
+fn reasons_of_all(sources: impl Iterator<Item = String>) -> Vec<String> {
+    sources.flat_map(|source| ASSUMPTIONS.map(|query| reasons(&source, query))).flatten().collect()
+}
+
+#[test]
+fn granting_a_reason_puts_its_run_inside_and_no_reason_is_needless() {
+    let sources = ["commit.py", "lock.py"].map(|file| source_of(file).to_owned());
+    let all = reasons_of_all(sources.into_iter().chain([LEASE.to_owned()]).chain((0..4).map(soundness::generated)));
+    for kind in ["fault", "never restarts", "crashes", "lasts", " + "] {
+        assert!(all.iter().any(|reason| reason.contains(kind)), "{kind}: {all:#?}");
+    }
+}
+
+mod release {
+    use super::*;
+
+    #[test]
+    #[ignore = "release"]
+    fn the_reasons_of_many_programs_are_exact() {
+        let examples = EXAMPLES.iter().map(|example| example.source.to_owned());
+        let corpus = broken::Broken::all(broken::TUNING).into_iter().map(|broken| broken.source);
+        assert!(reasons_of_all(examples.chain(corpus).chain((4..40).map(soundness::generated))).len() >= 100);
+    }
+}
