@@ -77,11 +77,15 @@ impl Granted {
             down.len() <= self.assumptions.stops.into() || down.iter().all(|node| self.may_stay_down.contains(node));
         let is_in_time = |stretch: &Stretch| {
             let at = |event| run.trace.event(event).at;
-            let ends = if is_liveness { stretch.to.map(at) } else { Some(stretch.to.map_or(violation, at).min(violation)) };
+            let ends =
+                if is_liveness { stretch.to.map(at) } else { Some(stretch.to.map_or(violation, at).min(violation)) };
             self.assumptions.downtime_max.zip(ends).is_none_or(|(longest, ends)| ends <= at(stretch.from) + longest)
         };
         let restarts_in_time = run.trace.stretches.iter().filter(|it| it.what == StretchKind::Down).all(is_in_time);
-        restarts_in_time && count <= self.assumptions.faults.into() && faults.iter().all(is_allowed) && (has_recovered || !is_liveness)
+        restarts_in_time
+            && count <= self.assumptions.faults.into()
+            && faults.iter().all(is_allowed)
+            && (has_recovered || !is_liveness)
     }
 }
 
