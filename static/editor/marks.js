@@ -7,13 +7,13 @@ import { INDENT_MAX } from "./style.js";
 /** @typedef {cm.EditorView["state"]["doc"]} Doc */
 
 /** The kinds of mark, in the order of their labels. */
-const KINDS = ["failed", "latest", "ran", "waiting", "unreached", "error", "warning"];
+const KINDS = ["failed", "latest", "ran", "waiting", "unreached", "error", "warning", "notice"];
 
 /**
  * Whether the label is a message below the line, and no badge.
  * @param {string} kind
  */
-const isDiagnostic = (kind) => kind === "error" || kind === "warning";
+const isDiagnostic = (kind) => kind === "error" || kind === "warning" || kind === "notice";
 
 class Badge extends cm.WidgetType {
   /**
@@ -83,7 +83,7 @@ export function decorate(marks) {
       const entry = lines.get(line.from) ?? { end: line.to, labels: new Set() };
       lines.set(line.from, entry);
       if (label) entry.labels.add(label);
-      if (isDiagnostic(kind) && from < to) text.push(cm.Decoration.mark({ class: `underline ${kind}` }).range(from, to));
+      if (isDiagnostic(kind) && kind !== "notice" && from < to) text.push(cm.Decoration.mark({ class: `underline ${kind}` }).range(from, to));
     }
     for (const [start, { end, labels }] of lines) {
       text.push(cm.Decoration.line({ class: `line-${kind}` }).range(start));

@@ -33,10 +33,11 @@ sheet.replaceSync(`
 .definition { color: var(--request); }
 .comment, .line-unreached, .line-unreached :not(.badge) { color: var(--muted); }
 
+.line-notice { background: var(--panel); --edge: var(--muted); }
 .line-ran { background: color-mix(in srgb, var(--request-tint) 55%, var(--surface)); }
 .line-latest { background: var(--request-tint); --edge: var(--request); }
 .line-failed, .line-error { background: var(--violation-tint); --edge: var(--violation); }
-.cm-gutterElement:is(.line-latest, .line-failed, .line-error, .line-warning) { box-shadow: inset 3px 0 var(--edge); }
+.cm-gutterElement:is(.line-latest, .line-failed, .line-error, .line-warning, .line-notice) { box-shadow: inset 3px 0 var(--edge); }
 .underline { text-decoration: underline wavy var(--violation); text-decoration-skip-ink: none; text-underline-offset: 1px; }
 
 .badge {

@@ -18,10 +18,25 @@ export function write(id, text) {
   area.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
+/** Those of the latest result, and the answer's notices. */
+const marked = { result: "", notices: "" };
+
+function showMarks() {
+  find("#answer-code").dataset.marks = marked.notices + marked.result;
+  find("#given-code").dataset.marks = marked.result;
+}
+
+/** @param {string} marks */
+export function markNotices(marks) {
+  marked.notices = marks;
+  showMarks();
+}
+
 /**
  * Each editor shows the marks on its own lines of the program.
  * @param {string} marks
  */
 export function mark(marks) {
-  for (const id of ["answer-code", "given-code"]) find(`#${id}`).dataset.marks = marks;
+  marked.result = marks;
+  showMarks();
 }

@@ -5,14 +5,15 @@ import { element, sentence } from "../editor/reference.js";
 import { copy, onFile, say } from "./controls.js";
 import { mark, textArea, write } from "./editors.js";
 import { grade, noteEdit } from "./grading.js";
+import { dismissNotices, modelAtOpening, modelOfAnswer, openNotices, showNotices } from "./notices.js";
 import { compute, find, workerLanguage } from "./page.js";
-import { recall, remember, replacing } from "./progress.js";
+import { modelOf, recall, remember, replacing, withModels } from "./progress.js";
 import { followEdits } from "./versions.js";
 
 /**
  * `Shown` in crates/course/src/live.rs.
  * @typedef {Record<"key" | "title" | "brief" | "starter" | "solution" | "explanation" | "file", string>
- *   & Record<"allowed" | "given" | "hints", string[]> & { clock: boolean }} Exercise
+ *   & Record<"allowed" | "given" | "hints", string[]> & { clock: boolean, model: number }} Exercise
  */
 
 /** The worker names the real limit, which is lower. */
@@ -29,7 +30,7 @@ function complain(text) {
   Object.assign(find("#problem"), { textContent: text, hidden: !text });
 }
 
-/** @param {{ file?: string, answer?: string }} shared */
+/** @param {{ file?: string, answer?: string, model?: number }} shared */
 async function fragmentOf(shared) {
   const outcome = await compute({ share: shared });
   if (outcome.failed) complain(outcome.headline[language]);
@@ -80,7 +81,8 @@ function offerHints({ key, hints }) {
  * @param {Exercise} exercise
  * @param {string} link The fragment of the exercise alone; empty for a built-in one.
  */
-function keepAnswer({ key, title, starter, file }, link) {
+function keepAnswer(exercise, link) {
+  const { key, title, starter, file } = exercise;
   const fromLink = find("#from-link");
   const record = () => recall("exercises", key);
   /** The editor's text before its latest edit. */
@@ -88,13 +90,19 @@ function keepAnswer({ key, title, starter, file }, link) {
   let versionToKeep = followEdits(shown);
   /** @param {Partial<import("./progress.js").Records["exercises"]>} changes */
   function save(changes) {
-    find("#unsaved").hidden = remember("exercises", key, { ...changes, ...(link && { title, link }) });
+    const stored = record();
+    const model = (/** @type {string} */ text) => (text === answer.value ? modelOfAnswer(exercise) : (modelOf(stored, text) ?? modelAtOpening()));
+    find("#unsaved").hidden = remember("exercises", key, withModels({ ...stored, ...changes, ...(link && { title, link }) }, model));
     find("#stored").hidden = !find("#unsaved").hidden;
     find("#earlier").hidden = record().earlier.length === 0;
   }
-  /** @param {string} text */
-  function show(text) {
+  /**
+   * @param {string} text
+   * @param {number} model The version of the language that it was written for, unless it is stored with another.
+   */
+  function show(text, model = exercise.model) {
     write("answer-code", text);
+    openNotices(exercise, text === starter ? exercise.model : (modelOf(record(), text) ?? model));
     shown = text;
     versionToKeep = followEdits(text);
     noteEdit();
@@ -119,6 +127,11 @@ function keepAnswer({ key, title, starter, file }, link) {
     shown = answer.value;
     leaveLink();
     noteEdit();
+    showNotices();
+  };
+  find("#changed button").onclick = () => {
+    dismissNotices();
+    if (fromLink.hidden) save({});
   };
   addEventListener("beforeunload", (event) => {
     // A frame never stores anything, and must not hold up its host.
@@ -143,9 +156,9 @@ function keepAnswer({ key, title, starter, file }, link) {
   show(record().answer ?? starter);
   find("#earlier").hidden = record().earlier.length === 0;
   find("#passed").hidden = !record().passed;
-  return (/** @type {string} */ shared) => {
+  return (/** @type {string} */ shared, /** @type {number | undefined} */ model) => {
     fromLink.hidden = false;
-    show(shared);
+    show(shared, model);
   };
 }
 
@@ -177,7 +190,7 @@ function begin(exercise, link) {
   showTask(exercise);
   offerHints(exercise);
   offerCopy("share-answer", async () => {
-    const fragment = await fragmentOf({ file: link ? exercise.file : undefined, answer: answer.value });
+    const fragment = await fragmentOf({ file: link ? exercise.file : undefined, answer: answer.value, model: modelOfAnswer(exercise) });
     return fragment && `${page}#${fragment}`;
   });
   offerCopy("embed", async () => {
@@ -193,7 +206,7 @@ function begin(exercise, link) {
 async function openLink(file) {
   const outcome = await compute({ open: { link: location.hash, file, language: workerLanguage } });
   if (outcome.failed) complain(outcome.headline[language]);
-  return /** @type {{ exercise?: Exercise, answer?: string }} */ (outcome);
+  return /** @type {{ exercise?: Exercise, answer?: string, model?: number }} */ (outcome);
 }
 
 /** @param {File} chosen */
@@ -208,7 +221,7 @@ async function openFile(chosen) {
 
 async function openOwn() {
   onFile(find("#choose input", HTMLInputElement), openFile);
-  const { exercise, answer: shared } = location.hash ? await openLink() : {};
+  const { exercise, answer: shared, model } = location.hash ? await openLink() : {};
   const link = exercise && (await fragmentOf({ file: exercise.file }));
   if (!exercise || !link) return;
   find("#choose").hidden = true;
@@ -216,15 +229,15 @@ async function openOwn() {
   document.title = `${exercise.title} · Faultline`;
   find("#brief").replaceChildren(...withCode(exercise.brief));
   const showShared = begin(exercise, link);
-  if (typeof shared === "string") showShared(shared);
+  if (typeof shared === "string") showShared(shared, model);
 }
 
 /** @param {Exercise} exercise */
 async function openBuiltIn(exercise) {
   const showShared = begin(exercise, "");
   // Without a link this only loads the grader, while the reader is reading.
-  const { answer: shared } = await openLink(exercise.file);
-  if (typeof shared === "string") showShared(shared);
+  const { answer: shared, model } = await openLink(exercise.file);
+  if (typeof shared === "string") showShared(shared, model);
 }
 
 addEventListener("hashchange", () => location.reload());

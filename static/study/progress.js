@@ -6,8 +6,9 @@ import { requestPersistence } from "../editor/persistence.js";
 
 /**
  * @typedef {object} Records
- * @property {{ answer?: string, earlier: string[], passed: boolean, hints: number, title?: string, link?: string }} exercises
+ * @property {{ answer?: string, earlier: string[], models?: number[], passed: boolean, hints: number, title?: string, link?: string }} exercises
  *   `earlier` has the answers that a reset, a link, an import, another tab or an edit (versions.js) has replaced.
+ *   `models` has the version of the language that each of them, and then `answer`, was written for; 1 if it is missing.
  *   Only an exercise from a link has the last two, and its ID is a hash of its file.
  * @property {{ faults?: number }} puzzles The fewest with which the reader has solved it.
  * @property {{ known?: boolean }} cards
@@ -30,6 +31,7 @@ const VALID = {
   exercises: (value) => ({
     answer: text(value?.answer),
     earlier: Array.isArray(value?.earlier) ? value.earlier.filter(text) : [],
+    models: Array.isArray(value?.models) ? value.models.map((/** @type {unknown} */ model) => count(model) ?? 1) : undefined,
     passed: value?.passed === true,
     hints: count(value?.hints) ?? 0,
     title: text(value?.title),
@@ -42,7 +44,9 @@ const VALID = {
 /** Neither record loses anything. @type {{ [K in Kind]: (own: Records[K], imported: Records[K]) => Records[K] }} */
 const MERGED = {
   exercises: (own, imported) => ({
-    ...replacing({ ...own, earlier: [...own.earlier, ...imported.earlier] }, imported.answer ?? own.answer),
+    ...withModels(replacing({ ...own, earlier: [...own.earlier, ...imported.earlier] }, imported.answer ?? own.answer), (answer) =>
+      Math.max(modelOf(own, answer) ?? 1, modelOf(imported, answer) ?? 1),
+    ),
     passed: own.passed || imported.passed,
     hints: Math.max(own.hints, imported.hints),
     title: own.title ?? imported.title,
@@ -115,6 +119,29 @@ export const ids = (kind) => storedIds(`${PREFIX}${kind}.`);
 export function replacing(record, answer) {
   const earlier = [...record.earlier.filter((it) => it !== record.answer), ...(record.answer ? [record.answer] : [])];
   return { ...record, answer, earlier: [...new Set(earlier)].filter((it) => it !== answer) };
+}
+
+/** @param {Records["exercises"]} record */
+const answersOf = ({ earlier, answer }) => (answer === undefined ? earlier : [...earlier, answer]);
+
+/**
+ * The version of the language that an answer was written for, if the record has that answer.
+ * @param {Records["exercises"]} record
+ * @param {string} answer
+ */
+export function modelOf(record, answer) {
+  const index = answersOf(record).lastIndexOf(answer);
+  return index < 0 ? undefined : (record.models?.[index] ?? 1);
+}
+
+/**
+ * The record with the version of each of its answers.
+ * @param {Records["exercises"]} record
+ * @param {(answer: string) => number} model
+ */
+export function withModels(record, model) {
+  const models = answersOf(record).map(model);
+  return { ...record, models: models.some((it) => it > 1) ? models : undefined };
 }
 
 /**

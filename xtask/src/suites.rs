@@ -38,8 +38,20 @@ pub const MEASURED: &str = "measured";
 pub const SMOKE: &[&str] = &["development-server", "journeys"];
 
 /// The slow tier, on the development site: the digests and the main user journeys.
-pub const JOURNEYS: &[&str] =
-    &["course", "digests", "drafts", "live", "playground", "rig", "sleeps", "sql", "steps", "stored", "verdicts"];
+pub const JOURNEYS: &[&str] = &[
+    "course",
+    "digests",
+    "drafts",
+    "live",
+    "notices",
+    "playground",
+    "rig",
+    "sleeps",
+    "sql",
+    "steps",
+    "stored",
+    "verdicts",
+];
 
 /// The smoke tests, and what only the release site has: its chunks, its download limits and a fast worker.
 pub const SITE: &[&str] = &["chunks", "downloads", "journeys", "page", "whole-searches", "worker-download"];

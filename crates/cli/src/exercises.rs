@@ -94,7 +94,7 @@ pub(super) fn exercises(arguments: &ArgMatches, out: &mut dyn Write) -> Result<C
             .collect(),
         Part::Solution => format!("{}\n{}", commented(&exercise.explanation), exercise.solution),
         Part::File => file,
-        Part::Link => format!("{COURSE_FOLDER}/{OWN}/#{}\n", Shared { file: Some(file), answer: None }),
+        Part::Link => format!("{COURSE_FOLDER}/{OWN}/#{}\n", Shared { file: Some(file), ..Shared::default() }),
     };
     out.write_all(text.as_bytes())?;
     Ok(Conclusion::Done)

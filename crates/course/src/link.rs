@@ -1,4 +1,4 @@
-//! The fragment of a link to an exercise's page: `1?exercise=…&answer=…`, each packed like a program's source.
+//! The fragment of a link to an exercise's page: `1?exercise=…&model=…&answer=…`. The texts are packed like a program's source.
 
 use crate::exercise::BYTES_MAX;
 use faultline_program::encoding::{decode_within, encode};
@@ -12,6 +12,7 @@ pub const OWN: &str = "own";
 const VERSION: &str = "1";
 const EXERCISE: &str = "exercise";
 const ANSWER: &str = "answer";
+const MODEL: &str = "model";
 
 /// What a link carries.
 #[derive(Debug, Default, PartialEq, Eq, Deserialize)]
@@ -19,6 +20,8 @@ pub struct Shared {
     /// An exercise's file, unless the page has its own.
     pub file: Option<String>,
     pub answer: Option<String>,
+    /// The version of the language that the answer was written for. The first release wrote none.
+    pub model: Option<u16>,
 }
 
 impl Shared {
@@ -52,6 +55,7 @@ impl Shared {
         Ok(Shared {
             file: value(EXERCISE, Text::new("exercise", "题目"))?,
             answer: value(ANSWER, Text::new("answer", "答案"))?,
+            model: query.split('&').find_map(|pair| pair.strip_prefix(MODEL)?.strip_prefix('=')?.parse().ok()),
         })
     }
 }
@@ -60,8 +64,9 @@ impl Shared {
 impl fmt::Display for Shared {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         let pair = |(key, text): (&str, &Option<String>)| Some(format!("{key}={}", encode(text.as_ref()?)));
-        let pairs: Vec<String> =
-            [(EXERCISE, &self.file), (ANSWER, &self.answer)].into_iter().filter_map(pair).collect();
+        let model = self.model.map(|model| format!("{MODEL}={model}"));
+        let pairs = [pair((EXERCISE, &self.file)), model, pair((ANSWER, &self.answer))];
+        let pairs: Vec<String> = pairs.into_iter().flatten().collect();
         write!(formatter, "{VERSION}?{}", pairs.join("&"))
     }
 }
@@ -73,12 +78,12 @@ mod tests {
     #[test]
     fn a_link_of_version_1_opens() {
         let answer = Shared::read("https://example.org/course/charge-once/#1?answer=eNorSCwu5gIABgIBwgz");
-        assert_eq!(answer, Ok(Shared { file: None, answer: Some("pass\n".to_owned()) }));
+        assert_eq!(answer, Ok(Shared { file: None, answer: Some("pass\n".to_owned()), model: None }));
     }
 
     #[test]
     fn a_link_survives_what_chats_add() {
-        let shared = Shared { file: Some("# 题目\n".repeat(5_000)), answer: Some("pass".to_owned()) };
+        let shared = Shared { file: Some("# 题目\n".repeat(5_000)), answer: Some("pass".to_owned()), model: Some(2) };
         let link = shared.to_string();
         for changed in [format!("{link}。你看看"), format!("{link}&utm_source=chat"), link.replace('&', "&amp;")] {
             assert_eq!(Shared::read(&changed).as_ref(), Ok(&shared));
@@ -87,7 +92,7 @@ mod tests {
 
     #[test]
     fn a_damaged_or_newer_link_is_named_as_such() {
-        let link = Shared { file: None, answer: Some("pass".to_owned()) }.to_string();
+        let link = Shared { file: None, answer: Some("pass".to_owned()), model: None }.to_string();
         let error = |link: &str| Shared::read(link).unwrap_err().en;
         assert!(error(&link[..link.len() - 3]).contains("The answer in this link is truncated"));
         assert!(error(&link.replacen('1', "2", 1)).contains("has version 2"));

@@ -7,6 +7,7 @@ use crate::{Exercise, Failure, Grade, Grader, Shared};
 use faultline_scenario::catalogue::Catalogue;
 use faultline_scenario::link::Link;
 use faultline_scenario::program::marks;
+use faultline_scenario::program::notices::{FIRST_VERSION, Notices};
 use faultline_scenario::run::Run;
 use faultline_scenario::words::Words;
 use faultline_sim::fault::Fault;
@@ -38,6 +39,11 @@ enum Order {
         answer: String,
         language: Language,
     },
+    /// Finds the lines of an answer and its given code whose meaning has changed since this version of the language.
+    Notices {
+        source: String,
+        model: u16,
+    },
     /// Writes a link's fragment.
     Share(Shared),
     /// Checks a run of a puzzle.
@@ -58,7 +64,8 @@ enum CourseResponse {
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Outcome {
-    Opened { exercise: Option<Box<Shown>>, answer: Option<String> },
+    Opened { exercise: Option<Box<Shown>>, answer: Option<String>, model: u16 },
+    Notices { notices: Notices },
     Graded(Box<Graded>),
     Shared { fragment: String },
     Attempted(Attempt),
@@ -80,6 +87,8 @@ pub struct Shown {
     solution: String,
     explanation: String,
     file: String,
+    /// The version of the language.
+    model: u16,
 }
 
 #[derive(Serialize)]
@@ -120,6 +129,7 @@ impl Shown {
             solution: exercise.solution.clone(),
             explanation: words(&exercise.explanation),
             file: file.to_owned(),
+            model: faultline_lang::VERSION,
         }
     }
 }
@@ -130,6 +140,7 @@ pub fn answer(order: &str, post: &mut dyn FnMut(String)) {
     let outcome = match serde_json::from_str(order) {
         Ok(Order::Open { link, file, language }) => open(&link, file, language),
         Ok(Order::Grade { file, answer, language }) => grade(&file, &answer, language, &mut report),
+        Ok(Order::Notices { source, model }) => Ok(Outcome::Notices { notices: Notices::of(&source, model) }),
         Ok(Order::Share(shared)) => Ok(Outcome::Shared { fragment: shared.to_string() }),
         Ok(Order::Attempt { link, fewest }) => {
             Attempt::of(&link, fewest).map(Outcome::Attempted).map_err(|bad| bad.sentence())
@@ -145,11 +156,12 @@ fn read(file: &str) -> Result<(Exercise, Grader), Text> {
 }
 
 fn open(link: &str, own_file: Option<String>, language: Language) -> Result<Outcome, Text> {
-    let Shared { file, answer } = Shared::read(link)?;
-    let Some(file) = own_file.or(file) else { return Ok(Outcome::Opened { exercise: None, answer }) };
+    let Shared { file, answer, model } = Shared::read(link)?;
+    let model = model.unwrap_or(FIRST_VERSION);
+    let Some(file) = own_file.or(file) else { return Ok(Outcome::Opened { exercise: None, answer, model }) };
     // A pass belongs to exactly one file.
     let key = format!("{:016x}", SipHasher13::new().hash(file.as_bytes()));
-    Ok(Outcome::Opened { exercise: Some(Box::new(Shown::of(&key, &read(&file)?.0, &file, language))), answer })
+    Ok(Outcome::Opened { exercise: Some(Box::new(Shown::of(&key, &read(&file)?.0, &file, language))), answer, model })
 }
 
 fn grade(
@@ -289,7 +301,7 @@ mod tests {
     #[test]
     fn a_link_opens_its_exercise_or_names_the_mistake() {
         let open = |file: &str| {
-            let link = Shared { file: Some(file.to_owned()), answer: None }.to_string();
+            let link = Shared { file: Some(file.to_owned()), ..Shared::default() }.to_string();
             last_report(json!({ "open": { "link": link, "language": Language::English } }))
         };
         let file = listed("charge-once").unwrap().file;

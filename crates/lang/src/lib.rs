@@ -18,7 +18,7 @@
 //! The built-in [`Component`]s (`Redis`, `Queue` and `Database`) are written in the language itself, in `library/`.
 //! `Database` runs on the engines of `faultline-database`. [`limits`] bounds what any program can use.
 //!
-//! The rest serves tools: [`Lints`] for warnings, [`Inspector`] for a catalogue program's cards, [`tracing`] for
+//! The rest serves tools: [`Lints`] for warnings, [`changed_lines`] for older programs, [`Inspector`] for a catalogue program's cards, [`tracing`] for
 //! explanations, [`weakenings`] for mutation testing, and [`Interface`] for exercises.
 
 #[macro_use]
@@ -26,6 +26,7 @@ mod error;
 mod evidence;
 
 mod bytecode;
+mod changed;
 mod compiler;
 mod database;
 mod inspect;
@@ -47,6 +48,7 @@ pub mod tracing;
 mod view;
 
 pub use bytecode::{Module, Property, PropertyKind, Symbol};
+pub use changed::changed_lines;
 pub use compiler::errors;
 pub use database::client;
 pub use database::preemption::Preemption;

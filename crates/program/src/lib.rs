@@ -43,9 +43,10 @@ mod views;
 mod warnings;
 
 pub use compiled::TITLE;
+pub use faultline_lang::VERSION as LANGUAGE_VERSION;
 pub use faultline_lang::{Error, Location, System};
 pub use node::{Instance, ProgramNode};
 pub use payload::Item;
-pub use program::{ID, Program, compile, errors};
+pub use program::{ID, Program, changed_lines, compile, errors};
 pub use properties::NO_ERRORS;
 pub use warnings::erased_evidence;

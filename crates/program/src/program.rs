@@ -59,6 +59,12 @@ pub fn errors(source: &str) -> Vec<Error> {
     faultline_lang::errors(source)
 }
 
+/// The lines whose meaning has changed since this version of the language, each with its notice.
+#[inline(never)]
+pub fn changed_lines(source: &str, version: u16) -> Vec<(u16, Text)> {
+    faultline_lang::changed_lines(source, version)
+}
+
 /// A user's program with a catalogue program's cards and arrow labels.
 pub(crate) fn labelled(user: &dyn Protocol, labels: &'static Description) -> Option<&'static dyn Protocol> {
     let source = user.source()?.text();

@@ -172,7 +172,7 @@ pub fn at_limit(name: &str, error: &Error) -> Text {
 
 pub fn unmodelled(name: &str, error: &Error) -> Text {
     let error = on_line(error);
-    say!("{name} uses something that is not modelled on {error}", "{name} 使用了未建模的功能，{error:#}")
+    say!("{name} uses something that is not supported on {error}", "{name} 使用了不支持的写法，{error:#}")
 }
 
 /// An error with its line, and without a full stop.

@@ -270,6 +270,8 @@ pub struct State {
     /// Whether the playground's text has an error, so that the run is its last good one. The address says so, because a
     /// reload must reopen that text, whereas the run's own link opens the run's program.
     pub has_draft_error: bool,
+    /// The address that was opened last. The page soon rewrites it, and it alone says how old its program is.
+    pub opened_address: Rc<str>,
     /// Incremented by every address that is opened, even if it names the run on the screen.
     pub links_opened: u32,
     /// The help dialog is open.

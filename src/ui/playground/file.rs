@@ -6,6 +6,7 @@ use crate::ui::sharing::export;
 use crate::ui::sharing::import::UNREADABLE;
 use faultline_export::encoding::decoded;
 use faultline_scenario::program::PATH;
+use faultline_scenario::program::notices::refused_source;
 use faultline_state::Action;
 use faultline_text::Text;
 use faultline_text::say;
@@ -20,6 +21,8 @@ const BYTES_MAX: usize = 64 << 10;
 pub struct Opened {
     pub name: String,
     pub text: String,
+    /// The link that it comes from, if it is no file.
+    pub link: Option<String>,
 }
 
 thread_local! {
@@ -49,6 +52,14 @@ pub fn open(dispatcher: &Dispatcher, file: File) {
     });
 }
 
+/// Opens the program of an older link that no longer compiles, so that its errors show on their lines.
+pub fn open_refused(dispatcher: &Dispatcher, link: &str) {
+    let Some(text) = refused_source(link) else { return };
+    WAITING.set(Some(Opened { name: "program.py".to_owned(), text, link: Some(link.to_owned()) }));
+    environment::write_fragment(PATH, false);
+    crate::ui::app::visit(dispatcher.clone(), PATH.to_owned());
+}
+
 pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
     let name = file.name();
     if file.size() > bytes_max as f64 {
@@ -62,7 +73,7 @@ pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
     let text = decoded(Uint8Array::new(&buffer).to_vec()).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
     // A text area has only LF line endings.
-    Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n") })
+    Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n"), link: None })
 }
 
 /// Downloads a text.

@@ -21,6 +21,7 @@ const STALE: Text =
 pub fn view(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> Html {
     let error = workspace.error.as_ref();
     let mut marks = error_marks(&workspace.errors, app.language());
+    marks += &workspace.notices.marks(workspace.document.text(), app.language());
     if workspace.is_current {
         marks += &self::marks(&app.state);
         marks += &warning_marks(&app.state, &workspace.warnings);
@@ -151,6 +152,9 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
     let error = workspace.errors.first();
     let more = workspace.errors.len().saturating_sub(1);
     let lines = Text::list(workspace.warnings.iter().map(|warning| faultline_protocol::card::literal(warning.line)));
+    let changed = workspace.notices.lines(workspace.document.text());
+    let changed_lines = Text::list(changed.iter().map(faultline_protocol::card::literal));
+    let noun = if changed.len() == 1 { "line" } else { "lines" };
     let source = app.state.bench.run.scenario.protocol.source().filter(|_| workspace.error.is_none());
     html! {
         <div class="program-status" role="status">
@@ -176,6 +180,19 @@ fn status(workspace: &Workspace, app: &AppContext, link: &Scope<Workspace>) -> H
                         "A search cannot pass until you resolve the warnings (line {lines}).",
                         "解决第 {lines:#} 行的警告之后，搜索才可能通过。"
                     )) }
+                </p>
+            }
+            if !changed.is_empty() {
+                <p class="program-notice">
+                    <span>
+                        { app.text(&say!(
+                            "The language has changed since this program was written ({noun} {changed_lines}).",
+                            "写下这个程序之后，语言的语义有变化（第 {changed_lines:#} 行）。"
+                        )) }
+                    </span>
+                    <button class="button" id="dismiss-notices" onclick={link.callback(|_| Message::DismissNotices)}>
+                        { app.text(&Text::new("Dismiss", "知道了")) }
+                    </button>
                 </p>
             }
             { drafts::warning(app, "program-warning") }

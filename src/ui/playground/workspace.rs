@@ -8,6 +8,7 @@ use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use faultline_scenario::Scenario;
 use faultline_scenario::link::Link;
+use faultline_scenario::program::notices::{Notices, version_of};
 use faultline_scenario::program::{EXAMPLES, Error, InputError, PATH, Warning, all_errors, compile_in, warnings};
 use faultline_scenario::window::long_enough;
 use faultline_state::Action;
@@ -31,6 +32,7 @@ pub enum Message {
     Compile,
     Diagnose,
     Fix,
+    DismissNotices,
     /// The value of an entry in the list of programs.
     Choose(String),
     Open(Opened),
@@ -48,11 +50,17 @@ pub struct Program {
     text: String,
     scenario: Scenario,
     name: Option<String>,
+    notices: Notices,
 }
 
 impl Program {
-    fn new(text: &str, scenario: Scenario) -> Program {
-        Program { text: text.to_owned(), scenario, name: example_of(text).map(|example| example.file.to_owned()) }
+    /// `link` is the one that has brought the text, if any. A draft with this text knows better how old it is.
+    fn new(text: &str, scenario: Scenario, link: Option<&str>) -> Program {
+        let draft = drafts::find(Kind::Program, text);
+        let link = draft.as_ref().map(|draft| &*draft.link).or(link);
+        let notices = link.map(|link| Notices::of(text, version_of(link))).unwrap_or_default();
+        let name = example_of(text).map(|example| example.file.to_owned());
+        Program { text: text.to_owned(), scenario, name, notices }
     }
 }
 
@@ -70,6 +78,7 @@ pub struct Workspace {
     /// These two are empty during typing, and otherwise those of the text as it is now.
     pub errors: Vec<Error>,
     pub warnings: Vec<Warning>,
+    pub notices: Notices,
     pub shows_program: bool,
     pub help: Option<HelpPage>,
     pub area: NodeRef,
@@ -91,11 +100,12 @@ fn is_bare_address() -> bool {
     path == PATH && query.split('&').all(is_appearance)
 }
 
-fn link_of(scenario: Scenario) -> String {
-    Link::of(scenario).to_string()
-}
-
 impl Workspace {
+    /// What is stored with a text: its settings, and the version of the language that it is written for.
+    fn link_of(&self, text: &str, scenario: Scenario) -> String {
+        Link::of(Scenario { version: self.notices.version(text), ..scenario }).to_string()
+    }
+
     /// The text's value in the list of programs; empty if it is neither a draft nor an example.
     pub fn choice(&self) -> String {
         let text = self.document.text();
@@ -144,7 +154,7 @@ impl Workspace {
         let shown = self.document.text();
         let example = example_of(shown).filter(|_| drafts::choice(&self.drafts, shown).is_none());
         if let Some(text) = example.map(|example| example.text(app.language())).filter(|text| text != shown) {
-            self.show(app, Program::new(&text, self.base.clone()));
+            self.show(app, Program::new(&text, self.base.clone(), None));
         }
     }
 
@@ -154,10 +164,11 @@ impl Workspace {
         }
     }
 
-    fn show(&mut self, app: &AppContext, Program { text, scenario, name }: Program) {
+    fn show(&mut self, app: &AppContext, Program { text, scenario, name, notices }: Program) {
+        self.notices = notices;
         self.drafts = drafts::list(Kind::Program);
         let is_example = example_of(&text).is_some() && drafts::choice(&self.drafts, &text).is_none();
-        let link = link_of(scenario.clone());
+        let link = self.link_of(&text, scenario.clone());
         self.document = if is_example { Document::example(link, text) } else { Document::new(link, text) };
         self.name = name;
         self.timer = None;
@@ -170,17 +181,18 @@ impl Workspace {
 
     /// Shows another program, and offers to undo that. `before` is the scenario that was on the screen.
     fn replace(&mut self, app: &AppContext, program: Program, before: Scenario) {
-        let before = Program { text: self.document.text().to_owned(), scenario: before, name: self.name.clone() };
+        let text = self.document.text().to_owned();
+        let before = Program { text, scenario: before, name: self.name.clone(), notices: self.notices.clone() };
         self.replaced = (before.text != program.text).then_some(before);
         self.show(app, program);
     }
 
     /// A text with the settings of its draft, or else with its default ones.
-    fn program(&self, text: &str) -> Program {
+    fn program(&self, text: &str, link: Option<&str>) -> Program {
         let stored = drafts::find(Kind::Program, text).and_then(|draft| Link::read(&draft.link, CATALOGUE).ok());
         let own = || compile_in(text, CATALOGUE).ok().map(|protocol| long_enough(Scenario::of(protocol)));
         let scenario = stored.map(|link| link.scenario).or_else(own).unwrap_or_else(|| self.running.clone());
-        Program::new(text, scenario)
+        Program::new(text, Scenario { version: scenario.protocol.version(), ..scenario }, link)
     }
 
     /// Shows the text of the run that a link has opened. The bare address opens the draft that was edited last.
@@ -189,8 +201,10 @@ impl Workspace {
         let drafts = drafts::list(Kind::Program);
         let is_bare = is_bare_address();
         let program = match drafts.first().filter(|_| is_bare) {
-            Some(latest) => self.program(&latest.text),
-            None => Program::new(linked_text(&app.state, &drafts), self.running.clone()),
+            Some(latest) => self.program(&latest.text, None),
+            None => {
+                Program::new(linked_text(&app.state, &drafts), self.running.clone(), Some(&app.state.opened_address))
+            }
         };
         self.replace(app, program, before);
         if is_bare {
@@ -203,7 +217,7 @@ impl Workspace {
         let scenario = app.state.with_hidden_edits(app.state.bench.run.scenario.clone());
         let before = std::mem::replace(&mut self.running, scenario.clone());
         if text_of(&before) != text_of(&scenario) {
-            return self.replace(app, Program::new(text_of(&scenario), scenario), before);
+            return self.replace(app, Program::new(text_of(&scenario), scenario, None), before);
         }
         if !scenario.eq_with_assumptions(&before) {
             self.base = without_counterexample(&app.state.bench);
@@ -211,8 +225,12 @@ impl Workspace {
                 self.diagnose();
             }
         }
+        self.store_link(app);
+    }
 
-        let link = link_of(app.state.with_hidden_edits(without_counterexample(&app.state.bench)));
+    fn store_link(&mut self, app: &AppContext) {
+        let scenario = app.state.with_hidden_edits(without_counterexample(&app.state.bench));
+        let link = self.link_of(self.document.text(), scenario);
         if link != self.document.link() {
             drafts::change(|drafts| self.document.change_settings(drafts, link));
             self.drafts = drafts::list(Kind::Program);
@@ -220,8 +238,8 @@ impl Workspace {
     }
 
     /// A file becomes a draft, unless it is an example.
-    fn open(&mut self, app: &AppContext, Opened { name, text }: Opened) {
-        self.replace(app, Program { name: Some(name), ..self.program(&text) }, self.running.clone());
+    fn open(&mut self, app: &AppContext, Opened { name, text, link }: Opened) {
+        self.replace(app, Program { name: Some(name), ..self.program(&text, link.as_deref()) }, self.running.clone());
         drafts::change(|drafts| self.document.save(drafts));
         self.drafts = drafts::list(Kind::Program);
     }
@@ -229,11 +247,11 @@ impl Workspace {
     fn choose(&mut self, app: &AppContext, choice: &str) {
         let example = examples().find(|example| example.file == choice).map(|example| example.text(app.language()));
         if let Some(text) = example.or_else(|| Some(drafts::chosen(Kind::Program, choice)?.text)) {
-            self.replace(app, self.program(&text), self.running.clone());
+            self.replace(app, self.program(&text, None), self.running.clone());
         } else if choice == drafts::DELETE && drafts::delete(app, Kind::Program, self.document.text()) {
             let next = drafts::latest(Kind::Program).map_or_else(|| EXAMPLES[0].text(app.language()), |it| it.text);
             self.replaced = None;
-            self.show(app, self.program(&next));
+            self.show(app, self.program(&next, None));
         } else {
             // Another tab may have changed the list.
             self.drafts = drafts::list(Kind::Program);
@@ -288,6 +306,7 @@ impl Component for Workspace {
             error: None,
             errors: Vec::new(),
             warnings: Vec::new(),
+            notices: Notices::default(),
             // A link to a run opens on the run.
             shows_program: is_bare_address(),
             help: None,
@@ -341,6 +360,11 @@ impl Component for Workspace {
                     self.write_to_editor();
                     editor::focus();
                 }
+            }
+            Message::DismissNotices => {
+                self.notices = Notices::default();
+                self.store_link(app);
+                editor::focus();
             }
             Message::Choose(choice) => self.choose(app, &choice),
             Message::Open(opened) => self.open(app, opened),

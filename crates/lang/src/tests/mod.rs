@@ -1,6 +1,7 @@
 //! Tests of the language, without the simulator.
 
 mod autonomous;
+mod changed;
 mod components;
 mod database;
 mod errors;

@@ -54,7 +54,7 @@ impl InputError {
     pub fn problem(&self) -> Text {
         match self {
             InputError::Unmodelled(Warning { line, .. }) => {
-                say!("line {line} is not modelled", "第 {line} 行使用了未建模的功能")
+                say!("line {line} is not supported", "不支持第 {line} 行的写法")
             }
             InputError::RunsNothing => Text::new("the program runs nothing", "程序没有执行任何代码"),
             InputError::NotBoolean(Warning { line, .. }) => {

@@ -2,6 +2,7 @@
 
 mod input_error;
 pub mod marks;
+pub mod notices;
 
 #[doc(hidden)]
 pub use crate::deprecated::program::*;

@@ -124,6 +124,7 @@ fn answer(document: &Document) -> Markup {
                 button.quiet id="own-answer" { (say("Open my own", "打开我自己的答案")) }
             }
             (editor("answer-code", &say("Your answer", "你的答案"), false))
+            p.small.note id="changed" hidden { span {} button.quiet { (say("Dismiss", "知道了")) } }
             p.small.note id="unsaved" hidden {
                 (say("This page cannot store your answer. Copy it before you leave.", "这个页面无法保存你的答案，离开前请先复制。"))
             }

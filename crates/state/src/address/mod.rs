@@ -84,6 +84,7 @@ pub fn first(text: &str, Browser { language, theme, still, framed }: Browser) ->
         talk: Default::default(),
         hidden_edits: None,
         has_draft_error: false,
+        opened_address: Rc::from(""),
         links_opened: 0,
         help: false,
         acts: 0,
@@ -99,6 +100,7 @@ pub fn visit(state: &State, text: &str) -> State {
     let text = text.trim_start_matches('#');
     let mut next = state.clone();
     next.links_opened += 1;
+    next.opened_address = text.into();
     next.help = false;
     next.shares = false;
     next.stage = None;

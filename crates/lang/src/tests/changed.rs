@@ -1,0 +1,78 @@
+//! Which lines of a program of version 1 get a notice.
+
+use super::with_main;
+use crate::{VERSION, changed_lines};
+
+const NODES: &str = "\
+    \x20   sent = durable([])
+class B(Node):
+    def exists(self, key): pass
+b, group, redis, db = B(), many(B, 2), Redis(), Database(t={})";
+
+fn notices(source: &str) -> Vec<String> {
+    assert_eq!(changed_lines(source, VERSION), [], "{source}");
+    changed_lines(source, 1).iter().map(|(line, notice)| format!("{line} {}", notice.en)).collect()
+}
+
+fn assert_notice(source: &str, line: u16, expected: &str) {
+    let notices = notices(source);
+    let is_expected = |it: &String| it.starts_with(&format!("{line} ")) && it.contains(expected);
+    assert!(matches!(&notices[..], [only] if is_expected(only)), "{source}: {notices:?}");
+}
+
+#[test]
+fn a_changed_call_has_the_step_that_restores_its_meaning() {
+    for (body, expected) in [
+        ("redis.set('k', 1, True)", "nx=True"),
+        ("redis.pipeline().set('k', 1, True)", "nx=True"),
+        ("if redis.set('k', 1, nx=True) == False: pass", "bool(redis.set(…))"),
+        ("self.out = redis.set('k', 1, xx=True)", "bool(redis.set(…))"),
+        ("got = redis.set('k', 1, nx=True)\nif got is False: pass", "bool(redis.set(…))"),
+        ("left = redis.pttl('k')", "ms(…)"),
+        ("first = redis.zpopmin('k')", "[0]"),
+        ("if redis.exists('k') is True: pass", "bool(…)"),
+        ("gone = redis.delete('k')\nself.out = f'{gone}'", "bool(…)"),
+        ("db.scan('t', limit=1)", "order_by"),
+        ("self.main(wait=False)", "without wait=False"),
+        ("b.exists(1, wait=False)\nself.sent = [1]", "move it above"),
+        ("b.exists(1, wait=False)\nself.sent.append(1)", "move it above"),
+        // The rest of the program is no longer valid.
+        ("left = redis.pttl('k')\nredis.lrem('k')\nx = 0.5", "ms(…)"),
+    ] {
+        assert_notice(&with_main(body, NODES), 4, expected);
+    }
+    assert_notice(&with_main("for n in range(2):\n  self.sent += [n]\n  b.exists(n, wait=False)", NODES), 6, "move it");
+}
+
+#[test]
+fn a_changed_component_has_it_too() {
+    for (component, expected) in [
+        ("Redis(data={'k': 1})", "persist=True"),
+        ("many(Redis, 2, data={'k': 1}, persist=False)", "persist=True"),
+        ("Redis(data={'k': 1}, persist=True)", "last second"),
+        ("Queue(to=group)", "a queue of its own"),
+        ("Queue(to=[a, b])", "a queue of its own"),
+    ] {
+        assert_notice(&format!("{}other = {component}", with_main("pass", NODES)), 10, expected);
+    }
+}
+
+#[test]
+fn a_line_that_means_the_same_has_none() {
+    for body in [
+        "redis.set('k', 1, px=seconds(1))\nself.out = set([1])",
+        "if redis.set('k', 1, nx=True) and not redis.set('j', 1, nx=True): pass",
+        "got = redis.set('k', 1, nx=True)\nwhile not got: pass",
+        "self.out = bool(redis.set('k', 1, nx=True))",
+        "self.out = redis.exists('k') == 1",
+        "self.out = db.delete('t', 1) is True, b.exists(1) is True",
+        "db.scan('t', order_by='id')",
+        "self.sent = [1]\nb.exists(1, wait=False)\nself.out = len(self.sent)",
+        "b.exists(1)\nself.sent = [1]",
+    ] {
+        assert_eq!(notices(&with_main(body, NODES)), [""; 0], "{body}");
+    }
+    for component in ["Queue(to=b)", "Redis(persist=True, appendfsync='always')"] {
+        assert_eq!(notices(&format!("{}other = {component}", with_main("pass", NODES))), [""; 0], "{component}");
+    }
+}
