@@ -226,7 +226,7 @@ consumers = many(Consumer, int(CONSUMER))
 brokers = many(Broker, REPLICAS)
 controller = Controller()
 assume(actions=0)  # Losing a disk counts as a fault
-NODE = {i: brokers[i - 1] for i in IDS}
+NODE = {i: brokers[i - 1] for i in sorted(IDS)}
 
 
 def lost(messages):  # Missing from the elected leader's log, or from every log
