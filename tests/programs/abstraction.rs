@@ -37,21 +37,19 @@ impl View {
         for (node, snapshot) in (0..).zip(nodes) {
             system.packed_fields(node, *snapshot, &fields).expect("small fields").identify(&mut view);
         }
-        view.number_ids(system);
+        view.number_ids();
         view
     }
 
     /// Replaces each ID by its position among them. A packed string starts with its length.
-    fn number_ids(&mut self, system: &System) {
-        let mut prefixes: Vec<String> = system.names.iter().map(|name| format!("{name}-")).collect();
-        prefixes.push(ID_MARK.to_owned());
-
+    fn number_ids(&mut self) {
+        let is_mark = |letter| faultline_database::ID_RANKS.contains(&letter) || ID_MARK.contains(letter);
         let mut ids: Vec<Vec<u8>> = Vec::new();
         for bytes in &mut self.0 {
             let mut start = 1;
             while start < bytes.len() {
                 let text = bytes.get(start..start + usize::from(bytes[start - 1])).unwrap_or_default().to_vec();
-                if prefixes.iter().any(|prefix| text.starts_with(prefix.as_bytes())) {
+                if str::from_utf8(&text).is_ok_and(|text| text.starts_with(is_mark)) {
                     let number = ids.iter().position(|id| *id == text).unwrap_or(ids.len());
                     bytes.splice(start - 1..start + text.len(), [u8::MAX, number as u8]);
                     ids.extend((number == ids.len()).then_some(text));

@@ -140,9 +140,10 @@ fn a_choice_that_no_prover_covers_is_named() {
 #[test]
 fn the_top_level_cannot_fix_the_order_of_a_set() {
     let source = format!("ORDER = list({{'a', 'b'}})\n{}", program("self.out = ORDER[0]", "node.out != 'b'"));
-    let error = program::compile(&source).err().expect("an error");
-    assert!(error.at.line == 1 && error.message.en.contains("sorted(…)"), "{error:?}");
-    assert!(program::compile(&source.replace("list(", "sorted(")).is_ok());
+    let verdicts = verdicts_of(&source, "", STEPS);
+    assert_eq!(headline(&verdicts), Verdict::NoViolationFound);
+    assert!(verdicts.notes.iter().any(|note| note.en.contains("line 1 reads a set at the top level")), "{verdicts:#?}");
+    assert_eq!(headline(&verdicts_of(&source.replace("list(", "sorted("), "", STEPS)), Verdict::Verified);
 }
 
 #[test]

@@ -19,7 +19,7 @@ class Relay(Node):
         while True:
             try:
                 with db.transaction() as tx:
-                    rows = tx.scan("outbox", for_update=True, limit=1)
+                    rows = tx.scan("outbox", order_by="id", for_update=True, limit=1)
                     for id, row in rows.items():
                         queue.publish(row)
                         tx.delete("outbox", id)
@@ -36,7 +36,7 @@ class Relay(Node):
         while self.number == 1:
             try:
                 with db.transaction() as tx:
-                    rows = tx.scan("outbox", for_update=True, limit=1)
+                    rows = tx.scan("outbox", order_by="id", for_update=True, limit=1)
                     for id, row in rows.items():
                         queue.publish(row, key=row["order"])
                         tx.delete("outbox", id)
@@ -45,3 +45,12 @@ class Relay(Node):
             except (Timeout, Failed):
                 pass
             sleep(seconds(1))
+
+# Expected: in-order
+# Takes any row for the oldest.
+class Relay(Node):
+    def main(self):
+        while rows := db.scan("outbox", limit=1):
+            for id, row in rows.items():
+                queue.publish(row, key=row["order"])
+                db.delete("outbox", id)

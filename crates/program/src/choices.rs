@@ -52,34 +52,45 @@ pub enum Uncovered {
     Excess(ChoicePoint),
     /// This line, or else a component, depends on the order of two IDs.
     IdOrder(u16),
+    /// This line of the top level iterates over a set.
+    TopLevel(u16),
 }
 
 impl Uncovered {
     /// For an event with these choices, after all that the system has evaluated so far.
     pub fn of(system: &System, made: &[ChoicePoint]) -> Option<Uncovered> {
         let excess = faultline_sim::choice::excess(made).map(Uncovered::Excess);
-        excess.or(system.line_ordering_ids().map(Uncovered::IdOrder))
+        let top_level = system.line_fixing_set.map(Uncovered::TopLevel);
+        top_level.or(excess).or(system.line_ordering_ids().map(Uncovered::IdOrder))
     }
 
     /// It continues a sentence after a colon.
     pub fn explained(self) -> Text {
-        let (Uncovered::IdOrder(line) | Uncovered::Excess(ChoicePoint { line, .. })) = self;
-        let place =
-            if line == 0 { Text::new("a component", "某个组件") } else { say!("line {line}", "第 {line} 行") };
-        let advice = match self {
-            Uncovered::IdOrder(_) => {
-                return say!(
+        let place = |line| {
+            if line == 0 { Text::new("a component", "某个组件") } else { say!("line {line}", "第 {line} 行") }
+        };
+        match self {
+            Uncovered::Excess(ChoicePoint { kind, line, .. }) => {
+                let place = place(line);
+                let advice = match kind {
+                    ChoiceKind::SetOrder => Text::new("Write sorted(…).", "请写成 sorted(…)。"),
+                    ChoiceKind::RowOrder => Text::new("Add order_by.", "请加上 order_by。"),
+                    _ => Text::new("Start fewer tasks at once.", "请减少同时启动的任务。"),
+                };
+                say!("{place} has too many possible orders. {advice}", "{}可能的顺序太多。{}", place.zh, advice.zh)
+            }
+            Uncovered::IdOrder(line) => {
+                let place = place(line);
+                say!(
                     "{place} depends on the order of two unique() values, which is unspecified. Use a counter or next_id() instead.",
                     "{}依赖两个 unique() 值的顺序，而这个顺序没有保证。请改用计数器或 next_id()。",
                     place.zh
-                );
+                )
             }
-            Uncovered::Excess(point) => match point.kind {
-                ChoiceKind::SetOrder => Text::new("Write sorted(…).", "请写成 sorted(…)。"),
-                ChoiceKind::RowOrder => Text::new("Add order_by.", "请加上 order_by。"),
-                _ => Text::new("Start fewer tasks at once.", "请减少同时启动的任务。"),
-            },
-        };
-        say!("{place} has too many possible orders. {advice}", "{}可能的顺序太多。{}", place.zh, advice.zh)
+            Uncovered::TopLevel(line) => say!(
+                "line {line} reads a set at the top level, where no search can try its other orders. Write sorted(…).",
+                "第 {line} 行在顶层遍历集合，搜索无法尝试它的其他顺序。请写成 sorted(…)。"
+            ),
+        }
     }
 }

@@ -78,10 +78,7 @@ impl Heap<'_> {
         }
         // Nodes have no names while the top level runs.
         if self.names.is_empty() {
-            fatal!(
-                "A set has no fixed order, and the top level runs only once. Write sorted(…), or use a list.",
-                "集合没有固定的顺序，而顶层代码只执行一次。请写成 sorted(…)，或改用列表。"
-            );
+            self.line_fixing_set.get_or_insert(self.line);
         }
 
         let order = self.set_order(set);

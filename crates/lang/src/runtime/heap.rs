@@ -45,6 +45,8 @@ pub struct Heap<'a> {
     pub has_inspected_id: Option<&'a AtomicBool>,
     /// Only an event has these.
     pub choices: Option<Choices>,
+    /// See [`System::line_fixing_set`](crate::System::line_fixing_set).
+    pub line_fixing_set: Option<u16>,
     /// See [`System::line_ordering_ids`](crate::System::line_ordering_ids).
     pub line_ordering_ids: Option<&'a OnceLock<u16>>,
 }
@@ -80,6 +82,7 @@ impl<'a> Heap<'a> {
             guessed_line: Cell::new(0),
             has_inspected_id: None,
             choices: None,
+            line_fixing_set: None,
             line_ordering_ids: None,
         }
     }

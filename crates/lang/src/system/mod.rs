@@ -52,6 +52,8 @@ pub struct System {
     pub assumed: Assumed,
     /// The durations that the top level evaluated, and the default timeouts, in microseconds.
     pub durations: Vec<u64>,
+    /// The first line of the top level that iterates over a set. It runs only once, so no search can try another order.
+    pub line_fixing_set: Option<u16>,
     pub simplifications: Simplifications,
     constants: Store,
     pub(crate) globals: Vec<Value>,
@@ -166,6 +168,7 @@ impl System {
             arguments: arguments.to_vec(),
             assumed,
             durations,
+            line_fixing_set: heap.line_fixing_set,
             simplifications: Simplifications::default(),
             constants,
             globals,
