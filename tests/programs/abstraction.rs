@@ -11,7 +11,7 @@ use faultline::scenario::assumptions::free_actions;
 use faultline::sim::driver::{Driver, Limits};
 use faultline::sim::time::{Instant, Span};
 use faultline_abstraction::{Budget, Design, Meter, Proof, Prover, Reduction};
-use faultline_lang::{Call, ID_MARK, Identity, Snapshot, System};
+use faultline_lang::{Call, ID_MARK, ID_RANKS, Identity, Snapshot, System};
 use faultline_program::ProgramNode;
 use std::collections::BTreeSet;
 
@@ -43,7 +43,7 @@ impl View {
 
     /// Replaces each ID by its position among them. A packed string starts with its length.
     fn number_ids(&mut self) {
-        let is_mark = |letter| faultline_database::ID_RANKS.contains(&letter) || ID_MARK.contains(letter);
+        let is_mark = |letter| ID_RANKS.contains(&letter) || ID_MARK.contains(letter);
         let mut ids: Vec<Vec<u8>> = Vec::new();
         for bytes in &mut self.0 {
             let mut start = 1;

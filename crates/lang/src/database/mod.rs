@@ -80,7 +80,7 @@ impl System {
         let module = &self.module;
         let own = (0..self.nodes.len() as u8).filter(|node| self.component(*node).is_none());
         own.flat_map(|node| self.code_of(node)).any(|op| {
-            let Op::Method(method, site) = op else { return matches!(op, Op::Transaction(_)) };
+            let Op::Method(method, site) = op else { return matches!(op, Op::Transaction(..)) };
             let site = &module.sites[usize::from(site)];
             let asks_for_lock = site.keywords.iter().any(|keyword| module.name(*keyword).starts_with("for_"));
             match module.name(method) {

@@ -149,6 +149,7 @@ impl System {
         let defaults = nodes.iter().map(|node| default_timeout(node.component));
         let durations = stored.chain(defaults).chain(heap.durations.iter().copied()).collect();
         let assumed = assumed.unwrap_or_default();
+        let line_fixing_set = heap.line_fixing_set;
 
         // Whatever the top level has allocated is constant from now on, so all states share it.
         let constants = Store {
@@ -168,7 +169,7 @@ impl System {
             arguments: arguments.to_vec(),
             assumed,
             durations,
-            line_fixing_set: heap.line_fixing_set,
+            line_fixing_set,
             simplifications: Simplifications::default(),
             constants,
             globals,
