@@ -268,7 +268,7 @@ fn it_proves_no_program_of_the_broken_corpus() {
 }
 
 /// The reduced search has all views of sampled runs, and of the full search as far as that gets. Returns whether it has ended.
-fn assert_covers_the_full_search(source: &str, work: u64, runs: u32) -> bool {
+pub(super) fn assert_covers_the_full_search(source: &str, work: u64, runs: u32) -> bool {
     let scenario = link_of(source, "").scenario;
     let (Some(proof), views) = explored(&scenario, work, &[]) else { return false };
     assert_reaches_the_samples(source, &scenario, Some(&proof), &views, runs);

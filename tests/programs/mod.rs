@@ -10,6 +10,7 @@ mod command_line;
 mod connections;
 mod corpus;
 mod course;
+mod crashes;
 mod databases;
 mod documents;
 mod duplicates;

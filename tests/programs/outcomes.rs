@@ -7,10 +7,10 @@ use faultline::sim::fingerprint::mix;
 use std::ops::Range;
 
 /// Chooses among the variants of a program.
-struct Draws(u64);
+pub(super) struct Draws(pub u64);
 
 impl Draws {
-    fn among<'a>(&mut self, choices: &[&'a str]) -> &'a str {
+    pub fn among<'a>(&mut self, choices: &[&'a str]) -> &'a str {
         self.0 = mix(self.0);
         choices[self.0 as usize % choices.len()]
     }
@@ -18,7 +18,7 @@ impl Draws {
 
 /// Adds a property for each value of three numbers from 0 to 2, which says that they never have it, or do not end with it.
 /// The first property always holds, so that no violation ends the search.
-fn with_outcomes(program: &str, kind: &str, numbers: &str) -> String {
+pub(super) fn with_outcomes(program: &str, kind: &str, numbers: &str) -> String {
     let property =
         |it: u32| format!("@{kind}\ndef not_{it}():\n    return ({numbers}) != {:?}\n", (it / 9, it / 3 % 3, it % 3));
     format!("{program}\n@always\ndef trivial():\n    return True\n{}", String::from_iter((1..27).map(property)))
@@ -174,7 +174,11 @@ fn search(source: &str, pairs: bool, steps_max: u64, work_max: u64) -> Verdicts 
     Search::with(&request, options, KNOWN).expect("a search").run()
 }
 
-fn assert_the_checker_reaches_every_outcome(generate: fn(&mut Draws) -> String, seeds: Range<u64>, pairs: bool) {
+pub(super) fn assert_the_checker_reaches_every_outcome(
+    generate: fn(&mut Draws) -> String,
+    seeds: Range<u64>,
+    pairs: bool,
+) {
     for source in seeds.map(|seed| generate(&mut Draws(seed))) {
         let checked = search(&source, pairs, 1, 20_000_000);
         let timed = search(&source, pairs, 100_000, 0);
