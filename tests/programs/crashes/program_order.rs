@@ -56,6 +56,14 @@ fn a_crash_between_a_send_and_its_record_repeats_the_send() {
 }
 
 #[test]
+fn a_request_on_a_connection_can_arrive_before_its_record_is_on_disk() {
+    let source = job("if not self.sent:\n    mailers[0].send(wait=False)\n    self.record()");
+    let ordered = rewritten(&source, "duplicates=False", "ordered=job");
+    assert_eq!(checked(&ordered, ""), Verdict::Violated);
+    assert!(!proves(&ordered, WORK));
+}
+
+#[test]
 fn each_change_is_synced_before_the_next_send() {
     let (write, send) = ("self.record()\n", "mailers[0].send(wait=False)\n");
     for (steps, expected) in [

@@ -353,8 +353,12 @@ impl Attempt<'_> {
     fn begin(&mut self, position: usize, index: usize, at: Instant) -> Result<(), Stop> {
         let fault = &self.plan.faults[index];
         // Something else happens at this very instant, so only an anchor can put the fault before the node's next event.
+        // A crash at the instant itself would also lose the requests that have just arrived from its node.
+        let is_crash = matches!(fault, Fault::Crash { .. } | Fault::PowerLoss { .. });
         let point = match self.driver.next() {
-            Next::Act(act) if act.at < at && Some(act.node) == fault.node() && act.at <= self.driver.now() => {
+            Next::Act(act)
+                if (act.at < at || is_crash) && Some(act.node) == fault.node() && act.at <= self.driver.now() =>
+            {
                 act.moment.map_or(InjectionPoint::At(act.at), InjectionPoint::Before)
             }
             _ => InjectionPoint::At(at),
