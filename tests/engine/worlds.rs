@@ -7,6 +7,7 @@ use faultline::scenario::Scenario;
 use faultline::sim::driver::{Driver, Limits};
 use faultline::sim::fault::Fault;
 use faultline::sim::recorder::{Silent, Status};
+use faultline::sim::rules::Closure;
 use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, StepKind};
 use faultline::sim::world::{Action, World};
@@ -217,7 +218,7 @@ fn a_disabled_action_is_a_no_op() {
         let mut same = world.clone();
         for node in (0..9).map(NodeId) {
             let never =
-                [Action::Start(node), Action::Sync(node), Action::Disconnect { node, peer: C, is_reset: false }];
+                [Action::Start(node), Action::Sync(node), Action::Disconnect { node, peer: C, cause: Closure::Broken }];
             for action in never.into_iter().filter(|action| !world.enabled().contains(action)) {
                 same.apply(action, &mut Silent);
             }
@@ -278,7 +279,7 @@ fn untimed_a_partitioned_connection_blocks_and_may_break() {
     world.apply(Action::Deliver(0), &mut Silent);
     assert_eq!(world.enabled(), [Action::Break { one: A, other: B }]);
     world.apply(Action::Break { one: A, other: B }, &mut Silent);
-    let told = [(A, B), (B, A)].map(|(node, peer)| Action::Disconnect { node, peer, is_reset: false });
+    let told = [(A, B), (B, A)].map(|(node, peer)| Action::Disconnect { node, peer, cause: Closure::Broken });
     assert_eq!(world.enabled(), told);
 }
 

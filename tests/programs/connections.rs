@@ -1,7 +1,6 @@
 //! What happens when a connection closes or its server pauses, in timed runs and in both provers.
 
 use super::*;
-use faultline::search::fault_injection::Budget;
 
 pub(super) const STEPS: u64 = 100_000;
 
@@ -23,14 +22,10 @@ fn a_partition_ends_an_idle_session_and_releases_its_locks() {
 }
 
 #[test]
-fn a_session_survives_the_partitions_that_are_shorter_than_its_timeout() {
-    let link = link_of(&design("advisory-lock-lost.py"), "assume.max-delay=20s");
-    let topology = link.scenario.protocol.topology(&link.scenario.values);
-    let partitions = Budget::read("cut,oneway", Some(1), link.scenario.protocol, &topology).expect("a budget");
-
-    let request = Request { steps_max: STEPS, ..Request::of(&link) };
-    let options = Options { faults: Some(partitions), ..Options::of(&request) };
-    assert_eq!(headline(&Search::with(&request, options, KNOWN).expect("a search").run()), Verdict::Verified);
+fn only_a_reset_ends_a_session_if_partitions_are_shorter_than_its_timeout() {
+    let verdicts = verdicts_of(&design("advisory-lock-lost.py"), "assume.faults=1&assume.max-delay=20s", STEPS);
+    let found = verdicts.rows[0].counterexample.as_ref().expect("a counterexample");
+    assert!(found.link.contains("reset=") && !found.link.contains("cut="), "{}", found.link);
 }
 
 #[test]

@@ -81,6 +81,37 @@ def is_refused():
     assert_eq!(checked(source, ""), Verdict::Verified);
 }
 
+/// The lock's connection is idle while the client keeps its others busy.
+#[test]
+fn a_reset_can_free_a_lock_and_spare_the_work_that_it_guards() {
+    let source = "\
+class Worker(Node):
+    is_done = False
+    def main(self):
+        sleep(ms(self.number))
+        try:
+            with db.transaction() as lock:
+                lock.advisory_lock('n')
+                with db.transaction() as tx:
+                    tx.put('t', 'n', tx.get('t', 'n') + 1)
+                self.is_done = True
+        except (Timeout, Failed):
+            pass
+workers, db = many(Worker, 2), Database(t={'n': 0})
+assume(faults=1, reliable=[workers, db], max_delay=ms(100))
+@always
+def loses_no_update():
+    return db.t['n'] >= sum(worker.is_done for worker in workers)
+";
+    assert_eq!(violated(&run_of(source, "reset=worker1/db@4.5ms~1")), ["loses-no-update"]);
+    assert_eq!(violated(&run_of(source, "reset=worker1/db@4.5ms")), [""; 0]);
+    assert_found_by_all(source, "");
+    assert!(!super::abstraction::proves(source, 1_000_000));
+
+    let locked = rewritten(source, "tx.get('t', 'n')", "tx.get('t', 'n', for_update=True)");
+    assert_eq!(headline(&verdicts_of(&locked, "", STEPS)), Verdict::Verified);
+}
+
 #[test]
 fn a_reset_leaves_the_deliveries_of_a_queue_alone() {
     let source = "\

@@ -48,6 +48,11 @@ pub enum Input {
     Action(u16),
     /// A component notices that this client's connection is broken.
     Disconnect(u8),
+    /// The same for the connection of only one of its transactions.
+    ResetSession {
+        client: u8,
+        index: u8,
+    },
     /// A request is lost with its connection.
     Lose(MessageId),
     /// A request leaves its connection, and will arrive late. The reaction sends it again, bound to its transaction's session.
@@ -331,6 +336,7 @@ impl Locals {
             Input::Fire(timer) | Input::Expire(_, timer) => Event::Timer(timer),
             Input::Action(action) => Event::Action(Symbol(action)),
             Input::Disconnect(client) => Event::Disconnected(client),
+            Input::ResetSession { client, index } => Event::SessionReset { client, index },
             Input::Crash
             | Input::SkipId
             | Input::Reroute(_)

@@ -8,6 +8,7 @@ use crate::message::{Calls, MessageId, Order};
 use crate::obstacle::Obstacle;
 use crate::site::{Contents, SiteId, Sites};
 use faultline_lang::{Body, Call, Component, Task, Timer, TimerKind, Wait};
+use faultline_program::transport::pooled_sessions;
 use smallvec::{SmallVec, smallvec};
 use std::sync::Arc;
 
@@ -337,10 +338,16 @@ impl Sites {
 
     /// A component notices that a client has crashed, or the connection of an open transaction breaks.
     pub fn disconnect(&self, contents: &Contents, client: u8, choices: &mut Vec<Inputs>) {
-        let database = self.locals.states[contents.local].process.database();
+        let Local { node, process, .. } = &self.locals.states[contents.local];
+        let database = process.database();
         let is_reset = contents.resets >> client & 1 == 1;
         if is_reset || database.is_some_and(|it| it.transactions().any(|it| faultline_lang::client(it) == client)) {
             choices.push(smallvec![Input::Disconnect(client)]);
+        }
+
+        let sessions = pooled_sessions(&self.locals.design.system, client, *node, process);
+        if sessions > 1 && !is_reset {
+            choices.extend((0..sessions).map(|index| smallvec![Input::ResetSession { client, index }]));
         }
     }
 }

@@ -148,6 +148,11 @@ impl Schedule<'_> {
             Input::Lose(message) => return self.lose(message),
             Input::Detach(statement) => return self.detach(node, statement),
             Input::Guess(outcomes) => return self.outcomes = outcomes,
+            Input::ResetSession { client, index } => {
+                let at = ready.max(self.latest());
+                self.faults.push(Fault::session_reset(NodeId(client), id, at, index));
+                at
+            }
             Input::Disconnect(client) => return self.disconnect(node, client, ready),
             Input::SkipId | Input::Reroute(_) | Input::Abandon(_) | Input::Abort(_) | Input::Hold(_) => {
                 return self.update(node, input);

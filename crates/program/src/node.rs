@@ -11,7 +11,7 @@ use crate::past::Past;
 use crate::payload::{Hashing, Item, call_id};
 use crate::preemption::PREEMPT;
 use crate::properties::{at_limit, unmodelled};
-use crate::transport::{has_connection, is_connected, transport};
+use crate::transport::{has_connection, is_connected, pooled_sessions, transport};
 use faultline_lang::{
     Call, Changes, Component, Error, Event, Memory, Message, Packed, Preemption, Process, Snapshot, Symbol, System,
     Task, TurnReport, Wait,
@@ -23,7 +23,7 @@ use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::{Node, TimeUse, Visibility};
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
-use faultline_sim::rules::Transport;
+use faultline_sim::rules::{Closure, Transport};
 use faultline_sim::show::{Condition, NodeStatus, StatusKind};
 use faultline_sim::time::Span;
 use faultline_sim::topology::Topology;
@@ -309,9 +309,13 @@ impl Node for ProgramNode {
         self.handle(now, Event::Disconnected(peer.0), effects);
     }
 
-    fn reset(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
-        let is_client = has_connection(self.system(), self.me, peer.0);
-        self.handle(now, if is_client { Event::Reset(peer.0) } else { Event::Disconnected(peer.0) }, effects);
+    fn closed(&mut self, now: Now, peer: NodeId, cause: Closure, effects: &mut Vec<Effect>) {
+        let event = match cause {
+            Closure::Reset if has_connection(self.system(), self.me, peer.0) => Event::Reset(peer.0),
+            Closure::Reset | Closure::Broken => Event::Disconnected(peer.0),
+            Closure::SessionReset(index) => Event::SessionReset { client: peer.0, index },
+        };
+        self.handle(now, event, effects);
     }
 
     fn intervene(&mut self, now: Now, key: &str, arguments: &[u32], effects: &mut Vec<Effect>) -> bool {
@@ -423,7 +427,11 @@ impl Node for ProgramNode {
     }
 
     fn has_session(&self, client: NodeId) -> bool {
-        self.process.has_session(client.0)
+        self.process.sessions(client.0) > 0
+    }
+
+    fn pooled_sessions(&self, client: NodeId) -> u8 {
+        pooled_sessions(self.system(), client.0, self.me, &self.process)
     }
 
     fn detach(&mut self, from: NodeId, message: &dyn Payload) -> Option<Arc<dyn Payload>> {

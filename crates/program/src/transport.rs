@@ -1,6 +1,6 @@
 //! The facts about a program's messages from which the simulator's [rules](faultline_sim::rules) decide how they travel.
 
-use faultline_lang::{Body, Message, System};
+use faultline_lang::{Body, Message, Process, System};
 use faultline_sim::rules::{self, Content, Party, Transport};
 
 fn party(system: &System, node: u8) -> Party {
@@ -15,6 +15,11 @@ pub fn has_connection(system: &System, client: u8, server: u8) -> bool {
 /// Whether any node's calls to this one are.
 pub fn accepts_connections(system: &System, server: u8) -> bool {
     (0..system.nodes.len() as u8).any(|client| client != server && has_connection(system, client, server))
+}
+
+/// How many of a client's open transactions at a server can be reset one by one.
+pub fn pooled_sessions(system: &System, client: u8, server: u8, process: &Process) -> u8 {
+    if rules::has_pool(party(system, client), party(system, server)) { process.sessions(client) as u8 } else { 0 }
 }
 
 /// The same as [`Transport::is_connected`], without reading the message's arguments.

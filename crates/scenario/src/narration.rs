@@ -276,6 +276,13 @@ impl Narrator<'_> {
                     "{first:#}与{others:#}之间发生网络分区：双方都无法区分是分区还是对方宕机"
                 )
             }
+            Fault::Reset { one, other, session: Some(_), .. } => {
+                let [one, other] = [one, other].map(|node| self.name(*node));
+                say!(
+                    "The connection of one transaction between {one} and {other} is reset: it rolls back before the client knows",
+                    "{one:#}与{other:#}之间一个事务的连接被重置：事务已回滚，客户端尚不知情"
+                )
+            }
             Fault::Reset { one, other, .. } => {
                 let [one, other] = [one, other].map(|node| self.name(*node));
                 say!(

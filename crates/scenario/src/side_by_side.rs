@@ -200,7 +200,9 @@ impl Translator<'_> {
             Fault::SlowLink { from, to, at, lasting, by } => {
                 Fault::SlowLink { from: self.node(from)?, to: self.node(to)?, at, lasting, by }
             }
-            Fault::Reset { one, other, at } => Fault::Reset { one: self.node(one)?, other: self.node(other)?, at },
+            Fault::Reset { one, other, at, session } => {
+                Fault::Reset { one: self.node(one)?, other: self.node(other)?, at, session }
+            }
             Fault::Drop { message } => Fault::Drop { message: self.message(message)? },
             Fault::Duplicate { message, after } => Fault::Duplicate { message: self.message(message)?, after },
             Fault::Delay { message, by } => Fault::Delay { message: self.message(message)?, by },

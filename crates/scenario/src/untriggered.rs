@@ -48,6 +48,10 @@ pub fn reason(run: &Run, fault: &Fault) -> Text {
         {
             EVENT_MISSING
         }
+        (Fault::Reset { session: Some(_), .. }, _) => Text::new(
+            "no such transaction is open on a pooled connection at that point",
+            "此时连接池中没有这个未结束的事务",
+        ),
         (Fault::Reset { .. }, _) => {
             Text::new("the two nodes have no open connection at that point", "这两个节点之间此时没有连接")
         }

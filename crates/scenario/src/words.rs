@@ -62,10 +62,20 @@ impl<'a> Words<'a> {
                 };
                 with_interval(fault, *at, *lasting)
             }
-            Fault::Reset { one, other, at } => {
+            Fault::Reset { one, other, at, session } => {
                 let [one, other] = [one, other].map(|node| self.name(*node));
                 let when = self.when(&InjectionPoint::At(*at));
-                say!("Reset the connection between {one} and {other} {when}", "{when:#}重置{one:#}与{other:#}的连接")
+                let reset = say!(
+                    "Reset the connection between {one} and {other} {when}",
+                    "{when:#}重置{one:#}与{other:#}的连接"
+                );
+                match session.map(|index| u32::from(index) + 1) {
+                    Some(number) => say!(
+                        "{reset}, only that of open transaction {number}",
+                        "{reset:#}（仅限第 {number} 个未结束的事务）"
+                    ),
+                    None => reset,
+                }
             }
             Fault::Drop { message } => {
                 let message = self.message(message);

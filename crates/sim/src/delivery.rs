@@ -6,7 +6,7 @@ use super::name::{CounterKey, MessageName};
 use super::network::{HalfOpen, Network};
 use super::payload::Subject;
 use super::recorder::{Recorder, Status};
-use super::rules::{ConnectionState, Delivery, Oldest, Route, is_reset_delivered};
+use super::rules::{Closure, ConnectionState, Delivery, Oldest, Route, is_reset_delivered};
 use super::time::{Instant, Span};
 use super::trace::{Loss, MessageIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_BREAK, Due, Flight, Lateness, World};
@@ -31,7 +31,7 @@ impl World {
                 self.remove_copy(index);
                 self.step(to, StepKind::Lose(index, loss), recorder);
                 if connected && loss == Loss::ReceiverDown {
-                    self.break_connection(from, to, false, recorder);
+                    self.break_connection(from, to, Closure::Broken, recorder);
                 }
             }
             Delivery::Arrives if self.runtimes[to.index()].status == Status::Paused => {
@@ -279,12 +279,24 @@ impl World {
         state.can_be_reset()
     }
 
+    /// Resets the connection of one transaction, if either node runs it for the other. No other message is affected.
+    pub(super) fn reset_session(&mut self, one: NodeId, other: NodeId, session: u8) -> bool {
+        for (node, peer) in [(one, other), (other, one)] {
+            if self.status(node) == Status::Running && session < self.nodes[node.index()].pooled_sessions(peer) {
+                let notice = Action::Disconnect { node, peer, cause: Closure::SessionReset(session) };
+                self.event_queue.entry(Due::disconnect(self.now, node, peer)).or_insert(notice);
+                return true;
+            }
+        }
+        false
+    }
+
     /// Breaks a connection, drops its in-flight messages and notifies both ends unless they are down.
-    pub(super) fn break_connection(&mut self, one: NodeId, other: NodeId, is_reset: bool, recorder: &mut dyn Recorder) {
+    pub(super) fn break_connection(&mut self, one: NodeId, other: NodeId, cause: Closure, recorder: &mut dyn Recorder) {
         self.close(one, other, recorder);
         for (node, peer) in [(one, other), (other, one)] {
             if self.status(node) != Status::Down {
-                let notice = Action::Disconnect { node, peer, is_reset };
+                let notice = Action::Disconnect { node, peer, cause };
                 self.event_queue.insert(Due::disconnect(self.now, node, peer), notice);
             }
         }
@@ -371,7 +383,7 @@ impl World {
 
     /// Schedules the disconnect at the surviving end of a connection.
     fn notify(&mut self, crashed: NodeId, survivor: NodeId, at: Instant, is_powered_off: bool) {
-        let action = Action::Disconnect { node: survivor, peer: crashed, is_reset: false };
+        let action = Action::Disconnect { node: survivor, peer: crashed, cause: Closure::Broken };
         self.event_queue.retain(|_, other| *other != action);
         let at =
             self.network.half_open.get(&(survivor, crashed)).map_or(at, |half| half.detected_at.min(at).max(self.now));

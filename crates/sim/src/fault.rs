@@ -98,7 +98,14 @@ pub enum Fault {
     First { action: Scheduled, at: Instant, after: u32 },
     /// The connection between two nodes is reset, as by a proxy or a firewall. The messages on it are lost, and both ends
     /// learn of it at once.
-    Reset { one: NodeId, other: NodeId, at: Instant },
+    Reset {
+        one: NodeId,
+        other: NodeId,
+        at: Instant,
+        /// Only the pooled connection of this one of the client's open transactions, from 0. Its server rolls it back, and the
+        /// client finds out at its next statement.
+        session: Option<u8>,
+    },
     /// Decides something that is unspecified. The pick's ordinal counts from the start of the run, across restarts.
     Choose { node: NodeId, pick: Pick },
 }
@@ -106,7 +113,12 @@ pub enum Fault {
 impl Fault {
     /// A [reset](Fault::Reset), with its ends in the order in which searches write them.
     pub fn reset(one: NodeId, other: NodeId, at: Instant) -> Fault {
-        Fault::Reset { one: one.min(other), other: one.max(other), at }
+        Fault::Reset { one: one.min(other), other: one.max(other), at, session: None }
+    }
+
+    /// The same for the connection of one transaction.
+    pub fn session_reset(one: NodeId, other: NodeId, at: Instant, session: u8) -> Fault {
+        Fault::Reset { one: one.min(other), other: one.max(other), at, session: Some(session) }
     }
 
     /// The target of a node fault.

@@ -88,7 +88,7 @@ impl World {
 
         let inboxes = self.runtimes.iter().flat_map(|runtime| runtime.inbox.iter().map(|(_, action)| action));
         let notices = self.event_queue.values().chain(inboxes).filter_map(|action| match action {
-            Action::Disconnect { node, peer, is_reset } => Some(ends(*node, *peer) | u64::from(*is_reset) << 32),
+            Action::Disconnect { node, peer, cause } => Some(ends(*node, *peer) | u64::from(cause.code()) << 32),
             _ => None,
         });
         hasher.multiset(5, notices, |ends, hasher| {

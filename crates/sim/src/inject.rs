@@ -3,7 +3,7 @@
 use super::disk;
 use super::fault::Fault;
 use super::recorder::{Recorder, Status};
-use super::rules;
+use super::rules::{self, Closure};
 use super::trace::{FaultIndex, NodeId, StepKind};
 use super::world::{Action, CLASS_START, Due, World};
 
@@ -40,11 +40,18 @@ impl World {
                 self.step(first, StepKind::Strike(index), recorder);
                 true
             }
+            Fault::Reset { one, other, session: Some(session), .. } => {
+                let applies = self.can_reset(*one, *other) && self.reset_session(*one, *other, *session);
+                if applies {
+                    self.step(*one, StepKind::Strike(index), recorder);
+                }
+                applies
+            }
             Fault::Reset { one, other, .. } => {
                 let applies = self.can_reset(*one, *other);
                 if applies {
                     self.step(*one, StepKind::Strike(index), recorder);
-                    self.break_connection(*one, *other, true, recorder);
+                    self.break_connection(*one, *other, Closure::Reset, recorder);
                 }
                 applies
             }

@@ -7,7 +7,7 @@ use super::clock::LocalTime;
 use super::fingerprint::{Hasher, hash_into};
 use super::payload::Payload;
 use super::role::{Durable, Effect, Now, RecordOf, Role, turn};
-use super::rules::Transport;
+use super::rules::{Closure, Transport};
 use super::show::{Condition, NodeStatus};
 use super::trace::NodeId;
 use faultline_text::Text;
@@ -20,8 +20,8 @@ pub trait Node: Send + Sync {
     fn receive(&mut self, now: Now, from: NodeId, message: &dyn Payload, effects: &mut Vec<Effect>);
     fn fire(&mut self, now: Now, timer: &dyn Payload, effects: &mut Vec<Effect>);
     fn disconnected(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>);
-    /// The same after a [reset](crate::fault::Fault::Reset).
-    fn reset(&mut self, now: Now, peer: NodeId, effects: &mut Vec<Effect>) {
+    /// The same, for a node to which the cause matters.
+    fn closed(&mut self, now: Now, peer: NodeId, _cause: Closure, effects: &mut Vec<Effect>) {
         self.disconnected(now, peer, effects);
     }
     /// Applies a custom fault to the disk and the process. Returns whether it had any effect.
@@ -70,6 +70,10 @@ pub trait Node: Send + Sync {
     /// Whether it has a session for this client, which a partition ends even if nothing is sent.
     fn has_session(&self, _client: NodeId) -> bool {
         false
+    }
+    /// How many transactions of this client it has that are each on a connection of their own.
+    fn pooled_sessions(&self, _client: NodeId) -> u8 {
+        0
     }
     /// Gives its next handler these picks.
     fn pick(&mut self, _picks: &[Pick]) {}

@@ -5,7 +5,7 @@ use super::name::{CounterKey, LocalName, MessageName, Purpose};
 use super::payload::Payload;
 use super::recorder::{Recorder, Status};
 use super::role::{Effect, Now};
-use super::rules::{self, Route};
+use super::rules::{self, Closure, Route};
 use super::time::{Instant, Span};
 use super::trace::{FaultIndex, Local, LocalIndex, Loss, Message, NodeId, Step, StepKind};
 use super::world::{Action, Due, Flight, Lateness, Sync, Timer, World};
@@ -69,15 +69,13 @@ impl World {
         match action {
             Action::Perform(_) => {}
             Action::Deliver(message) => self.arrive(due, message, recorder),
-            Action::Break { one, other } => self.break_connection(one, other, false, recorder),
+            Action::Break { one, other } => self.break_connection(one, other, Closure::Broken, recorder),
             _ if paused => self.runtimes[due.node().index()].inbox.push((due, action)),
             Action::Start(node) => self.start(node, recorder),
             Action::Sync(node) => self.complete_fsync(node, recorder),
-            Action::Disconnect { node, peer, is_reset } => {
+            Action::Disconnect { node, peer, cause } => {
                 self.network.half_open.remove(&(node, peer));
-                self.handle(node, |process, now, effects| {
-                    if is_reset { process.reset(now, peer, effects) } else { process.disconnected(now, peer, effects) }
-                });
+                self.handle(node, |process, now, effects| process.closed(now, peer, cause, effects));
                 self.step(node, StepKind::Disconnected(peer), recorder);
             }
             Action::Fire { node, kind, subject } => {

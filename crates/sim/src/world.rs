@@ -14,6 +14,7 @@ use super::payload::{Payload, Subject};
 use super::random::Distribution;
 use super::recorder::{Recorder, Status};
 use super::role::Effect;
+use super::rules::Closure;
 use super::rules::Delivery;
 use super::time::Instant;
 use super::topology::Topology;
@@ -36,8 +37,7 @@ pub enum Action {
     Disconnect {
         node: NodeId,
         peer: NodeId,
-        /// Whether the cause is a [reset](crate::fault::Fault::Reset).
-        is_reset: bool,
+        cause: Closure,
     },
     Fire {
         node: NodeId,

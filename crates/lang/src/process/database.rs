@@ -46,6 +46,10 @@ pub(super) enum Input<'a> {
     Timer(Session, TimerKind),
     Preempt(Preemption),
     Disconnected(u8),
+    SessionReset {
+        client: u8,
+        index: u8,
+    },
 }
 
 /// Code is split by module, and a method counts for that of its type. This function keeps the rest out of the download of a
@@ -94,6 +98,12 @@ impl Turn<'_> {
             Input::Preempt(preemption) => preemptions.push(preemption),
             Input::Timer(session, TimerKind::Sleep | TimerKind::Start) => database.advance(session, &mut effects),
             Input::Timer(session, TimerKind::Timeout) => database.check_deadlock(session, &mut effects),
+            Input::SessionReset { client, index } => {
+                let session = self.process.pool.sessions_of(&database, client).nth(index.into());
+                if let Some(session) = session {
+                    database.close(session, &mut effects);
+                }
+            }
             Input::Disconnected(client) => {
                 let sessions: Vec<Session> = self.process.pool.sessions_of(&database, client).collect();
                 for session in sessions {

@@ -95,6 +95,7 @@ impl Event<'_> {
             Event::Timer(timer) => tagged(2, (timer.kind as u32) << 8 | u32::from(timer.slot)),
             Event::Disconnected(peer) => tagged(3, peer.into()),
             Event::Reset(peer) => tagged(3, 1 << 8 | u32::from(peer)),
+            Event::SessionReset { client, index } => tagged(3, (2 + u32::from(index)) << 8 | u32::from(client)),
             Event::Action(action) => tagged(4, action.0.into()),
             Event::Preempt(preemption) => {
                 tagged(5, preemption.step);

@@ -138,6 +138,11 @@ pub enum Event<'a> {
     Disconnected(u8),
     /// The connection on which it calls this node is reset, so the calls that wait for a response on it fail.
     Reset(u8),
+    /// For a `Database`: the connection of one of this client's transactions is reset.
+    SessionReset {
+        client: u8,
+        index: u8,
+    },
     Action(Symbol),
     /// For a `Database`.
     Preempt(Preemption),

@@ -154,9 +154,9 @@ impl Process {
         self.pool.0.iter().filter(|it| !it.is_commit).count()
     }
 
-    /// Whether it is a `Database` with a transaction that ends if this client disconnects.
-    pub fn has_session(&self, client: u8) -> bool {
-        self.database().is_some_and(|database| self.pool.sessions_of(database, client).next().is_some())
+    /// How many transactions of a `Database` end if this client disconnects.
+    pub fn sessions(&self, client: u8) -> usize {
+        self.database().map_or(0, |database| self.pool.sessions_of(database, client).count())
     }
 
     /// Keeps a transaction open for a statement that will arrive late. Returns that statement, bound to its session, or `None`

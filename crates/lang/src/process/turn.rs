@@ -150,6 +150,10 @@ impl Turn<'_> {
             }
             Event::Disconnected(_) => self.report.is_ignored = true,
             Event::Reset(peer) => self.fail_calls_to(machine, peer)?,
+            Event::SessionReset { client, index } => {
+                self.unpack(&mut machine.heap);
+                database::serve(self, machine, Input::SessionReset { client, index })?;
+            }
             Event::Preempt(preemption) => {
                 self.unpack(&mut machine.heap);
                 database::serve(self, machine, Input::Preempt(preemption))?;

@@ -9,6 +9,7 @@
 //! | `cut=c/p1,p2@5ms+10ms` | a partition between groups; permanent without `+…` |
 //! | `oneway=c/p1@5ms` | a one-way partition: messages from the first group to the others are dropped |
 //! | `reset=c/p1@5ms` | the connection between c and p1 is reset |
+//! | `reset=c/db@5ms~2` | only that of the second of c's open transactions |
 //! | `drop=c:commit.1:p1*2` | the second commit of transaction 1 from c to p1 is dropped |
 //! | `twice=c:commit.1:p1+3ms` | the message is duplicated 3 ms later |
 //! | `delay=c:commit.1:p1+30ms` | the message is delayed by 30 ms |

@@ -13,6 +13,9 @@ use faultline_sim::trace::NodeId;
 use faultline_text::Text;
 use faultline_text::say;
 
+/// More transactions than one client can have open.
+const SESSIONS_MAX: u64 = 200;
+
 impl Notation<'_> {
     pub(crate) fn read_fault(&self, key: InputSlice, value: InputSlice) -> Read<Fault> {
         let keys = FAULTS.iter().map(|(key, _)| *key);
@@ -268,8 +271,12 @@ impl Notation<'_> {
         Ok(Fault::Partition { groups, one_way, at, lasting })
     }
 
-    /// `c/p1@5ms`
+    /// `c/p1@5ms`, `c/db@5ms~2`
     fn reset(&self, value: InputSlice) -> Read<Fault> {
+        let (value, session) = match value.split_last('~') {
+            Some((value, number)) => (value, Some(number.number(1, SESSIONS_MAX)? as u8 - 1)),
+            None => (value, None),
+        };
         let (ends, at) = value.split('@').ok_or_else(|| incomplete(RESET, value))?;
         let (first, second) = ends.split('/').ok_or_else(|| incomplete(RESET, value))?;
         let one = self.node(first)?;
@@ -280,7 +287,7 @@ impl Notation<'_> {
                 Text::new("Name both ends of the connection", "请写出连接两端的节点"),
             ));
         }
-        Ok(Fault::Reset { one, other, at: self.instant(at)? })
+        Ok(Fault::Reset { one, other, at: self.instant(at)?, session })
     }
 
     /// `c:p1@5ms+10ms~3ms`

@@ -24,7 +24,10 @@ impl Notation<'_> {
                 let sides: Vec<String> = groups.iter().map(|group| self.names(group)).collect();
                 format!("{key}={}@{at}{}", sides.join("/"), duration_suffix(*lasting))
             }
-            Fault::Reset { one, other, at } => format!("reset={}/{}@{at}", self.name(*one), self.name(*other)),
+            Fault::Reset { one, other, at, session } => {
+                let session = session.map_or_else(String::new, |index| format!("~{}", u32::from(index) + 1));
+                format!("reset={}/{}@{at}{session}", self.name(*one), self.name(*other))
+            }
             Fault::Drop { message } => format!("drop={}", self.message_name(message)),
             Fault::Duplicate { message, after } => format!("twice={}+{after}", self.message_name(message)),
             Fault::Delay { message, by } => format!("delay={}+{by}", self.message_name(message)),

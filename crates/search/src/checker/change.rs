@@ -12,7 +12,7 @@ use super::timing::Key;
 use super::ttl;
 use faultline_sim::choice::{LATE_START, USUAL_LATENESS};
 use faultline_sim::node::Visibility;
-use faultline_sim::rules::{BACKGROUND_FSYNC, Delivery, Oldest, Route, is_reset_delivered};
+use faultline_sim::rules::{BACKGROUND_FSYNC, Closure, Delivery, Oldest, Route, is_reset_delivered};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{Loss, NodeId, StepKind};
 use smallvec::SmallVec;
@@ -168,7 +168,7 @@ impl<'a> StateChange<'a> {
                     .network
                     .unmark(|state, own, other| state != Connection::Open && (own, other) == (node, peer));
                 self.remove(Key::Deadline(Deadline::Disconnect { node, peer }));
-                (node, if is_reset { Event::Reset(peer) } else { Event::Disconnect(peer) })
+                (node, Event::Disconnect(peer, if is_reset { Closure::Reset } else { Closure::Broken }))
             }
             Action::Expire(deadline @ Deadline::Timer(node, timer)) => {
                 self.remove(Key::Deadline(deadline));
@@ -339,6 +339,9 @@ impl<'a> StateChange<'a> {
                 self.break_connection(one, other);
                 self.state.network.mark(Connection::Reset, one, other);
                 self.state.network.mark(Connection::Reset, other, one);
+            }
+            Injection::SessionReset { client, server, index } => {
+                self.react(server, Event::Disconnect(client, Closure::SessionReset(index)), Extent::UpToFsync, 0)?
             }
             Injection::Drop(message) => self.lose(message, Loss::Dropped),
             Injection::Delay(message) => self.delay(message.index.into())?,

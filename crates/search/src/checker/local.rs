@@ -11,7 +11,7 @@ use faultline_sim::fingerprint::Hasher;
 use faultline_sim::node::Node;
 use faultline_sim::payload::Payload;
 use faultline_sim::role::{Effect, Now};
-use faultline_sim::rules;
+use faultline_sim::rules::{self, Closure};
 use faultline_sim::time::Span;
 use faultline_sim::trace::{NodeId, StepKind};
 use std::collections::VecDeque;
@@ -61,8 +61,7 @@ pub(super) enum Input<'a> {
     Sweep,
     Sync,
     StopSyncing,
-    Disconnect(NodeId),
-    Reset(NodeId),
+    Disconnect(NodeId, Closure),
     Custom(&'a CustomFaultCall),
     Resume,
     /// With the number of unsynced writes that survive, unless all do.
@@ -215,12 +214,8 @@ impl Turn {
                 local.node_mut().synced(now, covered, &mut effects);
                 (StepKind::Durable(0), Item::local(last))
             }
-            Input::Disconnect(peer) => {
-                local.node_mut().disconnected(now, peer, &mut effects);
-                (StepKind::Disconnected(peer), None)
-            }
-            Input::Reset(peer) => {
-                local.node_mut().reset(now, peer, &mut effects);
+            Input::Disconnect(peer, cause) => {
+                local.node_mut().closed(now, peer, cause, &mut effects);
                 (StepKind::Disconnected(peer), None)
             }
             Input::Custom(CustomFaultCall { key, arguments, .. }) => {

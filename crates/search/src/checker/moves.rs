@@ -88,6 +88,12 @@ pub(super) enum Injection {
     Partition(u16),
     /// Of the connection between two nodes, the lower one first.
     Reset(NodeId, NodeId),
+    /// Of the connection of one of a client's transactions.
+    SessionReset {
+        client: NodeId,
+        server: NodeId,
+        index: u8,
+    },
     Drop(InFlight),
     Delay(InFlight),
     /// The copy arrives in the same instant, unless it is late.
@@ -185,7 +191,10 @@ impl Injection {
                 let one_way = cut.is_one_way;
                 Fault::Partition { groups, one_way, at: Instant::START, lasting: Some(Span::ZERO) }
             }
-            Injection::Reset(one, other) => Fault::Reset { one, other, at: Instant::START },
+            Injection::Reset(one, other) => Fault::reset(one, other, Instant::START),
+            Injection::SessionReset { client, server, index } => {
+                Fault::session_reset(client, server, Instant::START, index)
+            }
             Injection::Drop(message) => Fault::Drop { message: name(message) },
             Injection::Delay(message) => Fault::Delay { message: name(message), by: Span::ZERO },
             Injection::Duplicate { message, .. } => Fault::Duplicate { message: name(message), after: Span::ZERO },

@@ -15,7 +15,7 @@ use faultline_sim::fingerprint::{Hasher, encoded, hash_into};
 use faultline_sim::node::{Node, Visibility};
 use faultline_sim::payload::{Payload, Tone};
 use faultline_sim::role::{Effect, Now};
-use faultline_sim::rules::Overtaking;
+use faultline_sim::rules::{Closure, Overtaking};
 use faultline_sim::time::{Instant, Span};
 use faultline_sim::trace::{NodeId, StepKind};
 use smallvec::SmallVec;
@@ -39,8 +39,7 @@ pub(super) enum Event {
     Sweep,
     Sync,
     StopSyncing,
-    Disconnect(NodeId),
-    Reset(NodeId),
+    Disconnect(NodeId, Closure),
     /// By its index among the space's custom faults.
     Custom(u16),
     Resume,
@@ -388,8 +387,7 @@ impl Tables {
             Event::Sweep => Input::Sweep,
             Event::Sync => Input::Sync,
             Event::StopSyncing => Input::StopSyncing,
-            Event::Disconnect(peer) => Input::Disconnect(peer),
-            Event::Reset(peer) => Input::Reset(peer),
+            Event::Disconnect(peer, cause) => Input::Disconnect(peer, cause),
             Event::Custom(index) => Input::Custom(&space.custom_faults[usize::from(index)]),
             Event::Resume => Input::Resume,
             Event::Crash(kept) => Input::Crash(kept),

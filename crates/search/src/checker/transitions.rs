@@ -382,6 +382,8 @@ impl Expansion<'_> {
         for (one, other) in state.resettable(self.model) {
             let reset = Injection::Reset(one, other);
             self.inject(before, reset, &[]);
+            self.reset_sessions(before, one, other);
+            self.reset_sessions(before, other, one);
             if state.faults_left < 2 {
                 continue;
             }
@@ -394,6 +396,22 @@ impl Expansion<'_> {
                 {
                     self.inject(before, Injection::Delay(message), &[Move::Inject(reset)]);
                 }
+            }
+        }
+    }
+
+    fn reset_sessions(&mut self, before: &[Move], client: NodeId, server: NodeId) {
+        let state = self.state;
+        let node = |id: NodeId| &self.model.tables.local(state.locals[id.index()]).local.node;
+        let sessions = node(server).pooled_sessions(client);
+
+        // For a single idle transaction, it is the same as a reset of all connections.
+        let is_idle = node(client).responses_awaited(server) == 0
+            && !state.network.flights.iter().any(|flight| flight.is_between(client, server));
+        if state.is_running(server) && (sessions > 1 || !is_idle) {
+            for index in 0..sessions {
+                // It can release a statement that waits, and that one may make choices.
+                self.handle(before, None, &|_| Move::Inject(Injection::SessionReset { client, server, index }));
             }
         }
     }

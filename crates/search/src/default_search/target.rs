@@ -9,7 +9,7 @@ use faultline_protocol::CustomFault;
 use faultline_protocol::protocol::{Argument, ArgumentKind};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
-use faultline_sim::name::Anchor;
+use faultline_sim::name::{Anchor, MessageName};
 use faultline_sim::partitions::all_shapes;
 use faultline_sim::payload::Tone;
 use faultline_sim::rules::Cut;
@@ -23,6 +23,9 @@ const SHORT_JUMP: Span = Span::millis(5);
 const SUBJECTS_MAX: usize = 3;
 /// Many nodes have thousands of partial partitions. The sampler draws the others.
 const PARTIAL_PARTITIONS_MAX: usize = 64;
+
+/// How many of a client's open transactions are reset one by one. The sampler draws the others.
+const SESSIONS_MAX: u8 = 2;
 
 /// The run into which faults are injected.
 pub(super) struct Target<'a> {
@@ -52,7 +55,8 @@ impl Target<'_> {
         for site in self.sites {
             for (point, penalty) in self.points(source.kind, site) {
                 let faults = self.setup.injector.faults(source.kind, point, &magnitudes).into_iter();
-                let faults = faults.chain(self.cut_from_receivers(source.kind, site, &magnitudes)).enumerate();
+                let faults = faults.chain(self.cut_from_receivers(source.kind, site, &magnitudes));
+                let faults = faults.chain(self.session_resets(source.kind, site)).enumerate();
                 for (index, fault) in faults.filter(|(_, fault)| affects(fault, site) && seen.insert(fault.clone())) {
                     let penalty = penalty + magnitude_penalty(source.kind, index);
                     all.push((self.candidate(source, fault, site, penalty), site));
@@ -119,6 +123,26 @@ impl Target<'_> {
         let groups = vec![vec![message.from], receivers.into_iter().collect()];
         let partition = Fault::Partition { groups, one_way: false, at: site.gap, lasting: magnitudes.partition() };
         (message.to != message.from).then_some(partition)
+    }
+
+    /// Resets of a single transaction's connection, which leave the message that is about to arrive alone.
+    fn session_resets(&self, kind: FaultKind, site: &Site) -> Vec<Fault> {
+        let (FaultKind::Reset, Anchor::Receives(MessageName { from, to, .. })) = (kind, site.anchor) else {
+            return Vec::new();
+        };
+
+        // An estimate from the requests before it. A reset that finds no such transaction has no effect.
+        let mut open: u8 = 0;
+        for message in self.trace.messages.iter().take_while(|it| it.due < site.gap) {
+            if message.connected && [(from, to), (to, from)].contains(&(message.name.from, message.name.to)) {
+                match message.name.kind {
+                    "begin" => open = open.saturating_add(1),
+                    "commit" | "rollback" => open = open.saturating_sub(1),
+                    _ => {}
+                }
+            }
+        }
+        (0..open.min(SESSIONS_MAX)).map(|session| Fault::session_reset(from, to, site.gap, session)).collect()
     }
 
     /// A crash with an immediate restart just after each kind of response, so that its sender forgets what it has said.

@@ -88,7 +88,10 @@ impl InjectionPoints {
 
         for from in self.injector.nodes() {
             for to in self.injector.nodes().filter(|to| from < *to && driver.world().can_reset(from, *to)) {
+                let node = |id: NodeId| &driver.nodes()[id.index()];
+                let sessions = node(from).pooled_sessions(to).max(node(to).pooled_sessions(from));
                 for at in [early].into_iter().chain(late) {
+                    all.extend((0..sessions).map(|session| Fault::session_reset(from, to, at, session)));
                     all.extend(faults(&[FaultKind::Reset], Point::Link { from, to, at }));
                 }
             }

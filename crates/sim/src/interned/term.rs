@@ -65,7 +65,7 @@ impl Identity {
 
             let channels = node.channels.iter().map(|(to, channel)| (*to, u8::from(channel.held_since.is_some())));
             let closed = node.events.iter().filter_map(|(_, action)| match action {
-                Action::Disconnect { peer, is_reset, .. } => Some((*peer, 2 + u8::from(*is_reset))),
+                Action::Disconnect { peer, cause, .. } => Some((*peer, cause.code().saturating_add(2))),
                 _ => None,
             });
             let mut peers: Vec<[u8; 2]> = channels.chain(closed).map(|(to, is)| [renaming.of(to).0, is]).collect();

@@ -5,7 +5,7 @@
 
 mod transport;
 
-pub use transport::{Content, Oldest, Overtaking, Party, Transport, has_connection};
+pub use transport::{Content, Oldest, Overtaking, Party, Transport, has_connection, has_pool};
 
 use super::network::{NodeSet, set_of};
 use super::node::Node;
@@ -112,6 +112,28 @@ impl Route {
 #[inline]
 pub fn is_reset_delivered(is_powered_off: bool, is_cut: bool) -> bool {
     !is_powered_off && !is_cut
+}
+
+/// Why a node learns that a connection has closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Closure {
+    /// A crash, a refusal or a timeout.
+    Broken,
+    /// A [reset](crate::fault::Fault::Reset) of all the connections to the peer.
+    Reset,
+    /// A reset of the one that has this transaction of the peer's, from 0.
+    SessionReset(u8),
+}
+
+impl Closure {
+    /// A number that tells it from all others.
+    pub fn code(self) -> u8 {
+        match self {
+            Closure::Broken => 0,
+            Closure::Reset => 1,
+            Closure::SessionReset(session) => session.saturating_add(2),
+        }
+    }
 }
 
 /// The connection between two nodes.

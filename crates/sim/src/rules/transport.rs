@@ -60,6 +60,11 @@ pub fn has_connection(client: Party, server: Party) -> bool {
     server.is_component || (client.is_ordered && !client.is_component)
 }
 
+/// Whether each of those calls, or each transaction, has a connection to itself.
+pub fn has_pool(client: Party, server: Party) -> bool {
+    server.is_component && !client.is_component && !client.is_ordered && !server.is_ordered
+}
+
 impl Transport {
     /// That of a program's message. A protocol in Rust chooses between a datagram and a stream when it sends.
     pub fn of(client: Party, server: Party, content: Content) -> Transport {
@@ -71,8 +76,7 @@ impl Transport {
             return Transport::Stream;
         }
 
-        let has_pool = !client.is_ordered && !server.is_ordered;
-        match (content, has_pool) {
+        match (content, has_pool(client, server)) {
             (Content::Control, _) | (Content::Response, false) => Transport::Stream,
             (Content::Request | Content::Statement, false) => Transport::OrderedRequest,
             (Content::Request, true) => Transport::PooledRequest,

@@ -106,6 +106,7 @@ static CUSTOM_FAULTS: &[CustomFault] = &[
 impl Definition for RedisLock {
     type Settings = Settings;
     const ID: &'static str = "redis-lock";
+    const VERSION: u16 = 2;
     const FAMILY: Family = Family::Locks;
     const NAME: Text = Text::new("Redis lock", "Redis 分布式锁");
     const SUMMARY: Text = words::SUMMARY;

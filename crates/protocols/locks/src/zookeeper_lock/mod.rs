@@ -79,6 +79,7 @@ const CONNECTION_TIMEOUT: Span = Span::seconds(900);
 impl Definition for ZooKeeperLock {
     type Settings = Settings;
     const ID: &'static str = "zookeeper-lock";
+    const VERSION: u16 = 2;
     const FAMILY: Family = Family::Locks;
     const NAME: Text = Text::new("ZooKeeper lock", "ZooKeeper 分布式锁");
     const SUMMARY: Text = words::SUMMARY;

@@ -67,6 +67,7 @@ static CUSTOM_FAULTS: &[CustomFault] = &[shared::CLEAN];
 impl Definition for LocalMessageTable {
     type Settings = Settings;
     const ID: &'static str = "outbox";
+    const VERSION: u16 = 2;
     const FAMILY: Family = Family::Transactions;
     const NAME: Text = Text::new("Local message table (outbox)", "本地消息表（outbox）");
     const SUMMARY: Text = words::SUMMARY;

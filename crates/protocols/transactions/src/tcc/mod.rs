@@ -98,6 +98,7 @@ const STAND_BY: &str = "c2";
 impl Definition for TryConfirmCancel {
     type Settings = Settings;
     const ID: &'static str = "tcc";
+    const VERSION: u16 = 2;
     const FAMILY: Family = Family::Transactions;
     const NAME: Text = Text::new("Try, confirm, cancel (TCC)", "TCC（Try–Confirm–Cancel）");
     const SUMMARY: Text = words::SUMMARY;

@@ -34,6 +34,8 @@ const DURATION_MAX: Span = Span::micros(TIME_MAX_MICROS / 4);
 const DRIFT_MIN_PPM: u64 = 100;
 /// A power loss keeps fewer than this many unsynced writes.
 const KEPT_WRITES_LIMIT: u64 = 4;
+/// A reset of one transaction picks among this many of a client's.
+const SESSIONS_MAX: u64 = 4;
 
 pub(super) struct Draw<'a> {
     pub random: &'a mut Random,
@@ -201,7 +203,13 @@ impl<'a> Draw<'a> {
         let site = self.site(&|site| site.is_connected && site.is_event())?;
         let Anchor::Receives(message) = site.anchor else { return None };
         let at = if self.random.one_in(2) { self.just_before(site) } else { self.instant() };
-        Some(Drawn::lasting(Span::ZERO, at, Fault::reset(message.from, message.to, at)))
+        let fault = if self.setup.has_database() && self.random.one_in(2) {
+            let most = 1 + self.random.below(SESSIONS_MAX);
+            Fault::session_reset(message.from, message.to, at, self.random.below(most) as u8)
+        } else {
+            Fault::reset(message.from, message.to, at)
+        };
+        Some(Drawn::lasting(Span::ZERO, at, fault))
     }
 
     /// The sides of a partition that blocks at least this link.
