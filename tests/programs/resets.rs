@@ -2,6 +2,7 @@
 
 use super::connections::{STEPS, assert_found_by_all};
 use super::*;
+use crate::command::cli;
 use faultline::search::fault_injection::{self, SearchRequest};
 use faultline::sim::fault::Fault;
 
@@ -130,6 +131,15 @@ def consumed_once():
 ";
     let run = run_of(source, "reset=worker/queue@500ms&until=20s");
     assert!(run.trace.applied(0) && violated(&run).is_empty());
+}
+
+#[test]
+fn the_pictures_name_a_reset() {
+    for picture in ["steps", "timeline"] {
+        let link = link_of(&design("reset-leader.py"), &format!("reset=worker1/db@1s&picture={picture}"));
+        let (_, svg) = cli(&["export", &link.to_string(), "--as", "svg"]);
+        assert!(svg.contains(">Connection reset"), "{picture}");
+    }
 }
 
 #[test]

@@ -172,7 +172,7 @@ fn a_violation_that_the_model_checker_finds_replays() {
 
 #[test]
 fn short_pauses_break_no_connection() {
-    assert_eq!(headline(&searched("pause-loses-reply.py", "")), Verdict::Verified);
+    assert_eq!(headline(&searched("pause-times-out.py", "")), Verdict::Verified);
     assert!(!searched("two-pauses.py", "latency=5ms&assume.max-pause=100ms").has_violation());
 }
 
