@@ -75,7 +75,11 @@ fn a_server_that_resumes_serves_its_connections_in_any_order() {
     assert!(!super::abstraction::proves(&source, 1_000_000));
 
     let ordered = rewritten(&source, "faults=1", "faults=1, ordered=[booking]");
-    assert_eq!(headline(&verdicts_of(&ordered, "", STEPS)), Verdict::Verified);
+    assert_eq!(checked(&ordered, ""), Verdict::Verified);
+
+    // What that proof leaves out: after a reset, the next connection overtakes a statement that is still running.
+    let found = verdicts_of(&ordered, "", STEPS).rows.remove(0).counterexample.expect("a counterexample");
+    assert!(found.link.contains("reset=") && found.link.contains("preempt-statement"), "{}", found.link);
 }
 
 #[test]
@@ -117,7 +121,7 @@ fn a_link_that_names_earlier_rules_opens_in_the_current_ones() {
     }
 }
 
-/// The two requests wait behind a `ROLLBACK`, so no timed run can swap them.
+/// The two requests wait behind a `ROLLBACK`, so no timed run can swap them, unless it also preempts one.
 #[test]
 fn a_path_that_no_timed_run_reproduces_is_shown_and_not_checked() {
     let source = "\
@@ -143,8 +147,14 @@ assume(faults=1, reliable=[booking], max_delay=seconds(2))
 def failed_booking_holds_no_seat():
     return not (booking.has_failed and db.seats)
 ";
-    let request = Request { steps_max: STEPS, ..Request::of(&link_of(source, "")) };
-    let mut search = Search::new(&request, KNOWN).expect("a search");
+    assert_eq!(headline(&verdicts_of(source, "", STEPS)), Verdict::Violated);
+
+    let link = link_of(source, "");
+    let topology = link.scenario.protocol.topology(&link.scenario.values);
+    let pauses = faultline::search::fault_injection::Budget::read("pause", Some(1), link.scenario.protocol, &topology);
+    let request = Request { steps_max: STEPS, ..Request::of(&link) };
+    let options = Options { faults: Some(pauses.expect("a budget")), ..Options::of(&request) };
+    let mut search = Search::with(&request, options, KNOWN).expect("a search");
     let verdicts = search.run();
     assert_eq!(headline(&verdicts), Verdict::NotChecked);
 

@@ -64,7 +64,15 @@ fn one_ordered_connection_keeps_the_undo_last_and_is_named() {
     for component in [&COMPONENTS[0], &COMPONENTS[2]] {
         let source = rewritten(&undoing(*component), "faults=1", "faults=1, ordered=[client]");
         let verdicts = verdicts_of(&source, "", STEPS);
-        assert_eq!(headline(&verdicts), Verdict::Verified, "{source}");
+        assert_eq!(checked(&source, ""), Verdict::Verified, "{source}");
+
+        // A reset ends that connection, and a statement can still be running when the next one brings the undo.
+        if source.contains("Database") {
+            let link = &verdicts.rows[0].counterexample.as_ref().expect("a counterexample").link;
+            assert!(link.contains("reset=") && link.contains("preempt-statement"), "{link}");
+        } else {
+            assert_eq!(headline(&verdicts), Verdict::Verified, "{source}");
+        }
         assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("calls from client arrive at most once")));
     }
 }

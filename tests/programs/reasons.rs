@@ -6,6 +6,7 @@ use faultline::scenario::Scenario;
 use faultline::scenario::assumed::in_force;
 use faultline::scenario::assumptions::{breach, free_actions};
 use faultline::search::Beyond;
+use faultline::sim::disk::{RESUME, STALL};
 use faultline::sim::fault::{Fault, InjectionPoint};
 use faultline::sim::time::{Instant, Span};
 use faultline::sim::trace::{NodeId, Stretch, StretchKind};
@@ -20,6 +21,7 @@ struct Granted {
     assumptions: Assumptions,
     actions: usize,
     may_stay_down: Vec<NodeId>,
+    may_stay_stalled: Vec<NodeId>,
     allows_endless_partition: bool,
 }
 
@@ -29,6 +31,7 @@ impl Granted {
             assumptions: in_force(&run.scenario, &run.topology),
             actions: free_actions(&run.scenario, &run.topology).unwrap_or(0).into(),
             may_stay_down: Vec::new(),
+            may_stay_stalled: Vec::new(),
             allows_endless_partition: false,
         }
     }
@@ -42,6 +45,7 @@ impl Granted {
             [count, "fault" | "faults"] => assumptions.faults = count.parse().expect("a number"),
             [count, "action" | "actions"] => self.actions = count.parse().expect("a number"),
             [name, "never", "restarts"] => self.may_stay_down.push(node(name)),
+            [name, "has", "a", "disk", "that", "stays", "stalled"] => self.may_stay_stalled.push(node(name)),
             ["a", "partition", "never", "heals"] => self.allows_endless_partition = true,
             ["a", "pause", "lasts", number, unit] => assumptions.pause_max = length(number, unit),
             ["a", "downtime", "lasts", number, unit] => assumptions.downtime_max = length(number, unit),
@@ -72,6 +76,11 @@ impl Granted {
         let is_allowed = |it: &Fault| {
             if is_endless(it) { self.allows_endless_partition } else { breach(&self.assumptions, it).is_none() }
         };
+        let of_disks =
+            |wanted| faults.iter().filter(move |it| matches!(it, Fault::Intervention { key, .. } if *key == wanted));
+        let has_resumed = of_disks(STALL)
+            .filter_map(Fault::node)
+            .all(|node| self.may_stay_stalled.contains(&node) || of_disks(RESUME).any(|it| it.node() == Some(node)));
         let down = down_at_the_end(run);
         let has_recovered =
             down.len() <= self.assumptions.stops.into() || down.iter().all(|node| self.may_stay_down.contains(node));
@@ -85,7 +94,7 @@ impl Granted {
         restarts_in_time
             && count <= self.assumptions.faults.into()
             && faults.iter().all(is_allowed)
-            && (has_recovered || !is_liveness)
+            && ((has_recovered && has_resumed) || !is_liveness)
     }
 }
 
@@ -119,7 +128,7 @@ fn assert_is_exact(beyond: &Beyond) {
     for phrase in &phrases {
         let subject = |phrase: &str| match phrase.split(' ').collect::<Vec<_>>()[..] {
             [.., "fault" | "faults" | "action" | "actions"] => "number".to_owned(),
-            ["if", name, "crashes" | "pauses" | "has", ..] => name.to_owned(),
+            ["if", name, "crashes" | "pauses"] | ["if", name, "has", "a", "faulty" | "stalled", _] => name.to_owned(),
             _ => phrase.to_owned(),
         };
         let others: Vec<&str> = phrases.iter().copied().filter(|other| subject(other) != subject(phrase)).collect();
@@ -178,6 +187,25 @@ def within_the_lease():
     return not holder.has_overrun
 ";
 
+const OUTAGE: &str = "\
+class Server(Node):
+    def ping(self):
+        pass
+class Client(Node):
+    has_given_up = False
+    def main(self):
+        for attempt in range(10):
+            try:
+                return server.ping()
+            except Timeout:
+                pass
+        self.has_given_up = True
+client, server = Client(), Server()
+@always
+def served():
+    return not client.has_given_up
+";
+
 const COUNTED: &str = "\
 class Server(Node):
     hits = 0
@@ -199,9 +227,9 @@ def few():
 fn each_kind_of_assumption_is_named_with_what_the_run_needs() {
     let with = |source: &str, options: &str| reasons(&format!("{source}assume({options})\n"), "");
     assert_eq!(with(LEASE, "max_pause=seconds(2), clocks='synchronized'"), ["if a pause lasts 9.1 s"]);
-    let late = rewritten(LEASE, "now() + seconds(10)", "seconds(10)");
-    let lengths = with(&late, "max_downtime=seconds(2), max_pause=seconds(2), clocks='synchronized', faults=1");
-    assert!(matches!(&lengths[..], [only] if only.contains(" lasts ")), "{lengths:?}");
+    let lengths =
+        with(OUTAGE, "faults=1, reliable=[client], max_pause=seconds(2), max_delay=ms(500), max_downtime=seconds(2)");
+    assert!(lengths[0].starts_with("if a downtime lasts ") && !lengths[0].contains('+'), "{lengths:?}");
     assert_eq!(with(LEASE, "faults=0, reliable=[holder]").len(), 1);
     assert_eq!(with(COUNTED, "faults=0, actions=1, duplicates=False, reliable=[client]"), ["with 2 actions"]);
 

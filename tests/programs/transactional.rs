@@ -31,8 +31,16 @@ const REDIS_COMMANDS: [&str; 5] = [
     "result = redis.set('value', 2 if result else 1)",
     "result = redis.delete('value')",
 ];
-/// PostgreSQL's read uncommitted is its read committed.
-const DATABASES: [&str; 8] = [
+const DATABASES: [&str; 6] = [
+    "engine='postgresql'",
+    "engine='postgresql'",
+    "engine='postgresql', isolation='repeatable read'",
+    "engine='postgresql', isolation='serializable'",
+    "engine='mysql'",
+    "engine='mysql', isolation='read committed'",
+];
+
+const EVERY_LEVEL: [&str; 8] = [
     "engine='postgresql'",
     "engine='postgresql', isolation='read uncommitted'",
     "engine='postgresql', isolation='repeatable read'",
@@ -42,7 +50,6 @@ const DATABASES: [&str; 8] = [
     "engine='mysql', isolation='read uncommitted'",
     "engine='mysql', isolation='serializable'",
 ];
-
 const INDEXES: [&str; 4] = ["unique=['seats(tag)']", "unique=['seats(tag)']", "indexes=['seats(tag)']", "indexes=[]"];
 const SEATS: [&str; 4] =
     ["{2: {'tag': 2}}", "{2: {'tag': 2}}", "{1: {'tag': None}, 2: {'tag': 2}}", "{2: {'tag': 2}, 3: {'tag': 3}}"];
@@ -161,7 +168,7 @@ def observed():
 /// One node moves a key while another looks for it. Its invariant is always true, and reads the table and what was found.
 pub fn moving_keys(seed: u64) -> String {
     let mut dice = Dice(mix(seed));
-    let database = DATABASES[seed as usize % DATABASES.len()];
+    let database = EVERY_LEVEL[seed as usize % EVERY_LEVEL.len()];
     let index = dice.pick(&INDEXES);
     let seats = dice.pick(&SEATS);
 

@@ -47,7 +47,7 @@ impl Search {
         self.spent.guided += steps;
 
         // Other times can put a restart before its crash, or a timer inside a preemption.
-        let counts = run.unended.is_none() && are_only_races(&candidate.faults, &run);
+        let counts = run.unended.is_none() && are_only_races(&self.setup, &candidate.faults, &run);
         if let Some(is_new) = self.guided.learn(&self.setup, scope, &candidate, &run, counts) {
             self.spent.guided += self.findings.examine(&self.setup, scope, &candidate.faults, &run, is_new);
             self.note_sample(candidate, &run, is_new);

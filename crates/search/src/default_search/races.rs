@@ -111,18 +111,67 @@ impl Races {
     }
 }
 
-pub(super) fn longest_preemption_millis(setup: &Setup) -> u32 {
+fn longest_preemption_millis(setup: &Setup) -> u32 {
     let longest = LATENCIES_MAX * setup.topology.base_latency.as_micros() / MICROS_PER_MILLI;
     longest.clamp(1, MILLIS_MAX.into()) as u32
 }
 
-/// Whether each preemption among these faults has held a step, and has outlasted no timer of another node.
-pub(super) fn are_only_races(faults: &[Fault], run: &Execution) -> bool {
+/// Whether each preemption among these faults has held a step, has outlasted no timer of another node, has made no response
+/// late, and has kept the order of every ordered connection.
+pub(super) fn are_only_races(setup: &Setup, faults: &[Fault], run: &Execution) -> bool {
     let timers = || run.trace().steps.iter().filter(|step| matches!(step.kind, StepKind::Fire(_)));
-    faults.iter().filter_map(Preemption::of).all(|it| {
-        timers().any(|timer| (timer.node, timer.at) == (it.node, it.end()))
+    let preemptions = || faults.iter().filter_map(Preemption::of);
+    let total = Span::millis(preemptions().map(|it| u64::from(it.millis)).sum());
+    preemptions().all(|it| {
+        let resumptions = timers().filter(|timer| (timer.node, timer.at) == (it.node, it.end())).count();
+        resumptions >= preemptions().filter(|other| (other.node, other.end()) == (it.node, it.end())).count()
             && !timers().any(|timer| timer.node != it.node && it.at < timer.at && timer.at <= it.end())
+            && !timers().any(|timer| timer.node != it.node && timer.at > it.at && just_misses(run, timer, total))
+            && !reorders_connection(setup, it, run)
     })
+}
+
+/// Whether the response to an earlier request arrives within this margin after a timer has fired at its caller.
+fn just_misses(run: &Execution, timer: &Step, margin: Span) -> bool {
+    let trace = run.trace();
+    let first = trace.steps.partition_point(|step| step.at < timer.at);
+    let mut soon = trace.steps[first..].iter().take_while(|step| step.at <= timer.at + margin);
+    soon.any(|step| {
+        let (StepKind::Deliver(index) | StepKind::Lose(index, _)) = step.kind else { return false };
+        let Some(call) = trace.message(index).payload.call().filter(|_| step.node == timer.node) else { return false };
+        let mut earlier = trace.messages.iter().take_while(|message| (message.sent as usize) < first);
+        earlier.any(|request| request.name.from == timer.node && request.payload.call() == Some(call))
+    })
+}
+
+/// Whether a statement has started during a preemption, while an earlier one on its ordered connection was unanswered. The
+/// model gives each a session of its own, whereas one connection runs them one at a time.
+fn reorders_connection(setup: &Setup, preemption: Preemption, run: &Execution) -> bool {
+    let Some(source) = setup.scenario.protocol.source() else { return false };
+    let ordered = source.ordered_connections(&setup.scenario.values);
+    let is_ordered = |client| ordered.servers.contains(&preemption.node) || ordered.clients.contains(&client);
+
+    let trace = run.trace();
+    let mut unanswered = vec![0_u32; setup.topology.nodes.len()];
+    for step in trace.steps.iter().filter(|step| step.node == preemption.node && step.at <= preemption.end()) {
+        match step.kind {
+            StepKind::Deliver(index) => {
+                let client = trace.message(index).name.from;
+                if step.at >= preemption.at && is_ordered(client) && unanswered[client.index()] > 0 {
+                    return true;
+                }
+                unanswered[client.index()] += 1;
+            }
+            StepKind::Send(index) => {
+                let count = &mut unanswered[trace.message(index).name.to.index()];
+                *count = count.saturating_sub(1);
+            }
+            // The next connection does not wait for what the last one has left running.
+            StepKind::Disconnected(client) => unanswered[client.index()] = 0,
+            _ => {}
+        }
+    }
+    false
 }
 
 /// When a database executes anything.

@@ -9,7 +9,7 @@ use super::fewer_faults::FewerFaults;
 use super::findings::{Finding, Findings};
 use super::long_runs::LongRuns;
 use super::planner::{Planner, Scope, Section};
-use super::races::Races;
+use super::races::{Races, are_only_races};
 use super::report::Status;
 use super::request::{Options, Outage, OutageKind, Request};
 use super::sampler::{Guided, Sampler};
@@ -457,7 +457,7 @@ impl Search {
         let scope = self.planner.scope;
         let run = self.setup.execute(&faults, scope.to, &self.findings.unsettled());
         self.spent.races += RUN_OVERHEAD_STEPS + run.steps();
-        if self.races.learn(race, &run) {
+        if self.races.learn(race, &run) && are_only_races(&self.setup, &faults, &run) {
             self.spent.races += self.findings.examine(&self.setup, scope, &faults, &run, false);
         }
     }

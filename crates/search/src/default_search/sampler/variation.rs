@@ -6,11 +6,11 @@ use crate::counterexample::TIMES;
 use crate::default_search::candidate::Candidate;
 use crate::default_search::choices::Occasion;
 use crate::default_search::execution::Setup;
-use crate::default_search::races::{PREEMPTIONS_MAX, longest_preemption_millis};
+use crate::default_search::races::PREEMPTIONS_MAX;
 use crate::default_search::sites::Site;
 use crate::default_search::source::Source;
 use crate::fault_space::is_preemption;
-use faultline_program::preemption::{PREEMPT, is_database};
+use faultline_program::preemption::{MILLIS_MAX, PREEMPT, is_database};
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::fault_kind::FaultKind;
 use faultline_sim::fingerprint::{Hasher, hash_into};
@@ -25,6 +25,9 @@ const MEETING_DISTANCE: usize = 4;
 const ORDINAL_MAX: u32 = 4;
 /// A statement has a step for each of its locks, so most have only a few. Each limit is as likely as the next.
 const STEP_LIMITS: [u64; 4] = [4, 8, 16, 64];
+/// The longest preemption, in message latencies. It is no fault, so it only lets a few other statements pass.
+const PREEMPTION_LATENCIES: u64 = 16;
+const MILLISECOND: Span = Span::millis(1);
 /// A run in which timers may drift apart is this many times as long.
 const PROLONGATIONS: [u64; 2] = [8, 64];
 /// A time changes by at least one part in this many.
@@ -256,8 +259,9 @@ impl<'a> Variation<'a> {
         let random = &mut *self.draw.random;
         let limit = random.among(&STEP_LIMITS)?;
         let step = 1 + random.below(limit) as u32;
-        let longest = longest_preemption_millis(self.draw.setup);
-        let millis = random.logarithmic(Span::micros(1), Span::micros(longest.into())).as_micros();
+        let longest = self.draw.setup.topology.base_latency.times(PREEMPTION_LATENCIES).max(MILLISECOND);
+        let millis = random.logarithmic(MILLISECOND, longest).as_micros() / MILLISECOND.as_micros();
+        let millis = millis.min(MILLIS_MAX.into());
 
         let arguments = vec![step, millis as u32];
         let preemption = Fault::Intervention { node, place: InjectionPoint::At(at), key: PREEMPT, arguments };
