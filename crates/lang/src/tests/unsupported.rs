@@ -2,6 +2,7 @@
 
 use super::network::Network;
 use super::{build, with_main};
+use crate::runtime::methods::names;
 use std::io::{self, ErrorKind, Write};
 use std::process::{Command, Stdio};
 
@@ -138,7 +139,6 @@ fn snippets_agree_with_cpython() {
 }
 
 #[test]
-#[ignore = "release"]
 fn every_operation_on_every_type_agrees_with_cpython() {
     let operators = "+ - * // % ** & | ^ << == < >= in".split(' ').map(|operator| format!("($) {operator} ($)"));
     let augmented = "+ - * | &".split(' ').map(|operator| format!("x = y = $; x {operator}= $; x, y"));
@@ -149,9 +149,13 @@ fn every_operation_on_every_type_agrees_with_cpython() {
     let functions = "abs all any bool dict int len list max range repr set sorted str sum tuple - + ~ not";
     let mut unary: Vec<String> = functions.split(' ').map(|function| format!("{function}($)")).collect();
     unary.extend(["list(reversed($))", "list(enumerate($))", "list(zip($))", "a, = $; a", "{$}"].map(str::to_owned));
-    for name in crate::runtime::methods::names(None) {
+    for name in names(None) {
         unary.extend([format!("x = $; x.{name}(), x"), format!("bool(($).{name})")]);
-        unary.extend(filled(&[format!("x = $; x.{name}($), x")]));
+    }
+    for (class, value) in
+        [("list", "[1]"), ("tuple", "(1,)"), ("set", "{1}"), ("dict", "{1: 1}"), ("str", "'a'"), ("str", "Color.RED")]
+    {
+        unary.extend(names(Some(class)).map(|name| format!("x = {value}; x.{name}($), x")));
     }
 
     // CPython's accidents: it refuses `member *= [1]` but not `member * [1]`, and returns a string that it did not change itself.
