@@ -15,7 +15,7 @@ const PAIRS: [&str; 7] = [
 
 /// For each pair, `x` if the first property is violated and `.` if it is verified.
 fn searched(source: &str, query: &str) -> String {
-    let cell = |pair: &&str| match verdicts_of(source, &format!("{pair}&{query}"), 400_000) {
+    let cell = |pair: &&str| match verdicts_of(source, &format!("{pair}&{query}"), 150_000) {
         verdicts if headline(&verdicts) == Verdict::Violated => 'x',
         verdicts if headline(&verdicts) == Verdict::Verified && !verdicts.has_violation() => '.',
         verdicts => panic!("{pair}&{query}: {verdicts:#?}"),

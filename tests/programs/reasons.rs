@@ -138,7 +138,12 @@ fn assert_is_exact(beyond: &Beyond) {
     // The violation needs each fault, and each node that is said to stay down.
     let holds = |faults: Vec<Fault>| {
         let run = Run::of(Scenario { faults, until: scenario.until.times(2) + Span::seconds(120), ..scenario.clone() });
-        !violated(&run).contains(&&*found.property)
+        // Without an earlier fault, a restart at a fixed time can come too late.
+        let mut granted = Granted::of(&run);
+        phrases.iter().for_each(|phrase| granted.grant(phrase, &run));
+        let is_too_late =
+            granted.assumptions.downtime_max.is_some() && !granted.contains(&run, is_liveness, found.instant);
+        !violated(&run).contains(&&*found.property) || is_too_late
     };
     for index in (0..scenario.faults.len()).filter(|index| !scenario.faults[*index].is_recovery()) {
         assert!(holds([&scenario.faults[..index], &scenario.faults[index + 1..]].concat()), "fault {index}: {context}");

@@ -16,7 +16,7 @@ use faultline_scenario::run::Run;
 use faultline_scenario::window::plain;
 use faultline_scenario::words::span;
 use faultline_sim::fault::{Fault, InjectionPoint};
-use faultline_sim::time::{Instant, Span, TIME_MAX_MICROS};
+use faultline_sim::time::{Instant, Span, TICK, TIME_MAX_MICROS};
 use faultline_text::{Text, counted, say};
 
 /// A repaired run goes on for this many times the longest wait, so that it can repeat a state.
@@ -100,6 +100,10 @@ fn amount(setup: &Setup, added: &[Fault]) -> Text {
 /// The same violation without the breaches that it does not need. Shrinking adds some: it drops restarts, and makes
 /// partitions permanent.
 pub(super) fn repaired(setup: &Setup, scope: Scope, mut found: Found) -> Found {
+    if found.property.kind != PropertyKind::Eventually && setup.space.assumptions.delay_max.is_some() {
+        found = healed_afterwards(setup, scope, found);
+    }
+
     // A fault that is made to end may then be too long, so the lengths come second.
     for is_permanent in [true, false] {
         for breach in setup.breaches_of(&found).into_iter().filter(|it| it.is_permanent() == is_permanent) {
@@ -113,6 +117,20 @@ pub(super) fn repaired(setup: &Setup, scope: Scope, mut found: Found) -> Found {
         }
     }
     found
+}
+
+/// A safety violation needs a partition only until it has happened, so its reason can name a length.
+fn healed_afterwards(setup: &Setup, scope: Scope, found: Found) -> Found {
+    let mut faults = found.added.clone();
+    for fault in &mut faults {
+        if let Fault::Partition { at, lasting: lasting @ None, .. } = fault {
+            *lasting = Some(plain(found.instant.max(*at).since(*at) + TICK));
+        }
+    }
+    if faults == found.added {
+        return found;
+    }
+    trial(setup, scope, found.instant, false).shown(faults, found.property).unwrap_or(found)
 }
 
 /// Variants of a counterexample's faults that keep one more assumption, each with the instant by which they end.
