@@ -162,6 +162,13 @@ fn no_text_equals_a_unique_value_and_its_rank_is_never_shown() {
 }
 
 #[test]
+fn a_redis_key_can_have_a_unique_value_or_chinese() {
+    let body = "key = f'库存:{unique().upper()}'\nredis.set(key, 'x')\nself.out = redis.get(key)";
+    let source = format!("redis = Redis()\n{}", program(body, "node.out != 'x'"));
+    assert_eq!(violated(&run_of(&source, "")), ["holds"]);
+}
+
+#[test]
 fn a_queue_does_not_pass_over_a_consumer_forever() {
     let source = "
 class Api(Node):

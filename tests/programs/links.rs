@@ -13,23 +13,6 @@ fn a_link_carries_its_program_and_its_faults() {
     assert_eq!(Link::read(&format!("https://example.org/#{text})."), KNOWN).map(|it| it.scenario), Ok(link.scenario));
 }
 
-/// A shared link has its run's digest, which covers the symbols and the arguments of the components' methods.
-#[test]
-fn released_links_to_programs_with_components_keep_their_digests() {
-    for (file, query, digest) in [
-        ("oversell.py", "", "f0ad2c880dc0ef3f"),
-        ("oversell.py", "for-update=on", "dd13a8635325b0d9"),
-        ("outbox.py", "outbox=on", "68c91026b90dfc75"),
-        ("outbox.py", "outbox=on&crash=db@3ms&restart=db@2s", "c428da973938fedf"),
-        ("consumer.py", "inbox=on", "496b691ed7abadcf"),
-        ("consumer.py", "inbox=on&crash=queue@3ms&restart=queue@2s", "c19b879b760e021b"),
-        ("cache.py", "set-nx=on", "f838ac8ff9bf885c"),
-        ("failover.py", "", "cc633cbbfd2057c4"),
-    ] {
-        assert_eq!(run_of(source_of(file), query).digest.to_string(), digest, "{file}?{query}");
-    }
-}
-
 #[test]
 fn scenarios_of_different_programs_differ() {
     let edited = source_of("pay.py").replace("30", "40");

@@ -324,7 +324,7 @@ class Redis(Node):
     def _spelling(self, key, data):
         if isinstance(key, int) and str(key) in data:
             return str(key)
-        if isinstance(key, str) and key not in data and key.removeprefix("-").isdigit():
+        if isinstance(key, str) and key not in data:
             return next((own for own in data if isinstance(own, int) and str(own) == key), key)
         return key
 

@@ -42,7 +42,7 @@ class Storage(Node):
         self.files.add(path)
 
 app, workers, storage = App(), many(Worker, 2), Storage()
-redis = Redis(persist=True)
+redis = Redis(persist=True, appendfsync="always")
 
 @eventually
 def no_lost_job():

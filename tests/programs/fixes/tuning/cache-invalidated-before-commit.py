@@ -53,7 +53,7 @@ class Api(Node):
 
 admin, browser, api = Admin(), Browser(), Api()
 db = Database(memberships={1: {"user": "ann", "group": "finance"}})
-redis = Redis(persist=True)
+redis = Redis(persist=True, appendfsync="always")
 assume(duplicates=False)  # HTTP requests
 
 @always
