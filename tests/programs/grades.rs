@@ -38,7 +38,9 @@ fn lazy(starter: &str, body: &str) -> String {
 
 #[test]
 fn a_pass_explains_only_the_words_that_it_uses() {
-    let exercise = exercise("release-own-lock");
+    // The other workloads get a shorter search, which need not end with a proof.
+    let mut exercise = exercise("release-own-lock");
+    exercise.workloads.truncate(1);
     let Grade::Passed { scope, .. } = grader(exercise.clone()).grade(&exercise.solution) else { panic!("no pass") };
     assert!(matches!(&scope[..], [_, verified] if verified.en.contains("is a proof")), "{scope:?}");
 

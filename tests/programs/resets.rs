@@ -89,11 +89,10 @@ fn a_reset_can_free_a_lock_and_spare_the_work_that_it_guards() {
 class Worker(Node):
     is_done = False
     def main(self):
-        sleep(ms(self.number))
         try:
             with db.transaction() as lock:
                 lock.advisory_lock('n')
-                with db.transaction() as tx:
+                with db.transaction(autonomous=True) as tx:
                     tx.put('t', 'n', tx.get('t', 'n') + 1)
                 self.is_done = True
         except (Timeout, Failed):
@@ -104,8 +103,8 @@ assume(faults=1, reliable=[workers, db], max_delay=ms(100))
 def loses_no_update():
     return db.t['n'] >= sum(worker.is_done for worker in workers)
 ";
-    assert_eq!(violated(&run_of(source, "reset=worker1/db@4.5ms~1")), ["loses-no-update"]);
-    assert_eq!(violated(&run_of(source, "reset=worker1/db@4.5ms")), [""; 0]);
+    assert_eq!(violated(&run_of(source, "reset=worker1/db@3.5ms~1")), ["loses-no-update"]);
+    assert_eq!(violated(&run_of(source, "reset=worker1/db@3.5ms")), [""; 0]);
     assert_found_by_all(source, "");
     assert!(!super::abstraction::proves(source, 1_000_000));
 

@@ -6,7 +6,7 @@ class Client(Node):
         try:
             with db.transaction() as outer:
                 outer.put("t", 1, 1)
-                with db.transaction() as inner:
+                with db.transaction(autonomous=True) as inner:
                     inner.put("t", 2, 1)
         except Failed:
             self.is_refused = True
