@@ -119,6 +119,15 @@ const CHANGES: &[Change] = &[
             "现在任何一个消费者都可能收到消息，也可能全部发给同一个，以前是轮流投递。如果依赖轮流投递，请给每个消费者单独建一个队列。",
         ),
     },
+    Change {
+        since: 2,
+        names: "assume",
+        applies: |call| call.option("ordered").is_some_and(|listed| call.program.may_list_own_node(listed)),
+        notice: Text::new(
+            "ordered now also covers this node's calls to your other nodes, which are no longer dropped, duplicated or reordered. If they can be, list the component instead of the node.",
+            "ordered 现在也作用于该节点对你其他节点的调用，这些调用不再丢失、重复或乱序。如果实际上可能发生，请改为列出组件而不是节点。",
+        ),
+    },
 ];
 
 /// The lines whose meaning has changed since this version of the language, each with its notice. The source may have errors.
@@ -180,6 +189,15 @@ impl<'a> Program<'a> {
 
     fn may_be_group(&self, form: &Form) -> bool {
         !matches!(form, Form::Name(name) if self.is_made_by(name, |maker| maker.starts_with(char::is_uppercase)))
+    }
+
+    fn may_list_own_node(&self, form: &Form) -> bool {
+        let is_component = |name| self.is_made_by(name, |maker| matches!(maker, "Redis" | "Database" | "Queue"));
+        match form {
+            Form::Collection(..) => form.children().into_iter().any(|it| self.may_list_own_node(&it.form)),
+            Form::Name(name) => !is_component(name),
+            _ => true,
+        }
     }
 
     /// Whether only the truth of an expression counts, or not even that.

@@ -52,6 +52,7 @@ fn a_changed_component_has_it_too() {
         ("Redis(data={'k': 1}, persist=True)", "last second"),
         ("Queue(to=group)", "a queue of its own"),
         ("Queue(to=[a, b])", "a queue of its own"),
+        ("assume(ordered=[redis, a])", "list the component"),
     ] {
         assert_notice(&format!("{}other = {component}", with_main("pass", NODES)), 10, expected);
     }
@@ -72,7 +73,7 @@ fn a_line_that_means_the_same_has_none() {
     ] {
         assert_eq!(notices(&with_main(body, NODES)), [""; 0], "{body}");
     }
-    for component in ["Queue(to=b)", "Redis(persist=True, appendfsync='always')"] {
+    for component in ["Queue(to=b)", "Redis(persist=True, appendfsync='always')", "assume(ordered=[redis])"] {
         assert_eq!(notices(&format!("{}other = {component}", with_main("pass", NODES))), [""; 0], "{component}");
     }
 }
