@@ -1,6 +1,7 @@
 //! The result of a check, ready to show. Lines count from 1, and sessions are positions in [`Answer::sessions`].
 
 use crate::error::Error;
+use crate::reading::Proposal;
 use crate::schedule::Schedule;
 use faultline_database::{Engine, Isolation};
 use faultline_text::{Text, counted, say};
@@ -27,6 +28,8 @@ pub struct Answer {
     /// comments name the sessions of typed statements.
     #[serde(default)]
     pub reading: Vec<Note>,
+    /// For a text that is not exact.
+    pub proposal: Option<Proposal>,
     /// What the verdicts cover, and the limit if a search reached it.
     pub scope: Text,
     /// The states visited at this isolation level.
@@ -313,6 +316,16 @@ impl Answer {
     /// Whether all that it shows comes from a log.
     pub fn is_only_logged(&self) -> bool {
         self.reproduction.as_ref().is_some_and(|it| !it.is_reproduced)
+    }
+
+    /// Takes back every pass. `why` is a sentence.
+    pub fn leave_unchecked(&mut self, why: &Text) {
+        for finding in self.findings.iter_mut().filter(|it| it.verdict != Verdict::Violated) {
+            finding.sentence = say!("Not checked. {why}", "未检查。{why:#}");
+            finding.has_warning = true;
+            finding.is_unchecked = true;
+            finding.other_levels.retain(|level| level.verdict == Verdict::Violated);
+        }
     }
 
     /// The run to show with a finding.

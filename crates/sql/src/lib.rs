@@ -24,6 +24,7 @@ mod explain;
 mod link;
 pub mod log;
 mod options;
+pub mod reading;
 mod run;
 mod runner;
 mod schedule;

@@ -63,6 +63,7 @@ pub(crate) fn answer(
         plans: assumptions::plans(design, &alone),
         notes,
         reading: Vec::new(),
+        proposal: None,
         scope: assumptions::scope(design, results),
         states: results.states,
         transitions: results.transitions,

@@ -35,6 +35,7 @@ impl Log {
             origin: words::origin(self),
             excerpt: None,
             reading: Vec::new(),
+            proposal: None,
             other_engine: None,
         }
     }
