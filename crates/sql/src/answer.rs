@@ -103,14 +103,8 @@ pub struct Finding {
     pub verdict: Verdict,
     /// "Yes: both lock the gap (10, 20) in idx_no, and then both insert into it."
     pub sentence: Text,
-    /// Whether the sentence warns that the verdict means less than it seems to.
-    pub has_warning: bool,
-    /// Whether that warning is about the model, and not about the SQL.
-    #[serde(default)]
-    pub is_in_doubt: bool,
-    /// Whether that warning says that the SQL contradicts itself, so that the verdict is no pass.
-    #[serde(default)]
-    pub is_unchecked: bool,
+    /// What may hide a violation. A pass with a caveat is no proof, and gets no ✓.
+    pub caveats: Vec<Note>,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
@@ -127,6 +121,8 @@ pub enum Verdict {
     Verified,
     /// The search reached its limit, or only one given run was checked.
     NoViolationFound,
+    /// The text does not say enough for a pass to mean anything. The sentence gives the reason.
+    NotChecked,
     Violated,
 }
 
@@ -273,9 +269,7 @@ impl Answer {
     /// The finding to show first: the first with the worst verdict, preferably one with a warning.
     pub fn headline(&self) -> Option<&Finding> {
         let mut worst = self.findings.iter().filter(|finding| finding.verdict == self.verdict());
-        // The warning of a lost update comes last, and is more specific than that of a missing `BEGIN`.
-        let omission = worst.clone().rfind(|finding| finding.has_warning && !finding.is_in_doubt);
-        omission.or(worst.clone().find(|finding| finding.has_warning)).or(worst.next())
+        worst.clone().find(|finding| finding.has_warning()).or(worst.next())
     }
 
     /// The worst verdict.
@@ -286,7 +280,7 @@ impl Answer {
     /// What the headline leaves unsaid about the other properties, if there are any and they agree with it.
     pub fn other_findings(&self) -> Option<Text> {
         let count = self.findings.iter().filter(|it| it.verdict == self.verdict()).count().checked_sub(1)?;
-        let is_plain = self.lock_summary.is_none() && self.findings.iter().all(|it| !it.has_warning);
+        let is_plain = self.lock_summary.is_none() && self.findings.iter().all(|it| !it.has_warning());
         match (self.verdict(), count) {
             (_, 0) => None,
             (Verdict::Verified, _) if is_plain => Some(Text::new("Every property is verified.", "所有性质都已验证。")),
@@ -320,17 +314,49 @@ impl Answer {
 
     /// Takes back every pass. `why` is a sentence.
     pub fn leave_unchecked(&mut self, why: &Text) {
+        self.findings.iter_mut().for_each(|finding| finding.leave_unchecked(why));
+    }
+
+    /// Adds a note that qualifies every pass.
+    pub fn qualify(&mut self, caveat: Note) {
         for finding in self.findings.iter_mut().filter(|it| it.verdict != Verdict::Violated) {
-            finding.sentence = say!("Not checked. {why}", "未检查。{why:#}");
-            finding.has_warning = true;
-            finding.is_unchecked = true;
-            finding.other_levels.retain(|level| level.verdict == Verdict::Violated);
+            finding.caveats.push(caveat.clone());
         }
+        self.notes.push(caveat);
+    }
+
+    /// The caveats of all findings, each once. Show them with the verdict.
+    pub fn caveats(&self) -> Vec<&Note> {
+        let mut caveats = Vec::new();
+        for caveat in self.findings.iter().flat_map(|finding| &finding.caveats) {
+            if !caveats.contains(&caveat) {
+                caveats.push(caveat);
+            }
+        }
+        caveats
     }
 
     /// The run to show with a finding.
     pub fn run<'a>(&'a self, finding: &'a Finding) -> &'a Run {
         finding.counterexample.as_ref().unwrap_or(&self.example)
+    }
+}
+
+impl Finding {
+    /// Whether a pass has a caveat.
+    pub fn has_warning(&self) -> bool {
+        !self.caveats.is_empty()
+    }
+
+    /// Takes back its passes, at every level. `why` is a sentence.
+    pub fn leave_unchecked(&mut self, why: &Text) {
+        for level in self.other_levels.iter_mut().filter(|level| level.verdict != Verdict::Violated) {
+            level.verdict = Verdict::NotChecked;
+        }
+        if self.verdict != Verdict::Violated {
+            self.verdict = Verdict::NotChecked;
+            self.sentence = say!("Not checked. {why}", "未检查。{why:#}");
+        }
     }
 }
 
@@ -362,6 +388,7 @@ impl Verdict {
         match self {
             Verdict::Verified => Text::new("Verified", "已验证"),
             Verdict::NoViolationFound => Text::new("No violation found", "未发现违反"),
+            Verdict::NotChecked => Text::new("Not checked", "未检查"),
             Verdict::Violated => Text::new("Violated", "违反"),
         }
     }

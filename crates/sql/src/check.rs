@@ -57,7 +57,10 @@ fn answer(
         }
         for (position, finding) in answer.findings.iter_mut().enumerate() {
             let verdict = results.as_ref().map_or(Verdict::NoViolationFound, |it| it.conclusions[position].verdict());
-            finding.other_levels.push(Level { isolation, verdict });
+            let is_unchecked = finding.verdict == Verdict::NotChecked && verdict != Verdict::Violated;
+            finding
+                .other_levels
+                .push(Level { isolation, verdict: if is_unchecked { finding.verdict } else { verdict } });
         }
     }
 

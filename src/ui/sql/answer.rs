@@ -101,8 +101,8 @@ fn errors(view: &View) -> Html {
 
 fn sentence(view: &View, shown: &Shown) -> Html {
     let headline = Headline::of(shown.answer, shown.finding);
-    let (class, mark) = headline.verdict.filter(|_| !shown.finding.has_warning).map(appearance).unzip();
-    let class = class.or(shown.finding.has_warning.then_some("is-undecided"));
+    let (class, mark) = headline.verdict.filter(|_| !shown.finding.has_warning()).map(appearance).unzip();
+    let class = class.or(shown.finding.has_warning().then_some("is-undecided"));
     html! {
         <h2 {class}>
             { mark }<span class="unseen">{ view.app.text(&headline.question) }{ " " }</span>
@@ -115,7 +115,7 @@ fn sentence(view: &View, shown: &Shown) -> Html {
 fn appearance(verdict: Verdict) -> (&'static str, Html) {
     match verdict {
         Verdict::Verified => ("is-verified", glyph(PropertyStatus::Holds)),
-        Verdict::NoViolationFound => ("is-undecided", glyph(PropertyStatus::Undecided)),
+        Verdict::NoViolationFound | Verdict::NotChecked => ("is-undecided", glyph(PropertyStatus::Undecided)),
         Verdict::Violated => ("is-violated", glyph(PropertyStatus::Violated)),
     }
 }
@@ -156,7 +156,7 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
 
 /// A warning says that a violation may be hidden, so a pass gets no check mark.
 fn qualified(verdict: Verdict, finding: &Finding) -> Verdict {
-    if finding.has_warning && verdict == Verdict::Verified { Verdict::NoViolationFound } else { verdict }
+    if finding.has_warning() && verdict == Verdict::Verified { Verdict::NoViolationFound } else { verdict }
 }
 
 fn chip(view: &View, name: &Text, verdict: Option<Verdict>, is_shown: bool, onclick: Callback<MouseEvent>) -> Html {

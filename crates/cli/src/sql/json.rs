@@ -21,7 +21,7 @@ pub(super) fn explored(searched: &Searched) -> Value {
         "standing": match searched.answer.verdict() {
             Verdict::Violated => "found",
             Verdict::Verified => "covered",
-            Verdict::NoViolationFound => "out-of-runs",
+            Verdict::NoViolationFound | Verdict::NotChecked => "out-of-runs",
         },
         "covered_at_most": searched.verdicts.is_complete().then_some(faults),
         "coverage": [],
@@ -46,10 +46,9 @@ pub(super) fn checked(searched: &Searched, limit: End) -> Value {
             "kind": PropertyKind::Always.word(),
             "title": row.title.en,
             "verdict": match finding.verdict {
-                _ if finding.is_unchecked => "not-judged",
                 Verdict::Violated => "violated",
                 Verdict::Verified => "holds",
-                Verdict::NoViolationFound => "not-judged",
+                Verdict::NoViolationFound | Verdict::NotChecked => "not-judged",
             },
             "why": found.map(|found| &found.why.en),
             "path": finding.counterexample.as_ref().map(path),

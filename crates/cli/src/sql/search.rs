@@ -80,12 +80,8 @@ impl Searched {
     pub fn brief(&self) -> Brief {
         let answer = &self.answer;
         let headline = answer.headline();
-        let is_doubtful = headline.is_some_and(|it| it.has_warning && it.verdict == sql::Verdict::Verified);
-        let verdict = match headline {
-            Some(finding) if finding.is_unchecked => Verdict::NotChecked,
-            _ if is_doubtful => Verdict::NoViolationFound,
-            _ => verdict(answer.verdict()),
-        };
+        let is_doubtful = headline.is_some_and(|it| it.has_warning() && it.verdict == sql::Verdict::Verified);
+        let verdict = if is_doubtful { Verdict::NoViolationFound } else { verdict(answer.verdict()) };
         let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
 
         let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
@@ -107,7 +103,7 @@ impl Searched {
             Conclusion::Violated
         } else if !self.verdicts.is_complete() {
             Conclusion::NotChecked
-        } else if self.answer.findings.iter().any(|it| it.has_warning) {
+        } else if self.answer.findings.iter().any(|it| it.has_warning()) {
             // A warning says that a violation may be hidden.
             Conclusion::Unproved
         } else {
@@ -145,6 +141,7 @@ pub(super) fn verdict(verdict: sql::Verdict) -> Verdict {
     match verdict {
         sql::Verdict::Verified => Verdict::Verified,
         sql::Verdict::NoViolationFound => Verdict::NoViolationFound,
+        sql::Verdict::NotChecked => Verdict::NotChecked,
         sql::Verdict::Violated => Verdict::Violated,
     }
 }
@@ -181,8 +178,8 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     let states = counted(answer.states, "state");
     let number = grouped(answer.states);
     let detail = match finding.verdict {
-        _ if finding.is_unchecked => Text::new("not checked: the SQL has a warning", "未检查：SQL 有警告"),
-        sql::Verdict::Verified if finding.has_warning => {
+        sql::Verdict::NotChecked => finding.sentence.clone(),
+        sql::Verdict::Verified if finding.has_warning() => {
             say!("verified, with a warning: {states}", "已验证，但有警告：{number} 个状态")
         }
         sql::Verdict::Verified => say!("verified: {states}", "已验证：{number} 个状态"),
@@ -204,14 +201,13 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     Row {
         property: id.clone(),
         title: say!("{id}", "{id}"),
-        verdict: if finding.is_unchecked { Verdict::NotChecked } else { verdict(finding.verdict) },
+        verdict: verdict(finding.verdict),
         detail,
         counterexample: finding.counterexample.as_ref().map(counterexample),
         threshold: None,
-        verified_faults: (finding.verdict == sql::Verdict::Verified && !finding.is_unchecked)
-            .then_some(design.link.options.faults as u8),
+        verified_faults: (finding.verdict == sql::Verdict::Verified).then_some(design.link.options.faults as u8),
         any_faults: false,
         exceptions: Text::NONE,
-        is_complete: finding.verdict != sql::Verdict::NoViolationFound && !finding.is_unchecked,
+        is_complete: matches!(finding.verdict, sql::Verdict::Verified | sql::Verdict::Violated),
     }
 }

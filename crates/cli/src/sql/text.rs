@@ -107,6 +107,7 @@ pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write
     for finding in &answer.findings {
         let result = match finding.verdict {
             Verdict::Violated => format!("violated. {}", explanation(finding)),
+            Verdict::NotChecked => finding.sentence.to_string(),
             Verdict::Verified | Verdict::NoViolationFound => "holds in this run".to_owned(),
         };
         writeln!(text, "{} {}: {result}", verdict(finding.verdict).sign(), finding.property)?;
@@ -223,7 +224,7 @@ fn write_levels(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 
 /// A warning is about the text, so it holds at every level.
 fn level_cell(level: &Level, finding: &Finding) -> String {
-    let warning = if finding.has_warning && level.verdict == Verdict::Verified { ", with a warning" } else { "" };
+    let warning = if finding.has_warning() && level.verdict == Verdict::Verified { ", with a warning" } else { "" };
     format!("{} {}{warning}", verdict(level.verdict).sign(), level.verdict.title().en.to_lowercase())
 }
 

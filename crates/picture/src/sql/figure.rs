@@ -37,7 +37,7 @@ pub fn figure_with_source(
     let headline = Headline::of(answer, finding);
 
     let mut sheet = Sheet { elements: String::new(), width: room.max(locks.width), y: 0.0, answer, language };
-    sheet.headline(&headline, finding.has_warning);
+    sheet.headline(&headline, finding.has_warning());
     sheet.cause(finding);
     sheet.session_names();
     for (position, number) in main_steps(run).into_iter().zip(1..) {
@@ -99,6 +99,7 @@ impl Sheet<'_> {
         };
         let class = match headline.verdict {
             Some(Verdict::Violated) => "caption wrong",
+            Some(Verdict::NotChecked) => "caption waiting",
             Some(_) if has_warning => "caption waiting",
             Some(Verdict::Verified) => "caption holds",
             Some(Verdict::NoViolationFound) | None => "caption",

@@ -24,7 +24,7 @@ pub struct Headline<'a> {
 
 impl<'a> Headline<'a> {
     pub fn of(answer: &'a Answer, finding: &'a Finding) -> Headline<'a> {
-        match answer.lock_summary.as_ref().filter(|_| finding.verdict != Verdict::Violated) {
+        match answer.lock_summary.as_ref().filter(|_| finding.verdict < Verdict::NotChecked) {
             Some(sentence) => {
                 let question = Text::new("Which locks does this SQL take?", "这段 SQL 加了哪些锁？");
                 Headline { question, sentence, verdict: None }

@@ -275,7 +275,7 @@ fn the_headline_warns_of_statements_that_never_take_their_locks() {
 fn each_property_keeps_its_own_warning() {
     let session = "SELECT v INTO @v FROM t WHERE id = 1 FOR UPDATE; UPDATE t SET v = @v + 1 WHERE id = 1;";
     let source = file(TABLE, &[session; 2]);
-    assert!(answer(&source, "").findings.iter().all(|it| it.has_warning));
+    assert!(answer(&source, "").findings.iter().all(|it| it.has_warning()));
     assert!(sentence(&source, "property=no-deadlock").contains("A has no BEGIN"));
 }
 

@@ -27,7 +27,7 @@ fn a_deadlock_that_needs_purge_heap_order_or_the_system_collation_is_found_and_r
 fn warning(source: &str, query: &str) -> Option<String> {
     let answer = answer(source, query);
     assert_eq!(answer.verdict(), Verdict::Verified, "{source}");
-    answer.headline().filter(|it| it.has_warning).map(|it| format!("{}: {}", it.property, it.sentence))
+    answer.headline().filter(|it| it.has_warning()).map(|it| format!("{}: {}", it.property, it.sentence))
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn an_order_that_postgresql_does_not_promise_warns_unless_the_statement_fixes_it
 fn the_reported_false_proofs_are_in_doubt() {
     for source in [include_str!("witnesses/group-by-order.sql"), include_str!("witnesses/in-limit-rescan.sql")] {
         let answer = answer(source, POSTGRESQL);
-        assert!(answer.findings.iter().any(|it| it.is_in_doubt), "{source}");
+        assert!(answer.findings.iter().any(|it| it.has_warning()), "{source}");
     }
 }
 

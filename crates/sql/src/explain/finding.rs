@@ -3,7 +3,7 @@
 use super::caveat::Caveats;
 use super::deadlock::Cycle;
 use super::{advice, anomaly, cause, older_servers, run, words};
-use crate::answer::{Finding, Run, Status, Verdict};
+use crate::answer::{Finding, Note, Run, Status, Verdict};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -53,7 +53,7 @@ pub(super) fn of(
         }
     };
 
-    let verdict = conclusion.verdict();
+    let verdict = if warning.is_some() && contradiction.is_some() { Verdict::NotChecked } else { conclusion.verdict() };
     let cause =
         cycle.as_ref().zip(counterexample.as_ref()).and_then(|(it, run)| cause::of(design, run, &it.conflicts()));
     let is_detected = cycle.as_ref().is_some_and(|cycle| cycle.victim.is_some());
@@ -63,9 +63,7 @@ pub(super) fn of(
         question,
         verdict,
         sentence,
-        has_warning: warning.is_some(),
-        is_in_doubt: warning.is_some() && omission.is_none(),
-        is_unchecked: warning.is_some() && contradiction.is_some(),
+        caveats: Vec::from_iter(warning.map(|text| Note::new(None, text))),
         counterexample,
         other_levels: Vec::new(),
         cause: cause.map(|cause| cause.text()),
@@ -83,9 +81,7 @@ pub(crate) fn deadlock(sentence: Text, run: Run) -> Finding {
         question: wording(property).1,
         verdict: Verdict::Violated,
         sentence,
-        has_warning: false,
-        is_in_doubt: false,
-        is_unchecked: false,
+        caveats: Vec::new(),
         counterexample: Some(run),
         other_levels: Vec::new(),
         cause: None,
