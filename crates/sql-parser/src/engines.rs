@@ -12,7 +12,7 @@ type Outcome = Result<Answer, Vec<Error>>;
 
 pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &mut Watch) -> Outcome {
     let mut on = |engine: Option<Engine>, budget| -> Outcome {
-        check(&read(lines, engine)?.workload, options, budget, watch).map_err(|error| vec![error])
+        check(&read(lines, engine, options.date)?.workload, options, budget, watch).map_err(|error| vec![error])
     };
     let is_one_run = options.order.as_ref().is_some_and(|order| !order.0.is_empty());
     if options.engine.is_some() || is_one_run || !suits_both(lines) {

@@ -31,6 +31,7 @@
 //! That sets the limit on nesting in `limits.rs`, and native builds parse on a thread with a stack of its own.
 
 mod block;
+mod clock;
 mod document;
 mod engines;
 mod limits;
@@ -54,10 +55,11 @@ use std::{panic, thread};
 
 use faultline_database::Engine;
 use faultline_sql::workload::{Assertion, Session};
-use faultline_sql::{Answer, Budget, Error, Options, Progress, SOURCE_BYTES_MAX, Watch, Workload};
+use faultline_sql::{Answer, Budget, Date, Error, Options, Progress, SOURCE_BYTES_MAX, Watch, Workload};
 use faultline_text::Text;
 
 use block::Block;
+use clock::Clock;
 use document::{Document, Section};
 use paste::Inference;
 use refusal::{At, invalid};
@@ -105,7 +107,7 @@ pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch
 /// The first error of the setup, or else the first of each session and assertion. Later ones often only follow from these.
 pub fn parse(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
     limits::text(source).map_err(|error| vec![error])?;
-    Ok(read(&script::lines(source), engine)?.workload)
+    Ok(read(&script::lines(source), engine, None)?.workload)
 }
 
 /// A workload, and how it was read.
@@ -117,17 +119,17 @@ struct Read {
     lines: Vec<Line>,
 }
 
-fn read(lines: &[Line], engine: Option<Engine>) -> Result<Read, Vec<Error>> {
-    let errors = match with_stack(lines, engine) {
+fn read(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Result<Read, Vec<Error>> {
+    let errors = match with_stack(lines, engine, date) {
         Ok(workload) => return Ok(Read { workload, assumptions: Vec::new(), lines: lines.to_vec() }),
         Err(errors) => errors,
     };
     let Inference { lines, assumptions } = Inference::of(lines).ok_or(errors)?;
-    Ok(Read { workload: with_stack(&lines, engine)?, assumptions, lines })
+    Ok(Read { workload: with_stack(&lines, engine, date)?, assumptions, lines })
 }
 
-fn with_stack(lines: &[Line], engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
-    let read = || workload(lines, engine);
+fn with_stack(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Result<Workload, Vec<Error>> {
+    let read = || workload(lines, engine, Clock::on(date));
     if cfg!(target_family = "wasm") {
         return read();
     }
@@ -139,16 +141,18 @@ fn with_stack(lines: &[Line], engine: Option<Engine>) -> Result<Workload, Vec<Er
     })
 }
 
-fn workload(lines: &[Line], engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
+fn workload(lines: &[Line], engine: Option<Engine>, clock: Clock) -> Result<Workload, Vec<Error>> {
     let only = |error| vec![error];
     let script = Script::split(lines, engine).map_err(only)?;
     let dialect = script.dialect;
     let engine = engine.unwrap_or(dialect);
 
     let document = Document::of(script).map_err(only)?;
-    let mut notes = notes::of(&document, engine, dialect);
+    let mut notes = notes::of(&document, engine, dialect, clock);
+    let date = clock.is_read_by(&document).then_some(clock.date);
+    let in_same_second = clock.shared_by(&document).map(|it| workload(lines, Some(engine), it)).transpose()?;
     let used = document.words();
-    let setup = setup::read(document.setup, engine, dialect, &used, &mut notes).map_err(only)?;
+    let setup = setup::read(document.setup, engine, dialect, clock, &used, &mut notes).map_err(only)?;
     let doubts = notes::compared_float(&document.sessions, &document.assertions, &setup.catalog).into_iter().collect();
 
     let mut errors = Vec::new();
@@ -184,6 +188,10 @@ fn workload(lines: &[Line], engine: Option<Engine>) -> Result<Workload, Vec<Erro
         assertions,
         variables,
         has_ignored_reference: setup.has_ignored_reference,
+        has_labels: !lines.iter().any(|line| has_sessions(&line.text)),
+        turns_off_autocommit: setup.turns_off_autocommit,
+        date,
+        in_same_second: in_same_second.map(Box::new),
         notes,
     })
 }

@@ -5,20 +5,13 @@ use faultline_sql::answer::Note;
 use faultline_sql::workload::Session;
 use faultline_text::{Text, say};
 
+use crate::clock::{CLOCKS, Clock};
 use crate::document::{Document, Entry, Section};
-use crate::resolve::CLOCKS;
 use crate::schema::{Catalog, Class};
 use crate::syntax::Lexemes;
 
 /// A pattern, and what the model assumes about it.
-const ASSUMPTIONS: [(&str, Text); 4] = [
-    (
-        CLOCKS,
-        Text::new(
-            "The clock is fixed: 2030-01-01 12:00:00 in the setup and in defaults, and one second later in the sessions.",
-            "时钟是固定的：初始化部分和默认值取 2030-01-01 12:00:00，会话中的时间晚一秒。",
-        ),
-    ),
+const ASSUMPTIONS: [(&str, Text); 3] = [
     (
         "GET_LOCK|innodb_lock_wait_timeout",
         Text::new("A wait for a lock is assumed never to time out.", "假定锁等待不会超时。"),
@@ -33,7 +26,7 @@ const ASSUMPTIONS: [(&str, Text); 4] = [
     ("hashtext", Text::new("Different strings are assumed to have different hashes.", "假定不同字符串的哈希值不同。")),
 ];
 
-pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<Note> {
+pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine, clock: Clock) -> Vec<Note> {
     let mut notes = Vec::new();
     if engine != dialect {
         let [engine, dialect] = [engine, dialect].map(Engine::name);
@@ -47,7 +40,7 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine) -> Vec<No
     let mut concurrent = document.sessions.iter().flat_map(|session| &session.entries);
     let asserted = document.assertions.iter().flat_map(|assertion| &assertion.entries);
     let checked: Vec<&Entry> = concurrent.clone().chain(asserted).collect();
-    for (pattern, text) in ASSUMPTIONS {
+    for (pattern, text) in [(CLOCKS, clock.assumption())].into_iter().chain(ASSUMPTIONS) {
         let first = checked.iter().find_map(|entry| entry.lexemes.get(entry.lexemes.locate(pattern)?));
         // A note with a line is a warning, which a default in a pasted schema does not deserve.
         if first.is_some() || document.setup.iter().any(|entry| entry.lexemes.include(pattern)) {

@@ -14,7 +14,9 @@ const ASSUMED_TRANSACTIONS: Text = Text::new(
 
 /// Says how the sessions in these lines were read. What was assumed also begins the answer's scope.
 pub(crate) fn add(answer: &mut Answer, written: &[Line]) {
-    let Ok(Read { workload, mut assumptions, lines }) = crate::read(written, Some(answer.engine)) else { return };
+    let Ok(Read { workload, mut assumptions, lines }) = crate::read(written, Some(answer.engine), answer.date) else {
+        return;
+    };
     let skipped = orm::skipped_lines(&lines);
     let has_markers = lines.iter().any(|line| crate::has_sessions(&line.text));
     let is_plain = has_markers && skipped.is_none() && assumptions.is_empty();

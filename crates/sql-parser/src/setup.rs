@@ -10,6 +10,7 @@ use faultline_sql::workload::{self, Command};
 use faultline_text::Text;
 
 use crate::block::{self, Block, WRITES};
+use crate::clock::Clock;
 use crate::document::Entry;
 use crate::refusal::{At, Result, Unsupported, invalid};
 use crate::replay::{portable, quoted};
@@ -33,6 +34,7 @@ pub(crate) struct Setup {
     pub variables: Variables,
     pub checks_foreign_keys: bool,
     pub has_ignored_reference: bool,
+    pub turns_off_autocommit: bool,
 }
 
 /// What waits for the schema.
@@ -52,6 +54,7 @@ struct Reader<'a> {
     checks_foreign_keys: bool,
     /// `NO_AUTO_VALUE_ON_ZERO`
     keeps_zero_keys: bool,
+    turns_off_autocommit: bool,
     notes: &'a mut Vec<Note>,
 }
 
@@ -59,10 +62,11 @@ pub(crate) fn read(
     entries: Vec<Entry>,
     engine: Engine,
     dialect: Engine,
+    clock: Clock,
     used: &BTreeSet<String>,
     notes: &mut Vec<Note>,
 ) -> Result<Setup> {
-    let draft = Draft::new(engine, dialect);
+    let draft = Draft::new(engine, dialect, clock);
     let mut reader = Reader {
         engine,
         dialect,
@@ -72,6 +76,7 @@ pub(crate) fn read(
         isolation: None,
         checks_foreign_keys: true,
         keeps_zero_keys: false,
+        turns_off_autocommit: false,
         notes,
     };
     for entry in entries {
@@ -211,16 +216,10 @@ impl Reader<'_> {
     fn set(&mut self, entry: &Entry, extent: Extent, setting: Setting) -> Result<()> {
         let refusal = || settings::refusal(&entry.lexemes.written(), entry.line);
         match setting {
-            Setting::Irrelevant | Setting::Autocommit(true) => {}
+            Setting::Irrelevant => {}
+            Setting::Autocommit(is_on) => self.turns_off_autocommit = !is_on,
             Setting::Modes(Modes { isolation, is_read_only: None | Some(false), .. }) => {
                 self.isolation = isolation.or(self.isolation)
-            }
-            Setting::Autocommit(false) if extent == Extent::Session => {
-                let text = Text::new(
-                    "This turns autocommit off only for the setup. Each session starts with it on.",
-                    "这里只为初始化部分关闭了 autocommit，各会话开始时它仍是开启的。",
-                );
-                self.notes.push(Note::new(Some(entry.line), text));
             }
             // mysqldump saves these in variables, changes them, and restores them at its end.
             Setting::Other { name, value } if extent == Extent::Session => match (&*name, value.as_deref()) {
@@ -236,7 +235,7 @@ impl Reader<'_> {
     }
 
     fn finish(self, used: &BTreeSet<String>) -> Result<Setup> {
-        let Reader { draft, mut sql, checks_foreign_keys, .. } = self;
+        let Reader { draft, mut sql, checks_foreign_keys, turns_off_autocommit, .. } = self;
         let has_ignored_reference = draft.has_ignored_reference;
         let mut catalog = draft.build(used, self.notes)?;
         catalog.schema.isolation = self.isolation.unwrap_or(catalog.schema.isolation);
@@ -262,7 +261,7 @@ impl Reader<'_> {
             sql.insert(0, "SET foreign_key_checks = 0".to_owned());
             sql.push("SET foreign_key_checks = 1".to_owned());
         }
-        Ok(Setup { catalog, steps, sql, variables, checks_foreign_keys, has_ignored_reference })
+        Ok(Setup { catalog, steps, sql, variables, checks_foreign_keys, has_ignored_reference, turns_off_autocommit })
     }
 }
 

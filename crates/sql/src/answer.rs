@@ -1,5 +1,6 @@
 //! The result of a check, ready to show. Lines count from 1, and sessions are positions in [`Answer::sessions`].
 
+use crate::choices::{Choices, Date};
 use crate::error::Error;
 use crate::reading::Proposal;
 use crate::schedule::Schedule;
@@ -14,6 +15,8 @@ pub struct Answer {
     pub engine: Engine,
     #[serde(with = "RemoteIsolation")]
     pub isolation: Isolation,
+    /// The day on which it was checked, if the SQL reads the clock.
+    pub date: Option<Date>,
     pub sessions: Vec<String>,
     /// One for each property that was checked: `no-deadlock`, the assertions, then `serializable`.
     pub findings: Vec<Finding>,
@@ -158,6 +161,8 @@ pub struct Note {
 pub struct Run {
     /// The option `order` that repeats it.
     pub order: Schedule,
+    /// What it needs beyond the text. [`Options::of_run`](crate::Options::of_run) has the options that `order` needs.
+    pub variant: Option<Variant>,
     pub steps: Vec<Step>,
     /// The step to select at first.
     pub key_step: usize,
@@ -167,6 +172,15 @@ pub struct Run {
     pub tables: Vec<TableRows>,
     /// SQL that replays it on a real server.
     pub script: Text,
+}
+
+/// Another reading of the text, or something else that the server may do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Variant {
+    pub choices: Choices,
+    /// "This happens if Alice rolls back." A violation's sentence ends with it.
+    pub condition: Text,
 }
 
 /// A statement, or the part of one between two waits or interruptions.

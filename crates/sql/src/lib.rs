@@ -18,6 +18,7 @@
 
 pub mod answer;
 mod check;
+mod choices;
 mod error;
 mod examples;
 mod explain;
@@ -33,6 +34,7 @@ pub mod workload;
 
 pub use answer::{Answer, Verdict};
 pub use check::{check, check_against, random_schedule};
+pub use choices::{Choices, Date};
 pub use error::Error;
 pub use examples::{EXAMPLES, Example};
 pub use explain::words::line_ranges;

@@ -1,6 +1,8 @@
 //! The options of a check, which follow `?` in a link and on the command line, and its budget.
 
 use crate::SESSIONS_MAX;
+use crate::answer::{Answer, Run};
+use crate::choices::{Choices, Date};
 use crate::error::Error;
 use crate::link::{escaped, pairs, unescaped};
 use crate::schedule::Schedule;
@@ -18,6 +20,9 @@ pub struct Options {
     pub faults: usize,
     /// The name of the index for the statement that starts on each line.
     pub indexes: Vec<(u32, String)>,
+    pub choices: Choices,
+    /// The day on which the SQL runs, for the parser. The library has no clock: see [`Options::dated`].
+    pub date: Option<Date>,
     /// The properties to check; all if empty.
     pub properties: Vec<String>,
     /// Checks this run instead of searching.
@@ -53,6 +58,22 @@ impl Options {
         Ok(options)
     }
 
+    /// With today's date, unless they have one. A run that was saved without a date keeps [`Date::DEFAULT`].
+    pub fn dated(&self, today: Date) -> Options {
+        let is_saved_run = self.order.as_ref().is_some_and(|order| !order.0.is_empty());
+        Options { date: self.date.or((!is_saved_run).then_some(today)), ..self.clone() }
+    }
+
+    /// With all that one of their answer's runs depends on, except for its `order`.
+    pub fn of_run(&self, answer: &Answer, run: &Run) -> Options {
+        Options {
+            engine: Some(answer.engine),
+            choices: run.variant.as_ref().map_or(self.choices, |variant| variant.choices),
+            date: answer.date.or(self.date),
+            ..self.clone()
+        }
+    }
+
     /// Sets one option, replacing its earlier value.
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), Error> {
         let invalid = |expected: Text| {
@@ -62,7 +83,14 @@ impl Options {
             ))
         };
 
+        if let Some(outcome) = self.choices.set(key, value) {
+            return outcome.map_err(invalid);
+        }
         match key {
+            "date" => {
+                let expected = Text::new("a date from 1970-01-01 to 2149-06-06", "1970-01-01 到 2149-06-06 之间的日期");
+                self.date = Some(Date::parse(value).ok_or_else(|| invalid(expected))?);
+            }
             "engine" => {
                 let expected = Text::new("mysql or postgresql", "mysql 或 postgresql");
                 self.engine = Some(Engine::named(value).ok_or_else(|| invalid(expected))?);
@@ -89,8 +117,8 @@ impl Options {
             _ => {
                 let line = key.strip_prefix("index.").and_then(|line| line.parse().ok()).ok_or_else(|| {
                     Error::new(say!(
-                        "SQL has no option “{key}”. Use engine, isolation, faults, index.LINE, property or order.",
-                        "SQL 没有“{key}”选项。请使用 engine、isolation、faults、index.行号、property 或 order。"
+                        "SQL has no option “{key}”. Use engine, isolation, faults, index.LINE, date, begin, copies, rollback, planner, heap, clock, property or order.",
+                        "SQL 没有“{key}”选项。请使用 engine、isolation、faults、index.行号、date、begin、copies、rollback、planner、heap、clock、property 或 order。"
                     ))
                 })?;
                 self.indexes.retain(|(other, _)| *other != line);
@@ -117,6 +145,8 @@ impl fmt::Display for Options {
         for (line, name) in &self.indexes {
             pairs.push(format!("index.{line}={}", escaped(name)));
         }
+        pairs.extend(self.date.map(|date| format!("date={date}")));
+        pairs.extend(self.choices.pairs());
         if !self.properties.is_empty() {
             pairs.push(format!("property={}", escaped(&self.properties.join(","))));
         }

@@ -1,6 +1,7 @@
 //! A SQL file with its names resolved, as the parser builds it.
 
 use crate::answer::Note;
+use crate::choices::Date;
 use faultline_database::{Action, Advisory, Begin, Isolation, Query, Schema, Statement};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +20,14 @@ pub struct Workload {
     pub variables: usize,
     /// Whether MySQL accepts a `REFERENCES` without creating a foreign key.
     pub has_ignored_reference: bool,
+    /// Whether labels or columns name the sessions. Such texts often leave out `BEGIN`.
+    pub has_labels: bool,
+    /// Whether the setup has `SET autocommit = 0`, which may be meant for the sessions too.
+    pub turns_off_autocommit: bool,
+    /// The day that `NOW()` returns, if the text reads the clock.
+    pub date: Option<Date>,
+    /// The same text with its sessions in the same second as the setup, if both read the clock.
+    pub in_same_second: Option<Box<Workload>>,
     pub notes: Vec<Note>,
     /// The notes that make a proof doubtful, because the sessions use values that are not modelled exactly.
     pub doubts: Vec<Note>,

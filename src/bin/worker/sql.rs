@@ -16,6 +16,7 @@ pub fn job(request: String) -> Job {
 fn check(request: &str) -> Result<Answer, Vec<Error>> {
     let (options, source) = request.split_once('\n').unwrap_or((request, ""));
     let options = Options::parse(options).map_err(|error| vec![error])?;
+    let options = options.dated(faultline_sql::Date::of_unix_time((Date::now() / 1000.0) as u64));
 
     let mut reported = Date::now();
     let mut watch = |progress: Progress| {

@@ -31,6 +31,7 @@ pub(super) fn actions(view: &View, shown: &Shown) -> Html {
     let source = shown.answer.excerpt.as_ref().unwrap_or(&shown.link.source);
     let mut link = Link::new(source, shown.link.options.clone());
     link.options.engine = Some(shown.answer.engine);
+    link.options.date = shown.answer.date;
     if shown.answer.headline().is_some_and(|headline| headline.property != shown.finding.property) {
         link.options.properties = vec![shown.finding.property.clone()];
     }

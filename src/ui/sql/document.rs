@@ -2,7 +2,7 @@
 
 use crate::ui::playground::drafts;
 use faultline_scenario::link::without_additions;
-use faultline_sql::{EXAMPLES, Error, Example, Link, Options};
+use faultline_sql::{Choices, EXAMPLES, Error, Example, Link, Options};
 use faultline_state::address::{CATALOGUE, SQL};
 use faultline_state::drafts::{self as versions, Draft, Input, Kind, is_mostly_replaced};
 use faultline_text::Language;
@@ -61,6 +61,8 @@ impl Document {
         let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
         options.indexes.retain(|(line, _)| is_unchanged(line.saturating_sub(1) as usize));
         options.properties.clear();
+        options.choices = Choices::default();
+        options.date = None;
         options.order = None;
 
         *source = text;

@@ -7,9 +7,10 @@ use faultline_check::search::Watch;
 use faultline_picture::svg::ColourScheme;
 use faultline_scenario::program::Location;
 use faultline_sql::answer::Run;
-use faultline_sql::{Answer, Budget, Error, Link, Options, Schedule};
+use faultline_sql::{Answer, Budget, Date, Error, Link, Options, Schedule};
 use faultline_text::Language;
 use std::fmt;
+use web_time::UNIX_EPOCH;
 
 /// The parts of a query that affect only exports and the page.
 const VIEWS: [&str; 4] = ["lang=en", "lang=zh", "theme=light", "theme=dark"];
@@ -115,7 +116,8 @@ impl Design {
 
     pub fn answer(&self, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Failure> {
         let source = &self.link.source;
-        faultline_sql_parser::answer(source, options, budget, watch)
+        let today = Date::of_unix_time(UNIX_EPOCH.elapsed().map_or(0, |time| time.as_secs()));
+        faultline_sql_parser::answer(source, &options.dated(today), budget, watch)
             .map_err(|errors| self.origin.located(source, errors))
     }
 
@@ -140,7 +142,7 @@ impl Design {
         if let Some(excerpt) = &answer.excerpt {
             design.link.source.clone_from(excerpt);
         }
-        design.link.options.engine = Some(answer.engine);
+        design.link.options = design.link.options.of_run(answer, run);
         design.link.options.order = Some(run.order.clone()).filter(|_| answer.reproduction.is_none());
         design.to_string()
     }

@@ -132,9 +132,9 @@ pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclus
 }
 
 pub(super) fn link(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
-    let design = open(arguments)?;
+    let mut design = open(arguments)?;
     // A link must not open on an error.
-    design.replay()?;
+    design.link.options.date = design.replay()?.date;
     writeln!(out, "{design}")?;
     Ok(Conclusion::Done)
 }
@@ -176,6 +176,7 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         })?
     };
 
+    design.link.options.date = answer.date;
     let (address, frame) = export::address_and_frame(&design.to_string(), true, arguments, err)?;
     let source = frame.source(&address);
     let figure = || figure(&design, &answer, &address, source.as_ref());
@@ -183,6 +184,7 @@ pub(super) fn export(arguments: &ArgMatches, out: &mut dyn Write, err: &mut dyn 
         Format::Png => export::png(&figure()?, design.language(), &address, err)?,
         Format::Text(Form::Sql) => script(&answer, design.language())?.into(),
         Format::Text(Form::Json) => {
+            design.link.options = design.link.options.of_run(&answer, shown_run(&answer));
             let run = design.with_option("order", &shown_run(&answer).order.to_string())?;
             json::run_lines(&run, &run.replay()?, arguments.get_flag("include-code")).into_bytes()
         }

@@ -237,7 +237,9 @@ impl Attempt {
 
     fn read(&self, appended: &str) -> Result<Workload, Text> {
         let all = [self.rest.clone(), self.appended(appended)].concat();
-        let workload = crate::read(&all, self.options.engine).map_err(|errors| self.refusal(&errors[0]))?.workload;
+        let workload = crate::read(&all, self.options.engine, self.options.date)
+            .map_err(|errors| self.refusal(&errors[0]))?
+            .workload;
         if appended.is_empty() || workload.sessions.len() == self.log.parties.len() {
             return Ok(workload);
         }

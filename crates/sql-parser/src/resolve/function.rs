@@ -10,12 +10,9 @@ use sqlparser::ast::{
 
 use super::expression::without_aggregate;
 use super::{Resolver, absent};
+use crate::clock::CLOCKS;
 use crate::refusal::{At, Result, Unsupported, excerpt, invalid};
 use crate::syntax::Name;
-
-/// The functions that return the current time or date.
-pub(crate) const CLOCKS: &str = "now|current_timestamp|localtimestamp|sysdate|utc_timestamp|transaction_timestamp|\
-    statement_timestamp|clock_timestamp|current_date|curdate|utc_date|unix_timestamp";
 
 pub(super) struct Call<'t> {
     /// In lower case.
@@ -148,10 +145,14 @@ impl Resolver<'_> {
             return self.aggregate(function, &call);
         }
 
-        let now = Constant(self.place.now());
+        let has_fraction = match &call.arguments[..] {
+            [Expr::Value(precision)] => precision.value.to_string() != "0",
+            _ => self.engine == Engine::Postgres,
+        };
+        let now = Constant(self.catalog.clock.now(self.place, has_fraction));
         match (&*call.name, &call.arguments[..]) {
             ("current_date" | "curdate" | "utc_date", []) => Ok(self.folded(Expression::Cast(now.into(), Type::Date))),
-            ("unix_timestamp", []) => Ok(Constant(Datum::Int(self.place.unix_time()))),
+            ("unix_timestamp", []) => Ok(Constant(Datum::Int(self.catalog.clock.unix_time(self.place)))),
             ("unix_timestamp", [time]) => self.epoch(time),
             ("from_unixtime" | "to_timestamp", [seconds]) => self.after_epoch(seconds),
             ("date_trunc", [unit, time]) => self.truncated(unit, time).ok_or_else(|| call.unknown()),

@@ -17,18 +17,15 @@ mod write;
 
 use std::ops::Range;
 
-use faultline_database::{Access, Block, Compound, Datum, Engine, Expression, Statement, Subquery};
+use faultline_database::{Access, Block, Compound, Engine, Expression, Statement, Subquery};
 use sqlparser::ast;
 
 use crate::refusal::{At, Result, Unsupported, foreign};
 use crate::schema::Catalog;
 use crate::syntax::{Extensions, LockingClause};
 use crate::variables::Variables;
-pub(crate) use function::{CLOCKS, is_random_uuid};
+pub(crate) use function::is_random_uuid;
 use relation::Relation;
-
-/// 2030-01-01 12:00:00 UTC, in seconds.
-const SETUP_TIME: i64 = 1_893_499_200;
 
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Place {
@@ -71,17 +68,6 @@ pub(crate) struct Resolved {
     /// The alias or the name of its first table, unless it is an insert.
     pub name: Option<String>,
     pub labels: Vec<String>,
-}
-
-impl Place {
-    /// Sessions run later than the setup, so that refreshing a timestamp changes the row and its index entries.
-    fn unix_time(self) -> i64 {
-        SETUP_TIME + i64::from(matches!(self, Place::Session | Place::Assertion))
-    }
-
-    pub fn now(self) -> Datum {
-        Datum::Timestamp(self.unix_time() * 1_000_000)
-    }
 }
 
 impl<'a> Resolver<'a> {

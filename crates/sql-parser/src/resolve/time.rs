@@ -6,9 +6,9 @@ use sqlparser::ast::Expr;
 
 use super::Resolver;
 use super::literal::string;
+use crate::clock::SECOND;
 use crate::refusal::{Result, Unsupported, invalid};
 
-const SECOND: i64 = 1_000_000;
 const TIMESTAMP: Type = Type::Timestamp { precision: 6 };
 
 impl Resolver<'_> {

@@ -30,6 +30,7 @@ impl Draft {
         let mut catalog = Catalog {
             schema,
             types: self.types.clone(),
+            clock: self.clock,
             traits: Vec::new(),
             omissions: Vec::new(),
             uuids: Cell::new(1),
@@ -107,7 +108,8 @@ impl Draft {
     fn definition(&self, table: &TableDraft, column: &ColumnDraft) -> Definition {
         let mut definition = Definition::new(&column.name.text, column.kind.clone());
         definition.is_nullable = column.is_nullable && !table.has_in_primary_key(&column.name);
-        definition.on_update = column.is_stamped_on_update.then(|| Place::Session.now());
+        let has_fraction = matches!(column.kind, Type::Timestamp { precision: 1.. });
+        definition.on_update = column.is_stamped_on_update.then(|| self.clock.now(Place::Session, has_fraction));
 
         if let Type::Text { collation, .. } = &mut definition.kind
             && let Some(Ok(own)) = self.collation_of(table, column)

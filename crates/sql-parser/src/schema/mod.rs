@@ -18,6 +18,7 @@ use faultline_sql::Error;
 use faultline_sql::answer::Note;
 use faultline_text::say;
 
+use crate::clock::Clock;
 use crate::refusal::{At, Result};
 use crate::syntax::{Lexeme, Name, Noun};
 use column::ColumnDraft;
@@ -29,6 +30,7 @@ pub(crate) use types::{Class, Types};
 pub(crate) struct Catalog {
     pub schema: Schema,
     pub types: Types,
+    pub clock: Clock,
     /// By table and column.
     pub traits: Vec<Vec<Traits>>,
     omissions: Vec<Omission>,
@@ -57,6 +59,7 @@ pub(crate) struct Sequence {
 
 pub(crate) struct Draft {
     types: Types,
+    clock: Clock,
     tables: Vec<TableDraft>,
     sequences: Vec<Sequence>,
     /// The database's default.
@@ -79,9 +82,10 @@ struct TableDraft {
 }
 
 impl Draft {
-    pub fn new(engine: Engine, dialect: Engine) -> Draft {
+    pub fn new(engine: Engine, dialect: Engine, clock: Clock) -> Draft {
         Draft {
             types: Types::new(engine, dialect),
+            clock,
             tables: Vec::new(),
             sequences: Vec::new(),
             collation: None,

@@ -56,6 +56,7 @@ pub(crate) fn answer(
     Ok(Answer {
         engine: design.schema().engine,
         isolation: design.schema().isolation,
+        date: design.workload.date,
         sessions: design.sessions.iter().map(|session| session.name.clone()).collect(),
         findings: findings.collect::<Result<_, _>>()?,
         lock_summary: (design.sessions.len() == 1).then(|| lock_summary(&example.steps)),
@@ -83,6 +84,7 @@ fn run(design: &Design, trace: &Trace) -> Run {
 
     Run {
         order: trace.schedule.clone(),
+        variant: None,
         key_step: deadlock.or(first(Status::Failed)).or(first(Status::Waiting)).or(last_locking).unwrap_or(0),
         steps,
         needs_race: trace.needs_race(),

@@ -18,6 +18,7 @@ impl Log {
         self.explain(&mut finding, schema);
 
         Answer {
+            date: None,
             engine: self.engine,
             isolation: isolation.unwrap_or(self.engine.default_isolation()),
             sessions: self.parties.iter().map(|party| party.name.clone()).collect(),
@@ -112,6 +113,7 @@ impl Log {
         }
 
         Run {
+            variant: None,
             order: Schedule::default(),
             steps,
             key_step: self.victim.unwrap_or(self.parties.len() - 1),
