@@ -2,6 +2,7 @@
 
 use crate::choices::{Choices, Date};
 use crate::error::Error;
+use crate::log::{Outcome, Reproduction};
 use crate::reading::Proposal;
 use crate::schedule::Schedule;
 use faultline_database::{Engine, Isolation};
@@ -55,16 +56,6 @@ pub struct Answer {
 
 /// The title of [`Answer::reading`].
 pub const READING: Text = Text::new("How the text was read", "文本的解析结果");
-
-/// Whether the model has the deadlock of a log.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reproduction {
-    pub is_reproduced: bool,
-    /// "Reproduced: …" or "Not reproduced: …".
-    pub text: Text,
-    /// The rows and the sessions that were drafted from the log, to append to the file.
-    pub draft: Option<Text>,
-}
 
 /// An arrow of a deadlock's cycle. It leads to the next one's waiter, and the last to the first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -323,7 +314,7 @@ impl Answer {
 
     /// Whether all that it shows comes from a log.
     pub fn is_only_logged(&self) -> bool {
-        self.reproduction.as_ref().is_some_and(|it| !it.is_reproduced)
+        self.reproduction.as_ref().is_some_and(|it| it.outcome == Outcome::OnlyLogged)
     }
 
     /// Takes back every pass. `why` is a sentence.

@@ -3,7 +3,8 @@
 use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
 use faultline_sql::Isolation;
-use faultline_sql::answer::{Advice, Reproduction, Wait};
+use faultline_sql::answer::{Advice, Wait};
+use faultline_sql::log::Reproduction;
 use yew::prelude::*;
 
 pub(super) fn cause(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
@@ -31,7 +32,7 @@ pub(super) fn cause(view: &View, Shown { answer, finding, .. }: &Shown) -> Html 
 fn reproduction(view: &View, reproduction: &Reproduction) -> Html {
     let draft = reproduction.draft.as_ref().filter(|_| !view.app.state.frame.embedded).map(|it| view.app.text(it));
     html! {
-        <p id="sql-reproduction" class={(!reproduction.is_reproduced).then_some("is-undecided")}>
+        <p id="sql-reproduction" class={(!reproduction.is_reproduced()).then_some("is-undecided")}>
             { super::answer::with_code(&view.app.text(&reproduction.text)) }
             if let Some(draft) = draft {
                 <button class="button" onclick={view.scope.callback(move |_| Message::Append(draft.clone()))}>

@@ -9,7 +9,8 @@ use faultline_check::PropertyKind;
 use faultline_check::search::End;
 use faultline_export::json::text;
 use faultline_search::verdicts::Row;
-use faultline_sql::answer::{Advice, Finding, Level, Lock, Plan, Reproduction, Run, Status, Step, Wait};
+use faultline_sql::answer::{Advice, Finding, Level, Lock, Plan, Run, Status, Step, Wait};
+use faultline_sql::log::{Outcome, Reproduction, Sessions};
 use faultline_sql::{Answer, Verdict, engine_word, level_word};
 use serde_json::{Value, json};
 
@@ -112,8 +113,22 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
     object
 }
 
-fn reproduction(Reproduction { is_reproduced, text: sentence, draft }: &Reproduction) -> Value {
-    json!({ "reproduced": is_reproduced, "sentence": text(sentence), "draft": draft.as_ref().map(|it| &it.en) })
+fn reproduction(reproduction: &Reproduction) -> Value {
+    let outcome = match reproduction.outcome {
+        Outcome::OnlyLogged => "not-reproduced",
+        Outcome::Reproduced => "reproduced",
+        Outcome::Separate(_, Sessions::Fixed) => "fixed",
+        Outcome::Separate(_, Sessions::NoDeadlock) => "no-deadlock",
+        Outcome::Separate(_, Sessions::OtherDeadlock) => "other-deadlock",
+        Outcome::Separate(_, Sessions::Undecided) => "undecided",
+    };
+    json!({
+        "reproduced": reproduction.is_reproduced(),
+        "outcome": outcome,
+        "sentence": text(&reproduction.text),
+        "logged": reproduction.separate().map(|(logged, _)| text(&logged.sentence)),
+        "draft": reproduction.draft.as_ref().map(|it| &it.en),
+    })
 }
 
 /// JSON Lines: the steps of a run, its verdicts and a summary. The link contains all the SQL.

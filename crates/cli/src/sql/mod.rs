@@ -201,7 +201,9 @@ fn figure(design: &Design, answer: &Answer, address: &str, source: Option<&Sourc
 
 fn script(answer: &Answer, language: Language) -> Result<&str, Failure> {
     match &answer.reproduction {
-        Some(it) if !it.is_reproduced => Err(Failure::Input(format!("there is no script to replay. {}", it.text))),
+        Some(it) if answer.is_only_logged() => {
+            Err(Failure::Input(format!("there is no script to replay. {}", it.text)))
+        }
         _ => Ok(shown_run(answer).script.in_language(language)),
     }
 }

@@ -13,6 +13,7 @@ use faultline_search::fault_injection::Counterexample;
 use faultline_search::verdicts::Row;
 use faultline_search::{Verdict, Verdicts};
 use faultline_sql::answer::{Finding, Note, Run};
+use faultline_sql::log::Sessions;
 use faultline_sql::{self as sql, Answer, Budget, Move};
 use faultline_text::{Text, counted, grouped, say};
 use serde_json::Value;
@@ -85,6 +86,8 @@ impl Searched {
         let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
 
         let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
+        let logged = answer.reproduction.as_ref().and_then(|it| it.separate());
+        brief.scope.extend(logged.map(|(logged, _)| logged.sentence.clone()));
         brief.scope.extend(answer.origin.as_ref().map(|origin| say!("{origin}.", "{origin:#}。")));
         brief.scope.extend(answer.reproduction.as_ref().map(|it| it.text.clone()));
         brief.scope.extend(answer.other_findings().filter(|_| self.verdicts.left_out.is_empty()));
@@ -105,6 +108,9 @@ impl Searched {
             Conclusion::NotChecked
         } else if self.answer.findings.iter().any(|it| it.has_warning()) {
             // A warning says that a violation may be hidden.
+            Conclusion::Unproved
+        } else if let Some((_, Sessions::NoDeadlock)) = self.answer.reproduction.as_ref().and_then(|it| it.separate()) {
+            // The proof is about the sessions, which may not be the logged transactions.
             Conclusion::Unproved
         } else {
             Conclusion::Done

@@ -8,7 +8,7 @@ use crate::verdicts::Printing;
 use crate::{Failure, verdicts};
 use faultline_picture::sql::{engine_name, logger_name};
 use faultline_search::Verdicts;
-use faultline_sql::answer::{Finding, Level, Lock, Note, Plan, READING, Record, Run, Status, Step};
+use faultline_sql::answer::{Advice, Finding, Level, Lock, Note, Plan, READING, Record, Run, Status, Step, Wait};
 use faultline_sql::{Answer, Verdict, level_title, level_word};
 use faultline_text::{Text, counted, say};
 use std::fmt::Alignment;
@@ -75,8 +75,11 @@ pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dy
             faultline_sql::NO_DEADLOCK => write_indexes(design, answer, run, text)?,
             _ => write_tables(run, text)?,
         }
-        write_cause(finding, text)?;
+        write_cause("The cycle", &finding.cycle, finding.cause.as_ref(), &finding.advice, text)?;
         writeln!(text, "\n    {}\n    {}", found.why, found.link)?;
+    }
+    if let Some((logged, _)) = answer.reproduction.as_ref().and_then(|it| it.separate()) {
+        write_cause("The logged cycle", &logged.cycle, logged.cause.as_ref(), &logged.advice, text)?;
     }
     if let Some(draft) = answer.reproduction.as_ref().and_then(|it| it.draft.as_ref()) {
         write!(text, "\nTo edit the sessions, append this to the file:\n{draft}")?;
@@ -155,15 +158,21 @@ fn write_sessions<'a>(
     Ok(())
 }
 
-fn write_cause(finding: &Finding, out: &mut dyn Write) -> io::Result<()> {
-    if finding.cycle.is_empty() {
+fn write_cause(
+    title: &str,
+    cycle: &[Wait],
+    cause: Option<&Text>,
+    advice: &[Advice],
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    if cycle.is_empty() {
         return Ok(());
     }
 
-    writeln!(out, "\n    The cycle:")?;
-    finding.cycle.iter().try_for_each(|wait| writeln!(out, "      {}", wait.sentence()))?;
-    finding.cause.iter().try_for_each(|cause| writeln!(out, "    {cause}"))?;
-    for advice in &finding.advice {
+    writeln!(out, "\n    {title}:")?;
+    cycle.iter().try_for_each(|wait| writeln!(out, "      {}", wait.sentence()))?;
+    cause.iter().try_for_each(|cause| writeln!(out, "    {cause}"))?;
+    for advice in advice {
         writeln!(out, "    {}", advice.text)?;
         advice.sql.iter().try_for_each(|sql| writeln!(out, "      {sql}"))?;
     }

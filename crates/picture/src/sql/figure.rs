@@ -58,7 +58,7 @@ pub fn figure_with_source(
 
 /// Where the steps come from, if they reproduce a log.
 fn reproduction(answer: &Answer, finding: &Finding) -> Option<Text> {
-    if !answer.reproduction.as_ref()?.is_reproduced {
+    if !answer.reproduction.as_ref()?.is_reproduced() {
         return None;
     }
 
@@ -92,7 +92,8 @@ impl Sheet<'_> {
         let question = headline.question.in_language(self.language);
         let level = level_title(self.answer.isolation);
         // A log does not name its server's version or its level.
-        let setting = if self.answer.reproduction.is_some() {
+        let is_about_log = self.answer.reproduction.as_ref().is_some_and(|it| it.separate().is_none());
+        let setting = if is_about_log {
             [question, logger_name(self.answer.engine)].join(" · ")
         } else {
             [question, engine_name(self.answer.engine), level.in_language(self.language)].join(" · ")
@@ -110,7 +111,7 @@ impl Sheet<'_> {
         let sentence = self.paragraph(Style { class, size: 16.0 * BOLD }, sentence, 0.0, self.width);
         self.elements.extend([setting, sentence]);
 
-        if let Some(origin) = &self.answer.origin {
+        if is_about_log && let Some(origin) = &self.answer.origin {
             let origin = self.paragraph(Style::KEY, origin.in_language(self.language), 0.0, self.width);
             self.elements += &origin;
         }

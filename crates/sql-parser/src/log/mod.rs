@@ -11,6 +11,7 @@ mod innodb;
 mod postgres;
 mod reproduce;
 mod rows;
+mod sessions;
 mod unpack;
 
 pub(crate) use reproduce::answer;

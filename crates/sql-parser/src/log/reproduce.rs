@@ -1,7 +1,7 @@
 //! Whether the model has a logged deadlock: with the file's own sessions, or else with the simplest draft that does.
 
 use faultline_database::{Engine, Isolation, Schema, Type};
-use faultline_sql::answer::{Answer, Reproduction, Step};
+use faultline_sql::answer::{Answer, Step};
 use faultline_sql::log::{Likeness, Log, Request, STAND_IN};
 use faultline_sql::{Budget, Error, Options, Watch, Workload, check_against};
 use faultline_text::{Text, say};
@@ -15,27 +15,27 @@ use crate::{paste, reading};
 const DRAFTS_MAX: usize = 40;
 const DRAFT_STATES_MAX: u32 = 2_000;
 
-const WITH_STAND_INS: Text = Text::new(
+pub(super) const WITH_STAND_INS: Text = Text::new(
     "the model reaches this cycle with guesses for the earlier statements, which the log lacks. Replace each line marked -- stand-in with your own statement.",
     "日志中没有更早的语句，模型用推测的语句得到了这个环。请把标有 -- stand-in 的每一行换成你实际执行的语句。",
 );
 
 /// Why a log is not reproduced, and the draft that was tried.
-struct Miss {
+pub(super) struct Miss {
     reason: Text,
     draft: Option<Text>,
 }
 
-struct Attempt {
-    log: Log,
+pub(super) struct Attempt {
+    pub log: Log,
     /// The text without the log.
-    rest: Vec<Line>,
+    pub rest: Vec<Line>,
     /// The number of the text's last line. The draft's come after it.
     own_lines: u32,
     /// Once it has been read.
     schema: Option<Schema>,
-    options: Options,
-    budget: Budget,
+    pub options: Options,
+    pub budget: Budget,
 }
 
 impl From<Text> for Miss {
@@ -55,58 +55,30 @@ pub(crate) fn answer(found: &Found, options: &Options, budget: Budget, watch: &m
     let mut attempt = Attempt { log: found.log.clone(), rest, own_lines, schema: None, options, budget };
 
     let outcome = if has_sessions { attempt.with_own_sessions(watch) } else { attempt.with_draft(watch) };
-    let mut answer = outcome.unwrap_or_else(|miss| attempt.unreproduced(miss));
+    let mut answer = outcome.unwrap_or_else(|miss| {
+        let mut answer = attempt.unreproduced(miss);
+        if has_sessions {
+            reading::add(&mut answer, &found.rest);
+        }
+        answer
+    });
     reading::add_log(&mut answer, &found.numbers, &prose);
-    if has_sessions {
-        reading::add(&mut answer, &found.rest);
-    }
     answer
 }
 
 impl Attempt {
     fn unreproduced(&self, Miss { reason, draft }: Miss) -> Answer {
         let text = say!("Not reproduced: {reason}", "未能复现：{reason:#}");
-        let reproduction = Reproduction { is_reproduced: false, text, draft };
-        self.log.answer(self.options.isolation, self.schema.as_ref(), reproduction)
+        self.log.answer(self.options.isolation, self.schema.as_ref(), text, draft)
     }
 
-    fn use_schema(&mut self, schema: &Schema) {
+    pub(super) fn use_schema(&mut self, schema: &Schema) {
         field::name_records(&mut self.log, Some(schema));
         self.schema = Some(schema.clone());
     }
 
-    fn with_own_sessions(&mut self, watch: &mut Watch) -> Result<Answer, Miss> {
-        let workload = self.read("").map_err(|reason| {
-            say!(
-                "{reason} With only the tables beside the log, the sessions are drafted from it.",
-                "{reason:#}如果只保留表结构和日志，会根据日志生成会话草稿。"
-            )
-        })?;
-        self.use_schema(&workload.schema);
-        let Some(mut answer) = self.check(&workload, &self.options, self.budget, watch)? else {
-            return Err(self.on_other_records(&workload, watch).unwrap_or_else(|| self.missing(&workload)).into());
-        };
-
-        // A draft that the user has appended is still a guess.
-        let how = if self.mark_stand_ins(&mut answer, &workload.schema, &self.rest) {
-            WITH_STAND_INS
-        } else if self.log.has_keys() {
-            Text::new(
-                "in the model, your sessions reach the same cycle, on the records that the log shows.",
-                "在模型中，你的会话会形成同一个环，涉及的记录与日志相同。",
-            )
-        } else {
-            Text::new(
-                "in the model, your sessions reach the same cycle. No key was read from the log, so none was compared.",
-                "在模型中，你的会话会形成同一个环。没有从日志中读到键，因此没有比较键。",
-            )
-        };
-        let text = say!("Reproduced: {how}", "已复现：{how:#}");
-        Ok(self.log.reproduced_by(answer, Reproduction { is_reproduced: true, text, draft: None }))
-    }
-
     /// Marks the steps that are stand-ins among these lines, and returns whether there are any.
-    fn mark_stand_ins(&self, answer: &mut Answer, schema: &Schema, lines: &[Line]) -> bool {
+    pub(super) fn mark_stand_ins(&self, answer: &mut Answer, schema: &Schema, lines: &[Line]) -> bool {
         let marked = Vec::from_iter(lines.iter().filter(|line| line.text.contains(STAND_IN)).map(|line| line.number));
         if marked.is_empty() {
             return false;
@@ -126,18 +98,12 @@ impl Attempt {
         true
     }
 
-    /// Sample rows often have other keys than the server's.
-    fn on_other_records(&self, workload: &Workload, watch: &mut Watch) -> Option<Text> {
-        let mut requests = self.log.parties.iter().filter_map(|party| party.record_request());
-        let key = requests.find_map(|request| request.records.first()?.key.as_ref())?;
-
-        let mut budget = self.budget;
-        budget.other_levels = false;
-        check_against(&self.log, Likeness::Indexes, workload, &self.options, budget, watch).ok()??;
-        Some(say!(
-            "your sessions deadlock with the same waits on the same indexes, but on other records. Use the log's keys, such as {key}, or remove the log to check the sessions by themselves.",
-            "你的会话会发生死锁，等待的锁和索引都与日志相同，但涉及的记录不同。请改用日志中的键（例如 {key}），或删除日志，单独检查这些会话。"
-        ))
+    /// For each of many guesses.
+    pub(super) fn small_budget(&self) -> Budget {
+        let mut small = self.budget;
+        small.states = small.states.min(DRAFT_STATES_MAX);
+        small.other_levels = false;
+        small
     }
 
     fn with_draft(&mut self, watch: &mut Watch) -> Result<Answer, Miss> {
@@ -156,9 +122,7 @@ impl Attempt {
 
         // There are many drafts, so each gets a small search first, and only one that has the cycle gets the caller's
         // budget.
-        let mut small = self.budget;
-        small.states = small.states.min(DRAFT_STATES_MAX);
-        small.other_levels = false;
+        let small = self.small_budget();
         let mut search = self.options.clone();
         search.order = None;
 
@@ -235,7 +199,7 @@ impl Attempt {
         lines(text).into_iter().map(|line| Line { number: self.own_lines + line.number, ..line }).collect()
     }
 
-    fn read(&self, appended: &str) -> Result<Workload, Text> {
+    pub(super) fn read(&self, appended: &str) -> Result<Workload, Text> {
         let all = [self.rest.clone(), self.appended(appended)].concat();
         let workload = crate::read(&all, self.options.engine, self.options.date)
             .map_err(|errors| self.refusal(&errors[0]))?
@@ -249,7 +213,7 @@ impl Attempt {
         ))
     }
 
-    fn check(
+    pub(super) fn check(
         &self,
         workload: &Workload,
         options: &Options,
@@ -260,28 +224,33 @@ impl Attempt {
             .map_err(|error| self.refusal(&error))
     }
 
-    fn refusal(&self, error: &Error) -> Text {
+    pub(super) fn refusal(&self, error: &Error) -> Text {
         let cause =
             if error.line.is_some_and(|line| line <= self.own_lines) { error.text() } else { error.message.clone() };
         say!("the model cannot run this SQL. {cause}", "模型无法执行这段 SQL。{cause:#}")
     }
 
-    /// What may be missing.
-    fn missing(&self, workload: &Workload) -> Text {
-        for party in &self.log.parties {
-            match &party.request {
-                Request::Table(lock) | Request::Other(lock) => {
-                    return say!("the lock {lock} is not modelled.", "没有为 {lock} 这种锁建模。");
-                }
-                Request::Record(lock) if rows::place(&workload.schema, lock).is_none() => {
-                    let index = format!("{}.{}", lock.table, lock.index);
-                    return say!(
-                        "the schema has no index {index}. Paste that table's SHOW CREATE TABLE.",
-                        "表结构中没有索引 {index}。请粘贴该表 SHOW CREATE TABLE 的结果。"
-                    );
-                }
-                _ => {}
+    /// A logged lock that no sessions could take in the model.
+    pub(super) fn unmodelled(&self, workload: &Workload) -> Option<Text> {
+        self.log.parties.iter().find_map(|party| match &party.request {
+            Request::Table(lock) | Request::Other(lock) => {
+                Some(say!("the lock {lock} is not modelled.", "没有为 {lock} 这种锁建模。"))
             }
+            Request::Record(lock) if rows::place(&workload.schema, lock).is_none() => {
+                let index = format!("{}.{}", lock.table, lock.index);
+                Some(say!(
+                    "the schema has no index {index}. Paste that table's SHOW CREATE TABLE.",
+                    "表结构中没有索引 {index}。请粘贴该表 SHOW CREATE TABLE 的结果。"
+                ))
+            }
+            _ => None,
+        })
+    }
+
+    /// What may be missing.
+    pub(super) fn missing(&self, workload: &Workload) -> Text {
+        if let Some(reason) = self.unmodelled(workload) {
+            return reason;
         }
 
         let version = if self.log.is_abridged {
@@ -322,7 +291,7 @@ impl Attempt {
             Text::NONE
         };
         let text = say!("Reproduced: {how}{values}", "已复现：{how:#}{values:#}");
-        self.log.reproduced_by(answer, Reproduction { is_reproduced: true, text, draft: Some(draft) })
+        self.log.reproduced_by(answer, text, Some(draft))
     }
 }
 

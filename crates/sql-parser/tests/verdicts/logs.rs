@@ -2,6 +2,7 @@
 //! schema in its name.
 
 use crate::answered;
+use faultline_sql::log::Sessions;
 use faultline_sql::{Answer, SOURCE_BYTES_MAX, TEXT_BYTES_MAX, Verdict};
 use std::fs;
 
@@ -26,6 +27,10 @@ fn cycle(answer: &Answer) -> Vec<String> {
 
 fn reproduction(answer: &Answer) -> &str {
     &answer.reproduction.as_ref().unwrap().text.en
+}
+
+fn sessions(answer: &Answer) -> Option<Sessions> {
+    Some(answer.reproduction.as_ref()?.separate()?.1)
 }
 
 #[test]
@@ -60,7 +65,7 @@ fn with_its_schema_a_log_is_reproduced_and_so_is_its_draft() {
         let draft = answer.reproduction.unwrap().draft.unwrap();
         let edited = answered(&format!("{source}\n{}", if is_older { draft.zh } else { draft.en }), "").unwrap();
         let edited = edited.reproduction.unwrap();
-        assert!(edited.is_reproduced && edited.draft.is_none(), "{file}: {}", edited.text);
+        assert!(edited.is_reproduced() && edited.draft.is_none(), "{file}: {}", edited.text);
     }
 }
 
@@ -326,7 +331,8 @@ fn a_deadlock_on_other_records_is_no_reproduction() {
         -- session A\nBEGIN; DELETE FROM wallet WHERE id = 1; DELETE FROM wallet WHERE id = 2;\n\
         -- session B\nBEGIN; DELETE FROM wallet WHERE id = 2; DELETE FROM wallet WHERE id = 1;\n";
     let answer = answered(&(read("mysql-8.4-snowflake.log") + &read("snowflake.sql") + sessions), "").unwrap();
-    assert!(answer.is_only_logged() && reproduction(&answer).contains("but on other records"));
+    assert_eq!(self::sessions(&answer), Some(Sessions::OtherDeadlock));
+    assert!(reproduction(&answer).contains("but on other records"));
 }
 
 #[test]
@@ -399,4 +405,46 @@ fn a_shared_lock_on_the_row_makes_a_cycle_through_two_indexes_an_upgrade() {
     let answer = answered(&upgrade, "").unwrap();
     assert_eq!(answer.run(&answer.findings[0]).steps[0].sql, "UPDATE t SET v = 1 WHERE k = 8");
     assert_eq!(answer.reading[0].text.en, format!("Read as the log: lines 1–{}.", upgrade.lines().count()));
+}
+
+/// The log of two updates in opposite orders, with these statements in the transactions of two sessions.
+fn transfers(first: &str, second: &str) -> String {
+    let setup = read("lock-order.sql") + "INSERT INTO account VALUES (1, 0), (2, 0);";
+    let sessions = [first, second].map(|sql| format!("BEGIN; {sql} COMMIT;"));
+    read("mysql-8.4-lock-order.log") + &crate::file(&setup, &[&sessions[0], &sessions[1]])
+}
+
+#[test]
+fn sessions_that_are_edited_to_avoid_the_logged_deadlock_pass() {
+    let [one, two] = [1, 2].map(|id| format!("UPDATE account SET balance = balance + 1 WHERE id = {id};"));
+    let (forwards, backwards) = (format!("{one}{two}"), format!("{two}{one}"));
+    assert!(answered(&transfers(&forwards, &backwards), "").unwrap().reproduction.unwrap().is_reproduced());
+
+    let lock = "SELECT 1 FROM account WHERE id IN (1, 2) FOR UPDATE;";
+    let both = "UPDATE account SET balance = balance + 1 WHERE id IN (1, 2);";
+    for (text, expected) in [
+        (transfers(&forwards, &forwards), Sessions::Fixed),
+        (transfers(&format!("{lock}{forwards}"), &format!("{lock}{backwards}")), Sessions::Fixed),
+        (transfers(both, both), Sessions::NoDeadlock),
+    ] {
+        let answer = answered(&text, "").unwrap();
+        assert_eq!((answer.verdict(), sessions(&answer)), (Verdict::Verified, Some(expected)), "{text}");
+        let (logged, _) = answer.reproduction.as_ref().unwrap().separate().unwrap();
+        assert!(logged.cycle.len() == 2 && logged.advice.is_empty());
+    }
+
+    let guessed = answered(&transfers(&forwards, &format!("{one} -- stand-in\n{two}")), "").unwrap();
+    assert_eq!(sessions(&guessed), Some(Sessions::Undecided));
+}
+
+#[test]
+fn a_level_that_avoids_the_logged_deadlock_is_a_fix() {
+    let text = read("gap.sql") + &read("mysql-8.4-gap.log");
+    let draft = answered(&text, "").unwrap().reproduction.unwrap().draft.unwrap().en.replace("-- stand-in", "--");
+    let text = format!("{text}\n{draft}");
+    assert!(answered(&text, "").unwrap().reproduction.unwrap().is_reproduced());
+
+    let answer = answered(&text, "isolation=read-committed").unwrap();
+    assert_eq!((answer.findings[0].verdict, sessions(&answer)), (Verdict::Verified, Some(Sessions::Fixed)));
+    assert!(reproduction(&answer).ends_with("reproduce the log at repeatable read."));
 }

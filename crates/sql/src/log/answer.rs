@@ -1,7 +1,7 @@
-//! The answer for a log. The deadlock has happened, so its verdict is the same whether or not the model reproduces it.
+//! The answer for a log: by itself, with the steps that reproduce it, or beside the answer for sessions that do not.
 
-use super::{Log, RecordLock, words};
-use crate::answer::{Answer, Finding, Index, Record, Reproduction, Run, Status, Step, Wait};
+use super::{Log, Logged, Outcome, RecordLock, Reproduction, Sessions, words};
+use crate::answer::{Answer, Finding, Index, Record, Run, Status, Step, Wait};
 use crate::explain::words::verbatim;
 use crate::explain::{advice, finding, locks};
 use crate::schedule::Schedule;
@@ -10,8 +10,14 @@ use faultline_text::{Text, say};
 use std::collections::BTreeMap;
 
 impl Log {
-    /// From the log alone. `reproduction` says why the model has not reproduced it.
-    pub fn answer(&self, isolation: Option<Isolation>, schema: Option<&Schema>, reproduction: Reproduction) -> Answer {
+    /// From the log alone. `text` says why the model has not reproduced it.
+    pub fn answer(
+        &self,
+        isolation: Option<Isolation>,
+        schema: Option<&Schema>,
+        text: Text,
+        draft: Option<Text>,
+    ) -> Answer {
         let run = self.run();
         let mut finding = finding::deadlock(self.sentence(), run.clone());
         finding.cycle = self.cycle();
@@ -32,7 +38,7 @@ impl Log {
             transitions: 0,
             depth: 0,
             is_out_of_memory: false,
-            reproduction: Some(reproduction),
+            reproduction: Some(Reproduction { outcome: Outcome::OnlyLogged, text, draft }),
             origin: words::origin(self),
             excerpt: None,
             reading: Vec::new(),
@@ -42,7 +48,7 @@ impl Log {
     }
 
     /// The model's answer, under the log's own sentence and cycle.
-    pub fn reproduced_by(&self, mut answer: Answer, reproduction: Reproduction) -> Answer {
+    pub fn reproduced_by(&self, mut answer: Answer, text: Text, draft: Option<Text>) -> Answer {
         for Finding { sentence, cycle, .. } in &mut answer.findings {
             *sentence = self.sentence();
             *cycle = self.cycle();
@@ -54,17 +60,39 @@ impl Log {
             "The steps are the model's, which can roll back another transaction than the server did. {limits}",
             "这些步骤来自模型，模型回滚的事务可能与数据库实际回滚的不同。{limits:#}"
         );
+        let reproduction = Reproduction { outcome: Outcome::Reproduced, text, draft };
         Answer { scope, reproduction: Some(reproduction), origin: words::origin(self), ..answer }
     }
 
+    /// The answer for sessions that do not reproduce the log, with what the log itself shows.
+    pub fn beside(&self, mut answer: Answer, schema: &Schema, sessions: Sessions, text: Text) -> Answer {
+        let cause = self.cause(Some(schema));
+        let needs_advice = matches!(sessions, Sessions::OtherDeadlock | Sessions::Undecided);
+        let event = self.event();
+        let logged = Logged {
+            sentence: say!("In the log, {event}.", "在日志中，{event:#}。"),
+            cycle: self.cycle(),
+            advice: Vec::from_iter(cause.as_ref().filter(|_| needs_advice).map(advice::usual)),
+            cause: cause.map(|cause| cause.text()),
+        };
+
+        answer.notes.extend(words::notes(self));
+        let reproduction = Reproduction { outcome: Outcome::Separate(logged, sessions), text, draft: None };
+        Answer { reproduction: Some(reproduction), origin: words::origin(self), ..answer }
+    }
+
     fn sentence(&self) -> Text {
+        let event = self.event();
+        say!("Yes: in this log, {event}.", "会：在这份日志中，{event:#}。")
+    }
+
+    fn event(&self) -> Text {
         let names = Text::list(self.parties.iter().map(|party| verbatim(&party.name)));
         match self.victim.map(|victim| verbatim(&self.parties[victim].name)) {
-            Some(victim) => say!(
-                "Yes: in this log, {names} wait for each other, and {victim} is rolled back.",
-                "会：在这份日志中，{names:#}互相等待，{victim:#}被回滚。"
-            ),
-            None => say!("Yes: in this log, {names} wait for each other.", "会：在这份日志中，{names:#}互相等待。"),
+            Some(victim) => {
+                say!("{names} wait for each other, and {victim} is rolled back", "{names:#}互相等待，{victim:#}被回滚")
+            }
+            None => say!("{names} wait for each other", "{names:#}互相等待"),
         }
     }
 

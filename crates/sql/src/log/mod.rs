@@ -7,10 +7,12 @@ mod answer;
 mod cause;
 mod likeness;
 mod outline;
+mod reproduction;
 mod words;
 
 pub use likeness::Likeness;
 pub(crate) use likeness::Sought;
+pub use reproduction::{Logged, Outcome, Reproduction, Sessions};
 
 use crate::answer::Span;
 use faultline_database::{Datum, Engine};
