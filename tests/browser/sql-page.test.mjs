@@ -2,13 +2,12 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { axe, axeInDark } from "./lib/axe.mjs";
 import { open } from "./lib/browser.mjs";
 import { address, follow } from "./lib/laboratory.mjs";
 import { post, snippet } from "./lib/post.mjs";
 import { visiting } from "./lib/search.mjs";
-import { answer, paste, updates } from "./lib/sql.mjs";
+import { answer, check, paste, press, recorded, text, updates } from "./lib/sql.mjs";
 import { browser, site } from "./lib/stage.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -17,10 +16,6 @@ const DEADLOCK = updates([3, 2, 1]);
 
 /** @type {(link: string, story: (page: Page) => Promise<void>, options?: object) => Promise<void>} */
 const visit = visiting;
-/** @param {Page} page */
-const text = (page) => page.locator("#program-text").inputValue();
-/** @type {(page: Page, name: string | RegExp) => Promise<void>} */
-const press = (page, name) => page.getByRole("button", { name }).click();
 
 test("the front page and its search lead to the page", () =>
   visit("", async (page) => {
@@ -105,30 +100,22 @@ test("the engine of a file or of pasted SQL is detected, unless the user has cho
     assert.equal(await engine(), "postgresql");
   }));
 
-/** @param {string} name */
-const recorded = (name) => readFile(new URL(`../../crates/sql-parser/tests/verdicts/logs/${name}`, import.meta.url), "utf8");
-
 test("a log shows its cycle, and with its schema becomes sessions to edit", () =>
   visit("1/sql", async (page) => {
     const log = await recorded("mysql-8.4-lock-order.log");
-    const check = async (/** @type {string} */ source) => {
-      await paste(page, source);
-      await page.locator("#check-sql").click();
-      return answer(page);
-    };
     const reproduction = () => answer(page).then(() => page.locator("#sql-reproduction").innerText());
 
     await answer(page);
-    assert.match(await check(log.slice(0, 900)), /cut off/);
+    assert.match(await check(page, log.slice(0, 900)), /cut off/);
     assert.equal(await text(page), log.slice(0, 900));
 
-    assert.match(await check(log), /^Yes: in this log/);
+    assert.match(await check(page, log), /^Yes: in this log/);
     assert.match(await reproduction(), /^Not reproduced: there is no schema/);
     assert.match(await page.locator(".sql-cause [role=img]").getAttribute("aria-label") ?? "", /T1 waits .* account\.PRIMARY.*rolled back/);
     assert.doesNotMatch(await page.locator("#sql-answer").innerText(), /verified/i);
     assert.deepEqual((await axe(page).analyze()).violations, []);
 
-    await check(log + (await recorded("lock-order.sql")));
+    await check(page, log + (await recorded("lock-order.sql")));
     assert.match(await reproduction(), /^Reproduced: .* stand-in/);
     await press(page, "Edit the drafted sessions");
     await page.getByRole("button", { name: "Edit the drafted sessions" }).waitFor({ state: "detached" });
@@ -136,7 +123,7 @@ test("a log shows its cycle, and with its schema becomes sessions to edit", () =
     assert.match(await text(page), /LATEST DETECTED DEADLOCK[^]*-- session T1[^]*-- stand-in/);
     assert.match(await page.locator("#sql-advice").innerText(), /^Not confirmed/);
 
-    await check((await text(page)).replaceAll("-- stand-in", "--"));
+    await check(page, (await text(page)).replaceAll("-- stand-in", "--"));
     assert.match(await reproduction(), /your sessions/);
     assert.match(await page.locator("#sql-advice").innerText(), /SELECT 1 FROM account WHERE id = 1 FOR UPDATE/);
   }));

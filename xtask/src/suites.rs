@@ -48,6 +48,7 @@ pub const JOURNEYS: &[&str] = &[
     "rig",
     "sleeps",
     "sql",
+    "sql-loops",
     "steps",
     "stored",
     "verdicts",

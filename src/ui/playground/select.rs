@@ -5,6 +5,8 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct SelectProps {
+    #[prop_or_default]
+    pub id: Option<AttrValue>,
     pub label: String,
     pub value: String,
     pub onchange: Callback<String>,
@@ -12,7 +14,7 @@ pub struct SelectProps {
 }
 
 #[component]
-pub fn Select(SelectProps { label, value, onchange, children }: &SelectProps) -> Html {
+pub fn Select(SelectProps { id, label, value, onchange, children }: &SelectProps) -> Html {
     let node = use_node_ref();
     // The attribute `selected` has no effect on an option that the user has chosen before.
     use_effect({
@@ -29,7 +31,7 @@ pub fn Select(SelectProps { label, value, onchange, children }: &SelectProps) ->
         select.set_value(&shown);
         chosen
     });
-    html! { <select class="field" ref={node} aria-label={label.clone()} {onchange}>{ children.clone() }</select> }
+    html! { <select class="field" {id} ref={node} aria-label={label.clone()} {onchange}>{ children.clone() }</select> }
 }
 
 pub fn option(value: &str, label: &str) -> Html {

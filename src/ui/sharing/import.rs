@@ -1,5 +1,5 @@
 //! File import by drop or paste. An exported file reopens its run; a history opens on the history page, a
-//! program in the playground, and SQL on the SQL page.
+//! program in the playground, and SQL or a server's log on the SQL page.
 
 use super::exporter::{Reply, submit};
 use crate::ui::context::Dispatcher;
@@ -68,12 +68,18 @@ fn open(dispatcher: &Dispatcher, file: File) {
         let Some(head_and_tail) = head_and_tail(&file).await else {
             return dispatcher.emit(Action::Say(UNREADABLE));
         };
+        let mentions = |words: &str| is_log && String::from_utf8_lossy(&head_and_tail.to_vec()).to_lowercase().contains(words);
         match submit(Work::Read, Some(&head_and_tail), Callback::noop()).await {
             Some(Reply::Carried(link)) => {
                 dispatcher.emit(Action::Share(false));
                 // As if the user had followed the link.
                 drop(window().location().set_hash(&link));
                 dispatcher.emit(Action::Say(REOPENED));
+            }
+            // PostgreSQL's log in JSON looks like a history.
+            Some(Reply::History) if mentions("\"error_severity\"") => sql::open_file(&dispatcher, file),
+            Some(Reply::Refused(_)) if (is_log && !history::is_shown()) || mentions("deadlock") => {
+                sql::open_file(&dispatcher, file);
             }
             Some(Reply::History) => history::open_file(file),
             // The history page gives a more specific error.

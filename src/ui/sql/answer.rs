@@ -1,7 +1,7 @@
 //! The answer's panel: its sentence and verdicts, or why there are none.
 
 use super::workspace::{Message, Shown, View};
-use super::{actions, assumptions, cause, run};
+use super::{actions, assumptions, cause, proposal, run};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline_index::front::MANUAL_FOLDER;
@@ -18,6 +18,7 @@ pub(super) const ID: &str = "sql-answer";
 pub(super) fn answer(view: &View) -> Html {
     let is_running = view.workspace.checker.is_running();
     let is_stale = !view.workspace.is_current();
+    let is_moved = view.workspace.moved.is_some();
     let shown = view.workspace.shown();
     html! {
         <section class={classes!("sql-answer", is_stale.then_some("is-stale"))} id={ID} tabindex="-1"
@@ -28,14 +29,20 @@ pub(super) fn answer(view: &View) -> Html {
                 } else if is_stale {
                     { pending(view.say("This version has not been checked.", "当前内容尚未检查。").into(), view.say("Check now", "立即检查"),
                         view.scope.callback(|_| Message::Check)) }
+                } else if is_moved {
+                    <h2 class="is-undecided" id="sql-moved">
+                        { view.say("Not checked: you have changed the reading. Use it to check it.", "未检查：解析已修改，采用后才会检查。") }
+                    </h2>
                 } else if let Some(shown) = &shown {
                     { sentence(view, shown) }
+                    { caveats(view, shown) }
                 } else {
                     <h2>{ view.say("This SQL was not checked", "无法检查这段 SQL") }</h2>
                 }
                 if !view.workspace.errors().is_empty() { { errors(view) } }
             </div>
-            if let Some(shown) = &shown {
+            if let Some(shown) = &shown { { proposal::proposal(view, shown) } }
+            if let Some(shown) = shown.as_ref().filter(|_| !is_moved) {
                 // During a check, the control that has started it keeps the focus.
                 <div class="sql-result" inert={is_stale && !is_running}>
                     if !shown.answer.is_only_logged() { { verdicts(view, shown) } }
@@ -111,6 +118,16 @@ fn sentence(view: &View, shown: &Shown) -> Html {
     }
 }
 
+/// What qualifies a pass.
+fn caveats(view: &View, shown: &Shown) -> Html {
+    let caveats = shown.answer.caveats();
+    html! {
+        if !caveats.is_empty() {
+            <div id="sql-caveats" class="is-undecided">{ for caveats.into_iter().map(|it| assumptions::note(view, it)) }</div>
+        }
+    }
+}
+
 /// A verdict's class and icon.
 fn appearance(verdict: Verdict) -> (&'static str, Html) {
     match verdict {
@@ -128,7 +145,7 @@ fn verdicts(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
         let is_shown = level == answer.isolation;
         let other = finding.other_levels.iter().find(|other| other.isolation == level).map(|other| other.verdict);
         let verdict = if is_shown { Some(finding.verdict) } else { other };
-        let onclick = view.change(move |options, _| options.isolation = Some(level));
+        let onclick = view.scope.callback(move |_| Message::TryLevel(level));
         chip(
             view,
             &level_title(level),

@@ -1,5 +1,6 @@
 //! What the verdicts rest on: each statement's index, the faults and the scope of the search.
 
+use super::answer::with_code;
 use super::run;
 use super::workspace::{Shown, View};
 use crate::ui::playground::select::{Select, option};
@@ -10,10 +11,7 @@ use yew::prelude::*;
 
 pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
     let Shown { answer, link, .. } = shown;
-    let note = |Note { line, text, .. }: &Note| {
-        let text = line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"));
-        html! { <p class="warning">{ view.app.text(&text) }</p> }
-    };
+    let note = |it: &Note| note(view, it);
     let details = Text::list(answer.details());
     let is_embedded = view.app.state.frame.embedded;
     let is_narrowed = link.options.order.is_some() || !link.options.properties.is_empty();
@@ -54,6 +52,11 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
             }
         </div>
     }
+}
+
+pub(super) fn note(view: &View, Note { line, text, .. }: &Note) -> Html {
+    let text = line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"));
+    html! { <p class="warning">{ with_code(&view.app.text(&text)) }</p> }
 }
 
 fn read_line(view: &View, Note { line, text, .. }: &Note) -> Html {

@@ -48,7 +48,7 @@ fn advice(view: &View, advice: &Advice) -> Html {
         <li>
             { view.app.text(&advice.text) }
             if let Some(level) = advice.isolation.as_deref().and_then(Isolation::named) {
-                <button class="quiet" onclick={view.change(move |options, _| options.isolation = Some(level))}>
+                <button class="quiet" onclick={view.scope.callback(move |_| Message::TryLevel(level))}>
                     { view.say("Try it", "试一试") }
                 </button>
             }

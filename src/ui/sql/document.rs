@@ -2,7 +2,7 @@
 
 use crate::ui::playground::drafts;
 use faultline_scenario::link::without_additions;
-use faultline_sql::{Choices, EXAMPLES, Error, Example, Link, Options};
+use faultline_sql::{Choices, EXAMPLES, Error, Example, Isolation, Link, Options};
 use faultline_state::address::{CATALOGUE, SQL};
 use faultline_state::drafts::{self as versions, Draft, Input, Kind, is_mostly_replaced};
 use faultline_text::Language;
@@ -13,13 +13,21 @@ pub struct Document {
     stored: versions::Document,
     /// The engine and the level that the user has chosen, as opposed to an example or a link.
     chosen: Options,
+    trial: Option<Trial>,
+}
+
+/// A level that is tried from the answer. It applies only to this text.
+#[derive(Clone, Copy)]
+struct Trial {
+    earlier_level: Option<Isolation>,
 }
 
 impl Document {
     pub fn new(link: Link) -> Document {
         let is_example = example_of(&link.source).is_some() && drafts::find(Kind::Sql, &link.source).is_none();
         let open = if is_example { versions::Document::example } else { versions::Document::new };
-        Document { stored: open(options_link(&link.options), link.source.clone()), link, chosen: Options::default() }
+        let stored = open(options_link(&link.options), link.source.clone());
+        Document { stored, link, chosen: Options::default(), trial: None }
     }
 
     pub fn of_draft(draft: Draft) -> Document {
@@ -45,7 +53,7 @@ impl Document {
     /// Shows an unedited example in another language.
     pub fn translate(&mut self, example: &Example, language: Language) {
         let link = Link::new(example.link(language).source, self.link.options.clone());
-        *self = Document { chosen: self.chosen.clone(), ..Document::new(link) };
+        *self = Document { chosen: self.chosen.clone(), trial: self.trial, ..Document::new(link) };
     }
 
     /// Takes an edited text, and drops the options that applied only to the old one.
@@ -53,9 +61,14 @@ impl Document {
         drafts::change(|drafts| self.stored.edit(drafts, text.clone(), input));
 
         let Link { source, options, .. } = &mut self.link;
+        // A paste may be another text, however like this one it is.
+        if let Some(trial) = self.trial.take_if(|_| input == Input::Clipboard) {
+            options.isolation = trial.earlier_level;
+        }
         // SQL that is pasted over an example may be for the other engine.
         if is_mostly_replaced(source, &text) {
             *options = self.chosen.clone();
+            self.trial = None;
         }
 
         let is_unchanged = |line: usize| source.lines().nth(line) == text.lines().nth(line);
@@ -75,8 +88,30 @@ impl Document {
         }
         if options.isolation != self.link.options.isolation {
             self.chosen.isolation = options.isolation;
+            self.trial = None;
         }
+        self.take_options(options);
+    }
 
+    pub fn try_level(&mut self, level: Isolation) {
+        let mut options = self.link.options.clone();
+        self.trial.get_or_insert(Trial { earlier_level: options.isolation });
+        options.isolation = Some(level);
+        self.take_options(options);
+    }
+
+    /// Takes another form of the same SQL, and keeps the old text as a paste would.
+    pub fn rewrite(&mut self, text: String, mut options: Options) {
+        drafts::change(|drafts| self.stored.edit(drafts, text.clone(), Input::Clipboard));
+        self.link.source = text;
+
+        // They refer to the lines and the properties of the old text.
+        options.indexes.clear();
+        options.properties.clear();
+        self.take_options(options);
+    }
+
+    fn take_options(&mut self, options: Options) {
         self.link.options = options;
         // A run may be impossible under other options.
         self.link.options.order = None;

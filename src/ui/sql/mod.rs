@@ -11,6 +11,7 @@ mod document;
 mod long_file;
 mod pane;
 mod picture;
+mod proposal;
 mod run;
 mod workspace;
 

@@ -2,7 +2,7 @@
 
 use super::checker::{Checker, Outcome};
 use super::document::Document;
-use super::{PAGE_ID, answer, long_file, pane};
+use super::{PAGE_ID, answer, long_file, pane, proposal};
 use crate::ui::context::{AppContext, AppProps};
 use crate::ui::environment;
 use crate::ui::playground::drafts;
@@ -10,7 +10,8 @@ use crate::ui::playground::editor::{self, Edit};
 use crate::ui::style_sheet::style_sheet;
 use faultline_picture::sql::Headline;
 use faultline_sql::answer::{Finding, Run, Step};
-use faultline_sql::{Answer, Error, Example, Link, Options, SOURCE_BYTES_MAX};
+use faultline_sql::reading::{Proposal, Section};
+use faultline_sql::{Answer, Error, Example, Isolation, Link, Options, SOURCE_BYTES_MAX};
 use faultline_state::Action;
 use faultline_state::address::SQL;
 use faultline_state::drafts::{Input, Kind};
@@ -34,7 +35,13 @@ pub enum Message {
     Append(String),
     /// The value of an entry in the list of examples and drafts.
     Choose(String),
+    /// Moves the proposed statement at this position.
+    Move(usize, Section),
+    /// Replaces the text with its proposed reading, and checks that.
+    Adopt,
     SetOptions(Options),
+    /// Checks this text at another level, which the next text does not inherit.
+    TryLevel(Isolation),
     Check,
     Stop,
     Responded(Option<Uint8Array>),
@@ -52,6 +59,10 @@ pub struct Workspace {
     property: Option<String>,
     step: Option<usize>,
     pub(super) shows_all_steps: bool,
+    /// The proposed reading, if the user has changed it. The answer is not about this one.
+    pub(super) moved: Option<Proposal>,
+    /// The statement whose list gets the focus back, because a move renders it in another place.
+    last_moved: Option<usize>,
     /// The query of the address that stands for the document.
     query: String,
     pub(super) area: NodeRef,
@@ -144,7 +155,54 @@ impl Workspace {
         self.document = document;
         self.checked = None;
         self.property = None;
+        self.moved = None;
         self.checker.start(&self.document.link);
+    }
+
+    fn edit(&mut self, text: String, input: Input) {
+        self.document.edit(text, input);
+        self.property = None;
+        self.moved = None;
+    }
+
+    fn move_statement(&mut self, position: usize, section: Section) -> Option<()> {
+        let proposed = self.shown()?.answer.proposal.as_ref()?;
+        let mut reading = self.moved.as_ref().unwrap_or(proposed).clone();
+        reading.statements.get_mut(position)?.section = section;
+
+        self.moved = (reading != *proposed).then_some(reading);
+        self.last_moved = Some(position);
+        Some(())
+    }
+
+    fn adopt(&mut self) -> Option<()> {
+        let Shown { answer, link, .. } = self.shown()?;
+        let text = self.moved.as_ref().or(answer.proposal.as_ref())?.sql();
+
+        // The prose that is left out may have named the engine or the level.
+        let mut options = link.options.clone();
+        if answer.other_engine.is_none() {
+            options.engine = Some(answer.engine);
+        }
+        if answer.isolation != answer.engine.default_isolation() {
+            options.isolation = Some(answer.isolation);
+        }
+
+        self.document.rewrite(text, options);
+        self.property = None;
+        self.moved = None;
+        self.checker.start(&self.document.link);
+        Some(())
+    }
+
+    /// Checks again with other options.
+    fn change_options(&mut self, app: &AppContext, change: impl FnOnce(&mut Document)) {
+        // The new options may fix the shown violation. A property that holds must not hide a new one.
+        let shown = self.shown().filter(|shown| self.is_current() && shown.finding.counterexample.is_some());
+        self.property = shown.map(|shown| shown.finding.property.clone());
+        change(&mut self.document);
+        self.checker.start(&self.document.link);
+        self.write_address(app);
     }
 
     /// Puts the document into the address. An embed keeps its author's link.
@@ -173,6 +231,8 @@ impl Component for Workspace {
             property: None,
             step: None,
             shows_all_steps: false,
+            moved: None,
+            last_moved: None,
             query: String::new(),
             area: NodeRef::default(),
             listeners: None,
@@ -204,8 +264,7 @@ impl Component for Workspace {
         match message {
             Message::Edited(Edit { text, input, .. }) => {
                 self.checker.stop();
-                self.document.edit(text, input);
-                self.property = None;
+                self.edit(text, input);
                 self.write_address(app);
             }
             Message::Opened(text) => {
@@ -215,7 +274,7 @@ impl Component for Workspace {
                 self.write_address(app);
             }
             Message::Append(text) => {
-                self.document.edit(format!("{}\n{text}", self.document.link.source.trim_end()), Input::Typing);
+                self.edit(format!("{}\n{text}", self.document.link.source.trim_end()), Input::Typing);
                 self.checker.start(&self.document.link);
                 self.write_address(app);
                 editor::focus();
@@ -226,14 +285,15 @@ impl Component for Workspace {
                     self.write_address(app);
                 }
             }
-            Message::SetOptions(options) => {
-                // The new options may fix the shown violation. A property that holds must not hide a new one.
-                let shown = self.shown().filter(|shown| self.is_current() && shown.finding.counterexample.is_some());
-                self.property = shown.map(|shown| shown.finding.property.clone());
-                self.document.set_options(options);
-                self.checker.start(&self.document.link);
-                self.write_address(app);
+            Message::Move(position, section) => return self.move_statement(position, section).is_some(),
+            Message::Adopt => {
+                if self.adopt().is_some() {
+                    self.write_address(app);
+                    environment::go_to(answer::ID);
+                }
             }
+            Message::SetOptions(options) => self.change_options(app, |document| document.set_options(options)),
+            Message::TryLevel(level) => self.change_options(app, |document| document.try_level(level)),
             Message::Check => {
                 self.checker.start(&self.document.link);
                 if environment::matches(STACKED) && !environment::is_framed() {
@@ -276,6 +336,10 @@ impl Component for Workspace {
     }
 
     fn rendered(&mut self, context: &Context<Workspace>, _: bool) {
+        if let Some(statement) = self.last_moved.take() {
+            environment::focus(&proposal::list_id(statement));
+        }
+
         let Some(area) = self.area.cast::<HtmlTextAreaElement>() else {
             self.listeners = None;
             return;

@@ -1,5 +1,7 @@
 // What a visitor does on the SQL page.
 
+import { readFile } from "node:fs/promises";
+
 /** @typedef {import("playwright-core").Page} Page */
 
 /**
@@ -36,3 +38,26 @@ export function updates(order) {
   const setup = ["CREATE TABLE stock (id INT PRIMARY KEY, units INT);", "INSERT INTO stock VALUES (1, 9), (2, 9), (3, 9);"];
   return [...setup, "-- session Web", ...transaction([1, 2, 3]), "-- session Batch", ...transaction(order)].join("\n");
 }
+
+/**
+ * Pastes a text and checks it.
+ * @param {Page} page
+ * @param {string} source
+ */
+export async function check(page, source) {
+  await paste(page, source);
+  await page.locator("#check-sql").click();
+  return answer(page);
+}
+
+/** @param {Page} page */
+export const text = (page) => page.locator("#program-text").inputValue();
+
+/** @type {(page: Page, name: string | RegExp) => Promise<void>} */
+export const press = (page, name) => page.getByRole("button", { name }).click();
+
+/**
+ * A log that a real server wrote, or its schema.
+ * @param {string} name
+ */
+export const recorded = (name) => readFile(new URL(`../../../crates/sql-parser/tests/verdicts/logs/${name}`, import.meta.url), "utf8");
