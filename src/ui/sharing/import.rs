@@ -68,7 +68,8 @@ fn open(dispatcher: &Dispatcher, file: File) {
         let Some(head_and_tail) = head_and_tail(&file).await else {
             return dispatcher.emit(Action::Say(UNREADABLE));
         };
-        let mentions = |words: &str| is_log && String::from_utf8_lossy(&head_and_tail.to_vec()).to_lowercase().contains(words);
+        let mentions =
+            |words: &str| is_log && String::from_utf8_lossy(&head_and_tail.to_vec()).to_lowercase().contains(words);
         match submit(Work::Read, Some(&head_and_tail), Callback::noop()).await {
             Some(Reply::Carried(link)) => {
                 dispatcher.emit(Action::Share(false));

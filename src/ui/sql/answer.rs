@@ -1,7 +1,7 @@
 //! The answer's panel: its sentence and verdicts, or why there are none.
 
 use super::workspace::{Message, Shown, View};
-use super::{actions, assumptions, cause, proposal, run};
+use super::{actions, assumptions, cause, log, proposal, run};
 use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline_index::front::MANUAL_FOLDER;
@@ -34,18 +34,22 @@ pub(super) fn answer(view: &View) -> Html {
                         { view.say("Not checked: you have changed the reading. Use it to check it.", "未检查：解析已修改，采用后才会检查。") }
                     </h2>
                 } else if let Some(shown) = &shown {
+                    { log::label(view, shown) }
                     { sentence(view, shown) }
+                    { log::outcome(view, shown) }
                     { caveats(view, shown) }
                 } else {
                     <h2>{ view.say("This SQL was not checked", "无法检查这段 SQL") }</h2>
                 }
                 if !view.workspace.errors().is_empty() { { errors(view) } }
             </div>
+            { proposal::adopted(view) }
             if let Some(shown) = &shown { { proposal::proposal(view, shown) } }
             if let Some(shown) = shown.as_ref().filter(|_| !is_moved) {
                 // During a check, the control that has started it keeps the focus.
                 <div class="sql-result" inert={is_stale && !is_running}>
                     if !shown.answer.is_only_logged() { { verdicts(view, shown) } }
+                    { log::logged(view, shown) }
                     { cause::cause(view, shown) }
                     { run::steps(view, shown) }
                     { run::locks(view, shown) }
@@ -118,12 +122,20 @@ fn sentence(view: &View, shown: &Shown) -> Html {
     }
 }
 
-/// What qualifies a pass.
-fn caveats(view: &View, shown: &Shown) -> Html {
-    let caveats = shown.answer.caveats();
+/// What qualifies a pass: its caveats, and each property with a worse verdict.
+fn caveats(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
+    let caveats = answer.caveats();
+    let worse = Vec::from_iter(answer.findings.iter().filter(|other| other.verdict > finding.verdict));
+    let other = |Finding { question, sentence, verdict, .. }: &Finding| {
+        let text = say!("{question} {sentence}", "{question:#}{sentence:#}");
+        html! { <p class={classes!("warning", appearance(*verdict).0)}>{ view.app.text(&text) }</p> }
+    };
     html! {
-        if !caveats.is_empty() {
-            <div id="sql-caveats" class="is-undecided">{ for caveats.into_iter().map(|it| assumptions::note(view, it)) }</div>
+        if !caveats.is_empty() || !worse.is_empty() {
+            <div id="sql-caveats" class="is-undecided">
+                { for worse.into_iter().map(other) }
+                { for caveats.into_iter().map(|it| assumptions::note(view, it)) }
+            </div>
         }
     }
 }

@@ -5,6 +5,7 @@ use super::run;
 use super::workspace::{Shown, View};
 use crate::ui::playground::select::{Select, option};
 use faultline_sql::answer::{Note, Plan, READING};
+use faultline_sql::{Choices, Date, Options};
 use faultline_text::Text;
 use faultline_text::say;
 use yew::prelude::*;
@@ -14,13 +15,19 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
     let note = |it: &Note| note(view, it);
     let details = Text::list(answer.details());
     let is_embedded = view.app.state.frame.embedded;
-    let is_narrowed = link.options.order.is_some() || !link.options.properties.is_empty();
+    let Options { order, properties, choices, .. } = &link.options;
+    let is_narrowed = order.is_some() || !properties.is_empty() || *choices != Choices::default();
+    let widen = view.change(|options, _| {
+        options.properties.clear();
+        options.choices = Choices::default();
+    });
     let toggle_faults = view.change(|options, _| options.faults = usize::from(options.faults == 0));
     html! {
         <div class="sql-assumptions">
             <p class="muted">{ view.app.text(&answer.scope) }</p>
+            if let Some(date) = answer.date { { clock(view, date) } }
             if is_narrowed {
-                <button class="button" onclick={view.change(|options, _| options.properties.clear())}>
+                <button class="button" onclick={widen}>
                     { view.say("Check all interleavings and properties", "检查所有交错顺序和性质") }
                 </button>
             }
@@ -51,6 +58,21 @@ pub(super) fn assumptions(view: &View, shown: &Shown) -> Html {
                 </details>
             }
         </div>
+    }
+}
+
+/// A link keeps the date on which it was made.
+fn clock(view: &View, date: Date) -> Html {
+    let today = Date::of_unix_time((js_sys::Date::now() / 1000.0) as u64);
+    html! {
+        <p id="sql-date" class="muted">
+            { view.app.text(&say!("The SQL runs on {date} (UTC).", "SQL 的执行日期是 {date}（UTC）。")) }
+            if date != today {
+                <button class="quiet" onclick={view.change(|options, _| options.date = None)}>
+                    { view.say("Use today's date", "改用今天的日期") }
+                </button>
+            }
+        </p>
     }
 }
 

@@ -2,9 +2,9 @@
 
 use super::picture::{Picture, Subject};
 use super::workspace::{Message, Shown, View};
-use faultline_sql::Isolation;
 use faultline_sql::answer::{Advice, Wait};
 use faultline_sql::log::Reproduction;
+use faultline_sql::{Answer, Isolation};
 use yew::prelude::*;
 
 pub(super) fn cause(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
@@ -13,19 +13,28 @@ pub(super) fn cause(view: &View, Shown { answer, finding, .. }: &Shown) -> Html 
         return Html::default();
     }
 
-    let sentence = |wait: &Wait| view.app.text(&wait.sentence());
-    let title = Vec::from_iter(finding.cycle.iter().map(sentence)).join(" ");
+    // Otherwise the log has a section of its own.
+    let of_log = answer.reproduction.as_ref().filter(|it| it.separate().is_none());
     html! {
         <div class="sql-cause">
-            if let Some(origin) = &answer.origin { <p id="sql-origin" class="muted">{ view.app.text(origin) }</p> }
-            if !finding.cycle.is_empty() {
-                <Picture subject={Subject::Cycle(finding.cycle.clone())} language={view.app.language()} {title} />
-            }
-            if let Some(cause) = &finding.cause { <p id="sql-cause">{ view.app.text(cause) }</p> }
-            if let Some(it) = &answer.reproduction { { reproduction(view, it) } }
+            if of_log.is_some() { { origin(view, answer) } }
+            { cycle(view, &finding.cycle) }
+            if let Some(cause) = &finding.cause { <p id="sql-cause" class="sql-why">{ view.app.text(cause) }</p> }
+            if let Some(it) = of_log { { reproduction(view, it) } }
             if has_advice { <ul id="sql-advice">{ for finding.advice.iter().map(|it| advice(view, it)) }</ul> }
             if let Some(other) = &answer.other_engine { <p id="sql-other-engine" class="muted">{ view.app.text(other) }</p> }
         </div>
+    }
+}
+
+pub(super) fn origin(view: &View, answer: &Answer) -> Html {
+    html! { if let Some(origin) = &answer.origin { <p id="sql-origin" class="muted">{ view.app.text(origin) }</p> } }
+}
+
+pub(super) fn cycle(view: &View, waits: &[Wait]) -> Html {
+    let title = Vec::from_iter(waits.iter().map(|wait| view.app.text(&wait.sentence()))).join(" ");
+    html! {
+        if !waits.is_empty() { <Picture subject={Subject::Cycle(waits.to_vec())} language={view.app.language()} {title} /> }
     }
 }
 
@@ -43,7 +52,7 @@ fn reproduction(view: &View, reproduction: &Reproduction) -> Html {
     }
 }
 
-fn advice(view: &View, advice: &Advice) -> Html {
+pub(super) fn advice(view: &View, advice: &Advice) -> Html {
     html! {
         <li>
             { view.app.text(&advice.text) }

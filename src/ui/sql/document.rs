@@ -113,8 +113,10 @@ impl Document {
 
     fn take_options(&mut self, options: Options) {
         self.link.options = options;
-        // A run may be impossible under other options.
-        self.link.options.order = None;
+        // A run may be impossible under other options, and what it needed must not narrow their search.
+        if self.link.options.order.take().is_some() {
+            self.link.options.choices = Choices::default();
+        }
         self.store_options();
     }
 
@@ -127,7 +129,10 @@ impl Document {
     }
 }
 
+/// A draft is checked on the day on which it is reopened, unless it is one run.
 fn options_link(options: &Options) -> String {
+    let mut options = options.clone();
+    options.date.take_if(|_| options.order.is_none());
     format!("{SQL}?{options}")
 }
 

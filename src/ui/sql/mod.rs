@@ -8,6 +8,7 @@ mod assumptions;
 mod cause;
 mod checker;
 mod document;
+mod log;
 mod long_file;
 mod pane;
 mod picture;

@@ -3,8 +3,8 @@
 use super::answer::with_code;
 use super::workspace::{Message, Shown, View};
 use crate::ui::playground::select::{Select, option};
-use faultline_sql::SESSIONS_MAX;
 use faultline_sql::reading::{Proposal, Proposed, Section};
+use faultline_sql::{SESSIONS_MAX, Verdict};
 use faultline_text::{Text, say};
 use yew::prelude::*;
 
@@ -25,11 +25,14 @@ pub(super) fn proposal(view: &View, shown: &Shown) -> Html {
 
     let guess = |guess: &Text| html! { <li>{ with_code(&view.app.text(guess)) }</li> };
     html! {
-        <div id="sql-proposal" role="group" aria-labelledby="sql-proposal-title"
-            inert={!view.workspace.is_current() && !view.workspace.checker.is_running()}>
+        <div id="sql-proposal" role="group" aria-labelledby="sql-proposal-title" inert={!view.workspace.is_current()}>
             <h3 id="sql-proposal-title">{ view.say("This reading of your text is a guess", "以下是对这段文本的推测解析") }</h3>
             <ul id="sql-guesses">{ for proposed.guesses.iter().map(guess) }</ul>
-            { for sections.iter().map(|section| group(view, reading, &sections, section)) }
+            // The steps of a violation show the sessions too.
+            <details open={shown.answer.verdict() != Verdict::Violated}>
+                <summary>{ view.say("The statements of each session", "各会话的语句") }</summary>
+                { for sections.iter().map(|section| group(view, reading, &sections, section)) }
+            </details>
             if !view.app.state.frame.embedded {
                 <footer>
                     <button class="button first" onclick={view.scope.callback(|_| Message::Adopt)}>
@@ -39,6 +42,20 @@ pub(super) fn proposal(view: &View, shown: &Shown) -> Html {
                 </footer>
             }
         </div>
+    }
+}
+
+/// The way back from an adopted reading.
+pub(super) fn adopted(view: &View) -> Html {
+    html! {
+        if view.workspace.original.is_some() {
+            <p id="sql-adopted" class="muted">
+                { view.say("The editor now has the reading that you chose.", "编辑器中现在是你采用的解析。") }
+                <button class="quiet" onclick={view.scope.callback(|_| Message::Restore)}>
+                    { view.say("Restore my text", "恢复原文") }
+                </button>
+            </p>
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use crate::ui::style_sheet::style_sheet;
 use faultline_picture::sql::Headline;
 use faultline_sql::answer::{Finding, Run, Step};
 use faultline_sql::reading::{Proposal, Section};
-use faultline_sql::{Answer, Error, Example, Isolation, Link, Options, SOURCE_BYTES_MAX};
+use faultline_sql::{Answer, Error, Example, Isolation, Link, NO_DEADLOCK, Options, SOURCE_BYTES_MAX};
 use faultline_state::Action;
 use faultline_state::address::SQL;
 use faultline_state::drafts::{Input, Kind};
@@ -39,6 +39,8 @@ pub enum Message {
     Move(usize, Section),
     /// Replaces the text with its proposed reading, and checks that.
     Adopt,
+    /// Undoes that.
+    Restore,
     SetOptions(Options),
     /// Checks this text at another level, which the next text does not inherit.
     TryLevel(Isolation),
@@ -63,6 +65,8 @@ pub struct Workspace {
     pub(super) moved: Option<Proposal>,
     /// The statement whose list gets the focus back, because a move renders it in another place.
     last_moved: Option<usize>,
+    /// The text and the options that an adopted reading has replaced, until that is edited.
+    pub(super) original: Option<Link>,
     /// The query of the address that stands for the document.
     query: String,
     pub(super) area: NodeRef,
@@ -116,7 +120,9 @@ impl Workspace {
     pub(super) fn shown(&self) -> Option<Shown<'_>> {
         let (link, outcome) = self.checked.as_ref()?;
         let answer = Result::as_ref(outcome).ok()?;
-        let chosen = answer.findings.iter().find(|finding| Some(&finding.property) == self.property.as_ref());
+        // A log asks about its deadlock.
+        let property = self.property.as_deref().or(answer.reproduction.as_ref().map(|_| NO_DEADLOCK));
+        let chosen = answer.findings.iter().find(|finding| Some(finding.property.as_str()) == property);
         let finding = chosen.or(answer.headline())?;
         let run = answer.run(finding);
         Some(Shown { link, outcome, answer, finding, run, selected: self.step.unwrap_or(run.key_step) })
@@ -154,19 +160,35 @@ impl Workspace {
     fn open(&mut self, document: Document) {
         self.document = document;
         self.checked = None;
-        self.property = None;
-        self.moved = None;
+        self.forget_choices();
         self.checker.start(&self.document.link);
     }
 
     fn edit(&mut self, text: String, input: Input) {
         self.document.edit(text, input);
+        self.forget_choices();
+    }
+
+    fn rewrite(&mut self, Link { source, options, .. }: Link) {
+        self.document.rewrite(source, options);
+        self.forget_choices();
+        self.checker.start(&self.document.link);
+    }
+
+    /// They were about another text.
+    fn forget_choices(&mut self) {
         self.property = None;
         self.moved = None;
+        self.original = None;
+    }
+
+    /// The answer, if it is that of the document as it is now.
+    fn current(&self) -> Option<&Answer> {
+        self.shown().filter(|_| self.is_current()).map(|shown| shown.answer)
     }
 
     fn move_statement(&mut self, position: usize, section: Section) -> Option<()> {
-        let proposed = self.shown()?.answer.proposal.as_ref()?;
+        let proposed = self.current()?.proposal.as_ref()?;
         let mut reading = self.moved.as_ref().unwrap_or(proposed).clone();
         reading.statements.get_mut(position)?.section = section;
 
@@ -176,11 +198,12 @@ impl Workspace {
     }
 
     fn adopt(&mut self) -> Option<()> {
-        let Shown { answer, link, .. } = self.shown()?;
+        let answer = self.current()?;
+        let original = self.document.link.clone();
         let text = self.moved.as_ref().or(answer.proposal.as_ref())?.sql();
 
         // The prose that is left out may have named the engine or the level.
-        let mut options = link.options.clone();
+        let mut options = original.options.clone();
         if answer.other_engine.is_none() {
             options.engine = Some(answer.engine);
         }
@@ -188,10 +211,8 @@ impl Workspace {
             options.isolation = Some(answer.isolation);
         }
 
-        self.document.rewrite(text, options);
-        self.property = None;
-        self.moved = None;
-        self.checker.start(&self.document.link);
+        self.rewrite(Link::new(text, options));
+        self.original = Some(original);
         Some(())
     }
 
@@ -211,8 +232,9 @@ impl Workspace {
             return;
         }
 
+        let mut link = self.document.link.clone();
+        link.options.date = self.current().and_then(|answer| answer.date).or(link.options.date);
         // The bare address opens the draft that was edited last.
-        let link = &self.document.link;
         let address = if link.source.len() > SOURCE_BYTES_MAX { SQL.to_owned() } else { link.to_string() };
         self.query = Link::query(&address).unwrap_or_default().to_owned();
         app.dispatcher.emit(Action::Visit(address));
@@ -233,6 +255,7 @@ impl Component for Workspace {
             shows_all_steps: false,
             moved: None,
             last_moved: None,
+            original: None,
             query: String::new(),
             area: NodeRef::default(),
             listeners: None,
@@ -292,6 +315,13 @@ impl Component for Workspace {
                     environment::go_to(answer::ID);
                 }
             }
+            Message::Restore => {
+                if let Some(original) = self.original.take() {
+                    self.rewrite(original);
+                    self.write_address(app);
+                    environment::go_to(answer::ID);
+                }
+            }
             Message::SetOptions(options) => self.change_options(app, |document| document.set_options(options)),
             Message::TryLevel(level) => self.change_options(app, |document| document.try_level(level)),
             Message::Check => {
@@ -305,6 +335,10 @@ impl Component for Workspace {
                 if let Some(outcome) = self.checker.receive(response) {
                     self.checked = Some((self.document.link.clone(), Shared::new(outcome)));
                     self.step = None;
+                    // The address must give this answer on any later day.
+                    if self.current().is_some_and(|answer| answer.date.is_some()) {
+                        self.write_address(app);
+                    }
                 }
             }
             Message::ShowProperty(property) => {
