@@ -1,19 +1,21 @@
 //! From a workload to its answer.
 
-use crate::answer::{Answer, Level, Verdict};
+use crate::answer::{Answer, Finding, Level, Variant, Verdict};
 use crate::error::Error;
 use crate::explain::{self, advice};
 use crate::log::{Likeness, Log, Sought};
 use crate::options::{Budget, Options, levels};
-use crate::run::{Design, Trace};
+use crate::run::Trace;
 use crate::schedule::Schedule;
 use crate::search::{Conclusion, Property, Results, Sample, Stage};
+use crate::variants::{self, Searched, Variants, counterparts};
 use crate::workload::Workload;
 use faultline_check::search::Watch;
+use faultline_text::say;
 
-/// Searches every interleaving, or checks the one in [`Options::order`]. `watch` can stop the search.
+/// Searches every interleaving of every variant, or checks the one in [`Options::order`]. `watch` can stop the search.
 pub fn check(workload: &Workload, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Error> {
-    answer(&Design::new(workload, options)?, &Property::selected(workload, options)?, options, budget, watch)
+    answer(workload, None, &Property::selected(workload, options)?, options, budget, watch)
 }
 
 /// Searches for the deadlock of a log. `None` if it finds none like it.
@@ -25,38 +27,54 @@ pub fn check_against(
     budget: Budget,
     watch: &mut Watch,
 ) -> Result<Option<Answer>, Error> {
-    let design = Design { logged: Some(Sought { log, likeness }), ..Design::new(workload, options)? };
-    let answer = answer(&design, &[Property::NoDeadlock], options, budget, watch)?;
+    let answer = answer(workload, Some(Sought { log, likeness }), &[Property::NoDeadlock], options, budget, watch)?;
     Ok((answer.verdict() == Verdict::Violated).then_some(answer))
 }
 
 fn answer(
-    design: &Design,
+    workload: &Workload,
+    logged: Option<Sought>,
     properties: &[Property],
     options: &Options,
     budget: Budget,
     watch: &mut Watch,
 ) -> Result<Answer, Error> {
-    let results = match &options.order {
-        Some(schedule) => Results::of_run(design, properties, schedule)?,
-        None => Results::of_search(design, properties, budget, watch)?,
+    let (variants, searched) = match &options.order {
+        Some(schedule) => {
+            let variants = Variants::of_run(workload, options, schedule)?.seeking(logged);
+            let design = &variants.designs[0];
+            let searched = Searched::of(Results::of_run(design, &counterparts(design, properties), schedule)?);
+            (variants, searched)
+        }
+        None => {
+            let variants = Variants::of(workload, options)?.seeking(logged);
+            let searched = variants.search(properties, budget, watch)?;
+            (variants, searched)
+        }
     };
-    let mut answer = explain::answer(design, properties, &results, options.order.as_ref())?;
-    let is_unreproduced = design.logged.is_some() && answer.verdict() != Verdict::Violated;
-    if !budget.other_levels || results.is_out_of_memory || is_unreproduced {
+    let mut answer = explained(&variants, properties, &searched, options)?;
+    let is_unreproduced = logged.is_some() && answer.verdict() != Verdict::Violated;
+    if !budget.other_levels || searched.results.is_out_of_memory || is_unreproduced {
         return Ok(answer);
     }
 
+    // What is offered as safe must be so in every variant, and not only in that of a given run.
+    let mut open = options.clone();
+    open.forget_run();
+    let at = |isolation| {
+        Variants::of(workload, &Options { isolation: Some(isolation), ..open.clone() }).map(|it| it.seeking(logged))
+    };
+
     let mut failing = Vec::new();
     for &isolation in levels(answer.engine).iter().filter(|it| **it != answer.isolation) {
-        let design = Design::new(design.workload, &Options { isolation: Some(isolation), ..options.clone() })?;
         // What cannot be modelled at another level leaves only that level undecided.
-        let results = Results::of_search(&design, properties, budget, watch);
-        if results.as_ref().is_ok_and(|it| it.examples[0].is_some()) {
+        let other = at(isolation)?.search(properties, budget, watch);
+        if other.as_ref().is_ok_and(|it| it.has_serialization_failure) {
             failing.push(isolation);
         }
         for (position, finding) in answer.findings.iter_mut().enumerate() {
-            let verdict = results.as_ref().map_or(Verdict::NoViolationFound, |it| it.conclusions[position].verdict());
+            let verdict =
+                other.as_ref().map_or(Verdict::NoViolationFound, |it| it.results.conclusions[position].verdict());
             let is_unchecked = finding.verdict == Verdict::NotChecked && verdict != Verdict::Violated;
             finding
                 .other_levels
@@ -64,9 +82,11 @@ fn answer(
         }
     }
 
-    if let ([Property::NoDeadlock, ..], [Conclusion::Violated(schedule), ..]) = (properties, &results.conclusions[..]) {
+    let conclusions = &searched.results.conclusions[..];
+    if let ([Property::NoDeadlock, ..], [Conclusion::Violated(schedule), ..]) = (properties, conclusions) {
+        let design = &variants.designs[searched.origins[0]];
         let trace = Trace::shown(design, schedule)?;
-        let mut changes = Vec::from_iter(advice::lock_order(design, &trace, budget, watch));
+        let mut changes = Vec::from_iter(advice::lock_order(design, &trace, &at(answer.isolation)?, budget, watch));
         changes.extend(advice::other_level(answer.isolation, &answer.findings, &failing));
         if changes.is_empty() {
             changes.extend(advice::usual_for_run(design, &trace, answer.run(&answer.findings[0])));
@@ -76,9 +96,46 @@ fn answer(
     Ok(answer)
 }
 
+/// The answer for the first variant, with each violation of another one in place of its finding.
+fn explained(
+    variants: &Variants,
+    properties: &[Property],
+    Searched { results, origins, .. }: &Searched,
+    options: &Options,
+) -> Result<Answer, Error> {
+    let mut own = results.clone();
+    let others = Vec::from_iter((0..properties.len()).filter(|it| origins[*it] > 0));
+    for &position in &others {
+        own.conclusions[position] = Conclusion::HoldsInGivenRun;
+    }
+    let first = &variants.designs[0];
+    let mut answer = explain::answer(first, &counterparts(first, properties), &own, options.order.as_ref())?;
+
+    for position in others {
+        let design = &variants.designs[origins[position]];
+        let violation = Results { conclusions: vec![results.conclusions[position].clone()], ..Results::default() };
+        let mut other = explain::answer(design, &counterparts(design, &[properties[position]]), &violation, None)?;
+        answer.findings[position] = other.findings.remove(0);
+        if other.sessions.len() > answer.sessions.len() {
+            answer.sessions = other.sessions;
+        }
+    }
+
+    for Finding { sentence, counterexample, .. } in &mut answer.findings {
+        if let Some(Variant { condition, .. }) = counterexample.as_ref().and_then(|run| run.variant.as_ref()) {
+            *sentence = say!("{sentence} {condition}", "{sentence:#}{condition:#}");
+        }
+    }
+    if options.order.is_none() && answer.findings.iter().any(|finding| finding.verdict != Verdict::Violated) {
+        let (scope, more) = (&answer.scope, variants.scope(options));
+        answer.scope = say!("{scope}{more}", "{scope:#}{more:#}");
+    }
+    Ok(answer)
+}
+
 /// A schedule for [`Options::order`]. An odd seed allows races inside statements.
 pub fn random_schedule(workload: &Workload, options: &Options, seed: u64) -> Result<Schedule, Error> {
-    let design = Design::new(workload, options)?;
+    let design = variants::design(workload, options)?;
     let stage = if seed.is_multiple_of(2) { Stage::Statements } else { Stage::Races };
     Ok(Sample::new(&design, &stage.moves(&design), seed)?.schedule)
 }

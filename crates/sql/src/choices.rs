@@ -1,4 +1,4 @@
-//! What a text leaves open, as options. A choice that is absent is searched with each value that applies (`variants.rs`).
+//! What a text leaves open, as options. A choice that is absent is searched with each value that applies (`variants/`).
 
 use crate::SESSIONS_MAX;
 use faultline_database::{Datum, Engine, Type};

@@ -12,6 +12,7 @@
 //! | --- | --- |
 //! | `run` | the state of the database and its sessions, and the moves that change it |
 //! | `search` | those moves as a model, its properties, and the partial-order reduction |
+//! | `variants` | the other readings of a text and the other behaviours of a server, which are all searched |
 //! | `explain` | results as sentences, steps and pictures |
 //! | [`log`] | a deadlock as a server has logged it, which [`check_against`] tries to reproduce |
 //! | `runner` | a workload statement by statement ([`Runner`]), for comparison with a real server |
@@ -30,6 +31,7 @@ mod run;
 mod runner;
 mod schedule;
 mod search;
+mod variants;
 pub mod workload;
 
 pub use answer::{Answer, Verdict};

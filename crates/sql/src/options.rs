@@ -64,6 +64,13 @@ impl Options {
         Options { date: self.date.or((!is_saved_run).then_some(today)), ..self.clone() }
     }
 
+    /// Drops the given run, and the choices that it needed, so that a search covers every variant.
+    pub fn forget_run(&mut self) {
+        if self.order.take().is_some_and(|order| !order.0.is_empty()) {
+            self.choices = Choices::default();
+        }
+    }
+
     /// With all that one of their answer's runs depends on, except for its `order`.
     pub fn of_run(&self, answer: &Answer, run: &Run) -> Options {
         Options {

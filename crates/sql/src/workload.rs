@@ -105,11 +105,6 @@ impl Session {
     pub(crate) fn has_begin(&self) -> bool {
         self.commands.iter().any(|it| matches!(it.statement, Statement::Begin(_)))
     }
-
-    /// Whether its last transaction ends with a `COMMIT` that is not in the file.
-    pub(crate) fn has_assumed_commit(&self) -> bool {
-        self.commands.iter().rev().take_while(|it| it.is_added()).any(|it| it.statement == Statement::Commit)
-    }
 }
 
 impl Command {

@@ -113,10 +113,8 @@ impl Document {
 
     fn take_options(&mut self, options: Options) {
         self.link.options = options;
-        // A run may be impossible under other options, and what it needed must not narrow their search.
-        if self.link.options.order.take().is_some() {
-            self.link.options.choices = Choices::default();
-        }
+        // A run may be impossible under other options.
+        self.link.options.forget_run();
         self.store_options();
     }
 

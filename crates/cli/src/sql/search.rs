@@ -62,7 +62,7 @@ impl Searched {
     pub fn watched(design: &Design, budget: Budget, watch: &mut Watch) -> Result<Searched, Failure> {
         // A link that is copied from the page has the order of one run, which is not meant to limit the search.
         let mut design = design.clone();
-        design.link.options.order = None;
+        design.link.options.forget_run();
 
         let memory = Memory::watch();
         let start = Instant::now();

@@ -15,7 +15,7 @@ use std::io::Write;
 
 pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {
     let mut design = super::open(arguments)?.with_properties(arguments.text("property").as_slice());
-    design.link.options.order = None;
+    design.link.options.forget_run();
     let answer = design.replay()?;
     // The engines' default levels differ, and a sweep changes only what it varies.
     design.link.options.isolation = Some(answer.isolation);

@@ -1,6 +1,7 @@
 //! The index that a query scans, and the ranges of it. A real planner estimates costs; this one follows a fixed rule.
 
 mod analysis;
+mod cost;
 mod doubt;
 mod order;
 mod range;

@@ -138,7 +138,7 @@ fn another_index_changes_the_verdict_and_the_script() {
 #[test]
 fn a_broken_connection_is_explored_only_on_request() {
     let source = example("duplicate-key").replace("ROLLBACK", "COMMIT");
-    assert_eq!(answer(&source, "engine=mysql").verdict(), Verdict::Verified);
+    assert_eq!(answer(&source, "engine=mysql&rollback=none").verdict(), Verdict::Verified);
     assert!(sentence(&source, "engine=mysql&faults=1").starts_with("Yes, if Alice's connection breaks:"));
 }
 
@@ -146,7 +146,7 @@ fn a_broken_connection_is_explored_only_on_request() {
 fn a_search_that_is_cut_off_verifies_nothing() {
     let mut budget = one_level();
     budget.states = 5;
-    let answer = checked(&example("job-queue"), "", budget).unwrap();
+    let answer = checked(&example("job-queue"), "engine=postgresql&heap=inserted", budget).unwrap();
     assert!(answer.findings.iter().all(|it| it.verdict == Verdict::NoViolationFound));
     assert!(answer.scope.en.contains("limit after 5 states"));
 }
@@ -157,7 +157,6 @@ fn what_may_hide_a_problem_gets_a_note() {
         ("CREATE TABLE t (id INT PRIMARY KEY);", "DELETE FROM t;", "starts without rows"),
         (TABLE, "DELETE FROM t WHERE id = 7;", "matches no row"),
         (TABLE, "INSERT INTO t VALUES (1, 0);", "even when its session runs alone"),
-        (TABLE, "BEGIN; DELETE FROM t;", "COMMIT is assumed for A and B"),
         (TABLE, "SELECT v FROM t; DELETE FROM t;", "has no BEGIN"),
     ];
     for (setup, session, expected) in cases {
@@ -208,9 +207,10 @@ fn a_new_row_has_no_row_lock_in_postgresql() {
 #[test]
 fn one_statement_needs_no_session_comment() {
     let delete = "DELETE FROM t WHERE id = 7;";
-    for question in [delete, "BEGIN; SELECT * FROM t WHERE id = 7 FOR UPDATE; ROLLBACK;"] {
+    let select = "BEGIN; SELECT * FROM t WHERE id = 7 FOR UPDATE; ROLLBACK;";
+    for (question, scope) in [(delete, "against itself"), (select, "only one session")] {
         let answer = answer(&format!("{TABLE} {question}"), "");
-        assert!(answer.findings[0].sentence.en.contains("only one session"));
+        assert!(answer.findings[0].sentence.en.contains(scope));
         assert!(answer.lock_summary.unwrap().en.contains("an X gap lock on (2, +∞)"));
     }
     assert!(faultline_sql_parser::parse(&format!("{TABLE} {delete} {delete}"), None).is_err());
@@ -218,14 +218,14 @@ fn one_statement_needs_no_session_comment() {
 
 #[test]
 fn a_single_session_has_no_races_to_search() {
-    let answer = answer(&file(TABLE, &["DELETE FROM t;"]), "");
+    let answer = answer(&file(TABLE, &["DELETE FROM t;"]), "copies=1");
     assert_eq!((answer.verdict(), answer.states), (Verdict::Verified, 2));
 }
 
 #[test]
 fn the_headline_warns_if_an_omission_may_hide_a_deadlock() {
-    assert!(sentence(&example("lock-order").replace("BEGIN;", ""), "").contains("Alice has no BEGIN"));
-    assert!(sentence(&example("duplicate-key").replace("ROLLBACK;", ""), "").contains("end Alice with ROLLBACK"));
+    let source = example("lock-order").replace("BEGIN;", "").replace("COMMIT;", "");
+    assert!(sentence(&source, "property=no-deadlock").contains("Alice has no BEGIN"));
 }
 
 #[test]

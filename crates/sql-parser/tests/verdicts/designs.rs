@@ -24,6 +24,7 @@ fn expect(source: &str, property: &str, mysql: &str, postgres: &str) {
 
             if let Some(run) = &found.counterexample {
                 options.order = Some(run.order.clone());
+                options.choices = run.variant.as_ref().map_or(options.choices, |variant| variant.choices);
                 assert_eq!(finding(&Options::parse(&options.to_string()).unwrap()), found);
                 continue;
             }
@@ -97,7 +98,8 @@ fn skipped_rows_are_no_anomaly() {
 fn a_limit_without_an_order_may_return_any_row_but_not_too_few() {
     let session = |id| format!("BEGIN; SELECT id FROM t LIMIT 1; INSERT INTO t VALUES ({id}, 0); COMMIT;");
     let source = file(TABLE, &[&session(-1), &session(-2)]);
-    expect(&source, SERIALIZABLE, "..", ".");
+    // At read uncommitted, it can return a row that is then rolled back.
+    expect(&source, SERIALIZABLE, "x.", ".");
     expect(&source.replace("LIMIT 1", "LIMIT 3"), SERIALIZABLE, "xx", "x");
     expect(&source.replace("LIMIT 1", "ORDER BY id LIMIT 1"), SERIALIZABLE, "xx", "x");
 }

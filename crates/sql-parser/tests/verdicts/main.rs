@@ -11,6 +11,7 @@ mod orm_logs;
 mod posts;
 mod recordings;
 mod reduction;
+mod variants;
 
 use faultline_sql::{Answer, Budget, Error, Example, Options, check};
 use faultline_text::Language;

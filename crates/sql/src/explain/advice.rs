@@ -1,4 +1,5 @@
-//! What to try against a deadlock. A change is confirmed only if a complete search of it finds no deadlock.
+//! What to try against a deadlock. A change is confirmed only if a complete search of it, in every
+//! variant, finds no deadlock.
 //!
 //! Two changes are searched:
 //!
@@ -14,8 +15,9 @@ use super::deadlock::Cycle;
 use crate::answer::{Advice, Finding, Run, Verdict};
 use crate::options::{Budget, level_title, level_word};
 use crate::run::{Design, Trace, committed_rows};
-use crate::search::{Conclusion, Property, Results};
-use crate::workload::Command;
+use crate::search::{Conclusion, Property};
+use crate::variants::Variants;
+use crate::workload::{Command, Session};
 use faultline_check::search::Watch;
 use faultline_database::{
     Action, Column, Datum, Engine, Expression, Isolation, Locking, Mode, NewRow, Operator, PRIMARY, Projection, Query,
@@ -73,7 +75,14 @@ pub(crate) fn other_level(current: Isolation, findings: &[Finding], failing: &[I
 }
 
 /// Every transaction that could lock one of the cycle's rows first locks them all, in one order.
-pub(crate) fn lock_order(design: &Design, trace: &Trace, budget: Budget, watch: &mut Watch) -> Option<Advice> {
+/// The trace is a run of the design, and the change must work in all the variants.
+pub(crate) fn lock_order(
+    design: &Design,
+    trace: &Trace,
+    variants: &Variants,
+    budget: Budget,
+    watch: &mut Watch,
+) -> Option<Advice> {
     let cycle = Cycle::of(design, trace)?;
     let mut rows = BTreeSet::new();
     for (request, obstacle) in cycle.conflicts() {
@@ -94,8 +103,33 @@ pub(crate) fn lock_order(design: &Design, trace: &Trace, budget: Budget, watch: 
         let ends = schema.foreign_keys.iter().filter(|key| key.child.table == table).map(|key| key.parent.table);
         ends.chain([table]).any(|table| rows.iter().any(|(own, _)| *own == table))
     };
-    let mut changed = Design { logged: None, ..design.clone() };
-    for (session, own) in changed.sessions.iter_mut().enumerate() {
+    let mut changed = variants.clone();
+    for design in &mut changed.designs {
+        design.sessions = lock_first(design, &locks, &is_near);
+        design.logged = None;
+    }
+
+    let searched = changed.search(&[Property::NoDeadlock], budget, watch).ok()?;
+    let price = if searched.has_serialization_failure {
+        Text::new(
+            ", though a serialization failure (40001) still needs a retry",
+            "（但遇到串行化失败 40001 时仍需重试）",
+        )
+    } else {
+        Text::NONE
+    };
+    let text = say!(
+        "No interleaving deadlocks if each transaction first takes its locks in one order{price}. Right after BEGIN, run:",
+        "如果每个事务先按同一顺序加锁，任何交错顺序都不会死锁{price:#}。请在 BEGIN 之后立即执行："
+    );
+    let sql = locks.into_iter().map(|command| command.sql + ";").collect();
+    matches!(searched.results.conclusions[..], [Conclusion::Holds]).then_some(Advice { text, isolation: None, sql })
+}
+
+/// Puts the locks after the `BEGIN` of each transaction that uses one of those tables.
+fn lock_first(design: &Design, locks: &[Command], is_near: &dyn Fn(usize) -> bool) -> Vec<Session> {
+    let mut sessions = design.sessions.clone();
+    for (session, own) in sessions.iter_mut().enumerate() {
         let commands = &design.sessions[session].commands;
         for begin in (0..commands.len()).rev().filter(|it| matches!(commands[*it].statement, Statement::Begin(_))) {
             let transaction = (begin..commands.len()).take_while(|it| design.is_in_transaction(session, *it));
@@ -104,22 +138,7 @@ pub(crate) fn lock_order(design: &Design, trace: &Trace, budget: Budget, watch: 
             }
         }
     }
-
-    let results = Results::of_search(&changed, &[Property::NoDeadlock], budget, watch).ok()?;
-    let [serialization_failure, ..] = &results.examples;
-    let price = match serialization_failure {
-        Some(_) => Text::new(
-            ", though a serialization failure (40001) still needs a retry",
-            "（但遇到串行化失败 40001 时仍需重试）",
-        ),
-        None => Text::NONE,
-    };
-    let text = say!(
-        "No interleaving deadlocks if each transaction first takes its locks in one order{price}. Right after BEGIN, run:",
-        "如果每个事务先按同一顺序加锁，任何交错顺序都不会死锁{price:#}。请在 BEGIN 之后立即执行："
-    );
-    let sql = locks.into_iter().map(|command| command.sql + ";").collect();
-    matches!(results.conclusions[..], [Conclusion::Holds]).then_some(Advice { text, isolation: None, sql })
+    sessions
 }
 
 /// Whether a session's statements have a row's primary key, to find that row or to refer to it.

@@ -5,13 +5,14 @@ use super::words;
 use crate::answer::{Note, Plan};
 use crate::run::{Design, Trace, access_name, join_orders};
 use crate::search::{Conclusion, Results};
+use crate::variants::{is_run_twice, likely_scans};
 use crate::workload::{Command, Session};
 use faultline_database::{self as database, Access, Action, Block, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
 
 /// The statements, with their lines. `alone` has a run of each session by itself, which gives values to its variables.
-pub(super) fn bound_statements(design: &Design, alone: &[Trace]) -> Vec<(u32, Statement)> {
+pub(crate) fn bound_statements(design: &Design, alone: &[Trace]) -> Vec<(u32, Statement)> {
     let mut statements = Vec::new();
     for (session, own) in design.sessions.iter().enumerate() {
         for (position, command) in own.commands.iter().enumerate() {
@@ -28,7 +29,9 @@ pub(super) fn bound_statements(design: &Design, alone: &[Trace]) -> Vec<(u32, St
 
 pub(super) fn plans(design: &Design, alone: &[Trace]) -> Vec<Plan> {
     let mut plans = Vec::new();
-    for (line, statement) in bound_statements(design, alone) {
+    // A copy of a session has the same plans.
+    let written = design.sessions.iter().take(design.workload.sessions.len()).map(|it| it.commands.len()).sum();
+    for (line, statement) in bound_statements(design, alone).into_iter().take(written) {
         match &statement {
             Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => {
                 plans.push(plan(design, line, query))
@@ -88,7 +91,7 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
         say!("Reached the memory budget after {states} states", "搜索了 {states} 个状态后达到内存上限")
     } else if any(|it| matches!(it, Conclusion::Unknown | Conclusion::HoldsWithoutRaces)) {
         say!("Reached a search limit after {states} states", "搜索了 {states} 个状态后达到上限")
-    } else if design.sessions.len() == 1 {
+    } else if design.sessions.len() == 1 && !is_run_twice(design) {
         Text::new("Ran the only session, so nothing was concurrent", "只有一个会话，没有任何并发")
     } else if any(|it| matches!(it, Conclusion::Holds)) {
         say!(
@@ -110,11 +113,11 @@ pub(super) fn notes(design: &Design, alone: &[Trace], caveats: &Caveats) -> Vec<
     notes.extend(caveats.notes());
     notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
     if design.sessions.len() > 1 {
-        notes.extend(unended(design));
         notes.extend(design.sessions.iter().filter_map(without_transaction));
     } else {
         notes.extend(alone.iter().filter_map(|trace| intention_locks(design, trace)));
         notes.extend(predicate_locks(design));
+        notes.extend(likely_scans(design).into_iter().map(|(session, it)| likely_scan(design.command(session, it))));
     }
     notes
 }
@@ -168,11 +171,13 @@ fn own_level(command: &Command) -> Option<Note> {
     Some(Note::new(Some(command.line), text))
 }
 
-fn unended(design: &Design) -> Option<Note> {
-    let names =
-        Text::list(design.sessions.iter().filter(|it| it.has_assumed_commit()).map(|it| words::session_name(&it.name)));
-    let text = say!("A final COMMIT is assumed for {names}.", "{names:#}的事务没有结束，假定最后执行 COMMIT。");
-    (!names.en.is_empty()).then(|| Note::new(None, text))
+/// A single session's locks are listed for the assumed index only.
+fn likely_scan(command: &Command) -> Note {
+    let text = Text::new(
+        "So many of the rows match that MySQL probably scans the whole table instead. To list those locks, choose table-scan for this statement.",
+        "匹配的行占比很高，MySQL 很可能改用全表扫描。要查看那种情况下的锁，请为这条语句选择 table-scan。",
+    );
+    Note::new(Some(command.line), text)
 }
 
 fn without_transaction(session: &Session) -> Option<Note> {

@@ -6,8 +6,6 @@ use super::{doubts, split, words};
 use crate::answer::Note;
 use crate::run::{Design, Outcome, StatementReport, Trace};
 use crate::search::Property;
-use crate::workload::Session;
-use faultline_database::{Engine, Statement};
 use faultline_text::{Text, say};
 
 const IGNORED_REFERENCE: Text = Text::new(
@@ -68,17 +66,6 @@ impl<'d> Caveats<'d> {
         Some(say!("{answer}. {text}", "{answer:#}。{text:#}"))
     }
 
-    /// Why a pass says nothing about the transactions that the file means.
-    pub fn contradiction(&self) -> Option<Text> {
-        let sessions = &self.design.sessions;
-        let session = sessions.iter().find(|session| sessions.len() > 1 && commits_without_begin(session))?;
-        let name = words::session_name(&session.name);
-        Some(say!(
-            "Not checked: a COMMIT of {name} has no BEGIN, so each statement before it ran as a transaction of its own. Add BEGIN, or remove the COMMIT.",
-            "未检查：{name:#}的 COMMIT 之前没有 BEGIN，所以此前每条语句都是独立的事务。请加上 BEGIN，或删除这条 COMMIT。"
-        ))
-    }
-
     pub fn omission(&self, property: Property) -> Option<Text> {
         let design = self.design;
         match property {
@@ -87,7 +74,6 @@ impl<'d> Caveats<'d> {
                 Some(say!("Only as separate transactions: {text}", "仅就各个独立的事务而言是：{text:#}"))
             }
             Property::NoDeadlock if design.sessions.len() > 1 => autocommit(design)
-                .or_else(|| assumed_commit(design))
                 .or_else(|| self.ineffective.iter().find_map(|it| it.failure(design)))
                 .or_else(|| self.ineffective.iter().find_map(|it| it.missing_row(design)))
                 .or(design.workload.has_ignored_reference.then_some(IGNORED_REFERENCE)),
@@ -157,17 +143,6 @@ impl Ineffective {
     }
 }
 
-/// Whether a `COMMIT` follows several statements that are in no transaction.
-fn commits_without_begin(session: &Session) -> bool {
-    let mut transactions =
-        session.commands.split_inclusive(|it| matches!(it.statement, Statement::Commit | Statement::Rollback));
-    transactions.any(|commands| {
-        commands.last().is_some_and(|it| it.statement == Statement::Commit && !it.is_added())
-            && !commands.iter().any(|it| matches!(it.statement, Statement::Begin(_)))
-            && commands.iter().filter(|it| it.query().is_some()).count() > 1
-    })
-}
-
 fn autocommit(design: &Design) -> Option<Text> {
     let mut sessions = design.sessions.iter().filter(|session| {
         !session.has_begin() && session.commands.iter().filter(|command| command.locks()).count() > 1
@@ -181,20 +156,5 @@ fn autocommit(design: &Design) -> Option<Text> {
     Some(say!(
         "Not as written, but {lack}, so each statement releases its locks at once. Add BEGIN if they are one transaction.",
         "按目前的写法不会，但{lack:#}，每条语句执行完就释放锁。如果它们属于同一个事务，请加上 BEGIN。"
-    ))
-}
-
-/// InnoDB's duplicate-key deadlock needs one insert that rolls back, and two that wait for it.
-fn assumed_commit(design: &Design) -> Option<Text> {
-    let inserts = |session: &&Session| session.commands.iter().any(|it| it.inserted_table().is_some());
-    let mut inserting = design.sessions.iter().filter(inserts);
-    if design.schema().engine != Engine::InnoDb || design.faults > 0 || inserting.clone().count() < 3 {
-        return None;
-    }
-
-    let name = words::session_name(&inserting.find(|it| it.has_assumed_commit())?.name);
-    Some(say!(
-        "Not if the open transactions commit. A rollback can deadlock inserts of the same key: end {name} with ROLLBACK to check that.",
-        "如果未结束的事务都提交，就不会。但回滚可能让插入同一个键的事务死锁：在{name:#}的末尾加上 ROLLBACK 即可检查。"
     ))
 }

@@ -8,6 +8,7 @@ use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
 use crate::search::{Conclusion, Property, Results, evaluate};
+use crate::variants::is_run_twice;
 use crate::workload::{Assertion, Session};
 use faultline_text::{Text, say};
 
@@ -20,10 +21,8 @@ pub(super) fn of(
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let contradiction = caveats.contradiction();
-    let omission = contradiction.clone().or_else(|| caveats.omission(property));
     let warning = match conclusion {
-        Conclusion::Holds => omission.clone().or_else(|| caveats.doubt(property)),
+        Conclusion::Holds => caveats.omission(property).or_else(|| caveats.doubt(property)),
         _ => None,
     };
 
@@ -53,7 +52,7 @@ pub(super) fn of(
         }
     };
 
-    let verdict = if warning.is_some() && contradiction.is_some() { Verdict::NotChecked } else { conclusion.verdict() };
+    let verdict = conclusion.verdict();
     let cause =
         cycle.as_ref().zip(counterexample.as_ref()).and_then(|(it, run)| cause::of(design, run, &it.conflicts()));
     let is_detected = cycle.as_ref().is_some_and(|cycle| cycle.victim.is_some());
@@ -124,6 +123,10 @@ fn wording(property: Property) -> (Text, Text, Text) {
 fn verified(design: &Design, property: Property, results: &Results) -> Text {
     let name = property.name();
     let claim = match property {
+        Property::NoDeadlock if is_run_twice(design) => Text::new(
+            "Not against itself with the same values. To check other values, add a session that has them",
+            "用相同的参数同时执行两次，不会死锁。要检查其他参数，请再添加一个会话",
+        ),
         Property::NoDeadlock if design.sessions.len() == 1 => Text::new(
             "No, but there is only one session. Begin each connection with `-- session NAME`",
             "不会，但这里只有一个会话。每个连接的语句都应以 `-- session 名称` 开头",

@@ -15,6 +15,7 @@ mod split;
 mod steps;
 pub(crate) mod words;
 
+pub(crate) use assumptions::bound_statements;
 pub(crate) use locks::Locks;
 
 use crate::answer::{Answer, Note, Run, Status, Step, TableRows};
@@ -22,6 +23,7 @@ use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
 use crate::search::{Property, Results};
+use crate::variants;
 use caveat::Caveats;
 use faultline_database::Datum;
 use faultline_text::{Text, say};
@@ -84,7 +86,7 @@ fn run(design: &Design, trace: &Trace) -> Run {
 
     Run {
         order: trace.schedule.clone(),
-        variant: None,
+        variant: variants::of(design),
         key_step: deadlock.or(first(Status::Failed)).or(first(Status::Waiting)).or(last_locking).unwrap_or(0),
         steps,
         needs_race: trace.needs_race(),

@@ -28,7 +28,7 @@ pub fn line_ranges(lines: &[u32]) -> Text {
     say!("{noun} {en}", "第 {zh} 行")
 }
 
-pub(super) fn name(design: &Design, session: usize) -> Text {
+pub(crate) fn name(design: &Design, session: usize) -> Text {
     session_name(design.name(session))
 }
 
@@ -52,7 +52,7 @@ pub(super) fn verb(sql: &str) -> String {
 }
 
 /// "Bob's SELECT".
-pub(super) fn statement(design: &Design, session: usize, command: usize) -> Text {
+pub(crate) fn statement(design: &Design, session: usize, command: usize) -> Text {
     let name = name(design, session);
     let verb = verb(&design.command(session, command).sql);
     say!("{name}'s {verb}", "{name:#}的 {verb}")

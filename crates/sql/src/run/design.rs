@@ -1,6 +1,7 @@
 //! A workload with its options applied and its tables filled.
 
 use super::{committed_rows, execute_alone, transactions};
+use crate::choices::Choices;
 use crate::error::Error;
 use crate::log::Sought;
 use crate::options::Options;
@@ -9,7 +10,7 @@ use faultline_database::{
     Access, Action, Block, Database, Datum, Engine, Expression, Initial, JoinOrder, PRIMARY, Plan, Rows, Schema,
     Statement, Table,
 };
-use faultline_text::say;
+use faultline_text::{Text, say};
 use std::sync::Arc;
 
 /// The value of `index.LINE` for no index.
@@ -27,18 +28,15 @@ pub(crate) struct Design<'w> {
     pub handles_errors: bool,
     /// If there is a log, only a deadlock like its own counts.
     pub logged: Option<Sought<'w>>,
+    pub choices: Choices,
+    /// What those choices assume, as clauses.
+    pub conditions: Vec<Text>,
+    /// What gives a real server the same start.
+    pub setup_sql: Vec<String>,
 }
 
 impl<'w> Design<'w> {
-    pub fn new(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
-        let mut design = Design { handles_errors: true, ..Design::literal(workload, options)? };
-        for session in &mut design.sessions {
-            session.commands = transactions::completed(workload.schema.engine, &session.commands);
-        }
-        Ok(design)
-    }
-
-    /// Its sessions send exactly what is written.
+    /// Its sessions send exactly what is written. [`variants::design`](crate::variants::design) applies the choices.
     pub fn literal(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
         let isolation = options.isolation.unwrap_or(workload.schema.isolation);
         let schema = Arc::new(Schema { isolation, ..workload.schema.clone() });
@@ -55,6 +53,9 @@ impl<'w> Design<'w> {
             faults: options.faults,
             handles_errors: false,
             logged: None,
+            choices: options.choices,
+            conditions: Vec::new(),
+            setup_sql: workload.setup_sql.clone(),
         };
 
         for setup in &workload.setup {
@@ -67,6 +68,14 @@ impl<'w> Design<'w> {
             design.force_index(*line, name)?;
         }
         Ok(design)
+    }
+
+    /// Makes the sessions end their transactions, and react to errors.
+    pub fn complete(&mut self) {
+        self.handles_errors = true;
+        for session in &mut self.sessions {
+            session.commands = transactions::completed(self.workload.schema.engine, &session.commands);
+        }
     }
 
     pub fn schema(&self) -> &Schema {
@@ -133,19 +142,7 @@ impl<'w> Design<'w> {
     fn force_index(&mut self, line: u32, name: &str) -> Result<(), Error> {
         let mut is_used = false;
         for command in self.sessions.iter_mut().flat_map(|it| &mut it.commands).filter(|it| it.line == line) {
-            let schema = &self.workload.schema;
-            match &mut command.statement {
-                Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => {
-                    Arc::make_mut(query).access = Some(named_access(&schema.tables[query.table], name, line)?);
-                }
-                Statement::Compound(compound) => {
-                    let mut block = compound.block().clone();
-                    force_plan(schema, &mut block, name, line)?;
-                    command.statement = compound.with_block(schema, block);
-                }
-                _ => continue,
-            }
-            is_used = true;
+            is_used |= command.force_index(&self.workload.schema, name)?;
         }
 
         if is_used {
@@ -155,6 +152,24 @@ impl<'w> Design<'w> {
             "“index.{line}” needs a session's SELECT, UPDATE or DELETE that starts on line {line} of the SQL. Correct the number, or remove the option.",
             "“index.{line}”要求 SQL 的第 {line} 行是会话中某条 SELECT、UPDATE 或 DELETE 的开头。请改正行号，或删除该选项。"
         )))
+    }
+}
+
+impl Command {
+    /// Returns whether it searches a table.
+    pub(crate) fn force_index(&mut self, schema: &Schema, name: &str) -> Result<bool, Error> {
+        match &mut self.statement {
+            Statement::Query(query) if !matches!(query.action, Action::Insert(..)) => {
+                Arc::make_mut(query).access = Some(named_access(&schema.tables[query.table], name, self.line)?);
+            }
+            Statement::Compound(compound) => {
+                let mut block = compound.block().clone();
+                force_plan(schema, &mut block, name, self.line)?;
+                self.statement = compound.with_block(schema, block);
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
     }
 }
 

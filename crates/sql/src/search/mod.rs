@@ -51,7 +51,7 @@ pub(crate) enum Conclusion {
     Unknown,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Results {
     /// One for each property.
     pub conclusions: Vec<Conclusion>,
