@@ -217,6 +217,26 @@ fn ordinary_sql_in_a_folder_is_no_design() {
 }
 
 #[test]
+fn a_log_opens_with_binary_values_and_sessions_that_fix_it_pass() {
+    let folder = Folder::new("sql-log-fix");
+    let log = include_bytes!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-lock-order.log");
+    let schema = include_str!("../../crates/sql-parser/tests/verdicts/logs/lock-order.sql");
+    let binary = folder.write("error.log", &[b"_binary'\xee\x9a'\n", &log[..]].concat());
+    assert_eq!(cli(&["explore", &binary]).0, VIOLATED);
+
+    let session = |name: &str, ids: [u8; 2]| {
+        let [first, second] = ids.map(|id| format!("UPDATE account SET balance = balance + 1 WHERE id = {id};"));
+        format!("-- session {name}\nBEGIN;\n{first}\n{second}\nCOMMIT;\n")
+    };
+    for (ids, code, outcome) in [([2, 1], VIOLATED, "reproduced"), ([1, 2], FINE, "fixed")] {
+        let sql = [schema, "INSERT INTO account VALUES (1, 0), (2, 0);\n", &session("A", [1, 2]), &session("B", ids)];
+        let file = folder.write("both.sql", &[&log[..], sql.concat().as_bytes()].concat());
+        assert_eq!(cli(&["explore", &file, "--require-proof"]).0, code);
+        assert_eq!(objects(&["explore", &file])[0]["log"]["outcome"], outcome);
+    }
+}
+
+#[test]
 fn a_deadlock_log_is_a_violation_whether_or_not_it_is_reproduced() {
     let folder = Folder::new("sql-logs");
     let log = include_str!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-gap.log");

@@ -1,7 +1,7 @@
 //! Text input from a file or standard input.
 
 use super::host;
-use faultline_export::encoding::decoded;
+use faultline_export::encoding::decoded_file;
 
 pub(super) const BYTES_MAX: u64 = 1 << 30;
 
@@ -13,7 +13,7 @@ pub(super) fn display_name(file: &str) -> String {
 /// Reads a file, or standard input for `-`. The encoding is UTF-8 unless a byte-order mark says otherwise, and line
 /// endings become `\n`.
 pub(super) fn read(file: &str) -> Result<String, String> {
-    decoded(bytes(file)?).map_err(|why| format!("{}{why}", display_name(file)))
+    decoded_file(file, bytes(file)?).map_err(|why| format!("{}{why}", display_name(file)))
 }
 
 pub(super) fn bytes(file: &str) -> Result<Vec<u8>, String> {

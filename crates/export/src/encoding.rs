@@ -46,6 +46,16 @@ pub fn decoded(mut bytes: Vec<u8>) -> Result<String, Text> {
     Ok(if text.contains("\n\u{feff}") { text.replace("\n\u{feff}", "\n") } else { text })
 }
 
+/// As [`decoded`], but a `.log` file may have bytes that are not UTF-8, which become U+FFFD. MySQL writes a statement's
+/// binary values to its error log as they are.
+pub fn decoded_file(name: &str, bytes: Vec<u8>) -> Result<String, Text> {
+    let is_utf16 = matches!(bytes[..], [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
+    if is_utf16 || !name.to_ascii_lowercase().ends_with(".log") {
+        return decoded(bytes);
+    }
+    decoded(String::from_utf8_lossy(&bytes).into_owned().into_bytes())
+}
+
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
     let (pairs, []) = bytes.as_chunks() else { return None };
     char::decode_utf16(pairs.iter().copied().map(unit)).collect::<Result<_, _>>().ok()
@@ -68,6 +78,13 @@ mod tests {
         ] {
             assert_eq!(decoded(bytes).unwrap(), "é 1\nb");
         }
+    }
+
+    #[test]
+    fn only_a_log_may_have_binary_values() {
+        assert_eq!(decoded_file("error.LOG", b"id = '\xee'\r\n".to_vec()).unwrap(), "id = '\u{fffd}'\n");
+        assert_eq!(decoded_file("error.log", b"\xff\xfea\x00".to_vec()).unwrap(), "a");
+        assert!(decoded_file("orders.sql", b"id = '\xee'".to_vec()).is_err());
     }
 
     #[test]

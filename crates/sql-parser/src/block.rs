@@ -8,7 +8,7 @@ use sqlparser::ast;
 use sqlparser::parser::Parser;
 
 use crate::document::Entry;
-use crate::refusal::{Result, Unsupported, invalid};
+use crate::refusal::{At, Result, Unsupported, invalid};
 use crate::resolve::{Place, Resolver};
 use crate::schema::Catalog;
 use crate::syntax::{Cursor, Extensions, LAST_INSERT_ID, Lexeme, Lexemes, ROW_COUNT, screen};
@@ -41,6 +41,14 @@ impl<'a> Block<'a> {
 
     pub fn query(&mut self, entry: &Entry) -> Result<Command> {
         let engine = self.catalog.schema.engine;
+        // A `.log` file opens despite such bytes, and then different values may have become the same.
+        if let Some(lexeme) = entry.lexemes.iter().find(|it| it.text.contains(char::REPLACEMENT_CHARACTER)) {
+            let error = invalid(
+                "This line had bytes that are not UTF-8. Save the file as UTF-8, and write a binary value as x'…'.",
+                "这一行含有不是 UTF-8 的字节。请把文件另存为 UTF-8，二进制值请写成 x'…'。",
+            );
+            return Err(error.at(lexeme.line));
+        }
         screen::clauses(&entry.lexemes, engine)?;
         let extensions = Extensions::extract(&entry.lexemes, engine)?;
         // The replay script has a translation of the setup, but sends the other statements as they are.

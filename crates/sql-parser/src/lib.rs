@@ -49,6 +49,7 @@ mod settings;
 mod setup;
 mod syntax;
 mod translation;
+mod typography;
 mod variables;
 
 use std::{panic, thread};
@@ -181,6 +182,7 @@ fn workload(lines: &[Line], engine: Option<Engine>, clock: Clock) -> Result<Work
     Ok(Workload {
         doubts,
         schema: setup.catalog.schema,
+        omitted_indexes: setup.catalog.omitted_indexes,
         setup: setup.steps,
         setup_sql: setup.sql,
         setup_checks_foreign_keys: setup.checks_foreign_keys,

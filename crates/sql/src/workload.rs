@@ -3,11 +3,14 @@
 use crate::answer::Note;
 use crate::choices::Date;
 use faultline_database::{Action, Advisory, Begin, Isolation, Query, Schema, Statement};
+use faultline_text::Text;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
     /// Its isolation level applies unless the options give one.
     pub schema: Schema,
+    /// Those that are declared but not modelled, as `table.index`, and why.
+    pub omitted_indexes: Vec<(String, Text)>,
     /// What fills the tables, in order.
     pub setup: Vec<Setup>,
     /// A dump may load children before their parents.

@@ -4,7 +4,7 @@ use crate::ui::context::Dispatcher;
 use crate::ui::environment;
 use crate::ui::sharing::export;
 use crate::ui::sharing::import::UNREADABLE;
-use faultline_export::encoding::decoded;
+use faultline_export::encoding::decoded_file;
 use faultline_scenario::program::PATH;
 use faultline_scenario::program::notices::refused_source;
 use faultline_state::Action;
@@ -71,7 +71,8 @@ pub async fn read(file: &File, bytes_max: usize) -> Result<Opened, Text> {
         ));
     }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
-    let text = decoded(Uint8Array::new(&buffer).to_vec()).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
+    let text =
+        decoded_file(&name, Uint8Array::new(&buffer).to_vec()).map_err(|why| say!("{name}{why}", "{name}{why:#}"))?;
     // A text area has only LF line endings.
     Ok(Opened { name, text: text.replace("\r\n", "\n").replace('\r', "\n"), link: None })
 }

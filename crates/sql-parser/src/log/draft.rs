@@ -115,11 +115,11 @@ impl Drafter<'_> {
     fn add_records(&mut self) {
         let mut found: Vec<LoggedRow> = Vec::new();
         for (party, own) in self.log.parties.iter().enumerate() {
-            for lock in own.holds.iter().chain(own.record_request()) {
+            for lock in own.locks() {
                 let Some((table, index)) = rows::place(self.schema, lock) else { continue };
                 let definition = &self.schema.tables[table];
                 for record in lock.records.iter().filter(|record| record.key.is_some()) {
-                    let (key, others) = rows::decoded(definition, index, record);
+                    let (key, others) = rows::decoded(definition, index, record, self.log.zone);
                     let primary = &definition.indexes()[PRIMARY].columns;
                     let position = match found.iter().position(|row| row.table == table && row.has_key(primary, &key)) {
                         Some(position) => position,
@@ -254,7 +254,7 @@ impl Drafter<'_> {
         parents: Vec<(usize, Values)>,
     ) -> Values {
         if let Some(record) = request.records.iter().find(|record| record.key.is_some()) {
-            return rows::decoded(&self.schema.tables[table], index, record).0;
+            return rows::decoded(&self.schema.tables[table], index, record, self.log.zone).0;
         }
 
         // Without a dump of the record, the statement is the only clue.
@@ -288,11 +288,12 @@ impl Drafter<'_> {
         let mut tests = Vec::new();
         for column in &self.schema.tables[table].indexes()[index].columns {
             let Some(value) = get(values, column) else { break };
+            let kind = &self.schema.tables[table].definition(column)?.kind;
             let name = identifier(&column.to_string(), engine);
             if value.is_null() {
                 tests.push(format!("{name} IS NULL"));
             } else {
-                tests.push(format!("{name} = {}", literal(value, engine)));
+                tests.push(format!("{name} = {}", literal(value, kind, engine)));
             }
         }
         (!tests.is_empty()).then(|| tests.join(" AND "))

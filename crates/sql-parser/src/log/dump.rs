@@ -6,6 +6,8 @@ use faultline_sql::log::{Field, LoggedRecord, RecordLock};
 use super::{between, number_after};
 
 const DELETE_MARK: u32 = 32;
+/// MySQL sets it in a record that was written after an instant `ALTER TABLE`.
+const VERSION_MARK: u32 = 64;
 /// No record has more.
 const FIELDS_MAX: usize = 1_023;
 const SPANS: [(&str, Span); 3] =
@@ -16,11 +18,13 @@ pub(super) struct Dump {
     /// The ID of its transaction.
     pub owner: String,
     page: Option<u32>,
+    /// Its records do not show that their table was altered instantly.
+    is_mariadb: bool,
 }
 
 impl Dump {
     /// From `RECORD LOCKS space id 6 page no 3 … index PRIMARY of table … trx id 51 lock_mode X waiting`.
-    pub fn begin(line: &str) -> Option<Dump> {
+    pub fn begin(line: &str, is_mariadb: bool) -> Option<Dump> {
         let (_, line) = line.split_once("RECORD LOCKS")?;
         let index = between(line, " index ", " of ")?.trim().trim_matches(['`', '"']);
         let (_, mode) = line.split_once("lock_mode ").or(line.split_once("lock mode "))?;
@@ -30,8 +34,11 @@ impl Dump {
             _ => return None,
         };
 
+        let (database, table) = table(line);
         let lock = RecordLock {
-            table: table(line),
+            database,
+            table,
+            partition: partition(line),
             index: index.to_owned(),
             span: SPANS.iter().find(|(words, _)| mode.contains(words)).map_or(Span::NextKey, |(_, span)| *span),
             is_exclusive,
@@ -39,16 +46,18 @@ impl Dump {
             records: Vec::new(),
         };
         let owner = between(line, " trx id ", " lock").unwrap_or_default().to_owned();
-        Some(Dump { lock, owner, page: number_after(line, "page no ") })
+        Some(Dump { lock, owner, page: number_after(line, "page no "), is_mariadb })
     }
 
     /// Reads `Record lock, heap no 3 …` or a line of fields. Returns whether it has understood all of it.
     pub fn add(&mut self, line: &str) -> bool {
         if line.starts_with("Record lock") {
             let count = number_after(line, "n_fields ").unwrap_or(0) as usize;
+            let marks = number_after(line, "info bits ").unwrap_or(0);
             self.lock.records.push(LoggedRecord {
                 address: (self.page, number_after(line, "heap no ")),
-                is_deleted: number_after(line, "info bits ").unwrap_or(0) & DELETE_MARK != 0,
+                is_deleted: marks & DELETE_MARK != 0,
+                may_be_reordered: self.is_mariadb || marks & VERSION_MARK != 0,
                 fields: vec![Field::Unread; count.min(FIELDS_MAX)],
                 ..LoggedRecord::default()
             });
@@ -56,6 +65,8 @@ impl Dump {
         }
 
         let Some(record) = self.lock.records.last_mut() else { return false };
+        // An older record lacks the columns that were added instantly.
+        record.may_be_reordered |= line.contains("SQL DEFAULT");
         let fields = numbered_fields(line);
         for (number, field) in &fields {
             if record.fields.len() <= *number {
@@ -67,10 +78,18 @@ impl Dump {
     }
 }
 
-/// The table of a lock, without its database, its partition and its quotes.
-pub(super) fn table(line: &str) -> String {
+/// The database and the table of a lock, without their quotes.
+pub(super) fn table(line: &str) -> (String, String) {
     let name = between(line, " table ", " trx id").unwrap_or_default().split(" /*").next().unwrap_or_default();
-    name.rsplit(['.', '/']).next().unwrap_or(name).trim().trim_matches(['`', '"']).to_owned()
+    let (database, table) = name.rsplit_once(['.', '/']).unwrap_or(("", name));
+    let unquoted = |name: &str| name.trim().trim_matches(['`', '"']).to_owned();
+    (unquoted(database), unquoted(table))
+}
+
+/// From ``/* Partition `p0`, Subpartition `s1` */``.
+fn partition(line: &str) -> Option<String> {
+    let names = between(line, "/* Partition ", " */")?;
+    Some(names.replace(", Subpartition ", "#").replace(['`', '"'], ""))
 }
 
 /// Old servers print all fields on one line.

@@ -1,8 +1,13 @@
 //! The values of the fields of an InnoDB record, which a log prints as bytes.
 
-use faultline_database::{Datum, Engine, Schema, Type};
+use std::collections::BTreeSet;
+
+use faultline_database::{Collation, Datum, Engine, Schema, Type};
 use faultline_sql::answer::Span;
-use faultline_sql::log::{Field, Log, LoggedRecord, RecordLock};
+use faultline_sql::log::{Field, KeyPart, Log, LoggedRecord, Party, RecordLock, Zone};
+
+use super::zone::{self, MINUTE};
+use crate::syntax::string_literal;
 
 /// The lengths of the transaction ID and the roll pointer, which follow the key in the clustered index.
 const SYSTEM_FIELDS: [usize; 2] = [6, 7];
@@ -83,11 +88,33 @@ fn prefix(bytes: &[u8]) -> Option<&str> {
 /// The text that stands for a value whose end is not in the log.
 pub(super) fn stand_in(field: &Field, kind: &Type) -> Option<Datum> {
     let Field::Cut(bytes, _) = field else { return None };
-    value(&Field::Whole(prefix(bytes)?.into()), kind)
+    value(&Field::Whole(prefix(bytes)?.into()), kind, None)
+}
+
+/// Whether the model has a value of this type as a text with a character for each byte.
+fn is_binary(kind: &Type) -> bool {
+    matches!(kind, Type::Text { length: None, collation: Collation::Binary, .. })
+}
+
+/// The SQL for a value of a binary column.
+pub(super) fn binary_literal(value: &Datum, kind: &Type) -> Option<String> {
+    let Datum::Collated(letters, _) = value else { return None };
+    let bytes: Option<Vec<u8>> = letters.chars().map(|letter| u8::try_from(letter).ok()).collect();
+    let bytes = bytes.filter(|_| is_binary(kind))?;
+    Some(text(&bytes).map_or_else(|| hexadecimal(&bytes), |text| string_literal(text, Engine::InnoDb)))
+}
+
+/// The microseconds since 1970 of a `TIMESTAMP`. A `DATETIME` starts with its sign instead.
+pub(super) fn utc(field: &Field, kind: &Type) -> Option<i64> {
+    let (Field::Whole(bytes), Type::Timestamp { .. }) = (field, kind) else { return None };
+    let (seconds, fraction) = bytes.split_at_checked(4).filter(|_| bytes[0] < 0x80)?;
+    // Each byte of the fraction has two digits.
+    let unit = 100_u64.pow(3_u32.checked_sub(fraction.len() as u32)?);
+    Some((unsigned(seconds)? * 1_000_000 + unsigned(fraction).unwrap_or(0) * unit) as i64)
 }
 
 /// `None` unless the field is known, and of this type as the model has it.
-pub(super) fn value(field: &Field, kind: &Type) -> Option<Datum> {
+pub(super) fn value(field: &Field, kind: &Type, zone: Option<Zone>) -> Option<Datum> {
     let bytes = match field {
         Field::Null => return Some(Datum::Null),
         Field::Whole(bytes) => bytes,
@@ -97,13 +124,16 @@ pub(super) fn value(field: &Field, kind: &Type) -> Option<Datum> {
         Type::Integer { is_unsigned: true, .. } | Type::Enum(_) => Datum::number(&unsigned(bytes)?.to_string())?,
         Type::Integer { .. } | Type::Boolean => Datum::number(&signed(bytes)?.to_string())?,
         Type::Decimal(digits) => Datum::number(&decimal(bytes, digits.as_ref()?.0, digits.as_ref()?.1)?)?,
+        Type::Text { .. } if is_binary(kind) => {
+            Engine::InnoDb.text(&String::from_iter(bytes.iter().copied().map(char::from)))
+        }
         Type::Text { .. } => Engine::InnoDb.text(text(bytes)?),
         Type::Date => Engine::InnoDb.text(&date(bytes)?),
-        // `TIMESTAMP` counts seconds, and `DATETIME` starts with its sign.
-        Type::Timestamp { .. } if *bytes.first()? < 0x80 => {
-            Datum::Timestamp(unsigned(bytes.get(..4)?)? as i64 * 1_000_000)
-        }
-        Type::Timestamp { .. } => Engine::InnoDb.text(&date_and_time(bytes)?),
+        Type::Timestamp { .. } => match (utc(field, kind), zone) {
+            (Some(micros), Some(Zone::MinutesEast(minutes))) => Datum::Timestamp(micros + minutes * MINUTE),
+            (Some(micros), _) => Datum::Timestamp(micros),
+            (None, _) => Engine::InnoDb.text(&date_and_time(bytes)?),
+        },
     };
     kind.stored(Engine::InnoDb, written).ok()
 }
@@ -149,14 +179,16 @@ fn hexadecimal(bytes: &[u8]) -> String {
 
 /// The number of fields in a record's key.
 fn key_length(index: &str, fields: &[Field]) -> usize {
-    if index != "PRIMARY" && index != "GEN_CLUST_INDEX" {
-        return fields.len();
-    }
-
-    let lengths = Vec::from_iter(fields.iter().map(|it| if let Field::Whole(bytes) = it { bytes.len() } else { 0 }));
+    // A unique index can be the clustered one. Unlike a text of six bytes, a transaction ID starts with zero.
+    let is_clustered = index == "PRIMARY" || index == "GEN_CLUST_INDEX";
+    let are_system_fields = |pair: &[Field]| {
+        matches!(pair, [Field::Whole(id), Field::Whole(pointer)]
+            if [id.len(), pointer.len()] == SYSTEM_FIELDS && (is_clustered || id[0] == 0))
+    };
     // A key has at least one field, so the system fields never come first.
-    match lengths.windows(2).skip(1).position(|pair| pair == SYSTEM_FIELDS) {
+    match fields.windows(2).skip(1).position(are_system_fields) {
         Some(position) => position + 1,
+        None if !is_clustered => fields.len(),
         // The key ends at the latest where the two system fields would fill the record, and perhaps at an unread field.
         None => {
             let read = fields.iter().take_while(|field| **field != Field::Unread).count();
@@ -168,12 +200,14 @@ fn key_length(index: &str, fields: &[Field]) -> usize {
 /// Gives each record its key, with the types of a schema if there is one. One without any known field is dropped.
 pub(super) fn name_records(log: &mut Log, schema: Option<&Schema>) {
     complete_cut_fields(log);
+    let zone = schema.and_then(|schema| zone::of(log, schema));
+    log.zone = zone;
     for lock in log.parties.iter_mut().flat_map(|party| party.locks_mut()) {
         lock.records.retain(|record| record.fields.iter().any(|field| *field != Field::Unread));
         let (types, identifying) = schema.and_then(|schema| key_types(schema, lock)).unwrap_or_default();
         for record in &mut lock.records {
             let length = if types.is_empty() { key_length(&lock.index, &record.fields) } else { types.len() };
-            name(record, length, &types);
+            name(record, length, &types, zone);
             record.values.truncate(identifying);
         }
     }
@@ -189,7 +223,7 @@ fn key_types<'s>(schema: &'s Schema, lock: &RecordLock) -> Option<(Vec<Option<&'
     Some((types, identifying))
 }
 
-fn name(record: &mut LoggedRecord, length: usize, types: &[Option<&Type>]) {
+fn name(record: &mut LoggedRecord, length: usize, types: &[Option<&Type>], zone: Option<Zone>) {
     record.values.clear();
     if matches!(&record.fields[..], [Field::Whole(bytes)] if bytes.starts_with(SUPREMUM)) {
         return;
@@ -197,19 +231,29 @@ fn name(record: &mut LoggedRecord, length: usize, types: &[Option<&Type>]) {
 
     let mut literals = Vec::new();
     for (position, field) in record.fields.iter().take(length).enumerate() {
-        let value = types.get(position).copied().flatten().and_then(|kind| value(field, kind));
-        literals.push(value.as_ref().map_or_else(|| inferred(field), Datum::literal));
-        record.values.push(value);
+        let kind = types.get(position).copied().flatten();
+        if let Some(kind) = kind
+            && let Some(value) = value(field, kind, zone)
+        {
+            literals.push(binary_literal(&value, kind).unwrap_or_else(|| value.literal()));
+            record.values.push(KeyPart::Value(value));
+        } else {
+            literals.push(inferred(field));
+            record.values.push(match kind.and_then(|kind| stand_in(field, kind)) {
+                Some(Datum::Collated(start, _)) => KeyPart::Start(start.to_string()),
+                _ => KeyPart::Unknown,
+            });
+        }
     }
     record.key = Some(if let [only] = &literals[..] { only.clone() } else { format!("({})", literals.join(", ")) });
 }
 
 /// A statement that waits for a record usually names its key. That is not so for the record after a gap.
 fn complete_cut_fields(log: &mut Log) {
-    let mut completed: Vec<(String, LoggedRecord, LoggedRecord)> = Vec::new();
+    let mut completed: Vec<(RecordLock, LoggedRecord, LoggedRecord)> = Vec::new();
     for party in &log.parties {
         let Some(request) = party.record_request() else { continue };
-        let Some((_, sql)) = &party.statement else { continue };
+        let Some(sql) = party.whole_sql() else { continue };
         let Some(cut) = request.records.first() else { continue };
         if !matches!(request.span, Span::Record | Span::NextKey) {
             continue;
@@ -221,16 +265,52 @@ fn complete_cut_fields(log: &mut Log) {
                 *field = Field::Whole(text.into());
             }
         }
-        completed.push((request.index.clone(), cut.clone(), whole));
+        completed.push((request.clone(), cut.clone(), whole));
     }
 
     for lock in log.parties.iter_mut().flat_map(|party| party.locks_mut()) {
+        let in_index = Vec::from_iter(completed.iter().filter(|(request, ..)| request.is_in_index_of(lock)));
         for record in &mut lock.records {
-            if let Some((.., whole)) = completed.iter().find(|(index, cut, _)| *index == lock.index && cut == record) {
+            if let Some((.., whole)) = in_index.iter().find(|(_, cut, _)| cut == record) {
                 record.clone_from(whole);
             }
         }
     }
+}
+
+/// The log with keys that a draft can insert. The start of a cut key stands for it only if that decides every comparison.
+///
+/// # Errors
+///
+/// A key whose missing end matters.
+pub(super) fn with_usable_keys(log: &Log) -> Result<Log, String> {
+    let statements = Vec::from_iter(log.parties.iter().filter_map(Party::whole_sql));
+    let mut usable = log.clone();
+    for lock in usable.parties.iter_mut().flat_map(|party| party.locks_mut()) {
+        let locks = log.parties.iter().flat_map(Party::locks).filter(|other| other.is_in_index_of(lock));
+        let neighbours = Vec::from_iter(locks.flat_map(|other| &other.records));
+        for record in &mut lock.records {
+            for position in 0..key_length(&lock.index, &record.fields) {
+                let Field::Cut(bytes, _) = &record.fields[position] else { continue };
+                let has_twin = neighbours.iter().any(|it| {
+                    it.address != record.address && it.fields.get(..=position) == record.fields.get(..=position)
+                });
+                let is_named = prefix(bytes).is_some_and(|start| statements.iter().any(|sql| sql.contains(start)));
+
+                // Another statement may name the row, which this one has found through another index.
+                let fitting =
+                    BTreeSet::from_iter(statements.iter().filter_map(|sql| completion(&record.fields[position], sql)));
+                match fitting.first() {
+                    Some(only) if fitting.len() == 1 && !has_twin && lock.span == Span::Record => {
+                        record.fields[position] = Field::Whole(only.as_bytes().to_vec());
+                    }
+                    _ if has_twin || is_named => return Err(record.key.clone().unwrap_or_default()),
+                    _ => {}
+                }
+            }
+        }
+    }
+    Ok(usable)
 }
 
 /// The statement's only string that begins as a cut field does, and is as long. `CHAR` pads a shorter one with spaces.

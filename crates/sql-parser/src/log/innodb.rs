@@ -10,7 +10,8 @@ use faultline_sql::log::{Log, Party, RecordLock, Request};
 use faultline_text::{Text, say};
 
 use super::dump::{self, Dump};
-use super::{Located, append, between, field, has_timestamp, number_after, timestamp};
+use super::statement::{PrintedStatement, indentation};
+use super::{Located, between, field, has_timestamp, number_after, timestamp};
 use crate::limits;
 use crate::paste::{is_fence, is_statement};
 use crate::refusal::{At, Result, invalid};
@@ -19,6 +20,10 @@ use crate::script::Line;
 const DEADLOCK_SECTION: &str = "LATEST DETECTED DEADLOCK";
 /// These sections of the status print transactions too.
 const OTHER_SECTIONS: [&str; 2] = ["LATEST FOREIGN KEY ERROR", "TRANSACTIONS"];
+/// The most bytes of a statement that InnoDB prints.
+const STATEMENT_BYTES_MAX: usize = 3_000;
+/// Many versions also limit the thread's line and the statement together.
+const THREAD_BYTES_MAX: usize = 1_023;
 
 /// A transaction as it is printed.
 #[derive(Default)]
@@ -26,7 +31,9 @@ struct Printed {
     line: u32,
     id: Option<String>,
     tables_in_use: Option<u32>,
-    statement: Option<(u32, String)>,
+    /// The line before its statement.
+    thread: String,
+    statement: PrintedStatement,
     /// Its own. The last is its request.
     locks: Vec<Dump>,
     table_request: Option<String>,
@@ -94,8 +101,8 @@ fn no_deadlock(lines: &[Line]) -> faultline_sql::Error {
         return cut_off(&Text::new("the transactions", "各个事务")).at(heading.number);
     }
     invalid(
-        "This output of InnoDB has no deadlock. Paste the section LATEST DETECTED DEADLOCK, which appears after the first one since the server started.",
-        "这段 InnoDB 输出中没有死锁。请粘贴 LATEST DETECTED DEADLOCK 一节；服务器启动后发生过死锁才会有这一节。",
+        "This output of InnoDB has no deadlock. Paste the section LATEST DETECTED DEADLOCK, which appears after the first one since the server started. If there has been an error 1213 since then, suspect concurrent DDL such as ALTER TABLE: InnoDB does not record a deadlock on metadata locks.",
+        "这段 InnoDB 输出中没有死锁。请粘贴 LATEST DETECTED DEADLOCK 一节；服务器启动后发生过死锁才会有这一节。如果启动后确实出现过错误 1213，请排查并发的 DDL（例如 ALTER TABLE）：InnoDB 不记录元数据锁（MDL）死锁。",
     )
     .at(lines.first().map_or(1, |line| line.number))
 }
@@ -153,6 +160,12 @@ impl DeadlockReport {
             self.time = timestamp(text).or(self.time.take());
         }
 
+        if text.is_empty()
+            && self.is_in_statement
+            && let Some(printed) = self.transactions.last_mut()
+        {
+            printed.statement.add(line.number, text);
+        }
         if text.is_empty() || self.victim.is_some() {
             return;
         }
@@ -194,8 +207,9 @@ impl DeadlockReport {
 
         let Some(printed) = self.transactions.last_mut() else { return false };
         if self.is_in_statement {
-            append(&mut printed.statement, line.number, text);
+            printed.statement.add(line.number, line.text.strip_prefix(indentation(&printed.thread)).unwrap_or(text));
         } else if precedes_statement(text) {
+            printed.thread.clone_from(&line.text);
             self.is_in_statement = true;
         } else if text.contains("tables in use") {
             printed.tables_in_use = number_after(text, "tables in use");
@@ -249,8 +263,16 @@ impl DeadlockReport {
         let lacks_first_locks = parties[0].holds.is_empty() && !parties[1].holds.is_empty();
         let is_abridged = lacks_first_locks && !has_conflicts && self.unread_lines.is_empty();
         let unread_lines = self.unread_lines;
-        let mut log =
-            Log { engine: Engine::InnoDb, time: self.time, parties, victim, is_abridged, count, unread_lines };
+        let mut log = Log {
+            engine: Engine::InnoDb,
+            time: self.time,
+            parties,
+            victim,
+            is_abridged,
+            count,
+            unread_lines,
+            zone: None,
+        };
         field::name_records(&mut log, None);
         Ok((log, self.positions))
     }
@@ -273,7 +295,7 @@ impl Printed {
         if line.contains("TABLE LOCK ") {
             if line.contains(" waiting") && self.conflicts.is_none() {
                 let mode = between(line, "lock mode ", " ").unwrap_or_default();
-                self.table_request = Some(format!("{mode} ({})", dump::table(line)));
+                self.table_request = Some(format!("{mode} ({})", dump::table(line).1));
             }
             return true;
         }
@@ -282,7 +304,7 @@ impl Printed {
         if !line.contains("RECORD LOCKS ") {
             return locks.last_mut().is_some_and(|dump| dump.add(line));
         }
-        let Some(dump) = Dump::begin(line) else { return false };
+        let Some(dump) = Dump::begin(line, self.thread.contains("MariaDB")) else { return false };
         locks.push(dump);
         true
     }
@@ -300,11 +322,15 @@ impl Printed {
             }
         };
 
+        let statement = std::mem::take(&mut self.statement);
+        let start = self.thread.find("MySQL thread").or(self.thread.find("MariaDB thread")).unwrap_or(0);
+        let room = THREAD_BYTES_MAX.saturating_sub(self.thread[start..].trim_end().len() + 1);
+        let fills_buffer = statement.fills(STATEMENT_BYTES_MAX) || statement.fills(room);
         Ok(Party {
             name: format!("T{number}"),
             // MariaDB prints an address for a transaction that has no ID.
             transaction: self.id.clone().filter(|id| !id.is_empty() && !id.starts_with('(')),
-            statement: self.statement.take(),
+            statement: statement.finish(fills_buffer),
             tables_in_use: self.tables_in_use,
             holds: self.locks.drain(..).map(|dump| dump.lock).collect(),
             request,

@@ -12,7 +12,9 @@ mod postgres;
 mod reproduce;
 mod rows;
 mod sessions;
+mod statement;
 mod unpack;
+mod zone;
 
 pub(crate) use reproduce::answer;
 
@@ -25,9 +27,6 @@ use faultline_sql::log::Log;
 use crate::paste;
 use crate::refusal::{At, Result, invalid};
 use crate::script::Line;
-
-/// A longer statement is cut. The servers cut theirs sooner by default.
-const STATEMENT_BYTES_MAX: usize = 16_384;
 
 pub(crate) struct Found {
     pub log: Log,
@@ -43,7 +42,8 @@ pub(crate) struct Found {
 type Located = (Log, Range<usize>);
 
 /// `None` if the text has no log, or only PostgreSQL's error among the output of its sessions.
-pub(crate) fn find(lines: &[Line]) -> Result<Option<Found>> {
+pub(crate) fn find(written: &[Line]) -> Result<Option<Found>> {
+    let lines = &unpack::cleaned(written)[..];
     let engine = if lines.iter().any(|line| innodb::is_evidence(&line.text)) {
         Engine::InnoDb
     } else if lines.iter().any(|line| postgres::is_evidence(&line.text)) {
@@ -53,6 +53,7 @@ pub(crate) fn find(lines: &[Line]) -> Result<Option<Found>> {
     };
 
     let (logged, rest) = extent::split(unpack::without_prefixes(lines, engine), engine);
+    let rest = unpack::as_written(rest, lines, written);
     let mut numbers = Vec::from_iter(logged.iter().map(|line| line.number));
     // A final line break does not begin a line.
     numbers.pop_if(|number| lines.last().is_some_and(|last| last.number == *number && last.text.is_empty()));
@@ -73,13 +74,14 @@ pub(crate) fn find(lines: &[Line]) -> Result<Option<Found>> {
 }
 
 /// What to paste instead, for a text without sessions that only mentions a deadlock.
-pub(crate) fn missing_log(lines: &[Line]) -> Option<Error> {
+pub(crate) fn missing_log(written: &[Line]) -> Option<Error> {
+    let lines = &unpack::cleaned(written)[..];
     let client_error = lines.iter().find(|line| line.text.contains("Deadlock found when trying to get lock"));
     let translated = lines.iter().find(|line| line.text.contains("ShareLock"));
     let error = match (client_error, translated) {
         (Some(line), _) => invalid(
-            "Error 1213 does not name the locks. Run `SHOW ENGINE INNODB STATUS\\G` on the server, and paste its output. It keeps only the latest deadlock, unless `innodb_print_all_deadlocks` sends each to the error log.",
-            "错误 1213 不包含锁的信息。请在服务器上执行 `SHOW ENGINE INNODB STATUS\\G`，并粘贴它的输出。它只保留最近一次死锁；开启 `innodb_print_all_deadlocks` 可以把每一次都写入错误日志。",
+            "Error 1213 does not name the locks. Run `SHOW ENGINE INNODB STATUS\\G` on the server, and paste its output. It keeps only the latest deadlock, unless `innodb_print_all_deadlocks` sends each to the error log. If it has none, or only an older one, suspect concurrent DDL such as ALTER TABLE: InnoDB does not record a deadlock on metadata locks.",
+            "错误 1213 不包含锁的信息。请在服务器上执行 `SHOW ENGINE INNODB STATUS\\G`，并粘贴它的输出。它只保留最近一次死锁；开启 `innodb_print_all_deadlocks` 可以把每一次都写入错误日志。如果其中没有死锁，或只有更早的死锁，请排查并发的 DDL（例如 ALTER TABLE）：InnoDB 不记录元数据锁（MDL）死锁。",
         )
         .at(line.number),
         (None, Some(line)) => invalid(
@@ -127,28 +129,4 @@ fn between<'t>(text: &'t str, before: &str, after: &str) -> Option<&'t str> {
 fn number_after(text: &str, before: &str) -> Option<u32> {
     let (_, rest) = text.split_once(before)?;
     rest.trim_start().split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
-}
-
-/// Adds a line to a logged statement. One that is too long ends in `…`, which no SQL does.
-fn append(statement: &mut Option<(u32, String)>, number: u32, text: &str) {
-    if statement.is_none() && text.trim().is_empty() {
-        return;
-    }
-
-    let (_, sql) = statement.get_or_insert((number, String::new()));
-    if sql.len() > STATEMENT_BYTES_MAX {
-        return;
-    }
-    if !sql.is_empty() {
-        sql.push('\n');
-    }
-    // The statement is shown on one line, where such a comment would swallow the rest.
-    let comment = text.trim().strip_prefix("-- ").map(|remark| format!("/* {} */", remark.replace("*/", "* /")));
-    for letter in comment.as_deref().unwrap_or(text.trim()).chars() {
-        sql.push(letter);
-        if sql.len() > STATEMENT_BYTES_MAX {
-            sql.push('…');
-            return;
-        }
-    }
 }

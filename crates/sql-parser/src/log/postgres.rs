@@ -2,9 +2,10 @@
 
 use faultline_database::Engine;
 use faultline_sql::SESSIONS_MAX;
-use faultline_sql::log::{Log, Party, Place, Purpose, Request};
+use faultline_sql::log::{Log, LoggedStatement, Party, Place, Purpose, Request};
 
-use super::{Located, append, between, has_timestamp, timestamp};
+use super::statement::{PrintedStatement, indentation};
+use super::{Located, between, has_timestamp, timestamp};
 use crate::limits;
 use crate::paste::is_fence;
 use crate::refusal::{At, Result, invalid};
@@ -19,6 +20,8 @@ const SEVERITIES: [&str; 8] =
     ["LOG:  ", "ERROR:  ", "WARNING:  ", "FATAL:  ", "日志:  ", "错误:  ", "警告:  ", "致命错误:  "];
 /// How many lines before its first wait a report may have its time.
 const HEADING_LINES_MAX: usize = 200;
+/// The default of `track_activity_query_size`, which includes a final NUL. Other values are usually multiples of it.
+const ACTIVITY_BYTES: usize = 1_024;
 
 /// "Process 301 waits for ShareLock on transaction 802; blocked by process 302."
 struct Wait<'l> {
@@ -83,7 +86,7 @@ pub(super) fn read(lines: &[Line]) -> Result<Located> {
     // An application's log may repeat the error, and only the server's has the statements.
     let last = *cycles.last().ok_or_else(|| cut_off(lines))?;
     let copies = cycles.iter().rev().take_while(|cycle| is_same(cycle, last));
-    let fullest = copies.max_by_key(|cycle| statement(details(lines, cycle), cycle[0].process).is_some());
+    let fullest = copies.max_by_key(|cycle| printed(details(lines, cycle), cycle[0].process).is_some());
     let cycle = fullest.copied().unwrap_or(last);
     cycles.dedup_by(|next, earlier| is_same(next, earlier));
 
@@ -93,7 +96,7 @@ pub(super) fn read(lines: &[Line]) -> Result<Located> {
 
     let details = details(lines, cycle);
     let mut parties = Vec::new();
-    for (index, wait) in cycle.iter().enumerate() {
+    for (index, (wait, statement)) in cycle.iter().zip(statements(details, cycle)).enumerate() {
         // The process that finds the cycle is its victim, and is listed first.
         let place = if index == 0 { place(details) } else { None };
         // A transaction's ID is printed only in the wait of the process that it blocks.
@@ -101,7 +104,7 @@ pub(super) fn read(lines: &[Line]) -> Result<Located> {
         parties.push(Party {
             name: format!("P{}", wait.process),
             transaction: waiter.transaction().map(str::to_owned),
-            statement: statement(details, wait.process),
+            statement,
             tables_in_use: None,
             holds: Vec::new(),
             request: wait.request(place),
@@ -119,6 +122,7 @@ pub(super) fn read(lines: &[Line]) -> Result<Located> {
         is_abridged: false,
         count,
         unread_lines: Vec::new(),
+        zone: None,
     };
     Ok((log, start..first + details.len()))
 }
@@ -163,12 +167,25 @@ fn heading(lines: &[Line], first: usize) -> usize {
 fn details<'l>(lines: &'l [Line], cycle: &[Wait]) -> &'l [Line] {
     let first = cycle[0].position;
     let after = cycle[cycle.len() - 1].position + 1;
-    let end = lines[after..].iter().position(ends_report).map_or(lines.len(), |count| after + count);
+    let ends = |line: &Line| ends_report(line, &lines[first]);
+    let end = lines[after..].iter().position(ends).map_or(lines.len(), |count| after + count);
     &lines[first..end]
 }
 
-fn ends_report(line: &Line) -> bool {
-    SEVERITIES.iter().any(|it| line.text.contains(it)) || is_fence(&line.text) || !waits(&line.text, 0).is_empty()
+fn ends_report(line: &Line, first: &Line) -> bool {
+    has_label(line, first, &SEVERITIES) || is_fence(&line.text) || !waits(&line.text, 0).is_empty()
+}
+
+/// Whether a line is a later one of a field, which the text format indents further than the report's first line.
+fn is_continued(line: &Line, first: &Line) -> bool {
+    line.text.strip_prefix(indentation(&first.text)).is_some_and(|rest| rest.starts_with('\t'))
+}
+
+/// Whether the server has written one of these labels in a line. In a statement, it is only text.
+fn has_label(line: &Line, first: &Line, labels: &[&str]) -> bool {
+    let own = line.text.split('\'').next().unwrap_or_default();
+    let own = statement_label(own).map_or(own, |(_, sql)| &own[..own.len() - sql.len()]);
+    !is_continued(line, first) && labels.iter().any(|label| own.contains(label))
 }
 
 impl Wait<'_> {
@@ -196,31 +213,79 @@ impl Wait<'_> {
     }
 }
 
-fn statement(details: &[Line], process: &str) -> Option<(u32, String)> {
+/// Those in `DETAIL` come from a buffer of a fixed size. The victim's is also in a field of its own, which is whole.
+fn statements(details: &[Line], cycle: &[Wait]) -> Vec<Option<LoggedStatement>> {
+    let mut all = Vec::from_iter(cycle.iter().map(|wait| printed(details, wait.process)));
+    let mut statements = Vec::new();
+    let mut limit = None;
+    if let Some(Some(victim)) = all.first()
+        && let Some(whole) = repeated(details, victim)
+    {
+        limit = (whole.sql.len() > victim.sql.len()).then_some(victim.bytes);
+        statements.push(whole.finish(false));
+        all.remove(0);
+    }
+
+    for statement in all {
+        statements.push(statement.and_then(|statement| {
+            let multiple = ((statement.bytes + ACTIVITY_BYTES / 2) / ACTIVITY_BYTES).max(1) * ACTIVITY_BYTES;
+            // The victim's may have been cut before a long character.
+            let is_as_long = limit.is_some_and(|limit| statement.bytes + 3 >= limit);
+            let fills_buffer = is_as_long || statement.fills(multiple - 1);
+            statement.finish(fills_buffer)
+        }));
+    }
+    statements
+}
+
+/// The statement after `Process 301:`.
+fn printed(details: &[Line], process: &str) -> Option<PrintedStatement> {
     let start = details.iter().position(|line| statement_label(&line.text).is_some_and(|(own, _)| own == process))?;
     let later = &details[start + 1..];
+    let (_, first) = statement_label(&details[start].text)?;
 
     // Without a field after it, only an empty line can tell where a forum's prose begins.
-    let end = later.iter().position(ends_statement).or(later.iter().position(|line| line.text.is_empty()));
-    let mut statement = None;
-    append(&mut statement, details[start].number, statement_label(&details[start].text)?.1);
+    let end = later.iter().position(|line| ends_statement(line, &details[0]));
+    let end = end.or(later.iter().position(|line| line.text.is_empty()));
+    let mut statement = PrintedStatement::default();
+    statement.add(details[start].number, first.strip_prefix(' ').unwrap_or(first));
     for line in &later[..end.unwrap_or(later.len())] {
-        append(&mut statement, line.number, &line.text);
+        statement.add(line.number, line.text.strip_prefix(indentation(&details[start].text)).unwrap_or(&line.text));
     }
 
     // The server writes `<insufficient privilege>` and the like in place of a statement.
-    let (line, sql) = statement.filter(|(_, sql)| !sql.starts_with('<'))?;
-    Some((line, sql.trim_end().trim_end_matches(';').to_owned()))
+    (!statement.sql.is_empty() && !statement.sql.starts_with('<')).then_some(statement)
 }
 
-fn ends_statement(line: &Line) -> bool {
-    let text = line.text.trim();
-    statement_label(text).is_some() || has_timestamp(text) || FIELDS.iter().any(|field| text.contains(field))
+/// The last field that begins with a statement: `STATEMENT:`, or its unlabelled counterpart in CSV and JSON.
+fn repeated(details: &[Line], start: &PrintedStatement) -> Option<PrintedStatement> {
+    let opening = start.sql.lines().next()?;
+    let fields = details.iter().position(|line| has_label(line, &details[0], &FIELDS))?;
+    let position = fields + details[fields..].iter().rposition(|line| line.text.contains(opening))?;
+    let line = &details[position];
+    let is_labelled = has_label(line, &details[0], &FIELDS);
+
+    let mut whole = PrintedStatement::default();
+    whole.add(line.number, &line.text[line.text.find(opening)?..]);
+    for line in &details[position + 1..] {
+        if ends_statement(line, &details[0]) || (is_labelled && !is_continued(line, &details[0])) {
+            break;
+        }
+        whole.add(line.number, &line.text);
+    }
+    // A quotation of the log may end here.
+    whole.sql.strip_prefix(&start.sql).is_some_and(|rest| rest != "\"").then_some(whole)
+}
+
+fn ends_statement(line: &Line, first: &Line) -> bool {
+    let is_message = !is_continued(line, first) && has_timestamp(line.text.trim());
+    statement_label(&line.text).is_some() || is_message || has_label(line, first, &FIELDS)
 }
 
 /// `while updating tuple (0,2) in relation "account"`, or `当更新关系"account"的元组(0, 2)时`.
 fn place(details: &[Line]) -> Option<Place> {
-    let position = details.iter().position(|line| context(&line.text).is_some())?;
+    let position =
+        details.iter().position(|line| statement_label(&line.text).is_none() && context(&line.text).is_some())?;
     let (action, relation) = context(&details[position].text)?;
 
     // A foreign key runs a statement of its own, which the next line quotes.

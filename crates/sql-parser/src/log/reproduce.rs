@@ -2,7 +2,7 @@
 
 use faultline_database::{Engine, Isolation, Schema, Type};
 use faultline_sql::answer::{Answer, Step};
-use faultline_sql::log::{Likeness, Log, Request, STAND_IN};
+use faultline_sql::log::{Likeness, Log, Party, Request, STAND_IN};
 use faultline_sql::{Budget, Error, Options, Watch, Workload, check_against};
 use faultline_text::{Text, say};
 
@@ -111,14 +111,23 @@ impl Attempt {
         if let Ok(workload) = self.read(&sessions(&vec!["BEGIN".to_owned(); self.log.parties.len()])) {
             self.use_schema(&workload.schema);
         }
-        if self.log.has_index_merge() {
-            return Err(Text::new("the model has no index merge.", "模型没有实现索引合并。").into());
+        if let Some(reason) = self.beyond_model() {
+            return Err(reason.into());
         }
 
         let (statements, has_invented_values) = self.statements()?;
         let workload = self.read(&sessions(&statements))?;
+        if let Some(reason) = self.unmodelled(&workload) {
+            return Err(reason.into());
+        }
+        let log = field::with_usable_keys(&self.log).map_err(|key| {
+            say!(
+                "the log cuts the key {key} after 30 bytes, and its end matters here. Add the rows and the sessions, each after a line `-- session NAME`.",
+                "日志只记录了键 {key} 的前 30 个字节，而这里需要完整的值。请自行补上数据和各个会话，每个会话以 `-- session 名称` 开头。"
+            )
+        })?;
         let draft =
-            Draft::of(&self.log, &workload, statements, has_invented_values).map_err(|error| self.refusal(&error))?;
+            Draft::of(&log, &workload, statements, has_invented_values).map_err(|error| self.refusal(&error))?;
 
         // There are many drafts, so each gets a small search first, and only one that has the cycle gets the caller's
         // budget.
@@ -150,8 +159,13 @@ impl Attempt {
     /// The parties' statements, and whether they needed values for their parameters.
     fn statements(&self) -> Result<(Vec<String>, bool), Text> {
         // First, because a schema would not help without them.
-        let logged: Option<Vec<&str>> =
-            self.log.parties.iter().map(|party| Some(&*party.statement.as_ref()?.1)).collect();
+        if let Some(damage) = self.log.damage() {
+            return Err(say!(
+                "{damage} Add the tables and the sessions with their whole statements, each after a line `-- session NAME`.",
+                "{damage:#}请补上表结构和各个会话的完整语句，每个会话以 `-- session 名称` 开头。"
+            ));
+        }
+        let logged: Option<Vec<&str>> = self.log.parties.iter().map(Party::whole_sql).collect();
         let logged = logged.ok_or(Text::new(
             "a statement was not read from the log. Paste the server's log with the CREATE TABLE statements, or add the tables and the sessions, each after a line `-- session NAME`.",
             "没有从日志中读到全部语句。请粘贴服务器日志和 CREATE TABLE 语句，或自行补上表结构和各个会话，每个会话以 `-- session 名称` 开头。",
@@ -188,7 +202,8 @@ impl Attempt {
                 let variable = first + parameters.iter().take_while(|it| **it != (party, number)).count();
                 let mut queries = workload.sessions[party].commands.iter().flat_map(|it| it.statement.queries());
                 let kind = queries.find_map(|query| type_of(&workload.schema, query, variable));
-                rows::literal(&kind.unwrap_or(&Type::Decimal(None)).sample(party + 1), self.log.engine)
+                let kind = kind.unwrap_or(&Type::Decimal(None));
+                rows::literal(&kind.sample(party + 1), kind, self.log.engine)
             }));
         }
         Ok((statements, true))
@@ -230,6 +245,31 @@ impl Attempt {
         say!("the model cannot run this SQL. {cause}", "模型无法执行这段 SQL。{cause:#}")
     }
 
+    /// What the model lacks for this log, whatever the schema and the sessions are.
+    pub(super) fn beyond_model(&self) -> Option<Text> {
+        if self.log.needs_index_merge() {
+            return Some(Text::new("the model has no index merge.", "模型没有实现索引合并。"));
+        }
+
+        let mut locks = self.log.parties.iter().flat_map(Party::locks);
+        let table = &locks.find(|lock| self.log.table_name(lock) != lock.table)?.table;
+        Some(say!(
+            "the locks on {table} are in different databases or partitions, and the model has only one table of a name.",
+            "{table} 上的锁分属不同的库或分区，而模型中同名的表只能有一张。"
+        ))
+    }
+
+    /// Qualifies a reproduction.
+    pub(super) fn partial_keys(&self) -> Text {
+        if !self.log.has_partial_key() {
+            return Text::NONE;
+        }
+        Text::new(
+            " The log has only a part of a key, so only that part was compared.",
+            "日志中有的键不完整，因此只比较了已知的部分。",
+        )
+    }
+
     /// A logged lock that no sessions could take in the model.
     pub(super) fn unmodelled(&self, workload: &Workload) -> Option<Text> {
         self.log.parties.iter().find_map(|party| match &party.request {
@@ -238,6 +278,10 @@ impl Attempt {
             }
             Request::Record(lock) if rows::place(&workload.schema, lock).is_none() => {
                 let index = format!("{}.{}", lock.table, lock.index);
+                if let Some((_, why)) = workload.omitted_indexes.iter().find(|(it, _)| it.eq_ignore_ascii_case(&index))
+                {
+                    return Some(say!("the index {index} is not modelled. {why}", "没有为索引 {index} 建模。{why:#}"));
+                }
                 Some(say!(
                     "the schema has no index {index}. Paste that table's SHOW CREATE TABLE.",
                     "表结构中没有索引 {index}。请粘贴该表 SHOW CREATE TABLE 的结果。"
@@ -290,7 +334,8 @@ impl Attempt {
         } else {
             Text::NONE
         };
-        let text = say!("Reproduced: {how}{values}", "已复现：{how:#}{values:#}");
+        let keys = self.partial_keys();
+        let text = say!("Reproduced: {how}{values}{keys}", "已复现：{how:#}{values:#}{keys:#}");
         self.log.reproduced_by(answer, text, Some(draft))
     }
 }

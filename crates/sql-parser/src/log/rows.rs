@@ -1,7 +1,7 @@
 //! The rows that a logged deadlock needs: the records in the log, the rows that its statements look for, and their parents.
 
 use faultline_database::{Column, Datum, Engine, Initial, Operator, PRIMARY, Query, Schema, Scope, Table, Type};
-use faultline_sql::log::{Field, LoggedRecord, RecordLock};
+use faultline_sql::log::{Field, LoggedRecord, RecordLock, Zone};
 
 use super::field;
 use crate::replay::quoted;
@@ -58,21 +58,27 @@ pub(super) fn complete(values: &mut Values, more: Values) {
     }
 }
 
-/// The values in a record's key, and those in its other fields.
-pub(super) fn decoded(table: &Table, index: usize, record: &LoggedRecord) -> (Values, Values) {
+/// The values in a record's key, and those of its other fields that are certain.
+pub(super) fn decoded(table: &Table, index: usize, record: &LoggedRecord, zone: Option<Zone>) -> (Values, Values) {
     let key = Vec::from_iter(table.entry_columns(index).cloned());
     let others = Vec::from_iter(table.columns.iter().map(|it| it.column()).filter(|column| !key.contains(column)));
+    let is_in_order = !record.may_be_reordered || others.len() == 1;
     // In the clustered index, the transaction ID and the roll pointer follow the key.
-    let rest = record.fields.get(key.len() + 2..).filter(|rest| index == PRIMARY && rest.len() == others.len());
-    (named(table, &key, &record.fields), named(table, &others, rest.unwrap_or_default()))
+    let rest = record.fields.get(key.len() + 2..);
+    let rest = rest.filter(|rest| index == PRIMARY && rest.len() == others.len() && is_in_order).unwrap_or_default();
+
+    let has_zone = matches!(zone, Some(Zone::MinutesEast(_)));
+    let in_key = |field: &Field, kind: &Type| field::value(field, kind, zone).or_else(|| field::stand_in(field, kind));
+    let certain = |field: &Field, kind: &Type| {
+        field::value(field, kind, zone).filter(|_| has_zone || field::utc(field, kind).is_none())
+    };
+    (named(table, &key, &record.fields, in_key), named(table, &others, rest, certain))
 }
 
-fn named(table: &Table, columns: &[Column], fields: &[Field]) -> Values {
+fn named(table: &Table, columns: &[Column], fields: &[Field], read: impl Fn(&Field, &Type) -> Option<Datum>) -> Values {
     let mut values = Values::new();
     for (column, field) in columns.iter().zip(fields) {
-        let Some(definition) = table.definition(column) else { continue };
-        let value = field::value(field, &definition.kind).or_else(|| field::stand_in(field, &definition.kind));
-        if let Some(value) = value {
+        if let Some(value) = table.definition(column).and_then(|definition| read(field, &definition.kind)) {
             values.push((column.clone(), value));
         }
     }
@@ -129,7 +135,12 @@ fn candidates(operator: Operator, constant: &Datum, kind: &Type) -> Vec<Datum> {
     }
 }
 
-pub(super) fn literal(value: &Datum, engine: Engine) -> String {
+pub(super) fn literal(value: &Datum, kind: &Type, engine: Engine) -> String {
+    if engine == Engine::InnoDb
+        && let Some(literal) = field::binary_literal(value, kind)
+    {
+        return literal;
+    }
     if let Datum::Collated(text, _) = value { string_literal(text, engine) } else { value.literal() }
 }
 
@@ -225,7 +236,8 @@ impl<'a> Rows<'a> {
         let given = table.columns.iter().filter(|it| !matches!(it.initial, Initial::Computed(_)));
         let given = Vec::from_iter(given.filter_map(|column| Some((column, get(row, &column.column())?))));
         let columns = Vec::from_iter(given.iter().map(|(column, _)| identifier(&column.name, engine))).join(", ");
-        let values = Vec::from_iter(given.iter().map(|(_, value)| literal(value, engine))).join(", ");
+        let values =
+            Vec::from_iter(given.iter().map(|(column, value)| literal(value, &column.kind, engine))).join(", ");
 
         let overrides =
             engine == Engine::Postgres && given.iter().any(|(column, _)| column.initial == Initial::Generated);

@@ -3,21 +3,25 @@
 use faultline_database::{Isolation, Statement};
 use faultline_sql::log::{Likeness, STAND_IN, Sessions};
 use faultline_sql::workload::Command;
-use faultline_sql::{Answer, NO_DEADLOCK, Options, Verdict, Watch, Workload, check_against, level_title};
+use faultline_sql::{Answer, NO_DEADLOCK, Options, SESSIONS_MAX, Verdict, Watch, Workload, check_against, level_title};
 use faultline_text::{Text, say};
 
 use super::reproduce::{Attempt, Miss, WITH_STAND_INS};
+use crate::script::begins_any;
 use crate::{engines, reading};
 
 /// The most earlier versions of the sessions to search.
 const VERSIONS_MAX: usize = 40;
-/// The most statements that a fix is assumed to have added at the start of a session.
-const ADDED_LOCKS_MAX: usize = 3;
+/// The most statements that a fix is assumed to have added at the start of a transaction: one for each wait of a cycle.
+const ADDED_LOCKS_MAX: usize = SESSIONS_MAX;
 /// The levels that applications run at.
 const USUAL_LEVELS: [Isolation; 2] = [Isolation::RepeatableRead, Isolation::ReadCommitted];
 
 impl Attempt {
     pub(super) fn with_own_sessions(&mut self, watch: &mut Watch) -> Result<Answer, Miss> {
+        if let Some(reason) = self.beyond_model() {
+            return Err(reason.into());
+        }
         let workload = self.read("").map_err(|reason| {
             say!(
                 "{reason} With only the tables beside the log, the sessions are drafted from it.",
@@ -71,8 +75,9 @@ impl Attempt {
                 "在模型中，你的会话会形成同一个环。没有从日志中读到键，因此没有比较键。",
             )
         };
-        let mut answer =
-            self.log.reproduced_by(answer, say!("Reproduced: {how}{level}", "已复现：{how:#}{level:#}"), None);
+        let keys = self.partial_keys();
+        let text = say!("Reproduced: {how}{level}{keys}", "已复现：{how:#}{level:#}{keys:#}");
+        let mut answer = self.log.reproduced_by(answer, text, None);
         reading::add(&mut answer, &self.rest);
         answer
     }
@@ -89,12 +94,19 @@ impl Attempt {
     /// Whether each session is no more than a logged statement, without the earlier ones that took the locks.
     fn has_only_logged_statements(&self, workload: &Workload) -> bool {
         let statements = self.log.parties.iter().filter_map(|party| party.statement.as_ref());
-        let logged = Vec::from_iter(statements.flat_map(|(_, sql)| words(sql)));
+        let logged = Vec::from_iter(statements.flat_map(|statement| words(&statement.sql)));
         workload.sessions.iter().all(|session| match queries(&session.commands)[..] {
             [] => true,
             [only] => words(&session.commands[only].sql).all(|word| logged.contains(&word)),
             _ => false,
         })
+    }
+
+    /// Whether the sessions have every statement that the log has, apart from its values.
+    fn runs_logged_statements(&self, workload: &Workload) -> bool {
+        let commands = Vec::from_iter(workload.sessions.iter().flat_map(|session| &session.commands));
+        let mut logged = self.log.parties.iter().filter_map(|party| party.whole_sql());
+        logged.all(|sql| commands.iter().any(|command| words(&command.sql).eq(words(sql))))
     }
 
     /// The answer for the sessions alone, with the log beside it.
@@ -128,6 +140,19 @@ impl Attempt {
                 ),
             ),
         };
+        if sessions == Sessions::NoDeadlock && self.runs_logged_statements(workload) {
+            // The server has shown that such sessions can deadlock, so a row or a statement may be missing.
+            answer.leave_unchecked(&Text::new(
+                "These sessions still run the statements that deadlocked on the server.",
+                "这些会话仍在执行那些在数据库上发生过死锁的语句。",
+            ));
+            let missing = self.missing(workload);
+            let text = say!(
+                "Not reproduced: {missing} If you have fixed the deadlock, remove the log to check the sessions alone.",
+                "未能复现：{missing:#}如果死锁已经修复，请删除日志，单独检查这些会话。"
+            );
+            return Ok(self.log.beside(answer, &workload.schema, Sessions::Undecided, text));
+        }
         Ok(self.log.beside(answer, &workload.schema, sessions, text))
     }
 
@@ -169,7 +194,9 @@ impl Attempt {
                 return fixed(say!("at {name}", "在{title:#}级别下"));
             }
         }
-        if (1..=ADDED_LOCKS_MAX).any(|count| reproduces(&without_first(workload, count), &self.options)) {
+        let mut unlocked = Vec::from_iter((0..=ADDED_LOCKS_MAX).map(|count| without_first(workload, count)));
+        unlocked.dedup();
+        if unlocked[1..].iter().any(|version| reproduces(version, &self.options)) {
             return fixed(Text::new("without the locks that they take first", "去掉开头的加锁语句后"));
         }
         if reordered(workload).take(VERSIONS_MAX).any(|version| reproduces(&version, &self.options)) {
@@ -207,13 +234,20 @@ fn without_levels(workload: &Workload) -> Workload {
     version
 }
 
-/// Without the first queries of each session.
+/// Without up to this many `SELECT`s at the start of each transaction.
 fn without_first(workload: &Workload, count: usize) -> Workload {
     let mut version = workload.clone();
     for session in &mut version.sessions {
-        for position in queries(&session.commands).into_iter().take(count).rev() {
-            session.commands.remove(position);
-        }
+        let mut left = count;
+        session.commands.retain(|command| {
+            let is_removed = left > 0 && begins_any(&command.sql, "SELECT");
+            left = match command.statement {
+                Statement::Begin(_) => count,
+                _ if is_removed => left - 1,
+                _ => 0,
+            };
+            !is_removed
+        });
     }
     version
 }

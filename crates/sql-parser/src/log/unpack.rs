@@ -5,6 +5,7 @@ use faultline_database::Engine;
 use super::{innodb, postgres};
 use crate::paste::unquoted;
 use crate::script::Line;
+use crate::typography;
 
 /// What begins a line of InnoDB's report.
 const LINE_STARTS: [&str; 8] = [
@@ -25,6 +26,25 @@ const LOCK_BYTES_MAX: usize = 500;
 /// Stands for the end of a quoted field, which also ends a statement.
 const END_OF_FIELD: &str = "\nHINT:\n";
 
+/// With ASCII for typographic characters, and without the mark that opens a quotation of the log.
+pub(super) fn cleaned(lines: &[Line]) -> Vec<Line> {
+    let mut cleaned = lines.to_vec();
+    for line in cleaned.iter_mut().filter(|line| !line.text.is_ascii()) {
+        line.text = typography::cleaned(line.text.trim_start_matches(['“', '「']));
+    }
+    cleaned
+}
+
+/// Undoes [`cleaned`] for lines that have since lost a prefix. The reader of SQL knows better where its strings end.
+pub(super) fn as_written(mut lines: Vec<Line>, cleaned: &[Line], written: &[Line]) -> Vec<Line> {
+    for line in &mut lines {
+        let Ok(position) = written.binary_search_by_key(&line.number, |it| it.number) else { continue };
+        let prefix = cleaned[position].text.chars().count().saturating_sub(line.text.chars().count());
+        line.text = written[position].text.chars().skip(prefix).collect();
+    }
+    lines
+}
+
 /// Without the marks of a quotation, the service of Docker Compose, the prefix of syslog, or a listing's line numbers.
 pub(super) fn without_prefixes(lines: &[Line], engine: Engine) -> Vec<Line> {
     let is_evidence = if engine == Engine::InnoDb { innodb::is_evidence } else { postgres::is_evidence };
@@ -38,7 +58,7 @@ pub(super) fn without_prefixes(lines: &[Line], engine: Engine) -> Vec<Line> {
     }
 
     for line in &mut lines {
-        if let Some(quoted) = line.text.strip_prefix(['“', '「', '"'])
+        if let Some(quoted) = line.text.strip_prefix('"')
             && !quoted.contains('"')
             && is_evidence(quoted)
         {
@@ -103,7 +123,7 @@ pub(super) fn unpacked(lines: Vec<Line>) -> Vec<Line> {
     let mut all: Vec<Line> = Vec::new();
     let mut is_in_csv_field = false;
     for line in lines {
-        let mut text = line.text.replace('\u{a0}', " ").replace("#012", "\n").replace("#011", "\t");
+        let mut text = line.text.replace("#012", "\n").replace("#011", "\t");
         if is_in_csv_field || text.contains(",40P01,\"") {
             text = without_csv_quotes(&text, &mut is_in_csv_field);
         } else if ["\\n*** ", "\\nProcess ", "\\n\\tProcess ", "\\n进程"].iter().any(|it| text.contains(it)) {

@@ -33,6 +33,7 @@ impl Draft {
             clock: self.clock,
             traits: Vec::new(),
             omissions: Vec::new(),
+            omitted_indexes: Vec::new(),
             uuids: Cell::new(1),
         };
 
@@ -194,6 +195,9 @@ impl Catalog {
                     Strength::Unique => Role::UniqueIndex,
                     Strength::Plain => Role::Index,
                 };
+                if let Some(name) = constraint.name.as_ref().or(key.columns.first()) {
+                    self.omitted_indexes.push((format!("{}.{}", draft.name.text, name.text), error.text()));
+                }
                 self.omit(position, &key.columns, role, error);
                 continue;
             }

@@ -16,7 +16,7 @@ use std::cell::Cell;
 use faultline_database::{Collation, Column, Engine, Schema};
 use faultline_sql::Error;
 use faultline_sql::answer::Note;
-use faultline_text::say;
+use faultline_text::{Text, say};
 
 use crate::clock::Clock;
 use crate::refusal::{At, Result};
@@ -34,6 +34,8 @@ pub(crate) struct Catalog {
     /// By table and column.
     pub traits: Vec<Vec<Traits>>,
     omissions: Vec<Omission>,
+    /// As in [`faultline_sql::Workload`].
+    pub omitted_indexes: Vec<(String, Text)>,
     /// How many random UUIDs the statements so far have needed.
     pub uuids: Cell<u32>,
 }

@@ -8,6 +8,7 @@ use faultline_text::{Text, say};
 use super::marker::{self, Marker};
 use super::{Item, Line, Record, Source, begins, begins_any, boundary, is_in_word, transcript};
 use crate::refusal::{At, Result, Unsupported, excerpt};
+use crate::typography::ascii;
 
 /// Client commands that do not affect the statements.
 const DISPLAY_COMMANDS: &str =
@@ -423,19 +424,6 @@ impl Scanner {
         if !source.text.is_empty() {
             self.items.push(Item::Statement(source));
         }
-    }
-}
-
-/// The ASCII character for one that a Chinese input method, a word processor or a web page substituted.
-fn ascii(letter: char) -> char {
-    match letter {
-        '\u{FF01}'..='\u{FF5E}' => char::from_u32(u32::from(letter) - 0xFEE0).unwrap_or(letter),
-        '‘' | '’' => '\'',
-        '“' | '”' => '"',
-        '−' => '-',
-        '\u{200B}' | '\u{FEFF}' => ' ',
-        _ if letter.is_whitespace() => ' ',
-        _ => letter,
     }
 }
 

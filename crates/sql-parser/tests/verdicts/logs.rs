@@ -438,6 +438,23 @@ fn sessions_that_are_edited_to_avoid_the_logged_deadlock_pass() {
 }
 
 #[test]
+fn sessions_that_the_model_cannot_tell_from_the_logged_ones_never_pass() {
+    let update = |id| format!("UPDATE account SET balance = balance + 10 WHERE id = {id};");
+    let log = read("mysql-8.4-lock-order.log");
+    assert!(log.contains(update(1).trim_end_matches(';')));
+    // The statements that took the locks are missing.
+    let [first, second] = [1, 2].map(|id| format!("SELECT balance FROM account WHERE id = {id}; {}", update(id)));
+    let answer = answered(&transfers(&first, &second), "").unwrap();
+    assert_eq!((answer.verdict(), sessions(&answer)), (Verdict::NotChecked, Some(Sessions::Undecided)));
+
+    let setup = read("index-merge.sql") + "INSERT INTO visit VALUES (1, 30, 7, 0), (2, 35, 7, 0);";
+    let [first, second] =
+        [30, 35].map(|page| format!("BEGIN; SELECT 1 FROM visit; DELETE FROM visit WHERE page = {page};"));
+    let answer = answered(&(read("mysql-8.4-index-merge.log") + &crate::file(&setup, &[&first, &second])), "").unwrap();
+    assert!(answer.is_only_logged() && reproduction(&answer).contains("no index merge"));
+}
+
+#[test]
 fn a_level_that_avoids_the_logged_deadlock_is_a_fix() {
     let text = read("gap.sql") + &read("mysql-8.4-gap.log");
     let draft = answered(&text, "").unwrap().reproduction.unwrap().draft.unwrap().en.replace("-- stand-in", "--");

@@ -6,6 +6,7 @@ mod designs;
 mod doubts;
 mod layouts;
 mod links;
+mod log_values;
 mod logs;
 mod orm_logs;
 mod posts;

@@ -66,14 +66,14 @@ impl Log {
 
     /// The answer for sessions that do not reproduce the log, with what the log itself shows.
     pub fn beside(&self, mut answer: Answer, schema: &Schema, sessions: Sessions, text: Text) -> Answer {
-        let cause = self.cause(Some(schema));
+        let diagnosis = self.diagnosis(Some(schema));
         let needs_advice = matches!(sessions, Sessions::OtherDeadlock | Sessions::Undecided);
         let event = self.event();
         let logged = Logged {
             sentence: say!("In the log, {event}.", "在日志中，{event:#}。"),
             cycle: self.cycle(),
-            advice: Vec::from_iter(cause.as_ref().filter(|_| needs_advice).map(advice::usual)),
-            cause: cause.map(|cause| cause.text()),
+            advice: if needs_advice { diagnosis.remedies() } else { Vec::new() },
+            cause: diagnosis.text(),
         };
 
         answer.notes.extend(words::notes(self));
@@ -110,10 +110,10 @@ impl Log {
 
     /// Gives a finding the cause that the log itself shows, and the usual remedy for it.
     pub fn explain(&self, finding: &mut Finding, schema: Option<&Schema>) {
-        let cause = self.cause(schema);
-        finding.advice = Vec::from_iter(cause.as_ref().map(advice::usual));
+        let diagnosis = self.diagnosis(schema);
+        finding.advice = diagnosis.remedies();
         finding.advice.push(advice::retry(self.engine));
-        finding.cause = cause.map(|cause| cause.text());
+        finding.cause = diagnosis.text();
     }
 
     fn run(&self) -> Run {
@@ -123,10 +123,10 @@ impl Log {
         for (session, party) in self.parties.iter().enumerate() {
             let blocker = verbatim(&self.blocker(session).name);
             let wait = Wait { text: say!("waits for {blocker}", "等待{blocker:#}"), ..cycle[session].clone() };
-            let sql = party.statement.as_ref().map(|(_, sql)| Vec::from_iter(sql.split_whitespace()).join(" "));
+            let sql = party.statement.as_ref().map(|it| Vec::from_iter(it.sql.split_whitespace()).join(" "));
             steps.push(Step {
                 session,
-                line: party.statement.as_ref().map(|(line, _)| *line),
+                line: party.statement.as_ref().map(|it| it.line),
                 last_line: None,
                 sql: sql.unwrap_or_else(|| "…".to_owned()),
                 is_continued: false,
@@ -134,7 +134,7 @@ impl Log {
                 is_stand_in: false,
                 status: if wait.is_victim { Status::Failed } else { Status::Waiting },
                 result: wait.outcome(),
-                lock_summary: words::held(&party.holds),
+                lock_summary: words::held(self, &party.holds),
                 locks: indexes.iter().flat_map(|it| &it.locks).filter(|it| it.session == session).cloned().collect(),
                 indexes: indexes.clone(),
             });
@@ -161,8 +161,10 @@ impl Log {
 
         let mut indexes: Vec<Index> = Vec::new();
         for (_, first) in all.iter().filter(|(_, lock)| !lock.records.is_empty()) {
-            if indexes.iter().all(|index| index.table != first.table || index.name != first.index) {
+            let table = self.table_name(first);
+            if indexes.iter().all(|index| index.table != table || index.name != first.index) {
                 indexes.push(index(
+                    table,
                     first,
                     &Vec::from_iter(all.iter().copied().filter(|(_, it)| it.is_in_index_of(first))),
                 ));
@@ -172,7 +174,7 @@ impl Log {
     }
 }
 
-fn index(first: &RecordLock, locks: &[(usize, &RecordLock)]) -> Index {
+fn index(table: String, first: &RecordLock, locks: &[(usize, &RecordLock)]) -> Index {
     let logged = locks.iter().flat_map(|(_, lock)| &lock.records);
     let keys = BTreeMap::from_iter(logged.filter_map(|it| Some((&it.fields, (it.key.clone()?, it.is_deleted)))));
     let unknown = || Record { label: "…".to_owned(), is_deleted: false };
@@ -184,7 +186,7 @@ fn index(first: &RecordLock, locks: &[(usize, &RecordLock)]) -> Index {
     }
     records.push(unknown());
 
-    let mut index = Index { table: first.table.clone(), name: first.index.clone(), records, locks: Vec::new() };
+    let mut index = Index { table, name: first.index.clone(), records, locks: Vec::new() };
     for (session, lock) in locks {
         for record in &lock.records {
             let position = index.records.iter().position(|own| Some(&own.label) == record.key.as_ref());

@@ -1,10 +1,10 @@
 //! Whether a deadlock of the model is the one in a log.
 
-use super::{Log, Purpose, RecordLock, Request};
+use super::{KeyPart, Log, Purpose, RecordLock, Request};
 use crate::explain::Locks;
 use crate::explain::locks::NamedLock;
 use crate::run::position;
-use faultline_database::Deadlock;
+use faultline_database::{Datum, Deadlock};
 
 /// How closely a deadlock must follow a log.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -79,6 +79,10 @@ fn is_same_request(logged: &RecordLock, NamedLock { lock, .. }: &NamedLock) -> b
 /// The end of a page has no values, and can be any gap of the model.
 fn is_on_same_record(logged: &RecordLock, request: &NamedLock) -> bool {
     let Some(record) = logged.records.first() else { return true };
-    let mut values = record.values.iter().enumerate();
-    values.all(|(field, value)| value.as_ref().is_none_or(|value| request.entry.get(field) == Some(value)))
+    record.values.iter().enumerate().all(|(field, part)| match (part, request.entry.get(field)) {
+        (KeyPart::Value(value), own) => own == Some(value),
+        (KeyPart::Start(start), Some(Datum::Collated(text, _))) => text.starts_with(start),
+        (KeyPart::Start(_), _) => false,
+        (KeyPart::Unknown, _) => true,
+    })
 }

@@ -34,6 +34,15 @@ pub struct Log {
     pub count: usize,
     /// The lines within it that were not understood. What it lacks may be in those.
     pub unread_lines: Vec<u32>,
+    /// `None` unless a schema shows that a key has a `TIMESTAMP`.
+    pub zone: Option<Zone>,
+}
+
+/// The time zone of the sessions. InnoDB stores a `TIMESTAMP` in UTC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Zone {
+    Unknown,
+    MinutesEast(i64),
 }
 
 /// A transaction of the cycle.
@@ -43,13 +52,30 @@ pub struct Party {
     pub name: String,
     /// The server's ID of its transaction.
     pub transaction: Option<String>,
-    /// The statement that waits, and the line on which it starts.
-    pub statement: Option<(u32, String)>,
+    /// The statement that waits.
+    pub statement: Option<LoggedStatement>,
     /// InnoDB's count. Each index of an index merge is one more.
     pub tables_in_use: Option<u32>,
     /// Those that block another party, and a request that another queues behind.
     pub holds: Vec<RecordLock>,
     pub request: Request,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LoggedStatement {
+    /// The line on which it starts.
+    pub line: u32,
+    pub sql: String,
+    pub damage: Option<Damage>,
+}
+
+/// Why a logged statement is not the one that ran.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Damage {
+    /// It ends in `…`.
+    Cut,
+    /// It had bytes that are not text.
+    Binary,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +115,9 @@ pub enum Purpose {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordLock {
+    pub database: String,
     pub table: String,
+    pub partition: Option<String>,
     pub index: String,
     pub span: Span,
     pub is_exclusive: bool,
@@ -104,10 +132,20 @@ pub struct LoggedRecord {
     pub address: (Option<u32>, Option<u32>),
     /// Its key as SQL, or `None` for the end of a page.
     pub key: Option<String>,
-    /// The fields that identify it in its index, as far as a schema gives their values.
-    pub values: Vec<Option<Datum>>,
+    /// The fields that identify it in its index. Empty without a schema.
+    pub values: Vec<KeyPart>,
     pub is_deleted: bool,
+    /// An instant `ALTER TABLE` stores a new column last, wherever the schema has it.
+    pub may_be_reordered: bool,
     pub fields: Vec<Field>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum KeyPart {
+    Value(Datum),
+    /// The start of a text that the log cuts.
+    Start(String),
+    Unknown,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -130,6 +168,27 @@ impl Log {
         self.parties.iter().filter_map(Party::record_request).any(|request| !request.records.is_empty())
     }
 
+    /// Whether the key of a record that a party waits for is known only in part.
+    pub fn has_partial_key(&self) -> bool {
+        let records = self.parties.iter().filter_map(Party::record_request).flat_map(|request| &request.records);
+        records.flat_map(|record| &record.values).any(|part| !matches!(part, KeyPart::Value(_)))
+    }
+
+    /// A lock's table, with the database or the partition that distinguishes it from another lock's.
+    pub fn table_name(&self, lock: &RecordLock) -> String {
+        let namesakes = Vec::from_iter(self.parties.iter().flat_map(Party::locks).filter(|it| it.table == lock.table));
+        let mut name = lock.table.clone();
+        if namesakes.iter().any(|other| other.database != lock.database) {
+            name = format!("{}.{name}", lock.database);
+        }
+        if let Some(partition) = &lock.partition
+            && namesakes.iter().any(|other| other.partition != lock.partition)
+        {
+            name = format!("{name}#{partition}");
+        }
+        name
+    }
+
     /// The lock or the request that a party's request conflicts with, if the log shows it.
     pub fn obstacle(&self, waiter: usize) -> Option<&RecordLock> {
         let request = self.parties[waiter].record_request()?;
@@ -143,7 +202,16 @@ impl Party {
         if let Request::Record(lock) = &self.request { Some(lock) } else { None }
     }
 
+    /// Its statement, if the log has all of it.
+    pub fn whole_sql(&self) -> Option<&str> {
+        self.statement.as_ref().filter(|it| it.damage.is_none()).map(|it| &*it.sql)
+    }
+
     /// All its locks on records, held or not.
+    pub fn locks(&self) -> impl Iterator<Item = &RecordLock> {
+        self.holds.iter().chain(self.record_request())
+    }
+
     pub fn locks_mut(&mut self) -> impl Iterator<Item = &mut RecordLock> {
         let request = if let Request::Record(lock) = &mut self.request { Some(lock) } else { None };
         self.holds.iter_mut().chain(request)
@@ -151,8 +219,13 @@ impl Party {
 }
 
 impl RecordLock {
+    /// Each partition has indexes of its own, and so counts as a table.
+    pub fn is_in_table_of(&self, other: &RecordLock) -> bool {
+        (&self.database, &self.table, &self.partition) == (&other.database, &other.table, &other.partition)
+    }
+
     pub fn is_in_index_of(&self, other: &RecordLock) -> bool {
-        self.table == other.table && self.index == other.index
+        self.is_in_table_of(other) && self.index == other.index
     }
 
     /// `None` if either has no dump of its records.

@@ -4,13 +4,15 @@ pub(super) struct Outline {
     pub verb: Verb,
     /// `None` unless it names exactly one table, and has no subquery.
     pub table: Option<String>,
-    /// The columns that its `WHERE` compares with `=`. Empty if that has an `OR`.
+    /// The columns that its `WHERE` compares with `=`, and then those with `IN`. Empty if that has an `OR`.
     pub equalities: Vec<String>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verb {
     Insert,
+    Update,
+    Delete,
     Other,
 }
 
@@ -19,7 +21,8 @@ impl Outline {
         let tokens = tokens(sql);
         let (verb, before_table, end) = match tokens.first().map(|it| it.to_ascii_uppercase()).as_deref() {
             Some("INSERT" | "REPLACE") => (Verb::Insert, "INTO", None),
-            Some("UPDATE") => (Verb::Other, "UPDATE", Some("SET")),
+            Some("UPDATE") => (Verb::Update, "UPDATE", Some("SET")),
+            Some("DELETE") => (Verb::Delete, "FROM", Some("WHERE")),
             _ => (Verb::Other, "FROM", Some("WHERE")),
         };
 
@@ -83,10 +86,12 @@ fn equalities(condition: &[&str]) -> Vec<String> {
         return columns;
     }
 
-    for pair in condition.windows(2) {
-        let is_name = pair[0].starts_with(|letter: char| letter.is_alphabetic() || letter == '_');
-        if is_name && pair[1] == "=" && !columns.iter().any(|known| known == pair[0]) {
-            columns.push(pair[0].to_owned());
+    for operator in ["=", "IN"] {
+        for pair in condition.windows(2).filter(|pair| pair[1].eq_ignore_ascii_case(operator)) {
+            let is_name = pair[0].starts_with(|letter: char| letter.is_alphabetic() || letter == '_');
+            if is_name && !has(&["NOT"], pair[0]) && !columns.iter().any(|known| known == pair[0]) {
+                columns.push(pair[0].to_owned());
+            }
         }
     }
     columns

@@ -1,6 +1,6 @@
 //! A log's locks and waits in words.
 
-use super::{Log, Place, Purpose, RecordLock, Request};
+use super::{Damage, Log, Place, Purpose, RecordLock, Request, Zone};
 use crate::answer::{Note, Span};
 use crate::explain::words::{abridged, line_ranges, verbatim};
 use faultline_database::Engine;
@@ -19,8 +19,8 @@ fn kind(lock: &RecordLock) -> Text {
 }
 
 /// "the gap before (20, 2) in orders.idx_no".
-fn target(lock: &RecordLock) -> Text {
-    let index = verbatim(&format!("{}.{}", lock.table, lock.index));
+fn target(log: &Log, lock: &RecordLock) -> Text {
+    let index = verbatim(&format!("{}.{}", log.table_name(lock), lock.index));
     let keys = Vec::from_iter(lock.records.iter().filter_map(|record| record.key.clone()));
     let listed = abridged(&keys);
     match (lock.span, keys.is_empty()) {
@@ -34,10 +34,10 @@ fn target(lock: &RecordLock) -> Text {
     }
 }
 
-pub(super) fn held(locks: &[RecordLock]) -> Option<Text> {
+pub(super) fn held(log: &Log, locks: &[RecordLock]) -> Option<Text> {
     let granted = Vec::from_iter(locks.iter().filter(|lock| !lock.is_waiting));
     let list = Text::list(granted.iter().map(|lock| {
-        let [kind, target] = [kind(lock), target(lock)];
+        let [kind, target] = [kind(lock), target(log, lock)];
         say!("{kind} on {target}", "{target:#}上的{kind:#}")
     }));
     (!granted.is_empty()).then(|| say!("holds {list}", "持有{list:#}"))
@@ -82,7 +82,7 @@ pub(super) fn wait(log: &Log, waiter: usize) -> Text {
         }
     };
 
-    let [wanted, target] = [kind(request), target(request)];
+    let [wanted, target] = [kind(request), target(log, request)];
     let wants = match request.span {
         Span::InsertIntention => say!("waits to insert into {target}", "等待向{target:#}插入"),
         _ => say!("waits for {wanted} on {target}", "等待{target:#}上的{wanted:#}"),
@@ -125,6 +125,12 @@ pub(super) fn limits(log: &Log) -> Text {
             "PostgreSQL 只给出被回滚的事务等待的那一行。",
         ));
     }
+    if log.engine == Engine::InnoDb {
+        all.push(Text::new(
+            "If your error is later than this report, it is another deadlock. InnoDB does not record one on metadata locks, which concurrent DDL such as ALTER TABLE can cause.",
+            "如果报错的时间晚于这份报告，那是另一次死锁。并发的 DDL（例如 ALTER TABLE）可能造成元数据锁（MDL）死锁，InnoDB 不会记录它。",
+        ));
+    }
     if log.is_abridged {
         all.push(Text::new(
             "A log in this older format omits the first transaction's locks, and any third transaction in the cycle.",
@@ -162,5 +168,41 @@ pub(super) fn notes(log: &Log) -> Vec<Note> {
         "The log has keys as bytes. Without a schema, their types are inferred. A key in a secondary index ends with the primary key. A value that the log cuts after 30 bytes is completed from the waiting statement, or else ends in …; one that was not read is ?.",
         "日志中的键是原始字节；没有表结构时，类型是推断出来的。二级索引的键以主键结尾。日志只记录一个值的前 30 个字节，其余部分根据等待中的语句补全，无法补全时以 … 结尾；没有读到的值显示为 ?。",
     ));
-    several.into_iter().chain(keys).map(|text| Note::new(None, text)).collect()
+    let zone = log.zone.map(|zone| match zone {
+        Zone::Unknown => Text::new(
+            "A TIMESTAMP in a key is shown in UTC, as InnoDB stores it. The statements may use another time zone.",
+            "键中的 TIMESTAMP 按 InnoDB 存储的 UTC 时间显示，语句使用的可能是其他时区。",
+        ),
+        Zone::MinutesEast(minutes) => {
+            let sign = if minutes < 0 { '-' } else { '+' };
+            let offset = format!("UTC{sign}{:02}:{:02}", minutes.abs() / 60, minutes.abs() % 60);
+            say!(
+                "A TIMESTAMP in a key is shown in {offset}, the time zone in which the statements match their records.",
+                "键中的 TIMESTAMP 按 {offset} 显示：在该时区下，语句与它们等待的记录一致。"
+            )
+        }
+    });
+    several.into_iter().chain(keys).chain(zone).map(|text| Note::new(None, text)).collect()
+}
+
+impl Log {
+    /// Why a statement is not the one that ran, if any is not.
+    pub fn damage(&self) -> Option<Text> {
+        let mut statements = self.parties.iter().filter_map(|party| Some((&party.name, party.statement.as_ref()?)));
+        let (name, damage) = statements.find_map(|(name, statement)| Some((name, statement.damage?)))?;
+        Some(match (damage, self.engine) {
+            (Damage::Cut, Engine::Postgres) => say!(
+                "{name}'s statement is incomplete: it has the length at which PostgreSQL cuts one. To log more, raise track_activity_query_size.",
+                "{name} 的语句不完整：它的长度达到了 PostgreSQL 截断语句的上限。调大 track_activity_query_size 可以记录更长的语句。"
+            ),
+            (Damage::Cut, Engine::InnoDb) => say!(
+                "{name}'s statement is incomplete: it has the length at which InnoDB cuts one.",
+                "{name} 的语句不完整：它的长度达到了 InnoDB 截断语句的上限。"
+            ),
+            (Damage::Binary, _) => say!(
+                "{name}'s statement is incomplete: it has bytes that are not UTF-8, such as a binary value, which can be written as x'…'.",
+                "{name} 的语句不完整：其中有不是 UTF-8 的字节，例如二进制值；这种值可以写成 x'…'。"
+            ),
+        })
+    }
 }

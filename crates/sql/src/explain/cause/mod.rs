@@ -40,6 +40,7 @@ pub(crate) enum Cause {
         parent: String,
     },
     SharedGap,
+    Queue,
     ParentCheck(String),
     ChildCheck(String),
     ExclusionConstraint(String),

@@ -6,90 +6,100 @@ use faultline_text::{Text, say};
 
 impl Cause {
     pub fn text(&self) -> Text {
+        let description = self.description();
+        say!("The cause is {description}", "原因是{description:#}")
+    }
+
+    /// It continues "The cause is".
+    pub fn description(&self) -> Text {
         match self {
             Cause::ForeignKey { name, child, parent, is_on_parent: true } => say!(
-                "The cause is the foreign key {name}: writing a row of {child} takes a shared lock on its parent row in {parent}.",
-                "原因是外键 {name}：写入 {child} 的一行，会对它在 {parent} 中的父行加共享锁。"
+                "the foreign key {name}: writing a row of {child} takes a shared lock on its parent row in {parent}.",
+                "外键 {name}：写入 {child} 的一行，会对它在 {parent} 中的父行加共享锁。"
             ),
             Cause::ForeignKey { name, child, parent, is_on_parent: false } => say!(
-                "The cause is the foreign key {name}: deleting a row of {parent}, or changing its key, locks its child rows in {child}.",
-                "原因是外键 {name}：删除 {parent} 的一行或修改它的键，会锁住它在 {child} 中的子行。"
+                "the foreign key {name}: deleting a row of {parent}, or changing its key, locks its child rows in {child}.",
+                "外键 {name}：删除 {parent} 的一行或修改它的键，会锁住它在 {child} 中的子行。"
             ),
             Cause::DuplicateKey(Engine::InnoDb, index) => say!(
-                "The cause is the duplicate-key check in {index}: a write locks any record that has its unique key, even an uncommitted or a deleted one.",
-                "原因是 {index} 上的唯一键检查：写入时会锁住唯一键相同的记录，即使该记录尚未提交或已被删除。"
+                "the duplicate-key check in {index}: a write locks any record that has its unique key, even an uncommitted or a deleted one.",
+                "{index} 上的唯一键检查：写入时会锁住唯一键相同的记录，即使该记录尚未提交或已被删除。"
             ),
             Cause::DuplicateKey(Engine::Postgres, index) => say!(
-                "The cause is a unique key in {index}: a write waits for any uncommitted row that has the same key.",
-                "原因是 {index} 中的唯一键：只要存在键相同且尚未提交的行，写入就要等待。"
+                "a unique key in {index}: a write waits for any uncommitted row that has the same key.",
+                "{index} 中的唯一键：只要存在键相同且尚未提交的行，写入就要等待。"
             ),
             Cause::ReadInWrite => Text::new(
-                "The cause is a read inside a write: InnoDB takes shared locks on the rows that its subquery, join or SELECT reads.",
-                "原因是写语句中的读：InnoDB 会对其子查询、JOIN 或 SELECT 读到的行加共享锁。",
+                "a read inside a write: InnoDB takes shared locks on the rows that its subquery, join or SELECT reads.",
+                "写语句中的读：InnoDB 会对其子查询、JOIN 或 SELECT 读到的行加共享锁。",
             ),
             Cause::SerializableRead => Text::new(
-                "The cause is the isolation level: at serializable, InnoDB takes shared locks for a plain SELECT in a transaction.",
-                "原因是隔离级别：在串行化级别下，事务中的普通 SELECT 也会加共享锁。",
+                "the isolation level: at serializable, InnoDB takes shared locks for a plain SELECT in a transaction.",
+                "隔离级别：在串行化级别下，事务中的普通 SELECT 也会加共享锁。",
             ),
             Cause::TableScan(table) => say!(
-                "The cause is a table scan: without a usable index, the statement locks every row of {table} that it reads.",
-                "原因是全表扫描：没有可用的索引，语句会锁住 {table} 中读到的每一行。"
+                "a table scan: without a usable index, the statement locks every row of {table} that it reads.",
+                "全表扫描：没有可用的索引，语句会锁住 {table} 中读到的每一行。"
             ),
             Cause::Gap => Text::new(
-                "The cause is a gap lock, which covers the interval before a record. Gap locks never block each other, but each blocks the others' inserts.",
-                "原因是间隙锁，它锁住一条记录之前的区间。间隙锁之间互不阻塞，但都会阻塞其他事务的插入。",
+                "a gap lock, which covers the interval before a record. Gap locks never block each other, but each blocks the others' inserts.",
+                "间隙锁，它锁住一条记录之前的区间。间隙锁之间互不阻塞，但都会阻塞其他事务的插入。",
             ),
             Cause::SharedGap => Text::new(
-                "The cause is a shared gap lock, which blocks the others' inserts. It usually comes from a duplicate-key check that waited for a third transaction, even at READ COMMITTED. A shared read of a missing row takes one too.",
-                "原因是共享间隙锁，它会阻塞其他事务的插入。这种锁通常来自等待过第三个事务的唯一键检查，读已提交级别下也会出现；对不存在的行做共享读也会加这种锁。",
+                "a shared gap lock, which blocks the others' inserts. It usually comes from a duplicate-key check that waited for a third transaction, even at READ COMMITTED. A shared read of a missing row takes one too.",
+                "共享间隙锁，它会阻塞其他事务的插入。这种锁通常来自等待过第三个事务的唯一键检查，读已提交级别下也会出现；对不存在的行做共享读也会加这种锁。",
             ),
             Cause::TwoIndexes(one, other) => say!(
-                "The cause is the order of two indexes: the transactions lock {one} and {other} in opposite orders.",
-                "原因是两个索引的加锁顺序：这些事务以相反的顺序锁定 {one} 和 {other}。"
+                "the order of two indexes: the transactions lock {one} and {other} in opposite orders.",
+                "两个索引的加锁顺序：这些事务以相反的顺序锁定 {one} 和 {other}。"
             ),
             Cause::Upgrade => Text::new(
-                "The cause is a lock upgrade: a transaction that holds a shared lock must wait to get an exclusive one.",
-                "原因是锁升级：持有共享锁的事务，要等待其他事务才能得到排他锁。",
+                "a lock upgrade: a transaction that holds a shared lock must wait to get an exclusive one.",
+                "锁升级：持有共享锁的事务，要等待其他事务才能得到排他锁。",
             ),
             Cause::Order => Text::new(
-                "The cause is the lock order: the transactions take the same locks in different orders.",
-                "原因是加锁顺序：这些事务以不同的顺序申请同一批锁。",
+                "the lock order: the transactions take the same locks in different orders.",
+                "加锁顺序：这些事务以不同的顺序申请同一批锁。",
             ),
             Cause::IndexMerge { table, .. } => say!(
-                "The cause is probably an index merge: a statement on {table} alone has several tables in use. It then locks the records of several indexes, and rows that it does not match.",
-                "原因很可能是索引合并（index merge）：语句只涉及 {table}，日志中的 tables in use 却不止 1。这时它会锁住多个索引的记录，也会锁住不满足条件的行。"
+                "an index merge: a statement on {table} alone has several tables in use. It then locks the records of several indexes, and rows that it does not match.",
+                "索引合并（index merge）：语句只涉及 {table}，日志中的 tables in use 却不止 1。这时它会锁住多个索引的记录，也会锁住不满足条件的行。"
             ),
             Cause::UpgradeOfParent { name, child, parent } => say!(
-                "The cause is a lock upgrade. The shared lock may come from the foreign key {name}: writing a row of {child} takes one on its parent row in {parent}.",
-                "原因是锁升级。共享锁可能来自外键 {name}：写入 {child} 的一行，会对它在 {parent} 中的父行加共享锁。"
+                "a lock upgrade. The shared lock may come from the foreign key {name}: writing a row of {child} takes one on its parent row in {parent}.",
+                "锁升级。共享锁可能来自外键 {name}：写入 {child} 的一行，会对它在 {parent} 中的父行加共享锁。"
+            ),
+            Cause::Queue => Text::new(
+                "the lock queue: a transaction that holds a record needs another kind of lock there, and queues behind a request that is waiting for it.",
+                "锁等待队列：已经锁住一条记录的事务又要在此加另一种锁，却排在一个正在等待它的请求之后。",
             ),
             Cause::ParentCheck(parent) => say!(
-                "The cause is a foreign key's check: writing a child row takes a shared lock on its parent row in {parent}.",
-                "原因是外键检查：写入子行时，会对它在 {parent} 中的父行加共享锁。"
+                "a foreign key's check: writing a child row takes a shared lock on its parent row in {parent}.",
+                "外键检查：写入子行时，会对它在 {parent} 中的父行加共享锁。"
             ),
             Cause::ChildCheck(child) => say!(
-                "The cause is a foreign key: deleting a parent row, or changing its key, locks its child rows in {child}.",
-                "原因是外键：删除父行或修改它的键，会锁住它在 {child} 中的子行。"
+                "a foreign key: deleting a parent row, or changing its key, locks its child rows in {child}.",
+                "外键：删除父行或修改它的键，会锁住它在 {child} 中的子行。"
             ),
             Cause::ExclusionConstraint(table) => say!(
-                "The cause is an exclusion constraint on {table}: a write waits for any uncommitted row that conflicts with it.",
-                "原因是 {table} 上的排他约束：只要存在与之冲突且尚未提交的行，写入就要等待。"
+                "an exclusion constraint on {table}: a write waits for any uncommitted row that conflicts with it.",
+                "{table} 上的排他约束：只要存在与之冲突且尚未提交的行，写入就要等待。"
             ),
             Cause::LockedRows => Text::new(
-                "The likely cause is the lock order: the transactions lock the same rows in different orders. An upgrade of a shared row lock, such as a foreign key's, looks the same in this log.",
-                "原因多半是加锁顺序：这些事务以不同的顺序锁定同一批行。共享行锁（例如外键加的锁）的升级在日志中看起来也一样。",
+                "the lock order: the transactions lock the same rows in different orders. An upgrade of a shared row lock, such as a foreign key's, looks the same in this log.",
+                "加锁顺序：这些事务以不同的顺序锁定同一批行。共享行锁（例如外键加的锁）的升级在日志中看起来也一样。",
             ),
             Cause::AdvisoryLock => Text::new(
-                "The likely cause is the lock order: the transactions take an advisory lock and another lock in different orders.",
-                "原因多半是加锁顺序：这些事务以不同的顺序申请咨询锁和另一个锁。",
+                "the lock order: the transactions take an advisory lock and another lock in different orders.",
+                "加锁顺序：这些事务以不同的顺序申请咨询锁和另一个锁。",
             ),
             Cause::AutoIncrement => Text::new(
-                "The cause is the AUTO-INC table lock, which an insert holds until it ends, even while it waits for a record.",
-                "原因是 AUTO-INC 表锁：插入语句会一直持有它直到结束，即使正在等待记录锁。",
+                "the AUTO-INC table lock, which an insert holds until it ends, even while it waits for a record.",
+                "AUTO-INC 表锁：插入语句会一直持有它直到结束，即使正在等待记录锁。",
             ),
             Cause::TableLock => Text::new(
-                "The cause is a lock on a whole table, as a schema change or an explicit table lock takes.",
-                "原因是表级锁，表结构变更或显式锁表都会加这种锁。",
+                "a lock on a whole table, as a schema change or an explicit table lock takes.",
+                "表级锁，表结构变更或显式锁表都会加这种锁。",
             ),
         }
     }
@@ -122,6 +132,10 @@ impl Cause {
             Cause::Gap => Text::new(
                 "do not lock or delete a missing row before inserting it. If the key is unique, insert first and handle the duplicate; otherwise read the primary keys without a lock, and delete by those. Or use READ COMMITTED, where searches take no gap locks.",
                 "不要在插入之前锁定或删除不存在的行。有唯一键时，可以直接插入并处理冲突；否则先不加锁地查出主键，再按主键删除。也可以改用读已提交，该级别下查找不加间隙锁。",
+            ),
+            Cause::Queue => Text::new(
+                "make the transactions wait for each other on another row first, such as the parent row, so that only one at a time reaches this record.",
+                "先让这些事务在另一行（例如父行）上排队，使同一时间只有一个事务访问这条记录。",
             ),
             Cause::SharedGap => Text::new(
                 "let only one transaction at a time insert a given key, and retry the one that is rolled back.",
