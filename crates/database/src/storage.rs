@@ -129,6 +129,9 @@ pub(crate) trait Storage: Encode + Send + Sync {
     /// The position in a cycle of the transaction to roll back.
     fn victim(&self, cycle: &[Session]) -> usize;
 
+    /// Changes whenever a statement that goes on gives up a lock or a row that it may have had since an earlier step.
+    fn retractions(&self) -> usize;
+
     /// For each row, the deleted records that InnoDB's purge may remove.
     fn purgeable(&self) -> Vec<Vec<IndexEntry>> {
         Vec::new()

@@ -46,6 +46,34 @@ impl Database {
         }
     }
 
+    /// The sessions that have stopped between two steps of a statement, without waiting.
+    pub fn paused(&self) -> impl Iterator<Item = Session> {
+        self.in_phase(Phase::Paused)
+    }
+
+    /// The database after this many steps of a paused session, in time linear in the steps. Each must be *quiet*: it pauses
+    /// again, wakes nobody, and gives up no lock or row that the session had before it. The error is the number that are.
+    pub fn after_quiet_steps(&self, session: Session, steps: usize) -> Result<Database, usize> {
+        if !self.paused().any(|it| it == session) {
+            return Err(0);
+        }
+
+        let mut after = Database { is_stepped: true, ..self.clone() };
+        for taken in 0..steps {
+            let mut effects = Effects::default();
+            after.serve(session, &mut effects);
+            let is_quiet = effects.events == [Event::Paused(session)]
+                && after.storage.retractions() == self.storage.retractions()
+                && after.woken().eq(self.woken())
+                && after.detected_cycle().is_none();
+            if !is_quiet {
+                return Err(taken);
+            }
+        }
+        after.storage.normalize();
+        Ok(after)
+    }
+
     /// Cancels the session's statements, rolls back its transaction, and releases its advisory locks.
     pub fn close(&mut self, session: Session, effects: &mut Effects) {
         self.advisory.release(session, &|_| true);
@@ -127,7 +155,7 @@ impl Database {
 
     /// The sessions in the middle of a statement that nothing blocks.
     fn interrupted(&self) -> impl Iterator<Item = Session> {
-        self.in_phase(Phase::Paused).chain(self.woken())
+        self.paused().chain(self.woken())
     }
 
     fn report_overtaking(&self, session: Session, effects: &mut Effects) {

@@ -162,6 +162,8 @@ impl Scanner<'_> {
     /// Below repeatable read, a discarded row is unlocked again, unless it was locked before or waited for.
     fn unlock(&mut self, mode: Mode, new_locks: &[Position]) {
         if !self.locks_gaps() {
+            // In the primary key, the lock is as new as this step.
+            self.engine.retractions += usize::from(self.pass.index != PRIMARY);
             let request = self.request(mode, LockKind::Record);
             for position in new_locks.iter() {
                 self.engine.locks.release(request, position);

@@ -36,6 +36,8 @@ pub(crate) struct InnoDb {
     locks: Locks,
     /// The number of the latest commit.
     commits: u32,
+    /// See [`Storage::retractions`]. It is no part of the state.
+    retractions: usize,
 }
 
 #[derive(Clone)]
@@ -56,7 +58,7 @@ struct Transaction {
     compound: Rare<usize>,
 }
 
-encode_fields!(InnoDb { tables, transactions, locks, commits; schema });
+encode_fields!(InnoDb { tables, transactions, locks, commits; schema, retractions });
 encode_fields!(Transaction {
     isolation,
     is_autocommit,
@@ -82,7 +84,7 @@ impl InnoDb {
             };
             tables.push((0..table.indexes().len()).map(records).collect());
         }
-        InnoDb { schema, tables, transactions: BySession::new(), locks: Locks::default(), commits: 0 }
+        InnoDb { schema, tables, transactions: BySession::new(), locks: Locks::default(), commits: 0, retractions: 0 }
     }
 
     /// What a plain read sees of a record of the primary key.
@@ -159,7 +161,10 @@ impl Storage for InnoDb {
             Err(Stop::Fail(_)) => self.undo(session, cursor.undo_start, true),
             Ok(_) => {}
         }
-        self.transactions[session].checks_constraint = false;
+        // Below repeatable read, its locks then no longer pass to gaps.
+        if std::mem::take(&mut self.transactions[session].checks_constraint) && !self.locks_gaps(session) {
+            self.retractions += 1;
+        }
         progress
     }
 
@@ -252,6 +257,10 @@ impl Storage for InnoDb {
         let latest = (0..cycle.len()).max_by_key(|at| self.locks.waiting_since(cycle[*at])).unwrap_or(0);
         let backwards = (0..cycle.len()).map(|step| (latest + cycle.len() - step) % cycle.len());
         backwards.min_by_key(|at| self.weight(cycle[*at])).unwrap_or(0)
+    }
+
+    fn retractions(&self) -> usize {
+        self.retractions
     }
 
     fn purgeable(&self) -> Vec<Vec<IndexEntry>> {

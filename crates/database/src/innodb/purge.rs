@@ -4,11 +4,13 @@ use super::InnoDb;
 use crate::database::IndexEntry;
 use crate::schema::PRIMARY;
 use crate::storage::Stamp;
+use std::collections::BTreeMap;
 
 impl InnoDb {
     /// The records that purge may remove now, for each row. Those of its secondary indexes come first.
     pub(super) fn purgeable_rows(&self) -> Vec<Vec<IndexEntry>> {
-        let mut rows: Vec<(_, Vec<IndexEntry>)> = Vec::new();
+        let mut rows: Vec<Vec<IndexEntry>> = Vec::new();
+        let mut offsets = BTreeMap::new();
         for (table, indexes) in self.tables.iter().enumerate() {
             for (index, records) in indexes.iter().enumerate().rev() {
                 for record in records.iter().filter(|record| record.is_deleted && record.writer.is_none()) {
@@ -21,16 +23,16 @@ impl InnoDb {
                         continue;
                     }
 
-                    let row = self.row_position(table, index, &record.entry);
-                    let entry = IndexEntry { table, index, values: record.entry.to_vec() };
-                    match rows.iter_mut().find(|(other, _)| *other == row) {
-                        Some((_, entries)) => entries.push(entry),
-                        None => rows.push((row, vec![entry])),
+                    let row = (table, self.row_position(table, index, &record.entry).entry);
+                    let offset = *offsets.entry(row).or_insert(rows.len());
+                    if offset == rows.len() {
+                        rows.push(Vec::new());
                     }
+                    rows[offset].push(IndexEntry { table, index, values: record.entry.to_vec() });
                 }
             }
         }
-        rows.into_iter().map(|(_, entries)| entries).collect()
+        rows
     }
 
     pub(super) fn purge_record(&mut self, IndexEntry { table, index, values }: &IndexEntry) {

@@ -172,6 +172,7 @@ impl InnoDb {
 
     /// Rolls back to this length of the undo log. It is partial if the transaction goes on.
     pub(super) fn undo(&mut self, session: Session, length: usize, is_partial: bool) {
+        self.retractions += 1;
         let undone = self.transactions[session].undo.split_off(length);
         for Undo { table, index, entry, before } in undone.into_iter().rev() {
             let Ok(offset) = self.find(table, index, &entry) else { continue };

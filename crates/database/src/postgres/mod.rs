@@ -35,6 +35,8 @@ pub(crate) struct Postgres {
     /// The number of the latest commit.
     commits: u32,
     next_xid: u32,
+    /// See [`Storage::retractions`]. It is no part of the state.
+    retractions: usize,
 }
 
 #[derive(Clone)]
@@ -55,7 +57,7 @@ struct Transaction {
     compound: Rare<u32>,
 }
 
-encode_fields!(Postgres { heap, transactions, locks, dependencies, commits, next_xid; schema });
+encode_fields!(Postgres { heap, transactions, locks, dependencies, commits, next_xid; schema, retractions });
 encode_fields!(Transaction {
     isolation,
     is_autocommit,
@@ -80,6 +82,7 @@ impl Postgres {
             dependencies: Dependencies::default(),
             commits: 0,
             next_xid: 0,
+            retractions: 0,
         }
     }
 
@@ -261,6 +264,10 @@ impl Storage for Postgres {
     /// The session that has checked.
     fn victim(&self, _cycle: &[Session]) -> usize {
         0
+    }
+
+    fn retractions(&self) -> usize {
+        self.retractions
     }
 
     fn normalize(&mut self) {

@@ -153,6 +153,7 @@ impl Postgres {
     fn complete(&mut self, session: Session, version: Version) -> Step {
         if version.has_conflict {
             self.heap[version.new].xmin = None;
+            self.retractions += 1;
             self.locks.wake(session);
             return Step::Insert;
         }

@@ -1,4 +1,4 @@
-//! The search that runs independent statements in one order, against the search of every order.
+//! The search that runs independent statements and the steps of long ones in one order, against the search of every order.
 //!
 //! `FAULTLINE_SQL_PROGRAMS` sets how many random SQL files are tried at each isolation level; the default is 8.
 
@@ -56,12 +56,21 @@ const STATEMENTS: [&str; 20] = [
     "UPDATE p SET v = 5 WHERE id = (SELECT p_id FROM c WHERE id = 1)",
 ];
 
-fn random_file(seed: u64) -> String {
+/// Each call returns a number below its argument.
+fn generator(seed: u64) -> impl FnMut(usize) -> usize {
     let mut state = seed.wrapping_mul(0x9E37_79B9_7F4A_7C15);
-    let mut below = |bound: usize| {
+    move |bound| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (state >> 33) as usize % bound
-    };
+    }
+}
+
+fn files_per_level() -> usize {
+    std::env::var("FAULTLINE_SQL_PROGRAMS").map_or(8, |count| count.parse().unwrap())
+}
+
+fn random_file(seed: u64) -> String {
+    let mut below = generator(seed);
 
     // The last four can touch any row, which leaves little to reduce.
     let kinds = STATEMENTS.len() - if below(4) == 0 { 0 } else { 4 };
@@ -91,7 +100,7 @@ fn random_file(seed: u64) -> String {
 
 #[test]
 fn random_sessions_have_the_same_verdicts() {
-    let files = std::env::var("FAULTLINE_SQL_PROGRAMS").map_or(8, |count| count.parse().unwrap());
+    let files = files_per_level();
     let mut compared = Vec::new();
     let mut seeds = 0..;
     for engine in ["mysql", "postgresql"] {
@@ -132,6 +141,115 @@ fn independent_statements_do_not_multiply_the_states() {
 
         let crossed = checked(&sessions([&[1, 2], &[2, 3], &[3, 1]]), engine, one_level()).unwrap();
         assert_eq!(crossed.findings[0].verdict, Verdict::Violated);
+    }
+}
+
+const LEVELS: [&str; 7] = [
+    "engine=mysql&isolation=read-uncommitted",
+    "engine=mysql&isolation=read-committed",
+    "engine=mysql&isolation=repeatable-read",
+    "engine=mysql&isolation=serializable",
+    "engine=postgresql&isolation=read-committed",
+    "engine=postgresql&isolation=repeatable-read",
+    "engine=postgresql&isolation=serializable",
+];
+
+/// The setup's tables, with this many rows in `p`. Their keys are even, and `u` is in the opposite order.
+fn large_setup(rows: usize) -> String {
+    let tables = SETUP.split("INSERT").next().unwrap();
+    let row = |row: usize| format!("({}, {}, {}, 0)", 2 * row, row / 2 * 4, 2 * (rows + 1 - row));
+    let values = Vec::from_iter((1..=rows).map(row)).join(", ");
+    format!("{tables} INSERT INTO p VALUES {values}; INSERT INTO c (p_id, v) VALUES (2, 0), (6, 0);")
+}
+
+const LONG_STATEMENTS: [&str; 16] = [
+    "UPDATE p SET v = v + 1",
+    "UPDATE p SET v = v * 2 + 1 WHERE id > 1",
+    "UPDATE p SET v = v + 2 WHERE v = 0",
+    "UPDATE p SET v = 7 WHERE v > 0",
+    "UPDATE p SET v = v + 3 WHERE k >= 0 AND v = 0",
+    "UPDATE p SET v = v + 1 WHERE u > 0 AND id <> ?",
+    "UPDATE p SET k = k + 1",
+    "UPDATE p SET u = u + 1",
+    "DELETE FROM p WHERE id <> ?",
+    "SELECT sum(v) FROM p",
+    "SELECT * FROM p FOR SHARE",
+    "SELECT * FROM p ORDER BY id DESC FOR UPDATE",
+    "SELECT * FROM p FOR UPDATE SKIP LOCKED",
+    "SELECT * FROM p FOR UPDATE NOWAIT",
+    "INSERT INTO c (p_id, v) SELECT id, v FROM p",
+    "INSERT INTO c (p_id, v) VALUES (2, 1), (4, 1), (6, 1), (8, 1), (?, 1), (10, 1), (12, 1), (14, 1), (16, 1), (18, 1)",
+];
+
+/// The first session has a long statement, and the others may.
+fn random_long_file(seed: u64, rows: usize) -> String {
+    let mut below = generator(seed);
+    let mut sessions = Vec::new();
+    for session in 0..if below(5) == 0 { 3 } else { 2 } {
+        let mut templates = Vec::from_iter((0..below(2)).map(|_| STATEMENTS[below(STATEMENTS.len())]));
+        let choices = if session == 0 || below(3) == 0 { &LONG_STATEMENTS[..] } else { &STATEMENTS[..] };
+        templates.insert(below(templates.len() + 1), choices[below(choices.len())]);
+
+        let template = templates.join("; ");
+        let parts = template.split('?').map(str::to_owned);
+        let statements = parts.reduce(|sql, rest| format!("{sql}{}{rest}", 1 + below(2 * rows))).unwrap();
+        let end = if below(6) == 0 { "ROLLBACK" } else { "COMMIT" };
+        sessions.push(if below(4) == 0 { statements } else { format!("BEGIN; {statements}; {end}") } + ";");
+    }
+
+    // Which of these are violated tells which final rows are reachable.
+    let assertion =
+        |rest| format!("-- assert not-{rest}\nSELECT (count(*) + coalesce(sum(v * id), 0)) % 5 <> {rest} FROM p;\n");
+    let sessions = file(&large_setup(rows), &Vec::from_iter(sessions.iter().map(String::as_str)));
+    sessions + &String::from_iter((0..5).map(assertion))
+}
+
+#[test]
+fn random_long_statements_have_the_same_verdicts() {
+    let mut seeds = 0..;
+    for level in LEVELS {
+        for seed in seeds.by_ref().take(files_per_level().div_ceil(4)) {
+            compare(&random_long_file(seed, 14), &format!("{level}&faults={}", u64::from(seed % 10 == 9)));
+        }
+    }
+}
+
+/// Each violation needs the second session to run while the first is in the middle of its statement.
+#[test]
+fn a_race_inside_a_long_statement_is_found() {
+    let update = |id| format!("UPDATE p SET v = 100 WHERE id = {id};");
+    let backwards = format!("BEGIN; {} {} COMMIT;", update(32), update(30));
+    let cases = [
+        (&LEVELS[..], ["UPDATE p SET v = v + 1;", &backwards], ""),
+        (&LEVELS[..], ["UPDATE p SET v = v + 1;", "SELECT * FROM p ORDER BY id DESC FOR UPDATE;"], ""),
+        (
+            &LEVELS[..1],
+            ["UPDATE p SET v = 1;", "SELECT sum(v) INTO @sum FROM p; UPDATE c SET v = @sum;"],
+            "-- assert not-half\nSELECT max(v) <> 10 FROM c;",
+        ),
+        (
+            &LEVELS[..],
+            [
+                "UPDATE p SET v = 1;",
+                "SELECT id INTO @id FROM p ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED; UPDATE c SET v = @id;",
+            ],
+            "-- assert not-half\nSELECT coalesce(max(v), 0) <> 22 FROM c;",
+        ),
+    ];
+    for (levels, sessions, assertion) in cases {
+        for level in levels {
+            let (verdicts, _) = compare(&(file(&large_setup(20), &sessions) + assertion), level);
+            assert_eq!(verdicts[usize::from(!assertion.is_empty())], Verdict::Violated, "{level}: {sessions:?}");
+        }
+    }
+}
+
+#[test]
+fn the_rows_of_a_whole_table_update_do_not_multiply_the_states() {
+    let session = "BEGIN; UPDATE p SET v = v + 1; COMMIT;";
+    for level in LEVELS {
+        let [small, large] = [20, 100].map(|rows| crate::answer(&file(&large_setup(rows), &[session; 2]), level));
+        assert_eq!((large.verdict(), large.states), (Verdict::Verified, small.states), "{level}");
     }
 }
 

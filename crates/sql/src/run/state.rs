@@ -80,6 +80,20 @@ impl State {
         self.clients.get(session).is_some_and(|client| matches!(client.phase, Phase::Running))
     }
 
+    /// The sessions that have stopped between two steps of a statement, without waiting.
+    pub fn paused_sessions(&self) -> Vec<usize> {
+        self.database.paused().map(position).collect()
+    }
+
+    /// Whether at most one session has a statement to come, or a transaction.
+    pub fn is_serial(&self) -> bool {
+        let is_active = |client: &&Arc<Client>| {
+            !matches!(client.phase, Phase::Finished)
+                || self.database.transactions().any(|it| position(it) == client.session)
+        };
+        self.clients.iter().filter(is_active).count() <= 1
+    }
+
     /// Whether the sessions wait for each other in a cycle that the server does not detect.
     pub fn is_stuck(&self) -> bool {
         !self.is_finished() && self.default_move().is_none()
@@ -185,6 +199,12 @@ impl State {
             reports.extend(self.deliver(design, event)?);
         }
         Ok(Transition { effects, reports })
+    }
+
+    /// The same as this many of [`Move::Step`], if they are quiet. See [`Database::after_quiet_steps`].
+    pub fn after_quiet_steps(&self, session: usize, steps: usize) -> Result<State, usize> {
+        let database = self.database.after_quiet_steps(connection(session), steps)?;
+        Ok(State { database, clients: self.clients.clone(), committed: self.committed.clone(), ..*self })
     }
 
     /// With `with_results`, it also tells apart states whose sessions have seen different results.

@@ -17,13 +17,19 @@
 //! `crates/sql-parser/tests/verdicts/reduction.rs` compares the verdicts with those of the full search, on random
 //! sessions.
 
-use crate::run::Design;
+use crate::run::{Design, State};
+use crate::schedule::Move;
 use crate::workload::Command;
 use faultline_database::{Action, Engine, Footprint, Isolation, Statement};
 use std::ops::Range;
 
-/// For each session and command, whether it is independent.
-pub(crate) struct Independence(Vec<Vec<bool>>);
+pub(crate) struct Independence {
+    /// For each session and command, whether it is independent.
+    commands: Vec<Vec<bool>>,
+    /// Likewise, whether it may read uncommitted rows.
+    dirty_reads: Vec<Vec<bool>>,
+    is_reduced: bool,
+}
 
 /// One session's commands, with their footprints.
 struct Analysis<'a> {
@@ -39,9 +45,11 @@ struct Analysis<'a> {
 impl Independence {
     /// Only the commands that touch no data, such as `BEGIN`.
     pub fn trivial(design: &Design) -> Independence {
-        Independence(
-            design.sessions.iter().map(|it| it.commands.iter().map(Command::is_independent).collect()).collect(),
-        )
+        Independence {
+            commands: each_command(design, Command::is_independent),
+            dirty_reads: Vec::new(),
+            is_reduced: false,
+        }
     }
 
     pub fn of(design: &Design) -> Independence {
@@ -69,12 +77,36 @@ impl Independence {
                 Analysis { design, session, commands: &own.commands, footprints: &all[range], others, levels: &levels };
             sessions.push(analysis.independent());
         }
-        Independence(sessions)
+
+        let allows_dirty_reads =
+            design.schema().engine == Engine::InnoDb && levels.contains(&Isolation::ReadUncommitted);
+        let dirty_reads = each_command(design, |command| {
+            allows_dirty_reads && command.statement.queries().iter().any(|query| query.action == Action::Select(None))
+        });
+        Independence { commands: sessions, dirty_reads, is_reduced: true }
     }
 
     pub fn has(&self, session: usize, command: usize) -> bool {
-        self.0[session].get(command) == Some(&true)
+        self.commands[session].get(command) == Some(&true)
     }
+
+    /// Whether the search may leave out more than the orders of trivial commands.
+    pub fn is_reduced(&self) -> bool {
+        self.is_reduced
+    }
+
+    pub fn may_read_dirty(&self, session: usize, command: usize) -> bool {
+        self.dirty_reads.get(session).is_none_or(|commands| commands[command])
+    }
+
+    /// Whether the search must try a move. Purge changes only locks, and the last session's locks block nobody.
+    pub fn needs(&self, state: &State, next: Move) -> bool {
+        !(self.is_reduced && matches!(next, Move::Purge | Move::PurgeRow(_)) && state.is_serial())
+    }
+}
+
+fn each_command(design: &Design, test: impl Fn(&Command) -> bool) -> Vec<Vec<bool>> {
+    design.sessions.iter().map(|session| session.commands.iter().map(&test).collect()).collect()
 }
 
 impl Analysis<'_> {

@@ -5,9 +5,11 @@
 //! lock or index entry, waiters wake in any order, and any member of a PostgreSQL deadlock can be its victim. The
 //! server's choices are InnoDB's purge at any step, and PostgreSQL's rows in index order and in heap order.
 //!
-//! A statement that no other session can affect runs in one order only (`independence.rs`).
+//! A statement that no other session can affect runs in one order only (`independence.rs`), and so do
+//! the steps of a long statement, where it makes no difference between which of them the others run (`leap.rs`).
 
 mod independence;
+mod leap;
 mod model;
 mod property;
 mod sample;
@@ -208,10 +210,7 @@ impl Results {
         self.depth = self.depth.max(report.depth);
 
         let mut schedules = report.findings.iter().map(|finding| {
-            finding
-                .outcome
-                .path()
-                .map(|path| Schedule(path.steps.iter().filter_map(|(_, node)| node.reached_by).collect()))
+            finding.outcome.path().map(|path| Schedule(path.steps.iter().flat_map(|(_, node)| node.moves()).collect()))
         });
         for (position, property) in open.into_iter().enumerate() {
             let holds = end == End::Complete && model.has_held(position);

@@ -1,9 +1,10 @@
 //! The sessions as a model for the general checker.
 
 use super::independence::Independence;
+use super::leap::{Leap, Leaps};
 use super::property::{Incident, Property};
 use crate::error::Error;
-use crate::run::{Design, Outcome, State, hash};
+use crate::run::{Design, Outcome, State, Transition, hash};
 use crate::schedule::Move;
 use faultline_check::model::{Model, Predicate, StateProperty};
 use faultline_check::property::PropertyKind;
@@ -16,6 +17,7 @@ pub(super) struct Sessions<'a> {
     properties: &'a [Property<'a>],
     moves: &'a [Move],
     independence: &'a Independence,
+    leaps: Leaps<'a>,
     /// The bytes that the new states may still take until the search next counts its memory.
     bytes_left: AtomicI64,
     /// A bit for each property that some state violates. Evaluating one is costly, so it is not evaluated again.
@@ -26,14 +28,36 @@ pub(super) struct Sessions<'a> {
     pub refusal: OnceLock<Error>,
 }
 
+#[derive(Clone, Copy)]
+pub(super) enum Action {
+    Move(Move),
+    Leap(Leap),
+}
+
 #[derive(Clone)]
 pub(super) struct Node {
     state: State,
-    /// The move that first reached it, and what happened in that move.
-    pub reached_by: Option<Move>,
+    /// The action that first reached it, and what happened in that action.
+    reached_by: Option<Action>,
     incident: Option<Incident>,
     fingerprint: u64,
     bytes: usize,
+}
+
+impl Action {
+    fn moves(self) -> impl Iterator<Item = Move> {
+        match self {
+            Action::Move(next) => std::iter::repeat_n(next, 1),
+            Action::Leap(Leap { session, steps }) => std::iter::repeat_n(Move::Step(session), steps),
+        }
+    }
+}
+
+impl Node {
+    /// The moves that first reached it.
+    pub fn moves(&self) -> impl Iterator<Item = Move> {
+        self.reached_by.into_iter().flat_map(Action::moves)
+    }
 }
 
 impl PartialEq for Node {
@@ -56,6 +80,7 @@ impl<'a> Sessions<'a> {
             properties,
             moves,
             independence,
+            leaps: Leaps::new(design, moves, independence),
             bytes_left: i64::MAX.into(),
             violated: 0.into(),
             undecided: 0.into(),
@@ -73,7 +98,7 @@ impl<'a> Sessions<'a> {
         (self.violated.load(Relaxed) | self.undecided.load(Relaxed)) & (1 << property) == 0
     }
 
-    fn node(&self, state: State, reached_by: Option<Move>, incident: Option<Incident>) -> Node {
+    fn node(&self, state: State, reached_by: Option<Action>, incident: Option<Incident>) -> Node {
         let with_results = self.properties.iter().any(|it| matches!(it, Property::Serializable));
         // A state that is also reachable without a deadlock must not hide one.
         let encoding = state.encoding(with_results);
@@ -130,13 +155,13 @@ impl<'a> Sessions<'a> {
 
 impl Model for Sessions<'_> {
     type State = Node;
-    type Action = Move;
+    type Action = Action;
 
     fn initial_states(&self) -> Vec<Node> {
         vec![self.node(State::new(self.design), None, None)]
     }
 
-    fn actions(&self, node: &Node, actions: &mut Vec<Move>) {
+    fn actions(&self, node: &Node, actions: &mut Vec<Action>) {
         if self.is_out_of_memory() {
             return;
         }
@@ -144,13 +169,25 @@ impl Model for Sessions<'_> {
         // Planning commutes with every other session's moves too.
         let mut sessions = 0..self.design.sessions.len();
         let only = node.state.planned_session().or_else(|| sessions.find(|it| self.goes_first(&node.state, *it)));
-        let moves = self.moves.iter().filter(|it| only.is_none() || it.session() == only);
-        actions.extend(moves.filter(|it| node.state.allows(self.design, **it)));
+        if let Some(leap) = self.leaps.find(&node.state, node.fingerprint, only) {
+            return actions.push(Action::Leap(leap));
+        }
+
+        let moves = self.moves.iter().copied().filter(|it| only.is_none() || it.session() == only);
+        let moves = moves.filter(|it| self.independence.needs(&node.state, *it) && node.state.allows(self.design, *it));
+        actions.extend(moves.map(Action::Move));
     }
 
-    fn next_state(&self, node: &Node, action: &Move) -> Option<Node> {
-        let mut state = node.state.clone();
-        let transition = self.unless_refused(state.apply(self.design, *action))?;
+    fn next_state(&self, node: &Node, action: &Action) -> Option<Node> {
+        let (transition, state) = match *action {
+            Action::Move(next) => {
+                let mut state = node.state.clone();
+                (self.unless_refused(state.apply(self.design, next))?, state)
+            }
+            Action::Leap(Leap { session, steps }) => {
+                (Transition::default(), node.state.after_quiet_steps(session, steps).ok()?)
+            }
+        };
         let incident = Incident::of(self.design, &transition, &state);
         Some(self.node(state, Some(*action), incident))
     }
@@ -179,7 +216,7 @@ impl Model for Sessions<'_> {
         node.bytes
     }
 
-    fn action_name(&self, _: &Node, action: &Move) -> String {
-        action.to_string()
+    fn action_name(&self, _: &Node, action: &Action) -> String {
+        action.moves().map(|it| it.to_string()).collect()
     }
 }
