@@ -2,15 +2,15 @@
 
 use super::InnoDb;
 use crate::database::IndexEntry;
-use crate::schema::PRIMARY;
+use crate::schema::{Entry, PRIMARY};
 use crate::storage::Stamp;
-use std::collections::BTreeMap;
 
 impl InnoDb {
     /// The records that purge may remove now, for each row. Those of its secondary indexes come first.
     pub(super) fn purgeable_rows(&self) -> Vec<Vec<IndexEntry>> {
         let mut rows: Vec<Vec<IndexEntry>> = Vec::new();
-        let mut offsets = BTreeMap::new();
+        // Each row's key with its offset in `rows`, sorted.
+        let mut keys: Vec<((usize, Option<Entry>), usize)> = Vec::new();
         for (table, indexes) in self.tables.iter().enumerate() {
             for (index, records) in indexes.iter().enumerate().rev() {
                 for record in records.iter().filter(|record| record.is_deleted && record.writer.is_none()) {
@@ -23,12 +23,15 @@ impl InnoDb {
                         continue;
                     }
 
-                    let row = (table, self.row_position(table, index, &record.entry).entry);
-                    let offset = *offsets.entry(row).or_insert(rows.len());
-                    if offset == rows.len() {
-                        rows.push(Vec::new());
+                    let key = (table, self.row_position(table, index, &record.entry).entry);
+                    let entry = IndexEntry { table, index, values: record.entry.to_vec() };
+                    match keys.binary_search_by(|(other, _)| other.cmp(&key)) {
+                        Ok(at) => rows[keys[at].1].push(entry),
+                        Err(at) => {
+                            keys.insert(at, (key, rows.len()));
+                            rows.push(vec![entry]);
+                        }
                     }
-                    rows[offset].push(IndexEntry { table, index, values: record.entry.to_vec() });
                 }
             }
         }

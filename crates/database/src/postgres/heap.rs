@@ -131,14 +131,19 @@ impl Heap {
     }
 
     pub fn commit(&mut self, session: Session, number: u32, changes: &mut Vec<CommittedChange>) {
-        let first = changes.len();
+        // The offsets of this commit's changes, sorted by their rows.
+        let mut offsets: Vec<usize> = Vec::new();
         let is_own = |stamp: Option<Stamp>| stamp.is_some_and(|it| it.is_of(session));
         for tuple in &mut self.tuples {
             if is_own(tuple.xmin) || is_own(tuple.xmax) {
                 let value = tuple.xmax.is_none().then(|| tuple.row.value.clone());
-                match changes[first..].iter_mut().find(|it| it.table == tuple.table && it.key == tuple.row.key) {
-                    Some(change) => change.value = value.or(change.value.take()),
-                    None => changes.push(CommittedChange { table: tuple.table, key: tuple.row.key.clone(), value }),
+                let row = (tuple.table, &tuple.row.key);
+                match offsets.binary_search_by(|it| (changes[*it].table, &changes[*it].key).cmp(&row)) {
+                    Ok(at) => changes[offsets[at]].value = value.or(changes[offsets[at]].value.take()),
+                    Err(at) => {
+                        offsets.insert(at, changes.len());
+                        changes.push(CommittedChange { table: tuple.table, key: tuple.row.key.clone(), value });
+                    }
                 }
             }
             tuple.lockers.retain(|(stamp, _)| !stamp.is_of(session));

@@ -52,6 +52,10 @@ impl Cursor {
         Cursor { scan, ..Cursor::default() }
     }
 
+    pub fn is_inserting(&self) -> bool {
+        !self.proposed.is_empty()
+    }
+
     fn row(&self) -> &Row {
         self.proposed.last().expect("an insert proposes a row first")
     }

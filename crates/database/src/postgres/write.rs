@@ -4,7 +4,7 @@
 //! inserts. If a conflict has appeared in an arbiter meanwhile, it withdraws the tuple and starts again.
 
 use super::Postgres;
-use super::query::Step;
+use super::query::{Cursor, Step};
 use super::row_lock::Grant;
 use super::serializable::Target;
 use crate::database::Session;
@@ -112,7 +112,11 @@ impl Postgres {
         let Some(index) = table.indexes().get(position) else { return Ok(self.complete(session, version)) };
 
         let row = self.heap[version.new].row.clone();
-        let mut duplicate = self.duplicate(session, query.table, position, &row);
+        // The old version has kept its values unique, except from a speculative insert that has yet to withdraw.
+        let is_kept = |old: usize| !is_affected(index, &|column| differs(column, &self.heap[old].row, &row));
+        let is_unique = version.old.is_some_and(is_kept)
+            && !self.transactions.iter().any(|(_, it)| it.cursor.as_ref().is_some_and(Cursor::is_inserting));
+        let mut duplicate = if is_unique { None } else { self.duplicate(session, query.table, position, &row) };
         if version.old.is_none() && is_arbiter(table, query, position) {
             version.has_conflict |= duplicate.take().is_some();
         }

@@ -224,14 +224,14 @@ fn a_race_inside_a_long_statement_is_found() {
         (&LEVELS[..], ["UPDATE p SET v = v + 1;", "SELECT * FROM p ORDER BY id DESC FOR UPDATE;"], ""),
         (
             &LEVELS[..1],
-            ["UPDATE p SET v = 1;", "SELECT sum(v) INTO @sum FROM p; UPDATE c SET v = @sum;"],
+            ["UPDATE p SET v = 1;", "SELECT sum(v) INTO @sum FROM p; UPDATE c SET v = @sum WHERE id = 1;"],
             "-- assert not-half\nSELECT max(v) <> 10 FROM c;",
         ),
         (
             &LEVELS[..],
             [
-                "UPDATE p SET v = 1;",
-                "SELECT id INTO @id FROM p ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED; UPDATE c SET v = @id;",
+                "SELECT * FROM p FOR UPDATE;",
+                "SELECT id INTO @id FROM p ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED; UPDATE c SET v = @id WHERE id = 1;",
             ],
             "-- assert not-half\nSELECT coalesce(max(v), 0) <> 22 FROM c;",
         ),
