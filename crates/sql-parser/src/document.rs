@@ -3,31 +3,35 @@
 use std::collections::BTreeSet;
 
 use faultline_database::{Engine, Statement};
+use faultline_sql::reading;
 use faultline_sql::workload::Command;
 use faultline_sql::{ASSERTIONS_MAX, NO_DEADLOCK, SERIALIZABLE, SESSIONS_MAX};
 
-use crate::refusal::{At, Result, invalid};
-use crate::script::marker::Marker;
-use crate::script::{Item, Record, Script};
+use crate::limits;
+use crate::refusal::Result;
+use crate::script::{Record, Source};
 use crate::syntax::{Lexeme, Lexemes, Name, lex, screen};
-use crate::{block, limits};
 
 const SYSTEM_TABLES: &str =
     "FROM performance_schema .|FROM information_schema .|FROM sys .|FROM pg_locks|FROM pg_stat_activity";
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Document {
+    /// Whether `-- session` comments name its sessions.
+    pub has_markers: bool,
     pub setup: Vec<Entry>,
     pub sessions: Vec<Section>,
     pub assertions: Vec<Section>,
 }
 
+#[derive(Clone)]
 pub(crate) struct Section {
     pub name: Name,
     pub entries: Vec<Entry>,
 }
 
 /// A statement that has not been parsed yet.
+#[derive(Clone)]
 pub(crate) struct Entry {
     pub line: u32,
     pub lexemes: Vec<Lexeme>,
@@ -36,59 +40,29 @@ pub(crate) struct Entry {
 }
 
 impl Document {
-    pub fn of(script: Script) -> Result<Document> {
-        let mut document = Document::default();
-        let mut entries = &mut document.setup;
-        for item in script.items {
-            match item {
-                Item::Statement(source) => {
-                    let entry = Entry::new(&source.text, source.line, script.dialect)?;
-                    entries.push(Entry { gset: source.gset, records: source.records, ..entry });
-                }
-                Item::Marker { line, marker } => {
-                    entries = document.open(marker, line).map_err(|error| error.at(line))?
-                }
-            }
-        }
-
-        if document.sessions.is_empty() {
-            let session = document.take_lone_statement().ok_or_else(|| invalid(
-                "There is no session. After the tables and their rows, put a line such as `-- session Alice` before each connection's statements.",
-                "没有找到会话。请在建表和插入数据之后，在每个连接的语句前加一行 `-- session 名称`。",
-            ))?;
-            document.sessions.push(session);
-        }
-        Ok(document)
-    }
-
     /// The names and keywords of the sessions and the assertions, in lower case.
     pub fn words(&self) -> BTreeSet<String> {
         let entries = self.sessions.iter().chain(&self.assertions).flat_map(|section| &section.entries);
         entries.flat_map(|entry| &entry.lexemes).filter_map(Lexeme::word).map(str::to_lowercase).collect()
     }
 
-    /// One statement after the rows asks which locks it takes. Several might belong to different connections.
-    fn take_lone_statement(&mut self) -> Option<Section> {
-        let start = self.setup.iter().position(Entry::may_begin_session)?;
-        let mut statements = self.setup[start..].iter().filter(|entry| {
-            !entry.is_inspection() && !entry.lexemes.begin("BEGIN|START TRANSACTION|SET TRANSACTION|COMMIT|ROLLBACK")
-        });
-        let only = statements.next().filter(|entry| block::is_query(&entry.lexemes))?;
-        let name = Name { text: "A".to_owned(), line: only.line };
-        statements.next().is_none().then(|| Section { name, entries: self.setup.split_off(start) })
-    }
-
     /// A session's name may recur, as in a report that lists the statements in the order of execution.
-    fn open(&mut self, marker: Marker, line: u32) -> Result<&mut Vec<Entry>> {
-        let is_session = matches!(marker, Marker::Session(_));
-        let (Marker::Session(text) | Marker::Assertion(text)) = marker;
+    pub fn open(&mut self, section: &reading::Section, line: u32) -> Result<&mut Vec<Entry>> {
+        let (text, is_session) = match section {
+            reading::Section::Setup => return Ok(&mut self.setup),
+            reading::Section::Session(name) => (name.clone(), true),
+            reading::Section::Assertion(name) => (name.clone(), false),
+        };
         let name = Name { text, line };
         let sections = if is_session { &mut self.sessions } else { &mut self.assertions };
         let position = sections.iter().position(|section| name.is(&section.name.text)).unwrap_or(sections.len());
 
         if is_session {
             limits::enforce(position + 1, SESSIONS_MAX, "sessions", "会话数量")?;
-        } else if position < sections.len() || name.is(NO_DEADLOCK) || name.is(SERIALIZABLE) {
+        } else if sections.get(position).is_some_and(|it| it.name.line != line)
+            || name.is(NO_DEADLOCK)
+            || name.is(SERIALIZABLE)
+        {
             return Err(name.repeated());
         } else {
             limits::enforce(position + 1, ASSERTIONS_MAX, "assertions", "断言数量")?;
@@ -110,6 +84,11 @@ impl Entry {
         Ok(Entry { line, lexemes, gset: None, records: Vec::new() })
     }
 
+    pub fn of(source: &Source, dialect: Engine) -> Result<Entry> {
+        let entry = Entry::new(&source.text, source.line, dialect)?;
+        Ok(Entry { gset: source.gset.clone(), records: source.records.clone(), ..entry })
+    }
+
     pub fn command(&self, statement: Statement) -> Command {
         let mut sql = self.lexemes.written().replace('\n', " ");
         if let Some(prefix) = &self.gset {
@@ -120,7 +99,7 @@ impl Entry {
     }
 
     /// A plain `SELECT` with a printed result gives the table's rows instead.
-    fn may_begin_session(&self) -> bool {
+    pub fn may_begin_session(&self) -> bool {
         let lexemes = &self.lexemes;
         let reads = lexemes.begin("SELECT") && lexemes.include("FROM") && !self.is_inspection();
         lexemes.begin("BEGIN|START TRANSACTION|UPDATE|DELETE")

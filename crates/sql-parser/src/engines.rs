@@ -4,9 +4,8 @@ use faultline_database::Engine;
 use faultline_sql::{Answer, Budget, Error, Options, Verdict, Watch, check, level_title};
 use faultline_text::{Text, say};
 
-use crate::paste::Inference;
-use crate::read;
-use crate::script::{Line, Script};
+use crate::script::Line;
+use crate::{paste, read};
 
 type Outcome = Result<Answer, Vec<Error>>;
 
@@ -15,7 +14,7 @@ pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &
         check(&read(lines, engine, options.date)?.workload, options, budget, watch).map_err(|error| vec![error])
     };
     let is_one_run = options.order.as_ref().is_some_and(|order| !order.0.is_empty());
-    if options.engine.is_some() || is_one_run || !suits_both(lines) {
+    if options.engine.is_some() || is_one_run || paste::has_evidence(lines) {
         return on(options.engine, budget);
     }
 
@@ -39,11 +38,6 @@ pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &
 
 fn is_violated(outcome: &Outcome) -> bool {
     outcome.as_ref().is_ok_and(|answer| answer.verdict() == Verdict::Violated)
-}
-
-fn suits_both(lines: &[Line]) -> bool {
-    let inferred = Inference::of(lines).and_then(|inference| Script::split(&inference.lines, None).ok());
-    inferred.or_else(|| Script::split(lines, None).ok()).is_some_and(|script| !script.has_evidence)
 }
 
 fn comparison(shown: &Answer, other: &Outcome) -> Text {

@@ -4,9 +4,9 @@
 //! [`parse`] turns a text into a [`Workload`] for `faultline-sql`, and [`answer`] also checks it. Whatever could change
 //! locks or results and is not modelled is an [`Error`]. Start reading at these two functions.
 //!
-//! `script` splits the text into statements, `syntax` tokenises and parses them, `schema` collects the DDL, and
-//! `resolve` turns queries into the engines' types. Before that, `log` takes out a server's deadlock log. `paste` reads
-//! a text again if it is a post rather than a file.
+//! `log` takes out a server's deadlock log, and `script` splits the rest into statements and remarks. `paste` gives each
+//! statement its session, and records what it has to guess. `syntax` tokenises and parses the statements, `schema` collects
+//! the DDL, and `resolve` turns queries into the engines' types.
 //!
 //! The `sqlparser` crate supplies tokens, types, expressions, `SELECT`, `INSERT`, `UPDATE` and `DELETE`. The rest is
 //! written here:
@@ -57,16 +57,14 @@ use std::{panic, thread};
 use faultline_database::Engine;
 use faultline_sql::workload::{Assertion, Session};
 use faultline_sql::{Answer, Budget, Date, Error, Options, Progress, SOURCE_BYTES_MAX, Watch, Workload};
-use faultline_text::Text;
 
 use block::Block;
 use clock::Clock;
 use document::{Document, Section};
-use paste::Inference;
+use paste::Read;
 use refusal::{At, invalid};
 use resolve::Place;
-use script::marker::{self, Marker};
-use script::{Line, Script};
+use script::{Line, marker};
 use syntax::Lexemes;
 
 /// Checks a text: its sessions, or the deadlock log in it. `watch` gets the states of all searches so far, and can stop them.
@@ -89,6 +87,9 @@ pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch
 
     if let Some(found) = log::find(&lines).map_err(|error| vec![error])? {
         let mut answer = log::answer(&found, options, budget, &mut watch);
+        if let Some(proposal) = &mut answer.proposal {
+            proposal.log = Some(found.report.iter().flat_map(|line| [&line.text, "\n"]).collect());
+        }
         if source.len() > SOURCE_BYTES_MAX {
             answer.excerpt = Some(found.rest.iter().chain(&found.report).flat_map(|line| [&line.text, "\n"]).collect());
         }
@@ -101,36 +102,20 @@ pub fn answer(source: &str, options: &Options, budget: Budget, watch: &mut Watch
     Ok(answer)
 }
 
-/// Reads a file for an engine, or for the one whose syntax it uses.
+/// Reads an exact text for an engine, or for the one whose syntax it uses.
 ///
 /// # Errors
 ///
 /// The first error of the setup, or else the first of each session and assertion. Later ones often only follow from these.
+/// For a text that is not exact, what would have to be guessed.
 pub fn parse(source: &str, engine: Option<Engine>) -> Result<Workload, Vec<Error>> {
     limits::text(source).map_err(|error| vec![error])?;
-    Ok(read(&script::lines(source), engine, None)?.workload)
-}
-
-/// A workload, and how it was read.
-struct Read {
-    workload: Workload,
-    /// What was inferred, because the text is no SQL file as it stands.
-    assumptions: Vec<Text>,
-    /// Its lines after that.
-    lines: Vec<Line>,
+    let Read { workload, guesses, .. } = read(&script::lines(source), engine, None)?;
+    if guesses.is_empty() { Ok(workload) } else { Err(guesses) }
 }
 
 fn read(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Result<Read, Vec<Error>> {
-    let errors = match with_stack(lines, engine, date) {
-        Ok(workload) => return Ok(Read { workload, assumptions: Vec::new(), lines: lines.to_vec() }),
-        Err(errors) => errors,
-    };
-    let Inference { lines, assumptions } = Inference::of(lines).ok_or(errors)?;
-    Ok(Read { workload: with_stack(&lines, engine, date)?, assumptions, lines })
-}
-
-fn with_stack(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Result<Workload, Vec<Error>> {
-    let read = || workload(lines, engine, Clock::on(date));
+    let read = || paste::read(lines, engine, Clock::on(date));
     if cfg!(target_family = "wasm") {
         return read();
     }
@@ -142,16 +127,12 @@ fn with_stack(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Res
     })
 }
 
-fn workload(lines: &[Line], engine: Option<Engine>, clock: Clock) -> Result<Workload, Vec<Error>> {
+fn workload(document: Document, engine: Engine, dialect: Engine, clock: Clock) -> Result<Workload, Vec<Error>> {
     let only = |error| vec![error];
-    let script = Script::split(lines, engine).map_err(only)?;
-    let dialect = script.dialect;
-    let engine = engine.unwrap_or(dialect);
-
-    let document = Document::of(script).map_err(only)?;
     let mut notes = notes::of(&document, engine, dialect, clock);
     let date = clock.is_read_by(&document).then_some(clock.date);
-    let in_same_second = clock.shared_by(&document).map(|it| workload(lines, Some(engine), it)).transpose()?;
+    let in_same_second =
+        clock.shared_by(&document).map(|it| workload(document.clone(), engine, dialect, it)).transpose()?;
     let used = document.words();
     let setup = setup::read(document.setup, engine, dialect, clock, &used, &mut notes).map_err(only)?;
     let doubts = notes::compared_float(&document.sessions, &document.assertions, &setup.catalog).into_iter().collect();
@@ -190,7 +171,7 @@ fn workload(lines: &[Line], engine: Option<Engine>, clock: Clock) -> Result<Work
         assertions,
         variables,
         has_ignored_reference: setup.has_ignored_reference,
-        has_labels: !lines.iter().any(|line| has_sessions(&line.text)),
+        has_labels: !document.has_markers,
         turns_off_autocommit: setup.turns_off_autocommit,
         date,
         in_same_second: in_same_second.map(Box::new),
@@ -200,7 +181,8 @@ fn workload(lines: &[Line], engine: Option<Engine>, clock: Clock) -> Result<Work
 
 /// Whether a text has a line that begins a session, as opposed to a migration or a dump.
 pub fn has_sessions(text: &str) -> bool {
-    text.split(['\n', '\r']).any(|line| matches!(marker::read(line), Ok(Some(Marker::Session(_)))))
+    text.split(['\n', '\r'])
+        .any(|line| matches!(marker::read(line), Ok(Some(faultline_sql::reading::Section::Session(_)))))
 }
 
 fn assertion(section: &Section, block: &mut Block) -> Result<(), Error> {

@@ -61,7 +61,12 @@ pub(crate) fn text(source: &str) -> Result<()> {
     )))
 }
 
-pub(crate) fn sql_bytes(lines: &[Line]) -> Result<()> {
-    let bytes: usize = lines.iter().map(|line| line.text.len() + 1).sum();
-    enforce(bytes.saturating_sub(1), SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数")
+/// The SQL with its comments and prose.
+pub(crate) fn post(lines: &[Line]) -> Result<()> {
+    let bytes = lines.iter().map(|line| line.text.len() + 1).sum();
+    enforce(bytes, 4 * SOURCE_BYTES_MAX, "bytes of SQL and prose", "SQL 和说明文字的字节数")
+}
+
+pub(crate) fn sql_bytes(bytes: usize) -> Result<()> {
+    enforce(bytes, SOURCE_BYTES_MAX, "bytes of SQL", "SQL 字节数")
 }

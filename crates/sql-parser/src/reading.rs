@@ -4,34 +4,29 @@ use faultline_sql::answer::Note;
 use faultline_sql::{Answer, line_ranges};
 use faultline_text::{Text, say};
 
-use crate::script::{Line, layout, orm};
-use crate::{Read, paste};
+use crate::paste::{self, Read};
+use crate::script::{Line, orm};
 
-const ASSUMED_TRANSACTIONS: Text = Text::new(
-    "The table has no BEGIN, so each column is taken as one transaction.",
-    "表格中没有 BEGIN，因此把每一列视为一个事务。",
+const IS_A_GUESS: Text = Text::new(
+    "This reading of the text is a guess, and no violation was found in it. Correct it if needed, and check it as exact SQL.",
+    "对文本的这种解析只是推测，按它没有发现违反。请核对并修正，再作为确切的 SQL 检查。",
 );
 
-/// Says how the sessions in these lines were read. What was assumed also begins the answer's scope.
-pub(crate) fn add(answer: &mut Answer, written: &[Line]) {
-    let Ok(Read { workload, mut assumptions, lines }) = crate::read(written, Some(answer.engine), answer.date) else {
+/// Says how the sessions in these lines were read. If anything was guessed, nothing passes.
+pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
+    let Ok(Read { workload, guesses, proposal }) = crate::read(lines, Some(answer.engine), answer.date) else {
         return;
     };
-    let skipped = orm::skipped_lines(&lines);
-    let has_markers = lines.iter().any(|line| crate::has_sessions(&line.text));
-    let is_plain = has_markers && skipped.is_none() && assumptions.is_empty();
-
-    if layout::assumes_transactions(lines) {
-        assumptions.push(ASSUMED_TRANSACTIONS);
-    }
-    for assumption in assumptions.iter().rev() {
-        let scope = &answer.scope;
-        answer.scope = say!("{assumption} {scope}", "{assumption:#}{scope:#}");
-    }
-    if is_plain {
+    if !guesses.is_empty() {
+        answer.proposal = Some(proposal);
+        answer.leave_unchecked(&IS_A_GUESS);
         return;
     }
 
+    let skipped = orm::skipped_lines(lines);
+    if !workload.has_labels && skipped.is_none() {
+        return;
+    }
     for session in &workload.sessions {
         let name = &session.name;
         for command in &session.commands {

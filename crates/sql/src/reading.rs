@@ -11,6 +11,8 @@ pub struct Proposal {
     pub guessed_schema: Option<String>,
     /// In the order of the text.
     pub statements: Vec<Proposed>,
+    /// The deadlock log beside them.
+    pub log: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,7 +53,7 @@ impl Proposal {
             }
         }
 
-        let mut text = self.guessed_schema.clone().unwrap_or_default();
+        let mut text = self.guessed_schema.as_ref().map(|sql| format!("-- guessed\n{sql}")).unwrap_or_default();
         for section in sections {
             match section {
                 Section::Setup => {}
@@ -61,6 +63,9 @@ impl Proposal {
             for statement in self.statements.iter().filter(|it| it.section == *section) {
                 text += &format!("{}\n", statement.sql);
             }
+        }
+        if let Some(log) = &self.log {
+            text += &format!("\n{log}");
         }
         text
     }

@@ -1,90 +1,225 @@
-//! A second reading of a text that is no SQL file as it stands, such as a post in a forum.
+//! Reads a text as its statements and their sections, and keeps a list of all that it has to guess.
 //!
-//! It is tried only after the literal one has failed, and it states all that it assumes: a statement that is skipped, or given
-//! to the wrong connection, would let a deadlock pass as verified.
-//!
-//! - A fence, the `>` of a quotation, and quotation marks around a statement are removed.
-//! - A sentence is skipped. It is an error if it has a statement that the SQL lacks, or changes the session without
-//!   naming one.
-//! - A sentence with one label and a colon, such as "Then, in session 2:", is that label.
-//! - Without labels, any marker that repeats before, after or above the statements, such as `/* t1 */` or `ann>`, is a
-//!   session, if each begins with `BEGIN` or none does.
-//! - Without labels, the columns of a table that have statements are sessions. With only one, an earlier column has the
-//!   markers.
-//! - Without any of those, each transaction is a session, unless a statement could belong to two.
-//! - Tables after the last session are the setup.
+//! A text without a guess is exact. Any other can be violated, but is never verified. So no rule here has to be right, and
+//! none may refuse a text: only the SQL can be wrong.
 
-mod prose;
+mod schema;
 mod sessions;
-mod tables;
 
 pub(crate) use prose::is_statement;
 
-use faultline_sql::{SOURCE_BYTES_MAX, line_ranges};
+use std::collections::BTreeSet;
+
+use faultline_database::Engine;
+use faultline_sql::reading::{Proposal, Proposed, Section};
+use faultline_sql::{Error, Workload, line_ranges};
 use faultline_text::{Text, say};
 
-use crate::script::{Line, begins_any, layout, transcript};
+use crate::clock::Clock;
+use crate::document::{Document, Entry};
+use crate::limits;
+use crate::refusal::{At, Result, invalid};
+use crate::script::{self, Kind, Line, Place, Script, begins_any, layout, marker, orm, prose};
+use sessions::Assignment;
 
-/// With its prose. The limit on SQL applies to what is left.
-const BYTES_MAX: usize = 4 * SOURCE_BYTES_MAX;
 const FENCES: [&str; 8] = ["```", "~~~", "[code", "[/code", "<pre", "</pre", "<code", "</code"];
+/// How many lines may turn out to be sentences, although they begin like statements.
+const RETRIES_MAX: usize = 16;
 
-pub(crate) struct Inference {
-    pub lines: Vec<Line>,
-    /// Each is a sentence.
-    pub assumptions: Vec<Text>,
+pub(crate) struct Read {
+    pub workload: Workload,
+    /// The text is exact if there are none.
+    pub guesses: Vec<Error>,
+    pub proposal: Proposal,
 }
 
-impl Inference {
-    /// `None` if it would read the text no differently.
-    pub fn of(written: &[Line]) -> Option<Inference> {
-        if !is_small(written) {
-            return None;
+/// A text without its markup, its tables and the prefixes of a log.
+struct Prepared {
+    lines: Vec<Line>,
+    guesses: Vec<Error>,
+    engine: Option<Engine>,
+    logged: Option<Engine>,
+    /// The positions of the lines that have turned out to be no SQL.
+    prose: Vec<usize>,
+}
+
+struct Reading {
+    script: Script,
+    entries: Vec<Entry>,
+    assignment: Assignment,
+}
+
+pub(crate) fn read(written: &[Line], engine: Option<Engine>, clock: Clock) -> std::result::Result<Read, Vec<Error>> {
+    let mut text = Prepared::of(written, engine).map_err(|error| vec![error])?;
+    let mut first_errors = None;
+    loop {
+        let errors = match text.read(clock) {
+            Ok(read) => return Ok(read),
+            Err(errors) => errors,
+        };
+        match errors[0].line.and_then(|line| text.sentence_on(line)) {
+            Some(position) if text.prose.len() < RETRIES_MAX => text.prose.push(position),
+            // Nothing is left.
+            _ if errors[0].line.is_none() => return Err(first_errors.unwrap_or(errors)),
+            _ => return Err(errors),
+        }
+        first_errors.get_or_insert(errors);
+    }
+}
+
+/// Whether a text has syntax that only one engine accepts.
+pub(crate) fn has_evidence(lines: &[Line]) -> bool {
+    Prepared::of(lines, None).and_then(|text| text.script()).map_or(true, |script| script.has_evidence)
+}
+
+pub(crate) fn has_sessions(lines: &[Line]) -> bool {
+    match Prepared::of(lines, None).and_then(|text| text.reading()) {
+        Ok(reading) => reading.assignment.has_sessions(&reading.entries),
+        Err(_) => limits::post(lines).is_ok() && lines.iter().any(layout::begins_session),
+    }
+}
+
+/// The setup beside a log, and the numbers of the other lines. They may quote any statement, because the log decides the verdict.
+pub(crate) fn without_prose(written: &[Line]) -> (Vec<Line>, Vec<u32>) {
+    let Ok(Reading { script, assignment, .. }) = Prepared::of(written, None).and_then(|text| text.reading()) else {
+        return (written.to_vec(), Vec::new());
+    };
+
+    let mut setup = Vec::new();
+    let mut skipped = Vec::from_iter(script.remarks.iter().filter(|it| it.kind == Kind::Prose).map(|it| it.line));
+    for (source, (section, _)) in script.statements.iter().zip(&assignment.sections) {
+        if *section == Section::Setup {
+            setup.extend(
+                script::lines(&source.written())
+                    .into_iter()
+                    .map(|it| Line { number: it.number - 1 + source.line, ..it }),
+            );
+        } else {
+            skipped.push(source.line);
+        }
+    }
+    (setup, skipped)
+}
+
+impl Prepared {
+    fn of(written: &[Line], engine: Option<Engine>) -> Result<Prepared> {
+        limits::post(written)?;
+        let mut guesses = Vec::new();
+        let logged = written.iter().any(|line| orm::is_from_postgres(&line.text)).then_some(Engine::Postgres);
+        let mut lines = orm::filled(without_markup(written, &mut guesses))?;
+        if !lines.iter().any(|line| crate::has_sessions(&line.text)) {
+            lines = layout::without_tables(&lines, &mut guesses);
+        }
+        Ok(Prepared { lines, guesses, engine, logged, prose: Vec::new() })
+    }
+
+    fn script(&self) -> Result<Script> {
+        Script::split(&self.lines, &self.prose, self.engine, self.logged)
+    }
+
+    fn reading(&self) -> Result<Reading> {
+        let script = self.script()?;
+        limits::sql_bytes(script.statements.iter().map(|source| source.written().len()).sum())?;
+        let entries =
+            script.statements.iter().map(|source| Entry::of(source, script.dialect)).collect::<Result<Vec<_>>>()?;
+        let assignment = Assignment::of(&script, &entries);
+        Ok(Reading { script, entries, assignment })
+    }
+
+    fn read(&self, clock: Clock) -> std::result::Result<Read, Vec<Error>> {
+        let only = |error| vec![error];
+        let reading = self.reading().map_err(only)?;
+        let dialect = reading.script.dialect;
+        let mut guesses = [&reading.assignment.guesses[..], &self.guesses].concat();
+
+        // In a file that is otherwise exact, an unknown table is more likely a typing mistake.
+        let has_tables = reading.script.statements.iter().any(|source| begins_any(&source.text, "CREATE"));
+        let guessed_schema = if has_tables && guesses.is_empty() { None } else { schema::draft(&reading.entries) };
+        if guessed_schema.is_some() {
+            guesses.insert(0, invalid(
+                "The tables, their keys and their rows are guessed from the statements. Add your own CREATE TABLE and rows.",
+                "表、键和数据是根据语句推测的。请补上真实的 CREATE TABLE 和数据。",
+            ));
         }
 
-        let mut lines = without_markup(written);
-        let mut assumptions = Vec::from_iter(tables::name_columns(&mut lines));
-        let prose = prose::find(&lines);
-        if !layout::has_labels(&prose::blanked(&lines, &prose)) {
-            assumptions.extend(sessions::infer(&mut lines, &prose));
-        }
+        let proposal = reading.proposal(&guesses, guessed_schema);
+        let document = reading.document(proposal.guessed_schema.as_deref()).map_err(only)?;
+        let workload = crate::workload(document, self.engine.unwrap_or(dialect), dialect, clock)?;
+        Ok(Read { workload, guesses, proposal })
+    }
 
-        let mut skipped = Vec::new();
-        for (line, prose) in lines.iter_mut().zip(prose) {
-            if prose::take(line, prose) {
-                skipped.push(line.number);
+    /// The position of a line with an error, if it may be a sentence that begins like a statement, such as "Insert deadlocks".
+    fn sentence_on(&self, number: u32) -> Option<usize> {
+        let script = self.script().ok();
+        let statements = script.as_ref().map_or(&[][..], |it| &it.statements);
+        let follows_marker = self.lines.iter().any(|line| line.number < number && crate::has_sessions(&line.text));
+        let has_prose = script.as_ref().is_some_and(|it| it.remarks.iter().any(|it| it.kind == Kind::Prose));
+
+        for (position, Line { text, .. }) in self.lines.iter().enumerate().filter(|(_, line)| line.number == number) {
+            let mut own = statements.iter().filter(|it| (it.first..=it.last).contains(&position)).peekable();
+            let is_sql = match own.peek() {
+                Some(_) => own.any(|it| {
+                    let is_definition = begins_any(&it.text, "CREATE|ALTER") && it.text.contains('(');
+                    it.is_terminated && prose::has_verb(&it.text) || is_definition || it.text.starts_with("CREATE ")
+                }),
+                None => script.is_some() || text.contains(';'),
+            };
+            let has_values = text.contains('=') || text.to_ascii_uppercase().contains("VALUES");
+            let is_in_file = follows_marker && !has_prose;
+            let is_sentence = prose::is_capitalised(text) || !has_values && !is_in_file;
+            if (!is_sql && is_sentence || prose::quotes_statement(text)) && !self.prose.contains(&position) {
+                return Some(position);
             }
         }
-        assumptions.extend(about_prose(&skipped));
-        assumptions.extend(move_setup_first(&mut lines));
-
-        let is_changed = lines.iter().zip(written).any(|(line, own)| line.text != own.text || line.session.is_some());
-        (is_changed || !assumptions.is_empty()).then_some(Inference { lines, assumptions })
+        None
     }
 }
 
-fn is_small(lines: &[Line]) -> bool {
-    lines.iter().map(|line| line.text.len() + 1).sum::<usize>() <= BYTES_MAX
-}
-
-/// Whether either reading finds sessions in a text.
-pub(crate) fn has_sessions(lines: &[Line]) -> bool {
-    match Inference::of(lines) {
-        Some(inference) => layout::has_labels(&inference.lines),
-        None => is_small(lines) && layout::has_labels(lines),
+impl Reading {
+    fn proposal(&self, guesses: &[Error], guessed_schema: Option<String>) -> Proposal {
+        let mut statements = Vec::new();
+        for (source, (section, _)) in self.script.statements.iter().zip(&self.assignment.sections) {
+            let mut sql = source.written();
+            let mut beside =
+                self.script.remarks.iter().filter(|it| it.position == source.last && it.place == Place::After);
+            let is_plain = |text: &str| marker::mentioned(text).is_none() && matches!(marker::read(text), Ok(None));
+            if let Some(comment) =
+                beside.find(|it| it.text.starts_with("-- ") && is_plain(&it.text) && source.records.is_empty())
+            {
+                sql += &format!(" {}", comment.text);
+            }
+            statements.push(Proposed { line: source.line, section: section.clone(), sql });
+        }
+        Proposal { guesses: guesses.iter().map(Error::text).collect(), guessed_schema, statements, log: None }
     }
-}
 
-/// The setup beside a log, and the numbers of the lines of prose. That may quote any statement, because the log decides the verdict.
-pub(crate) fn without_prose(written: &[Line]) -> (Vec<Line>, Vec<u32>) {
-    if !is_small(written) {
-        return (written.to_vec(), Vec::new());
+    fn document(self, guessed_schema: Option<&str>) -> Result<Document> {
+        let mut document = Document { has_markers: self.assignment.has_markers(), ..Document::default() };
+        let first_line = self.entries.first().map_or(1, |entry| entry.line);
+        for sql in guessed_schema.unwrap_or_default().lines() {
+            document.setup.push(Entry::new(sql.trim_end_matches(';'), first_line, self.script.dialect)?);
+        }
+
+        // A marker without statements must not go unnoticed.
+        for remark in self.script.remarks.iter().filter(|it| it.place == Place::Before) {
+            if let Ok(Some(section)) = marker::read(&remark.text)
+                && (self.assignment.guesses.is_empty() || matches!(section, Section::Assertion(_)))
+            {
+                document.open(&section, remark.line).map_err(|error| error.at(remark.line))?;
+            }
+        }
+        for (entry, (section, line)) in self.entries.into_iter().zip(self.assignment.sections) {
+            document.open(&section, line).map_err(|error| error.at(line))?.push(entry);
+        }
+
+        if document.sessions.is_empty() {
+            return Err(invalid(
+                "There is no session. After the tables and their rows, put a line such as `-- session Alice` before each connection's statements.",
+                "没有找到会话。请在建表和插入数据之后，在每个连接的语句前加一行 `-- session 名称`。",
+            ));
+        }
+        Ok(document)
     }
-
-    let lines = without_markup(written);
-    let prose = prose::find(&lines);
-    let skipped = lines.iter().zip(&prose).filter(|(_, prose)| prose.is_some()).map(|(line, _)| line.number).collect();
-    (prose::blanked(&lines, &prose), skipped)
 }
 
 pub(crate) fn about_prose(lines: &[u32]) -> Option<Text> {
@@ -92,7 +227,7 @@ pub(crate) fn about_prose(lines: &[u32]) -> Option<Text> {
         return None;
     }
 
-    let ranges = line_ranges(lines);
+    let ranges = line_ranges(&Vec::from_iter(BTreeSet::from_iter(lines.iter().copied())));
     Some(say!("Skipped as prose: {ranges}.", "{ranges:#}被视为说明文字，已跳过。"))
 }
 
@@ -111,13 +246,17 @@ pub(crate) fn unquoted(line: &str) -> &str {
 }
 
 /// Takes the marks off quoted lines, and off a statement that is wrapped in quotation marks or backticks.
-fn without_markup(written: &[Line]) -> Vec<Line> {
-    let has_quotation =
-        written.iter().any(|line| line.text.starts_with('>') && prose::is_statement(unquoted(&line.text)));
+fn without_markup(written: &[Line], guesses: &mut Vec<Error>) -> Vec<Line> {
+    let has_quotation = written.iter().any(|line| line.text.starts_with('>') && is_statement(unquoted(&line.text)));
     let mut lines = written.to_vec();
     for line in &mut lines {
         let text = if has_quotation { unquoted(&line.text) } else { &line.text };
-        line.text = unwrapped(text).unwrap_or(text).to_owned();
+        line.text = if is_fence(text) { "```" } else { unwrapped(text).unwrap_or(text) }.to_owned();
+    }
+
+    if let Some((line, _)) = lines.iter().zip(written).find(|(line, own)| line.text != own.text && !is_fence(&own.text))
+    {
+        guesses.push(invalid("The quotation marks are left out.", "已去掉引用符号。").at(line.number));
     }
     lines
 }
@@ -126,27 +265,8 @@ fn unwrapped(line: &str) -> Option<&str> {
     for (open, close) in [("```", "```"), ("`", "`"), ("\"", "\""), ("“", "”"), ("「", "」")] {
         if let Some(inside) = line.trim().strip_prefix(open).and_then(|rest| rest.strip_suffix(close)) {
             let sql = inside.strip_prefix("sql ").unwrap_or(inside);
-            return prose::is_statement(sql).then_some(sql);
+            return is_statement(sql).then_some(sql);
         }
     }
     None
-}
-
-fn is_definition(line: &Line) -> bool {
-    let text = &line.text[transcript::prompt(&line.text).map_or(0, |prompt| prompt.length)..];
-    begins_any(text.trim_start(), "CREATE TABLE|SHOW CREATE TABLE") || transcript::shown_definition(text).is_some()
-}
-
-/// A report may show its tables after its sessions.
-fn move_setup_first(lines: &mut [Line]) -> Option<Text> {
-    let first_session = lines.iter().position(layout::begins_session)?;
-    let start = lines.iter().position(is_definition).filter(|start| *start > first_session)?;
-    let mut setup = lines[start..].iter();
-    if setup.any(|line| layout::begins_session(line) || begins_any(line.text.trim_start(), "BEGIN|UPDATE|DELETE")) {
-        return None;
-    }
-
-    let number = lines[start].number;
-    lines[first_session..].rotate_left(start - first_session);
-    Some(say!("The setup is taken to begin on line {number}.", "初始化部分按从第 {number} 行开始处理。"))
 }

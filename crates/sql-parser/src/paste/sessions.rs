@@ -1,203 +1,384 @@
-//! The sessions of a text without known labels: those of a marker that repeats, or else its transactions.
+//! Gives each statement its section, from the remarks around it. Whatever is not marked in a documented form is a guess.
 
-use faultline_sql::SESSIONS_MAX;
+use faultline_sql::reading::Section;
+use faultline_sql::{Error, SESSIONS_MAX};
 use faultline_text::{Text, say};
 
-use super::is_fence;
-use super::prose::{Prose, is_statement};
-use crate::script::{Line, begins_any, layout, transcript};
+use crate::block;
+use crate::document::Entry;
+use crate::refusal::{At, invalid};
+use crate::script::{Kind, Place, Remark, Script, marker};
+use crate::syntax::Lexemes;
 
-const MARKER_LENGTH_MAX: usize = 24;
-const BRACKETS: [(&str, &str); 8] =
-    [("/*", "*/"), ("[", "]"), ("(", ")"), ("<", ">"), ("", ">"), ("", ":"), ("", "："), ("", "#")];
+const BEGINS: &str = "BEGIN|START TRANSACTION";
+const DEFINITIONS: &str = "CREATE TABLE|DROP TABLE";
 
-/// A line that begins a statement, or that comes before one.
-struct Marked {
+/// Where a text names its sessions, in the order in which they are tried.
+#[derive(Clone, Copy, PartialEq)]
+enum Style {
+    /// `-- session Alice`
+    Markers,
+    /// `T1> BEGIN;`, a column, or a sentence that names a session.
+    Labels,
+    /// `BEGIN; -- T1`
+    TrailingLabels,
+    /// Any few words, as in `ann> BEGIN;`.
+    Prefixes,
+    Suffixes,
+    Headings,
+    Unnamed,
+}
+
+/// A statement with the remarks since the one before it.
+struct Marked<'s> {
+    entry: &'s Entry,
     position: usize,
+    before: &'s [Remark],
+    after: &'s [Remark],
+    follows_gap: bool,
+}
+
+pub(super) struct Assignment {
+    /// For each statement, with the line that has named it.
+    pub sections: Vec<(Section, u32)>,
+    pub guesses: Vec<Error>,
+    style: Style,
+}
+
+/// What a session has done so far.
+#[derive(Default)]
+struct Progress {
     name: String,
-    /// What is left of the line.
-    sql: String,
+    has_query: bool,
+    has_begun: bool,
+    is_open: bool,
+    has_just_ended: bool,
 }
 
-/// Gives the lines their sessions, and says how. `None` if no way of doing so accounts for every statement.
-pub(super) fn infer(lines: &mut [Line], prose: &[Option<Prose>]) -> Option<Text> {
-    for find in [leading_markers, trailing_markers, headings] {
-        let marked = find(lines, prose);
-        let Some(names) = sessions(lines, &marked) else { continue };
-        for Marked { position, name, sql } in marked {
-            lines[position].text = sql;
-            lines[position].session = names.contains(&name).then_some(name);
+impl Assignment {
+    /// `entries` has the tokens of the script's statements.
+    pub fn of(script: &Script, entries: &[Entry]) -> Assignment {
+        let marked = marked(script, entries);
+        let prose = Vec::from_iter(script.remarks.iter().filter(|it| is_prose(it)).map(|it| it.line));
+
+        let styles =
+            [Style::Markers, Style::Labels, Style::TrailingLabels, Style::Prefixes, Style::Suffixes, Style::Headings];
+        let mut fitting = styles.into_iter().filter_map(|style| Assignment::named(style, &marked, prose.is_empty()));
+        let mut assignment = fitting.next().unwrap_or_else(|| Assignment::filled(Style::Unnamed, &marked, false));
+
+        assignment.doubt_remarks(&marked, &script.remarks);
+        assignment.describe(entries);
+        assignment.guesses.extend(super::about_prose(&prose).map(Error::new));
+        assignment
+    }
+
+    pub fn has_markers(&self) -> bool {
+        self.style == Style::Markers
+    }
+
+    /// Whether the text is about sessions, as opposed to quoting a statement.
+    pub fn has_sessions(&self, entries: &[Entry]) -> bool {
+        let is_documented = matches!(self.style, Style::Markers | Style::TrailingLabels);
+        is_documented || self.names().len() > 1 && (self.style != Style::Unnamed || entries.iter().any(is_begin))
+    }
+
+    fn names(&self) -> Vec<&str> {
+        let mut names: Vec<&str> = Vec::new();
+        for (section, _) in &self.sections {
+            if let Section::Session(name) = section
+                && !names.contains(&&**name)
+            {
+                names.push(name);
+            }
+        }
+        names
+    }
+
+    /// `None` unless the text has this style.
+    fn named(style: Style, marked: &[Marked], is_all_read: bool) -> Option<Assignment> {
+        let has_session = |it: &Marked| match style {
+            Style::Markers => {
+                it.before.iter().any(|remark| matches!(marker::read(&remark.text), Ok(Some(Section::Session(_)))))
+            }
+            _ => matches!(it.name(style), Some((Section::Session(_), _))),
+        };
+        if !marked.iter().any(has_session) {
+            return None;
         }
 
-        let names = Text::list(names.iter().map(|name| say!("{name}", "{name}")));
-        return Some(say!("The markers {names} are taken as sessions.", "标记 {names:#} 被视为各个会话。"));
-    }
-
-    let starts = transactions(lines, prose)?;
-    for (position, name) in starts.iter().zip('A'..) {
-        lines[*position].session = Some(name.to_string());
-    }
-    Some(Text::new("Each transaction is taken as a session of its own.", "每个事务被视为一个单独的会话。"))
-}
-
-/// The name and the SQL of `/* t1 */ BEGIN;` or `alice> BEGIN;`.
-pub(super) fn leading_marker(line: &str) -> Option<(String, &str)> {
-    let line = line.trim();
-    if line.starts_with(['-', '#']) {
-        return None;
-    }
-
-    for (open, close) in BRACKETS {
-        let Some((marker, sql)) = line.strip_prefix(open).and_then(|rest| rest.split_once(close)) else { continue };
-        if is_statement(sql)
-            && !is_statement(line)
-            && let Some(name) = name(marker)
-        {
-            return Some((name, sql));
+        let assignment = Assignment::filled(style, marked, style == Style::Markers && is_all_read);
+        if matches!(style, Style::Markers | Style::Labels | Style::TrailingLabels) {
+            return Some(assignment);
         }
+
+        // Remarks such as "blocks" and the numbers of steps would give sessions that begin in the middle of a transaction.
+        let names = assignment.names();
+        let begins = |name: &&str| {
+            let mut own =
+                marked.iter().zip(&assignment.sections).filter(|(_, it)| it.0 == Section::Session(name.to_string()));
+            own.next().is_some_and(|(first, _)| is_begin(first.entry) || first.entry.lexemes.begin("SET|USE"))
+        };
+        let is_sound = names.iter().all(begins) || !marked.iter().any(|it| is_begin(it.entry));
+        ((2..=SESSIONS_MAX).contains(&names.len()) && is_sound && assignment.guesses.is_empty()).then_some(assignment)
     }
-    None
-}
 
-/// A marker of up to three words, as one word.
-fn name(marker: &str) -> Option<String> {
-    let words = Vec::from_iter(marker.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()));
-    let name = words.join("-");
-    ((1..=3).contains(&words.len()) && name.chars().count() <= MARKER_LENGTH_MAX).then_some(name)
-}
-
-fn leading_markers(lines: &[Line], _: &[Option<Prose>]) -> Vec<Marked> {
-    let mut all = Vec::new();
-    for (position, line) in lines.iter().enumerate() {
-        if let Some((name, sql)) = leading_marker(&line.text) {
-            all.push(Marked { position, name, sql: sql.to_owned() });
+    /// A statement without a name goes on with the latest, unless it looks like the start of another session.
+    /// In a literal text it always does.
+    fn filled(style: Style, marked: &[Marked], is_literal: bool) -> Assignment {
+        let mut named = Vec::from_iter(marked.iter().map(|it| it.name(style)));
+        let mut sessions: Vec<Progress> = Vec::new();
+        for (section, _) in named.iter_mut().flatten() {
+            let Section::Session(name) = section else { continue };
+            match sessions.iter().find(|it| it.name.eq_ignore_ascii_case(name)) {
+                Some(known) => known.name.clone_into(name),
+                None => sessions.push(Progress { name: name.clone(), ..Progress::default() }),
+            }
         }
-    }
-    all
-}
 
-/// A remark such as `-- blocks` can repeat too, so each statement from the first `BEGIN` on must have one.
-fn trailing_markers(lines: &[Line], _: &[Option<Prose>]) -> Vec<Marked> {
-    let mut all = Vec::new();
-    let first = lines.iter().position(layout::says_begin).unwrap_or(lines.len());
-    for (position, line) in lines.iter().enumerate().skip(first).filter(|(_, line)| is_statement(&line.text)) {
-        let Some((sql, comment)) = line.text.rsplit_once(';') else { return Vec::new() };
-        let marker = comment.split([',', ':', '(']).next().unwrap_or_default();
-        let Some(name) = name(marker) else { return Vec::new() };
-        all.push(Marked { position, name, sql: format!("{sql};") });
-    }
-    all
-}
-
-/// Likewise, each statement from the first `BEGIN` on is under a heading.
-fn headings(lines: &[Line], prose: &[Option<Prose>]) -> Vec<Marked> {
-    let mut all = Vec::new();
-    let mut heading = None;
-    let mut has_begun = false;
-    for (position, line) in lines.iter().enumerate() {
-        let text = line.text.trim();
-        if prose[position].is_some() || text.starts_with(['-', '#', '/']) {
-            heading = Some(position);
-        } else if is_statement(text) {
-            has_begun |= layout::says_begin(line);
-            let Some(position) = heading.take() else { continue };
-            if !has_begun {
+        let is_lonely = sessions.len() < 2;
+        let mut assignment = Assignment { sections: Vec::new(), guesses: Vec::new(), style };
+        let mut current = (Section::Setup, 0);
+        let mut is_in_setup = true;
+        for (index, (statement, name)) in marked.iter().zip(named).enumerate() {
+            let entry = statement.entry;
+            let is_new = name.as_ref().is_some_and(|it| it.0 != current.0);
+            let is_unnamed = name.is_none();
+            current = name.unwrap_or(current);
+            if is_literal {
+                assignment.sections.push(current.clone());
                 continue;
             }
 
-            let Some(name) = name(&lines[position].text) else { return Vec::new() };
-            all.push(Marked { position, name, sql: String::new() });
+            // A label can stand above the tables, and the tables below the sessions.
+            let leaves_setup = match (&current.0, style) {
+                (Section::Setup, Style::Unnamed) | (Section::Session(_), _) => entry.may_begin_session(),
+                _ => is_begin(entry) && marked.get(index + 1).is_some_and(|next| next.entry.may_begin_session()),
+            };
+            is_in_setup = entry.lexemes.begin(DEFINITIONS) || is_in_setup && !is_new && !leaves_setup;
+            if is_in_setup {
+                if current.0 != Section::Setup && style != Style::Prefixes && entry.lexemes.begin(DEFINITIONS) {
+                    assignment
+                        .guess(entry.line, invalid("The setup is taken to go on here.", "这里按初始化部分处理。"));
+                }
+                assignment.sections.push((Section::Setup, 0));
+                continue;
+            }
+
+            let own = sessions.iter().position(|it| current.0 == Section::Session(it.name.clone()));
+            let starts =
+                own.map_or(current.0 == Section::Setup, |own| sessions[own].gives_way(statement, style, is_lonely));
+            let other = sessions.iter().enumerate().position(|(position, it)| it.is_open && Some(position) != own);
+            if is_unnamed && starts && sessions.len() < SESSIONS_MAX {
+                sessions.push(Progress { name: unused_name(&sessions), ..Progress::default() });
+                current = (Section::Session(sessions[sessions.len() - 1].name.clone()), entry.line);
+                if style != Style::Unnamed {
+                    assignment.guess(
+                        entry.line,
+                        invalid("Another session is taken to begin here.", "这里按另一个会话的开头处理。"),
+                    );
+                }
+            } else if let Some(other) = other.filter(|_| is_unnamed && statement.turns_to_other()) {
+                current = (Section::Session(sessions[other].name.clone()), entry.line);
+            } else if is_unnamed && own.is_some_and(|own| sessions[own].may_have_ended(statement, style)) {
+                assignment.guess(
+                    entry.line,
+                    invalid(
+                        "This statement has no label, and is taken to be in the session before it.",
+                        "这条语句没有标明会话，按属于前一个会话处理。",
+                    ),
+                );
+            }
+
+            if let Some(session) = sessions.iter_mut().find(|it| current.0 == Section::Session(it.name.clone())) {
+                session.follow(entry);
+            }
+            assignment.sections.push(current.clone());
         }
+
+        // A third terminal often only looks at the locks.
+        for idle in sessions.iter().filter(|it| !it.has_query && !it.has_begun && !is_literal) {
+            for (section, _) in assignment.sections.iter_mut().filter(|it| it.0 == Section::Session(idle.name.clone()))
+            {
+                *section = Section::Setup;
+            }
+        }
+        assignment
+    }
+
+    fn guess(&mut self, line: u32, guess: Error) {
+        if self.guesses.iter().all(|it| it.message != guess.message) {
+            self.guesses.push(guess.at(line));
+        }
+    }
+
+    /// A comment that may name a section, and has not, could have merged two sessions or dropped an assertion.
+    fn doubt_remarks(&mut self, marked: &[Marked], remarks: &[Remark]) {
+        for remark in remarks.iter().filter(|it| it.kind == Kind::Comment && it.place == Place::Before) {
+            if let Err(why) = marker::read(&remark.text) {
+                self.guess(remark.line, Error::new(why));
+            }
+        }
+
+        for (statement, (section, named_on)) in marked.iter().zip(self.sections.clone()) {
+            // Beside a marker, a label only describes the section.
+            let has_marker = statement.before.iter().any(|it| matches!(marker::read(&it.text), Ok(Some(_))));
+            let before = statement.before.iter().filter(|_| !has_marker);
+            for remark in before.chain(statement.after).filter(|it| it.kind != Kind::Session) {
+                let label = marker::label(&remark.text).filter(|it| it.is_bare || remark.place == Place::Before);
+                let named = marker::read(&remark.text).ok().flatten().or(label.map(|it| Section::Session(it.name)));
+                let is_ignored = match (&named, &section) {
+                    (Some(Section::Session(name)), Section::Session(own)) => !marker::is_same(name, own),
+                    (named, _) => named.is_some() && !statement.entry.is_inspection(),
+                };
+                if is_ignored && remark.line >= named_on || is_ignored && section == Section::Setup {
+                    self.guess(
+                        remark.line,
+                        invalid(
+                            "This may begin another section, but is taken as a comment.",
+                            "这里可能是另一个会话或断言的开头，但按普通注释处理。",
+                        ),
+                    );
+                }
+            }
+
+            let naming = statement.before.iter().chain(statement.after).filter(|it| it.line == named_on);
+            let is_documented =
+                |it: &Remark| it.kind == Kind::Session || marker::label(&it.text).is_some_and(|it| it.is_bare);
+            let is_labelled = matches!(self.style, Style::Labels | Style::TrailingLabels) && !has_marker;
+            if is_labelled && naming.clone().next().is_some() && !naming.clone().any(is_documented) {
+                self.guess(named_on, invalid("This sentence is taken to name a session.", "这句话按会话的标记处理。"));
+            }
+        }
+    }
+
+    /// Says where the sessions come from, unless that is documented.
+    fn describe(&mut self, entries: &[Entry]) {
+        let names = self.names();
+        let in_sessions = entries.iter().zip(&self.sections).filter(|(_, it)| matches!(it.0, Section::Session(_)));
+        let queries = in_sessions.filter(|(entry, _)| is_query(entry)).count();
+
+        // One statement after the rows asks which locks it takes.
+        let guess = match self.style {
+            Style::Markers => return,
+            Style::Labels | Style::TrailingLabels if names.len() > 1 => return,
+            _ if names.len() < 2 && queries < 2 => return,
+            _ if names.len() < 2 => Text::new(
+                "The statements are taken as one session, because nothing marks a second.",
+                "没有找到第二个会话的标记，因此这些语句按同一个会话处理。",
+            ),
+            Style::Unnamed => Text::new(
+                "Each transaction, or each block of statements, is taken as a session of its own.",
+                "每个事务或每段语句按一个单独的会话处理。",
+            ),
+            _ => {
+                let names = Text::list(names.iter().map(|name| say!("{name}", "{name}")));
+                say!("The markers {names} are taken as sessions.", "标记 {names:#} 被视为各个会话。")
+            }
+        };
+        self.guesses.insert(0, Error::new(guess));
+    }
+}
+
+impl Marked<'_> {
+    /// The section that its remarks name, and the line on which they do.
+    fn name(&self, style: Style) -> Option<(Section, u32)> {
+        let first = |remarks: &mut dyn Iterator<Item = &Remark>, name: &dyn Fn(&Remark) -> Option<String>| {
+            remarks.filter_map(|it| Some((Section::Session(name(it)?), it.line))).next()
+        };
+        let before = self.before.iter().rev();
+        let marker = before.clone().find_map(|it| Some((marker::read(&it.text).ok()??, it.line)));
+        let label = |it: &Remark| match it.kind {
+            Kind::Session => Some(it.text.clone()),
+            _ => marker::label(&it.text).filter(|it| it.is_bare).map(|it| it.name),
+        };
+        let short = |it: &Remark| marker::short_name(&it.text);
+
+        marker.or_else(|| match style {
+            Style::Markers => first(&mut before.filter(|it| it.kind != Kind::Comment), &|it| {
+                label(it).or(marker::mentioned(&it.text))
+            }),
+            Style::Labels => first(&mut before.clone(), &label)
+                .or_else(|| first(&mut before.clone(), &|it| marker::mentioned(&it.text))),
+            Style::TrailingLabels => first(&mut self.after.iter(), &|it| match marker::read(&it.text) {
+                Ok(Some(Section::Session(name))) => Some(name),
+                _ => marker::label(&it.text).map(|it| it.name),
+            }),
+            Style::Prefixes => first(&mut before.filter(|it| it.position == self.position), &short),
+            Style::Suffixes => first(&mut self.after.iter(), &short),
+            Style::Headings => first(&mut before.filter(|it| it.position < self.position).take(1), &short),
+            Style::Unnamed => None,
+        })
+    }
+
+    fn turns_to_other(&self) -> bool {
+        let prose = self.before.iter().filter(|it| it.kind == Kind::Prose);
+        prose.map(|it| it.text.to_lowercase()).any(|it| it.contains("other ") || it.contains("另一"))
+    }
+}
+
+impl Progress {
+    fn follow(&mut self, entry: &Entry) {
+        if entry.is_inspection() {
+            return;
+        }
+
+        self.has_just_ended = entry.lexemes.begin("COMMIT|ROLLBACK|END|ABORT") && !entry.lexemes.include("TO");
+        self.is_open = is_begin(entry) || self.is_open && !self.has_just_ended;
+        self.has_begun |= self.is_open;
+        self.has_query |= !entry.lexemes.begin("USE|SET");
+    }
+
+    /// Whether a statement without a name is more likely the first of another session than the next of this one.
+    fn gives_way(&self, next: &Marked, style: Style, is_lonely: bool) -> bool {
+        if self.is_open || next.entry.is_inspection() {
+            return is_begin(next.entry);
+        }
+
+        let follows_prose = next.before.iter().any(|it| it.kind == Kind::Prose);
+        if style == Style::Unnamed || is_lonely && style != Style::Markers {
+            return self.has_query
+                && (self.has_just_ended || next.follows_gap)
+                && !next.entry.lexemes.begin("COMMIT|ROLLBACK");
+        }
+        self.has_just_ended && follows_prose && is_begin(next.entry)
+    }
+
+    /// Whether a statement without a name could be a third session's.
+    fn may_have_ended(&self, next: &Marked, style: Style) -> bool {
+        style == Style::TrailingLabels || style == Style::Labels && self.has_just_ended && !next.before.is_empty()
+    }
+}
+
+fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
+    let remarks = &script.remarks;
+    let mut all = Vec::new();
+    let mut end = None;
+    for (source, entry) in script.statements.iter().zip(entries) {
+        let start = remarks.partition_point(|it| Some(it.position) <= end);
+        let middle = remarks.partition_point(|it| (it.position, it.place == Place::After) < (source.first, true));
+        let stop = remarks.partition_point(|it| it.position <= source.last);
+        let follows_gap = end.is_some_and(|end| source.first > end + 1);
+        let before = &remarks[start.min(middle)..middle];
+        all.push(Marked { entry, position: source.first, before, after: &remarks[middle..stop], follows_gap });
+        end = Some(source.last);
     }
     all
 }
 
-/// The markers that name sessions, if they can. One with a table's definition names the setup.
-fn sessions(lines: &[Line], marked: &[Marked]) -> Option<Vec<String>> {
-    let mut setup: Vec<&str> = Vec::new();
-    let mut firsts: Vec<&Marked> = Vec::new();
-    let mut repeats = false;
-    for mark in marked {
-        if firsts.is_empty() && (begins_any(mark.sql.trim_start(), "CREATE|DROP") || setup.contains(&&*mark.name)) {
-            setup.push(&mark.name);
-        } else if setup.contains(&&*mark.name) {
-            return None;
-        } else if firsts.iter().any(|first| first.name == mark.name) {
-            repeats = true;
-        } else {
-            firsts.push(mark);
-        }
-    }
-
-    // With transactions, a session that does not start by beginning one is probably no session.
-    let has_transactions = marked.iter().any(|mark| layout::begins_transaction(first_statement(lines, mark)));
-    for first in &firsts {
-        let sql = first_statement(lines, first);
-        if has_transactions && !layout::begins_transaction(sql) && !begins_any(sql, "SET|USE") {
-            return None;
-        }
-    }
-
-    if !repeats || !(2..=SESSIONS_MAX).contains(&firsts.len()) {
-        return None;
-    }
-    Some(firsts.iter().map(|first| first.name.clone()).collect())
+fn is_prose(remark: &Remark) -> bool {
+    remark.kind == Kind::Prose && !marker::label(&remark.text).is_some_and(|label| label.is_bare)
 }
 
-/// The one that a marker stands beside, or above.
-fn first_statement<'l>(lines: &'l [Line], mark: &'l Marked) -> &'l str {
-    let later = lines[mark.position + 1..].iter().map(|line| &*line.text);
-    let line = [&*mark.sql].into_iter().chain(later).find(|text| is_statement(text)).unwrap_or_default();
-    statements(line).next().unwrap_or_default()
+fn is_begin(entry: &Entry) -> bool {
+    entry.lexemes.begin(BEGINS)
 }
 
-/// The parts of a line between its semicolons, without a prompt.
-fn statements(line: &str) -> impl Iterator<Item = &str> {
-    line[transcript::prompt(line).map_or(0, |prompt| prompt.length)..].split(';').map(str::trim)
+fn is_query(entry: &Entry) -> bool {
+    block::is_query(&entry.lexemes) && !entry.is_inspection()
 }
 
-/// The positions at which the transactions begin, if there are several and every later statement is plainly in one.
-fn transactions(lines: &[Line], prose: &[Option<Prose>]) -> Option<Vec<usize>> {
-    let mut starts = Vec::new();
-    let mut is_open = false;
-    let mut has_query = false;
-    // A setting before `BEGIN` belongs to that session.
-    let mut setting = None;
-    let mut follows_gap = false;
-    let mut has_unended = false;
-    let mut has_inner_gap = false;
-
-    for (position, line) in lines.iter().enumerate() {
-        let text = line.text.trim();
-        if prose[position].is_some() || text.is_empty() || is_fence(text) || text.starts_with(['-', '#', '/']) {
-            follows_gap = true;
-            continue;
-        }
-
-        for sql in statements(text).filter(|sql| is_statement(sql)) {
-            if layout::begins_transaction(sql) {
-                if is_open && !(has_query && follows_gap) {
-                    return None;
-                }
-                has_unended |= is_open;
-                starts.push(setting.take().unwrap_or(position));
-                is_open = true;
-                has_query = false;
-            } else if is_open {
-                is_open = !begins_any(sql, "COMMIT|ROLLBACK|END|ABORT") || begins_any(sql, "ROLLBACK TO");
-                has_inner_gap |= follows_gap && has_query;
-                has_query = true;
-            } else if begins_any(sql, "SET SESSION|SET TRANSACTION") {
-                setting = setting.or(Some(position));
-            } else if !starts.is_empty() && !begins_any(sql, "CREATE TABLE|SHOW") {
-                return None;
-            }
-            follows_gap = false;
-        }
-    }
-
-    // After a gap, the statements of an unended transaction may go on.
-    let is_ambiguous = has_unended && has_inner_gap;
-    let is_distinct = starts.windows(2).all(|pair| pair[0] < pair[1]);
-    (starts.len() > 1 && is_distinct && !is_ambiguous).then_some(starts)
+/// The next number after numbers, or else the next letter.
+fn unused_name(sessions: &[Progress]) -> String {
+    let names = if sessions.iter().any(|it| it.name.starts_with(char::is_numeric)) { '1'..='9' } else { 'A'..='I' };
+    names.map(String::from).find(|name| sessions.iter().all(|it| !marker::is_same(&it.name, name))).unwrap_or_default()
 }

@@ -1,6 +1,6 @@
 //! Finds the end of a statement that has no semicolon, as in an ORM's log.
 
-use super::{begins, begins_any};
+use super::{begins, begins_any, marker, prose};
 
 const OPENERS: &str = "BEGIN|START TRANSACTION|COMMIT|ROLLBACK|ABORT|SAVEPOINT|RELEASE SAVEPOINT|INSERT|REPLACE INTO|\
     UPDATE|DELETE|CREATE|ALTER TABLE|DROP TABLE|TRUNCATE|LOCK TABLE|LOCK TABLES|UNLOCK TABLES|SHOW|EXPLAIN|CALL|\
@@ -12,15 +12,18 @@ const UNFINISHED: [&str; 18] = [
     "SET", "BY", "TO", "THEN",
 ];
 
-/// Whether `line` begins a new statement, given the outline of the current one, whose parentheses are all closed.
+/// Whether `line` is a remark or begins a new statement, given the outline of the current one, whose parentheses are all closed.
 pub(super) fn precedes(outline: &str, line: &str) -> bool {
     let line = line.trim_start();
     let last_word = outline.split_whitespace().next_back().unwrap_or_default();
-    if last_word.ends_with(',') || UNFINISHED.contains(&last_word) || begins(outline, "WITH") {
+    let is_unfinished = last_word.ends_with(',') || UNFINISHED.contains(&last_word) || begins(outline, "WITH");
+    if is_unfinished && !is_only_words(outline) {
         return false;
     }
 
-    if has_only_options(outline) {
+    if is_remark(line) {
+        true
+    } else if has_only_options(outline) {
         false
     } else if begins_any(line, OPENERS) {
         true
@@ -35,6 +38,20 @@ pub(super) fn precedes(outline: &str, line: &str) -> bool {
     } else {
         begins(line, "END") && !outline.contains("CASE ")
     }
+}
+
+/// Whether a line is a sentence or a label, or has a marker before its statement, as `T2> BEGIN` has.
+fn is_remark(line: &str) -> bool {
+    let marked = prose::after_marker(line).map(|start| line[..start].trim_end());
+    let has_marker = marked.is_some_and(|it| it.ends_with(['>', ':', '：', ']']) && !it.contains(['\'', '=']));
+    let label = line.split_inclusive("*/").next().and_then(marker::label);
+    has_marker || prose::is_sentence(line) || label.is_some_and(|it| it.is_bare && line.len() > 2)
+}
+
+/// Whether a statement may be a sentence, such as "Select a window and go on", which must not take the next line with it.
+fn is_only_words(outline: &str) -> bool {
+    let mut words = outline.split_whitespace();
+    words.clone().count() > 3 && words.all(|it| it.chars().all(char::is_alphabetic) && !["FROM", "INTO"].contains(&it))
 }
 
 /// Whether an `EXPLAIN` still lacks its statement, which must not run as one of its own.

@@ -2,7 +2,7 @@
 
 use faultline_database::Engine;
 
-use super::{Item, begins, begins_any, is_in_word, transcript};
+use super::{Source, begins, begins_any, is_in_word, transcript};
 
 const MYSQL: &str = "`|AUTO_INCREMENT|INNODB|UNSIGNED|TINYINT|MEDIUMINT|LONGTEXT|INT(|BIGINT(|UNIQUE KEY|\
     LOCK IN SHARE MODE|ON DUPLICATE KEY|INSERT IGNORE|REPLACE INTO|FORCE INDEX|GET_LOCK|LAST_INSERT_ID|\
@@ -14,13 +14,12 @@ const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|SERIAL PRIMARY|SERIAL NOT|SERIAL,|
     TABLE \"|FROM \"|UPDATE \"|INTO \"";
 
 /// The number of places, outside comments and strings, where the text has syntax that only this engine accepts.
-pub(super) fn evidence(engine: Engine, items: &[Item], lines: &[&str]) -> usize {
+pub(super) fn evidence(engine: Engine, statements: &[Source], lines: &[&str]) -> usize {
     let prompts = lines.iter().filter_map(|line| transcript::prompt(line));
     let mut count = prompts.filter(|prompt| prompt.client == engine).count();
 
     let phrases = if engine == Engine::InnoDb { MYSQL } else { POSTGRES };
-    for item in items {
-        let Item::Statement(source) = item else { continue };
+    for source in statements {
         count += phrases.split('|').filter(|phrase| contains(&source.outline, phrase)).count();
         count += usize::from(match engine {
             Engine::InnoDb => has_inline_index(&source.outline),

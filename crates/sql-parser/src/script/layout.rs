@@ -1,203 +1,47 @@
-//! The ways in which people say whose statement a line is: a column of a table, or a label before or after it.
-//!
-//! A file with `-- session` is left as it is, because a label in it only describes a statement.
+//! Turns a table of sessions into lines, one column after another.
 
-use faultline_text::HAN;
+use faultline_sql::Error;
+use faultline_sql::reading::Section;
+use faultline_text::say;
 
-use super::marker::{self, Marker, bare_label};
-use super::{Line, begins_any, is_in_word, transcript};
-use crate::refusal::{At, Result, invalid};
+use super::{Line, marker, prose, transcript};
+use crate::refusal::{At, invalid};
 
-/// A cell that starts with none of these, and has no `=` or `;`, is a remark such as "blocks".
-const SQL_WORDS: &str = "SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH|BEGIN|START|COMMIT|ROLLBACK|ABORT|END|SAVEPOINT|RELEASE|SET|\
-    FROM|WHERE|AND|OR|VALUES|VALUE|ON|JOIN|INNER|ORDER|GROUP|LIMIT|FOR|LOCK IN|LOCK TABLE|LOCK TABLES|RETURNING|CREATE|ALTER|DROP|\
-    TRUNCATE|CALL|DO|(|)|,";
-const OPENERS: &str =
-    "SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH|BEGIN|START|COMMIT|ROLLBACK|ABORT|SAVEPOINT|RELEASE|SET";
 const TRANSLATIONS: [(&str, &str); 3] = [
     ("开启事务|开始事务|事务开始", "BEGIN;"),
     ("提交|提交事务|事务提交", "COMMIT;"),
     ("回滚|回滚事务|事务回滚", "ROLLBACK;"),
 ];
 
-const ASSUMED_BEGIN: &str = "BEGIN; -- assumed";
-
-/// Whether a text has a table without any `BEGIN`, each of whose columns is taken as a transaction.
-pub(crate) fn assumes_transactions(lines: Vec<Line>) -> bool {
-    arranged(lines).is_ok_and(|lines| lines.iter().any(|line| line.session.is_some() && line.text == ASSUMED_BEGIN))
-}
-
-/// Whether a text names sessions in any way.
-pub(crate) fn has_labels(lines: &[Line]) -> bool {
-    arranged(lines.to_vec()).map_or(true, |lines| lines.iter().any(is_labelled))
-}
-
-/// Whether a line names a session before its statements, or is the header of a table of sessions.
+/// Whether a line names a session in a documented way, or is the header of a table of sessions.
 pub(crate) fn begins_session(line: &Line) -> bool {
-    is_labelled(&with_leading_label(line)) || Columns::of(&line.text).is_some()
+    let text = &line.text[..prose::after_marker(&line.text).unwrap_or(line.text.len())];
+    matches!(marker::read(&line.text), Ok(Some(Section::Session(_))))
+        || text.split_inclusive("*/").next().and_then(marker::label).is_some_and(|label| label.is_bare)
+        || Columns::labelled(&line.text).is_some()
 }
 
-fn is_labelled(line: &Line) -> bool {
-    line.session.is_some() || matches!(marker::read_with_labels(&line.text), Ok(Some(Marker::Session(_))))
-}
-
-/// The lines with their labels taken off and their columns one after another.
-pub(super) fn arranged(lines: Vec<Line>) -> Result<Vec<Line>> {
-    if lines.iter().any(|line| crate::has_sessions(&line.text)) {
-        return Ok(lines);
-    }
-
-    let start = if lines.iter().any(says_begin) { "" } else { ASSUMED_BEGIN };
-
-    let mut arranged = Vec::new();
-    let mut rest = &lines[..];
-    while let Some((line, later)) = rest.split_first() {
-        rest = later;
-        match Columns::of(&line.text) {
-            Some(columns) => {
-                let (rows, later) = rest.split_at(rest.iter().take_while(|row| columns.has(&row.text)).count());
-                arranged.extend(columns.lines(line, start, rows)?);
-                rest = later;
-            }
-            None => arranged.push(with_leading_label(line)),
-        }
-    }
-    with_trailing_labels(arranged)
-}
-
-/// Whether a line or one of its cells has a statement that begins a transaction. A name or a comment has none.
-pub(crate) fn says_begin(line: &Line) -> bool {
-    let text = with_leading_label(line).text.replace("<br", "|<br");
-    for cell in text.split(['|', '│', '\t']).flat_map(|cell| cell.split("  ")) {
-        if is_column_definition(cell) {
+pub(crate) fn without_tables(lines: &[Line], guesses: &mut Vec<Error>) -> Vec<Line> {
+    let mut flat = Vec::new();
+    let mut rest = lines;
+    while let Some((header, later)) = rest.split_first() {
+        let Some(columns) = Columns::labelled(&header.text).or_else(|| Columns::guessed(header, later, guesses)) else {
+            flat.push(header.clone());
+            rest = later;
             continue;
-        }
-
-        let cell = cell.strip_prefix("<br").and_then(|it| it.split_once('>')).map_or(cell, |(_, rest)| rest);
-        let sql = sql_of(cell);
-        if sql.starts_with('#') || begins_any(&sql, "--|//") {
-            return false;
-        }
-        if sql.split([';', '；']).any(begins_transaction) {
-            return true;
-        }
-    }
-    false
-}
-
-/// A quoted name before a type looks like a code span before a remark.
-fn is_column_definition(cell: &str) -> bool {
-    let Some((_, rest)) = cell.trim().strip_prefix('`').and_then(|it| it.split_once("` ")) else { return false };
-    rest.starts_with(|letter: char| letter.is_ascii_alphabetic())
-}
-
-pub(crate) fn begins_transaction(statement: &str) -> bool {
-    let sql = statement.trim().to_ascii_uppercase();
-    let words = sql.split(|letter| !is_in_word(letter)).filter(|word| word.is_ascii() && !word.is_empty());
-    match words.collect::<Vec<_>>()[..] {
-        ["START", "TRANSACTION", ..] | ["BEGIN", "WORK" | "TRANSACTION" | "ISOLATION" | "READ", ..] => true,
-        ["BEGIN", ..] => {
-            let rest = sql.trim_start_matches("BEGIN").trim_start();
-            rest.is_empty() || rest.starts_with(['(', '（', '#']) || begins_any(rest, "--|//|/*")
-        }
-        ["SET", "AUTOCOMMIT", ..] | ["SET", "SESSION" | "LOCAL", "AUTOCOMMIT", ..] => true,
-        _ => false,
-    }
-}
-
-/// `Session 1:`, `T2> UPDATE …`, `[A] COMMIT` or `/* T1 */ BEGIN`.
-fn with_leading_label(line: &Line) -> Line {
-    let text = line.text.trim();
-    match leading_label(text) {
-        Some((session, sql)) => Line { number: line.number, text: sql.to_owned(), session: Some(session) },
-        None => line.clone(),
-    }
-}
-
-/// The session that a line names first, and the SQL after it.
-fn leading_label(text: &str) -> Option<(String, &str)> {
-    let is_comment = text.starts_with(['-', '/']) || text.starts_with("# ");
-    if !is_comment && let Some(session) = bare_label(text) {
-        return Some((session, ""));
-    }
-
-    for (open, close) in [("/*", "*/"), ("[", "]"), ("", ":"), ("", "："), ("", ">")] {
-        let Some((label, sql)) = text.strip_prefix(open).and_then(|rest| rest.split_once(close)) else { continue };
-        if label.starts_with(['-', '#', '/']) {
-            continue;
-        }
-
-        let is_letter = label.len() == 1 && label.starts_with(|letter: char| letter.is_ascii_uppercase());
-        let session = match bare_label(label) {
-            Some(session) => session,
-            None if is_letter => label.to_owned(),
-            None => continue,
         };
-        let is_sql = begins_any(sql.trim_start(), OPENERS) || transcript::prompt(sql).is_some();
-        if is_sql || (is_letter && sql.is_empty()) {
-            return Some((session, sql));
-        }
+
+        let (rows, later) = later.split_at(later.iter().take_while(|row| columns.has(&row.text)).count());
+        flat.extend(columns.lines(header, rows, guesses));
+        rest = later;
     }
-    None
+    flat
 }
 
-/// `COMMIT; -- T1`. The label belongs to the statements since the last one, or since the last empty line or statement
-/// of the setup.
-fn with_trailing_labels(mut lines: Vec<Line>) -> Result<Vec<Line>> {
-    if lines.iter().any(is_labelled) || lines.iter().all(|line| trailing_label(&line.text).is_none()) {
-        return Ok(lines);
-    }
-
-    let mut start = 0;
-    let mut has_begun = false;
-    for position in 0..lines.len() {
-        let text = lines[position].text.trim().to_owned();
-        let is_assertion = matches!(marker::read(&text), Ok(Some(_)));
-        if let Some((sql, session)) = trailing_label(&text) {
-            lines[position].text = sql.to_owned();
-            lines[start].session = Some(session);
-            has_begun = true;
-        } else if is_assertion {
-            break;
-        } else if has_begun
-            && !text.starts_with("--")
-            && text.split("--").next().is_some_and(|sql| sql.trim_end().ends_with(';'))
-        {
-            return Err(invalid(
-                "This statement has no session's label, unlike those before it. Add one, such as `-- T1`.",
-                "这条语句没有像前面的语句那样标明会话。请加上标记，例如 `-- T1`。",
-            )
-            .at(lines[position].number));
-        } else if !(text.is_empty() || text.contains(';') || (start == position && text.starts_with("--"))) {
-            continue;
-        }
-        start = position + 1;
-    }
-    Ok(lines)
-}
-
-fn trailing_label(text: &str) -> Option<(&str, String)> {
-    for opener in ["--", "#", "//", "/*"] {
-        let Some(start) = text.find(opener) else { continue };
-        let (sql, comment) = text.split_at(start);
-        if !sql.trim().is_empty()
-            && !ends_in_string(sql)
-            && let Some(label) = marker::comment_label(comment)
-        {
-            return Some((sql, label));
-        }
-    }
-    None
-}
-
-fn ends_in_string(sql: &str) -> bool {
-    sql.matches('\'').count() % 2 == 1
-}
-
-/// The header of a table that has a column for each session.
+/// The header of a table of statements.
 struct Columns {
     separator: Separator,
-    /// `None` for a column of times or remarks.
+    /// `None` for a column of times or remarks. If there are no others, a column has each row's session.
     sessions: Vec<Option<String>>,
 }
 
@@ -241,66 +85,104 @@ fn runs(row: &str) -> impl Iterator<Item = (usize, &str)> {
 }
 
 impl Columns {
-    fn of(header: &str) -> Option<Columns> {
+    fn labelled(header: &str) -> Option<Columns> {
         let bar = ['|', '│', '\t'].into_iter().find(|bar| header.trim().contains(*bar));
         let separator = match bar {
             Some(bar) => Separator::Character(bar),
             None => Separator::Spaces(runs(header).map(|(offset, _)| offset).collect()),
         };
 
-        let sessions = Vec::from_iter(separator.cells(header).iter().map(|cell| bare_label(cell)));
+        // A printed row may have single letters.
+        let name =
+            |cell: &String| marker::label(cell).filter(|it| it.is_bare && cell.trim().len() > 1).map(|it| it.name);
+        let sessions = Vec::from_iter(separator.cells(header).iter().map(name));
         let is_comment = header.trim_start().starts_with("--");
         (sessions.iter().flatten().count() > 1 && !is_comment).then_some(Columns { separator, sessions })
     }
 
-    fn has(&self, row: &str) -> bool {
-        let is_other_section = matches!(marker::read(row), Ok(Some(_)));
-        match self.separator {
-            Separator::Character(bar @ ('|' | '│')) => row.contains(bar) || is_rule(row),
-            _ => !is_other_section,
-        }
-    }
-
-    /// Each session begins with `start`.
-    fn lines(&self, header: &Line, start: &str, rows: &[Line]) -> Result<Vec<Line>> {
-        let rows = Vec::from_iter(
-            rows.iter().filter(|row| !is_rule(&row.text)).map(|row| (row.number, self.separator.cells(&row.text))),
-        );
-        for (number, cells) in &rows {
-            if self.has_stray_statement(cells) {
-                return Err(invalid(
-                    "This row has a statement outside the sessions' columns. Check its separators, and write `\\|` for a `|` in a cell.",
-                    "这一行有语句不在任何会话的列中。请检查分隔符；单元格中的 `|` 请写成 `\\|`。",
-                )
-                .at(*number));
-            }
+    /// A Markdown table with other headings. A printed result may have a value such as `update`, but no whole statement.
+    fn guessed(header: &Line, later: &[Line], guesses: &mut Vec<Error>) -> Option<Columns> {
+        let is_markdown_rule = |row: &Line| is_rule(&row.text) && row.text.contains('|');
+        if !header.text.contains('|') || is_rule(&header.text) || !later.first().is_some_and(is_markdown_rule) {
+            return None;
         }
 
-        let mut lines = Vec::new();
-        for (column, session) in self.sessions.iter().enumerate() {
-            if session.is_none() {
-                continue;
-            }
-
-            lines.push(Line { session: session.clone(), text: start.to_owned(), number: header.number });
-            for (number, cells) in &rows {
-                let cell = cells.get(column).map_or("", String::as_str);
-                let cell = cell.replace("<br/>", "<br>").replace("<br />", "<br>");
-                for part in cell.split("<br>") {
-                    lines.push(Line { number: *number, text: sql_of(part), session: None });
+        let separator = Separator::Character('|');
+        let headings = separator.cells(&header.text);
+        let mut sessions = vec![None; headings.len()];
+        for row in later[1..].iter().take_while(|row| row.text.contains('|') && !is_rule(&row.text)) {
+            for (column, cell) in separator.cells(&row.text).iter().enumerate().take(headings.len()) {
+                if prose::is_statement(&sql_of(cell)) && cell.contains(['=', ';', '(']) {
+                    sessions[column] = Some(marker::short_name(&headings[column]).unwrap_or((column + 1).to_string()));
                 }
             }
         }
-        Ok(lines)
+
+        match sessions.iter().flatten().count() {
+            0 => return None,
+            1 => sessions.clear(),
+            _ => {}
+        }
+        let guess = invalid("The sessions are guessed from this table.", "会话是根据这个表格推测的。");
+        guesses.push(guess.at(header.number));
+        Some(Columns { separator, sessions })
     }
 
-    /// Whether a row has a statement in a column that is no session's.
-    fn has_stray_statement(&self, cells: &[String]) -> bool {
-        cells.iter().enumerate().any(|(column, cell)| {
-            let is_session = matches!(self.sessions.get(column), Some(Some(_)));
-            !is_session && begins_any(cell.trim(), OPENERS) && cell.contains(';')
-        })
+    fn has(&self, row: &str) -> bool {
+        match self.separator {
+            Separator::Character(bar @ ('|' | '│')) => row.contains(bar) || is_rule(row),
+            _ => !matches!(marker::read(row), Ok(Some(_))),
+        }
     }
+
+    fn lines(&self, header: &Line, rows: &[Line], guesses: &mut Vec<Error>) -> Vec<Line> {
+        let rows = rows.iter().filter(|row| !is_rule(&row.text));
+        let rows = Vec::from_iter(rows.map(|row| (row.number, self.separator.cells(&row.text))));
+        if self.sessions.is_empty() {
+            return marked_rows(&rows);
+        }
+
+        let start =
+            |session: &Option<String>| Line { session: session.clone(), text: String::new(), number: header.number };
+        let mut columns = Vec::from_iter(self.sessions.iter().map(|session| vec![start(session)]));
+        let is_session = |column: &usize| matches!(self.sessions.get(*column), Some(Some(_)));
+        let mut active = (0..self.sessions.len()).find(is_session).unwrap_or(0);
+        for (number, cells) in &rows {
+            active = (0..cells.len()).filter(is_session).find(|it| !cells[*it].trim().is_empty()).unwrap_or(active);
+            for (column, cell) in cells.iter().enumerate() {
+                let mut owner = column;
+                if !is_session(&column) {
+                    if !cell.trim().contains([' ', ';']) && !prose::is_statement(&sql_of(cell)) {
+                        continue;
+                    }
+                    let cell = cell.trim();
+                    guesses
+                        .push(say!("“{cell}” is in no session's column.", "“{cell}”不在任何会话的列中。").at(*number));
+                    owner = active;
+                }
+
+                for part in cell.replace("<br/>", "<br>").replace("<br />", "<br>").split("<br>") {
+                    columns[owner].push(Line { number: *number, text: sql_of(part), session: None });
+                }
+            }
+        }
+        columns.into_iter().filter(|lines| lines[0].session.is_some()).flatten().collect()
+    }
+}
+
+/// With one column of statements, the first that repeats a value has their sessions.
+fn marked_rows(rows: &[(u32, Vec<String>)]) -> Vec<Line> {
+    let cell = |row: usize, column: usize| rows[row].1.get(column).map_or("", |cell| cell.trim());
+    let width = rows.first().map_or(0, |(_, cells)| cells.len());
+    let markers = (0..width).find(|column| (1..rows.len()).any(|row| cell(row, *column) == cell(0, *column)));
+
+    let mut lines = Vec::new();
+    for (row, (number, cells)) in rows.iter().enumerate() {
+        let sql = cells.iter().map(|cell| sql_of(cell)).find(|cell| prose::is_statement(cell)).unwrap_or_default();
+        let marker = markers.map_or("", |column| cell(row, column));
+        lines.push(Line { number: *number, text: format!("[{marker}] {sql}"), session: None });
+    }
+    lines
 }
 
 fn is_rule(row: &str) -> bool {
@@ -308,34 +190,15 @@ fn is_rule(row: &str) -> bool {
         && row.chars().all(|letter| "-=+|: \t".contains(letter) || ('\u{2500}'..='\u{257F}').contains(&letter))
 }
 
-/// A cell without its markup, and without remarks such as "(blocks)".
+/// A cell without its markup.
 fn sql_of(cell: &str) -> String {
     let cell = cell.trim().trim_matches('*');
-    let cell = cell.strip_prefix('`').and_then(|code| code.rsplit_once('`')).map_or(cell, |(code, _)| code);
-    let cell = cell[transcript::prompt(cell).map_or(0, |prompt| prompt.length)..].trim();
-    if let Some((_, sql)) = TRANSLATIONS.iter().find(|(words, _)| words.split('|').any(|word| word == cell)) {
-        return (*sql).to_owned();
-    }
-
-    if !is_sql(cell) {
-        return String::new();
-    }
-
-    match cell.rsplit_once([';', '；']) {
-        Some((sql, remark)) if !ends_in_string(sql) && !begins_any(remark.trim(), OPENERS) => format!("{sql};"),
+    let cell = match cell.strip_prefix('`').and_then(|code| code.rsplit_once('`')) {
+        Some((code, "")) => code.to_owned(),
+        Some((code, remark)) if prose::is_statement(code) => format!("{code};{remark}"),
         _ => cell.to_owned(),
-    }
-}
-
-/// Whether a cell has SQL, as opposed to a remark or a client's message.
-fn is_sql(cell: &str) -> bool {
-    let is_aside = cell.starts_with(['(', '（'])
-        && !cell.contains(|letter: char| letter.is_ascii_digit() || "',".contains(letter));
-    let is_chinese = cell.starts_with(|letter: char| HAN.contains(&letter));
-    if is_aside || is_chinese || transcript::is_message(cell) || cell.starts_with("ERROR") {
-        return false;
-    }
-
-    let has_clause = cell.contains('=') || cell.contains(';') || cell.to_ascii_uppercase().contains(" FROM ");
-    has_clause || begins_any(cell, SQL_WORDS)
+    };
+    let cell = cell[transcript::prompt(&cell).map_or(0, |prompt| prompt.length)..].trim();
+    let translation = TRANSLATIONS.iter().find(|(words, _)| words.split('|').any(|word| word == cell));
+    translation.map_or(cell, |(_, sql)| sql).to_owned()
 }

@@ -1,30 +1,30 @@
-//! The comments `-- session NAME` and `-- assert NAME`.
+//! The documented ways to mark a section: the comments `-- session NAME` and `-- assert NAME`, and labels such as `T1`.
 
+use faultline_sql::reading::Section;
 use faultline_text::{Text, say};
 
-use super::{begins_any, is_in_word};
+use super::{begins, begins_any, is_in_word};
 
 const NAME_LENGTH: usize = 64;
 const NUMERALS: &str = "一二三四五六七八";
 
 /// What reports call their sessions.
-const LABELS: &str = "transaction|connection|terminal|client|thread|trx|txn|tx|事务|连接|终端|窗口|客户端|线程";
+const LABELS: &str =
+    "session|transaction|connection|terminal|client|thread|trx|txn|tx|会话|事务|连接|终端|窗口|客户端|线程";
 
-pub(crate) enum Marker {
-    Session(String),
-    Assertion(String),
+/// A text that begins by naming a session.
+pub(crate) struct Label {
+    pub name: String,
+    /// Whether it is only that, as opposed to a sentence such as "T2 waits".
+    pub is_bare: bool,
 }
 
-/// Reads a line that is only a comment. One that may or may not be a marker is an error, because ignoring it would merge
-/// two sessions or drop an assertion.
-pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
+/// Reads a line that is only a comment. The error is for one that may or may not be a marker.
+pub(crate) fn read(line: &str) -> Result<Option<Section>, Text> {
     let Some(comment) = comment(line) else { return Ok(None) };
 
     if let Some(rest) = after_session(comment) {
-        return name(rest, "session Alice").map(|name| Some(Marker::Session(name)));
-    }
-    if comment.strip_prefix("会话").and_then(ordinal).is_some() {
-        return Err(unclear_name("session Alice"));
+        return name(rest, "session Alice").map(|name| Some(Section::Session(name)));
     }
     if let Some(keyword) = misspelt(comment) {
         return Err(say!(
@@ -33,91 +33,74 @@ pub(crate) fn read(line: &str) -> Result<Option<Marker>, Text> {
         ));
     }
     if let Some(rest) = after(comment, "assert").or_else(|| after(comment, "断言")) {
-        return name(rest, "assert no-overdraft").map(|name| Some(Marker::Assertion(name)));
+        return name(rest, "assert no-overdraft").map(|name| Some(Section::Assertion(name)));
     }
     Ok(None)
 }
 
-/// Also reads `-- Transaction 1`, `-- T2` and `-- 事务A`. They begin sessions in a file without `-- session`.
-pub(super) fn read_with_labels(line: &str) -> Result<Option<Marker>, Text> {
-    let Some(label) = comment(line).and_then(label) else { return read(line) };
-    let name = name(label, "session Alice")?;
-    if ordinal(label) != Some(&name) {
-        return Err(unclear_name("session Alice"));
+/// Reads `Session 1:`, `**事务A**`, `T2 (the transfer)`, `T1>`, `[A]`, or a comment with one of these.
+pub(crate) fn label(remark: &str) -> Option<Label> {
+    let comment = comment(remark);
+    let text = comment.unwrap_or(remark).trim_matches(|letter| is_blank(letter) || "#*_`=[]【】:：>".contains(letter));
+    if text.len() == 1 && text.starts_with(|letter: char| letter.is_ascii_uppercase()) {
+        return Some(Label { name: text.to_owned(), is_bare: true });
     }
-    Ok(Some(Marker::Session(name)))
+
+    let short = text.strip_prefix('S').filter(|rest| rest.parse::<u8>().is_ok());
+    let numbered = numbered(text).or(short)?;
+    let name = ordinal(numbered)?;
+    let rest = numbered[name.len()..].trim_start();
+    let is_aside = rest.starts_with(['(', '（']) || comment.is_some() && !rest.starts_with(is_in_word);
+    Some(Label { name: name.to_owned(), is_bare: rest.is_empty() || is_aside })
 }
 
-/// The session that a heading or a column's title names: `Session 1:`, `**事务A**` or `T2 (the transfer)`.
-pub(super) fn bare_label(text: &str) -> Option<String> {
-    let text = text.trim_matches(|letter: char| letter.is_whitespace() || "#*_`=[]【】:：".contains(letter));
-    let title = text.split(['(', '（']).next().unwrap_or(text).trim_end();
-    let short = title.strip_prefix('S').filter(|rest| rest.parse::<u8>().is_ok());
-    let name = after_session(title).or_else(|| label(title)).or(short)?;
-    (ordinal(name) == Some(name) && !text.contains(';')).then(|| name.to_owned())
-}
-
-/// The session that a comment beside a statement names. Any remark may follow.
-pub(super) fn comment_label(line: &str) -> Option<String> {
-    let comment = comment(line)?;
-    if let Some(rest) = after_session(comment) {
-        if let Some(ordinal) = ordinal(rest) {
-            return Some(ordinal.to_owned());
-        }
-        if let Ok(name) = name(rest, "") {
-            return Some(name);
-        }
+/// The session that a sentence is about: the one with which it begins, or else the last, as in "While T1 waits, T2 runs:".
+pub(crate) fn mentioned(sentence: &str) -> Option<String> {
+    if let Some(label) = label(sentence) {
+        return Some(label.name);
     }
-    ordinal(label(comment)?).map(str::to_owned)
-}
 
-/// The distinct sessions that a sentence names, as in "Then, in session 2:" or "the first transaction".
-pub(crate) fn mentioned(sentence: &str) -> Vec<String> {
-    let mut names: Vec<String> = Vec::new();
-    for (start, letter) in sentence.char_indices() {
+    for (start, letter) in sentence.char_indices().rev() {
         if letter.is_ascii() && sentence[..start].ends_with(|earlier: char| earlier.is_ascii_alphanumeric()) {
             continue;
         }
 
-        let rest = &sentence[start..];
-        let named = after_session(rest).or_else(|| rest.strip_prefix("会话"));
         // In a sentence, a single letter in lower case is an article.
-        let name = named.or_else(|| label(rest)).and_then(ordinal).filter(|name| !name.starts_with(char::is_lowercase));
-        if let Some(name) = name.map(str::to_owned).or_else(|| counted(rest))
-            && name != "I"
-            && !names.contains(&name)
-        {
-            names.push(name);
-        }
-    }
-    names
-}
-
-/// The number of the session with which "second transaction" begins.
-fn counted(text: &str) -> Option<String> {
-    for (number, word) in (1..).zip(["first ", "second ", "third "]) {
-        if begins_any(text, word)
-            && (begins_any(&text[word.len()..], LABELS) || begins_any(&text[word.len()..], "session"))
-        {
-            return Some(number.to_string());
+        let rest = &sentence[start..];
+        let name =
+            numbered(rest).and_then(ordinal).filter(|name| !name.starts_with(char::is_lowercase) && *name != "I");
+        if let Some(name) = name.or_else(|| counted(rest)) {
+            return Some(name.to_owned());
         }
     }
     None
 }
 
-/// Whether a comment begins with a label other than that of this session, which may be named `2` or `T2`.
-pub(super) fn has_other_label(line: &str, session: &str) -> bool {
-    let own = label(session).unwrap_or(session);
-    comment(line).and_then(label).and_then(ordinal).is_some_and(|other| !other.eq_ignore_ascii_case(own))
+/// The number of the session with which "second transaction" begins.
+fn counted(text: &str) -> Option<&'static str> {
+    for (word, number) in [("first ", "1"), ("second ", "2"), ("third ", "3")] {
+        if begins(text, word) && (begins_any(&text[word.len()..], LABELS) || begins(&text[word.len()..], "one")) {
+            return Some(number);
+        }
+    }
+    None
 }
 
-pub(super) const AMBIGUOUS_LABEL: Text = Text::new(
-    "This label may mean another connection. If so, put `-- session NAME` before its statements instead. If this is an ordinary comment, begin it with another word.",
-    "这个标记可能表示另一个连接。如果是，请改为在它的语句之前写 `-- session 名称`；如果只是普通注释，请换一个词开头。",
-);
+/// A remark of up to three words, such as `shell 1>` or `/* t1:wait */`, as a session's name.
+pub(crate) fn short_name(remark: &str) -> Option<String> {
+    let text = comment(remark).unwrap_or(remark).split([',', ':', '：', '，']).next()?;
+    let words = Vec::from_iter(text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()));
+    let name = words.join("-");
+    ((1..=3).contains(&words.len()) && name.chars().count() <= NAME_LENGTH).then_some(name)
+}
 
-/// The comment from the number or letter of its label on.
-fn label(comment: &str) -> Option<&str> {
+/// Whether two names are one session's, such as `2` and `T2`.
+pub(crate) fn is_same(name: &str, other: &str) -> bool {
+    numbered(name).unwrap_or(name).eq_ignore_ascii_case(numbered(other).unwrap_or(other))
+}
+
+/// A text from the number or letter of its label on.
+fn numbered(comment: &str) -> Option<&str> {
     for word in LABELS.split('|') {
         let Some((start, rest)) = comment.split_at_checked(word.len()) else { continue };
         // `clients` is not client s, nor `txn` tx n.

@@ -1,4 +1,4 @@
-//! Splits pasted text into statements and the comments that begin sessions and assertions.
+//! Splits pasted text into statements and the remarks around them.
 //!
 //! This is the work of a database's client. `sqlparser` cannot do it, because prompts and printed results are not SQL.
 
@@ -7,22 +7,26 @@ mod detect;
 pub(crate) mod layout;
 pub(crate) mod marker;
 pub(crate) mod orm;
+pub(crate) mod prose;
 mod scanner;
 pub(crate) mod transcript;
 
 use faultline_database::Engine;
 
-use crate::limits;
 use crate::refusal::Result;
-use marker::Marker;
 use scanner::Scanner;
+
+/// What begins a statement of a session.
+const OPENERS: &str =
+    "SELECT|INSERT|REPLACE|UPDATE|DELETE|WITH|BEGIN|START|COMMIT|ROLLBACK|ABORT|SAVEPOINT|RELEASE|SET";
 
 pub(crate) struct Script {
     /// The engine for whose quoting and types the text was written. It may be checked on the other one.
     pub dialect: Engine,
     /// Whether its syntax shows that.
     pub has_evidence: bool,
-    pub items: Vec<Item>,
+    pub statements: Vec<Source>,
+    pub remarks: Vec<Remark>,
 }
 
 #[derive(Clone)]
@@ -30,19 +34,44 @@ pub(crate) struct Line {
     /// In the file. A row of a table has a line for each of its cells.
     pub number: u32,
     pub text: String,
-    /// The session that begins or goes on with it, if a label or a column says so.
+    /// The session that begins or goes on with it, if a column or a log's thread says so.
     pub session: Option<String>,
 }
 
-pub(crate) enum Item {
-    Marker { line: u32, marker: Marker },
-    Statement(Source),
+/// Anything but SQL and a client's output.
+pub(crate) struct Remark {
+    pub kind: Kind,
+    pub place: Place,
+    pub line: u32,
+    /// Among the lines that were split. The cells of a row have one number, but different positions.
+    pub position: usize,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Kind {
+    /// Or a client's prompt.
+    Comment,
+    Prose,
+    /// The name in [`Line::session`].
+    Session,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Place {
+    /// Before any SQL on its line, if that has any.
+    Before,
+    After,
 }
 
 /// One statement, with what follows it in a dump or a transcript.
 #[derive(Default)]
 pub(crate) struct Source {
     pub line: u32,
+    /// The positions of its first and last lines, as in [`Remark::position`].
+    pub first: usize,
+    pub last: usize,
+    pub is_terminated: bool,
     /// Without prompts and comments, except for optimizer hints. It keeps its line breaks.
     pub text: String,
     /// In upper case, with single spaces and only the closing quote of each quoted text.
@@ -53,6 +82,7 @@ pub(crate) struct Source {
     pub records: Vec<Record>,
 }
 
+#[derive(Clone)]
 pub(crate) struct Record {
     pub line: u32,
     /// `None` is `NULL`. The output of `\G` is not read, and has no fields.
@@ -60,27 +90,42 @@ pub(crate) struct Record {
 }
 
 impl Script {
-    /// `engine` decides the dialect of a text that shows no preference.
-    pub fn split(written: &[Line], engine: Option<Engine>) -> Result<Script> {
-        limits::sql_bytes(written)?;
-        let is_postgres_log = written.iter().any(|line| orm::is_from_postgres(&line.text));
-        let arranged = layout::arranged(orm::filled(written.to_vec())?)?;
-        let lines: Vec<&str> = arranged.iter().map(|line| &*line.text).collect();
-        let has_markers = written.iter().any(|line| crate::has_sessions(&line.text));
+    /// `engine` decides the dialect of a text that shows no preference. `prose` has the positions of lines to take as remarks.
+    pub fn split(numbered: &[Line], prose: &[usize], engine: Option<Engine>, logged: Option<Engine>) -> Result<Script> {
+        let lines: Vec<&str> = numbered.iter().map(|line| &*line.text).collect();
 
         // The dialect decides where strings and comments end, and only the text outside them is evidence for a dialect.
         // So the text is scanned once for each.
         let scan = |dialect| {
-            let mut scanner = Scanner::new(dialect, has_markers);
-            let outcome = scanner.scan(&arranged, &lines);
-            let is_logged = is_postgres_log && dialect == Engine::Postgres;
-            let evidence = detect::evidence(dialect, &scanner.items, &lines) + usize::from(is_logged);
+            let mut scanner = Scanner::new(dialect);
+            let outcome = scanner.scan(numbered, &lines, prose);
+            let evidence =
+                detect::evidence(dialect, &scanner.statements, &lines) + usize::from(logged == Some(dialect));
             let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));
-            (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, items: scanner.items }))
+            let Scanner { statements, remarks, .. } = scanner;
+            (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, statements, remarks }))
         };
         let (mysql_rank, mysql) = scan(Engine::InnoDb);
         let (postgres_rank, postgres) = scan(Engine::Postgres);
         if mysql_rank > postgres_rank { mysql } else { postgres }
+    }
+}
+
+impl Source {
+    /// As a line of an exact text, with the rows that follow it.
+    pub fn written(&self) -> String {
+        let is_copy = begins(&self.outline, "COPY");
+        let end = self.gset.as_ref().map_or(";".to_owned(), |prefix| format!(" \\gset {prefix}"));
+        let mut text = format!("{}{end}", self.text.trim_end());
+        if is_copy || begins(&self.outline, "SELECT * FROM") {
+            for record in &self.records {
+                text += &format!(
+                    "\n{}",
+                    if is_copy { transcript::copied_row(record) } else { transcript::printed_row(record) }
+                );
+            }
+        }
+        if is_copy { text + "\n\\." } else { text }
     }
 }
 
@@ -99,6 +144,20 @@ fn begins(text: &str, phrase: &str) -> bool {
 /// [`begins`] for alternatives that are separated by `|`.
 pub(crate) fn begins_any(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| begins(text, phrase))
+}
+
+fn begins_transaction(statement: &str) -> bool {
+    let sql = statement.trim().to_ascii_uppercase();
+    let words = sql.split(|letter| !is_in_word(letter)).filter(|word| word.is_ascii() && !word.is_empty());
+    match words.collect::<Vec<_>>()[..] {
+        ["START", "TRANSACTION", ..] | ["BEGIN", "WORK" | "TRANSACTION" | "ISOLATION" | "READ", ..] => true,
+        ["BEGIN", ..] => {
+            let rest = sql.trim_start_matches("BEGIN").trim_start();
+            rest.is_empty() || rest.starts_with(['(', '（', '#']) || begins_any(rest, "--|//|/*")
+        }
+        ["SET", "AUTOCOMMIT", ..] | ["SET", "SESSION" | "LOCAL", "AUTOCOMMIT", ..] => true,
+        _ => false,
+    }
 }
 
 fn is_in_word(letter: char) -> bool {

@@ -3,10 +3,10 @@
 use std::mem::take;
 
 use faultline_database::Engine;
-use faultline_text::{Text, say};
+use faultline_text::say;
 
-use super::marker::{self, Marker};
-use super::{Item, Line, Record, Source, begins, begins_any, boundary, is_in_word, transcript};
+use super::{Kind, Line, Place, Record, Remark, Source, begins, begins_any, is_in_word};
+use super::{boundary, marker, prose, transcript};
 use crate::refusal::{At, Result, Unsupported, excerpt};
 use crate::typography::ascii;
 
@@ -31,14 +31,12 @@ enum Expected {
 }
 
 pub(super) struct Scanner {
-    pub items: Vec<Item>,
+    pub statements: Vec<Source>,
+    pub remarks: Vec<Remark>,
     dialect: Engine,
-    /// Whether the text has `-- session`. If not, labels such as `-- T2` begin its sessions.
-    has_markers: bool,
-    /// The line of a label that is an error unless a marker comes before the next statement.
-    ambiguous_label: Option<u32>,
     delimiter: String,
     line: u32,
+    position: usize,
     mode: Mode,
     mode_start: u32,
     expected: Expected,
@@ -49,14 +47,14 @@ pub(super) struct Scanner {
 }
 
 impl Scanner {
-    pub fn new(dialect: Engine, has_markers: bool) -> Scanner {
+    pub fn new(dialect: Engine) -> Scanner {
         Scanner {
-            items: Vec::new(),
+            statements: Vec::new(),
+            remarks: Vec::new(),
             dialect,
-            has_markers,
-            ambiguous_label: None,
             delimiter: ";".to_owned(),
             line: 1,
+            position: 0,
             mode: Mode::Code,
             mode_start: 1,
             expected: Expected::Nothing,
@@ -66,22 +64,26 @@ impl Scanner {
         }
     }
 
-    /// `lines` has the text of each of `numbered`.
-    pub fn scan(&mut self, numbered: &[Line], mut lines: &[&str]) -> Result<()> {
-        let mut numbered = numbered.iter();
+    /// `lines` has the text of each of `numbered`, and `prose` the positions of those that only look like SQL.
+    pub fn scan(&mut self, numbered: &[Line], mut lines: &[&str], prose: &[usize]) -> Result<()> {
+        let mut numbered = numbered.iter().enumerate();
         while let Some(line) = lines.first() {
             let is_idle = matches!(self.mode, Mode::Code) && self.pending.text.is_empty();
             let table = if is_idle { transcript::psql_table(lines) } else { None };
             let (current, rest) = lines.split_at(table.unwrap_or(1));
-            for (index, (row, Line { number, session, .. })) in current.iter().zip(&mut numbered).enumerate() {
+            for (index, (row, (position, Line { number, session, .. }))) in
+                current.iter().zip(&mut numbered).enumerate()
+            {
                 self.line = *number;
+                self.position = position;
                 if let Some(name) = session
                     && matches!(self.mode, Mode::Code)
                 {
                     self.finish_statement();
-                    self.items.push(Item::Marker { line: self.line, marker: Marker::Session(name.clone()) });
+                    self.remark(Kind::Session, name);
                 }
                 match table {
+                    None if prose.contains(&position) => self.skip_prose(line),
                     None => self.scan_line(line)?,
                     // The rule under the header.
                     Some(_) if index == 1 => {}
@@ -109,22 +111,28 @@ impl Scanner {
     fn scan_line(&mut self, line: &str) -> Result<()> {
         let mut rest = match self.mode {
             Mode::CopyData => return self.copy_data(line),
-            Mode::Code => self.sql_of(line)?,
+            Mode::Code => self.sql_of(line),
             _ => line,
         };
         while let Some(letter) = rest.chars().next() {
-            let length = self.step(letter, rest)?;
+            let is_idle = matches!(self.mode, Mode::Code) && self.pending.text.is_empty();
+            let length = if is_idle && let Some(length) = self.remark_before_sql(rest) {
+                length
+            } else {
+                self.step(letter, rest)?
+            };
             rest = &rest[length..];
         }
         self.push('\n');
         Ok(())
     }
 
-    /// Handles prompts, output and markers, and returns the part of the line that is SQL.
-    fn sql_of<'a>(&mut self, mut line: &'a str) -> Result<&'a str> {
+    /// Handles prompts and output, ends a statement that has no semicolon, and returns the part of the line that is SQL.
+    fn sql_of<'a>(&mut self, mut line: &'a str) -> &'a str {
         if let Some(prompt) = transcript::prompt(line) {
             if !prompt.is_continuation {
                 self.finish_statement();
+                self.remark(Kind::Comment, &line[..prompt.length]);
             }
             self.expected = if prompt.client == Engine::Postgres { Expected::CommandTag } else { Expected::Nothing };
             line = &line[self.skip(&line[..prompt.length])..];
@@ -133,45 +141,66 @@ impl Scanner {
             self.expected = Expected::Nothing;
             line = &line[self.skip(&line[..start])..];
         } else if self.open_parentheses == 0 && self.output(line) {
-            return Ok("");
+            return "";
         }
         if self.open_parentheses > 0 {
-            return Ok(line);
+            return line;
         }
 
-        if let Some(marker) = self.marker(line)? {
-            self.ambiguous_label = None;
-            self.finish_statement();
-            self.items.push(Item::Marker { line: self.line, marker });
-            return Ok("");
-        }
-        if self.may_change_session(line) {
-            self.ambiguous_label = Some(self.line);
-        }
-
-        if self.delimiter == ";" && boundary::precedes(&self.pending.outline, line) {
+        if self.delimiter == ";" && boundary::precedes(&self.pending.outline, line)
+            || !matches!(marker::read(line), Ok(None))
+        {
             self.finish_statement();
         }
         if self.pending.text.is_empty() && begins(line.trim_start(), "DELIMITER") {
             line.split_whitespace().nth(1).unwrap_or(";").clone_into(&mut self.delimiter);
-            return Ok("");
+            return "";
         }
-        Ok(line)
+        line
     }
 
-    fn marker(&self, comment: &str) -> Result<Option<Marker>> {
-        let read = if self.has_markers { marker::read } else { marker::read_with_labels };
-        read(comment).map_err(|message| message.at(self.line))
+    /// Between statements, takes what is neither a statement nor a comment, and returns its length.
+    fn remark_before_sql(&mut self, rest: &str) -> Option<usize> {
+        let first = ascii(rest.chars().next()?);
+        let is_comment = begins_any(rest, "--|－－|//|#|/*") || self.is_in_versioned_comment;
+        if " ;\\".contains(first)
+            || is_comment
+            || rest.starts_with(&self.delimiter)
+            || prose::is_statement(rest) && transcript::prompt(rest).is_none()
+        {
+            return None;
+        }
+
+        let start = prose::after_marker(rest).filter(|_| !prose::has_misspelt_verb(rest));
+        // It may be a misspelt statement.
+        if start.is_none()
+            && (first.is_ascii() && rest.trim_end().ends_with(';')
+                || first.is_uppercase() && prose::has_misspelt_verb(rest))
+        {
+            return None;
+        }
+        let length = start.unwrap_or(rest.len());
+        let kind = if transcript::prompt(rest).is_some() { Kind::Comment } else { Kind::Prose };
+        self.remark(kind, &rest[..length]);
+        Some(length)
     }
 
-    /// Whether ignoring a comment could merge two sessions. Before a section's first statement, a label only describes it.
-    fn may_change_session(&self, comment: &str) -> bool {
-        let follows_statement = !self.pending.text.is_empty() || matches!(self.items.last(), Some(Item::Statement(_)));
-        let section = self.items.iter().rev().find_map(|item| match item {
-            Item::Marker { marker: Marker::Session(name) | Marker::Assertion(name), .. } => Some(name.as_str()),
-            Item::Statement(_) => None,
+    fn skip_prose(&mut self, line: &str) {
+        self.finish_statement();
+        self.remark(Kind::Prose, line);
+    }
+
+    fn remark(&mut self, kind: Kind, text: &str) {
+        let latest = if self.pending.text.is_empty() { self.statements.last() } else { Some(&self.pending) };
+        let is_after = latest.is_some_and(|it| it.last == self.position);
+        let place = if is_after { Place::After } else { Place::Before };
+        self.remarks.push(Remark {
+            kind,
+            place,
+            line: self.line,
+            position: self.position,
+            text: text.trim().to_owned(),
         });
-        follows_statement && marker::has_other_label(comment, section.unwrap_or_default())
     }
 
     /// Consumes a line if a client printed it.
@@ -215,7 +244,7 @@ impl Scanner {
     }
 
     fn record(&mut self, fields: Vec<Option<String>>) {
-        if let Some(Item::Statement(source)) = self.items.last_mut() {
+        if let Some(source) = self.statements.last_mut() {
             source.records.push(Record { line: self.line, fields });
         }
     }
@@ -225,7 +254,7 @@ impl Scanner {
         let first = &rest[..letter.len_utf8()];
         let pair = &rest[..rest.chars().take(2).map(char::len_utf8).sum()];
         Ok(match self.mode {
-            Mode::Code | Mode::CopyData => match self.comment(rest)? {
+            Mode::Code | Mode::CopyData => match self.comment(rest) {
                 Some(length) => self.skip(&rest[..length]),
                 None => self.code(letter, rest)?,
             },
@@ -256,17 +285,17 @@ impl Scanner {
     }
 
     /// The number of bytes to skip, if `rest` begins with a comment.
-    fn comment(&mut self, rest: &str) -> Result<Option<usize>> {
+    fn comment(&mut self, rest: &str) -> Option<usize> {
         // An optimizer hint looks like a comment, but is part of its statement.
         if rest.starts_with("/*+") {
-            return Ok(None);
+            return None;
         }
         if let Some(content) = rest.strip_prefix("/*!") {
             self.is_in_versioned_comment = true;
-            return Ok(Some(rest.len() - content.trim_start_matches(|letter: char| letter.is_ascii_digit()).len()));
+            return Some(rest.len() - content.trim_start_matches(|letter: char| letter.is_ascii_digit()).len());
         }
         if rest.starts_with("*/") && take(&mut self.is_in_versioned_comment) {
-            return Ok(Some(2));
+            return Some(2);
         }
 
         let comment = if rest.starts_with("/*") {
@@ -275,25 +304,12 @@ impl Scanner {
         } else if self.is_line_comment(rest) {
             rest
         } else {
-            return Ok(None);
+            return None;
         };
-        if self.pending.text.is_empty() && matches!(self.marker(comment), Ok(Some(_))) {
-            let message = Text::new(
-                "Put this comment on a line of its own, before the statements that it names.",
-                "请把这条注释单独写成一行，放在它所标记的语句之前。",
-            );
-            return Err(message.at(self.line));
+        if self.open_parentheses == 0 {
+            self.remark(Kind::Comment, comment);
         }
-
-        // Some reports label each statement on its own line, as in `COMMIT; -- T2`.
-        let is_beside_statement = self.open_parentheses == 0 && self.ambiguous_label != Some(self.line);
-        if is_beside_statement
-            && matches!(marker::read_with_labels(comment), Ok(Some(_)))
-            && self.may_change_session(comment)
-        {
-            return Err(marker::AMBIGUOUS_LABEL.at(self.line));
-        }
-        Ok(Some(if rest.starts_with("/*") { 2 } else { rest.len() }))
+        Some(if rest.starts_with("/*") { 2 } else { rest.len() })
     }
 
     fn is_line_comment(&self, rest: &str) -> bool {
@@ -317,14 +333,10 @@ impl Scanner {
 
     fn code(&mut self, typed: char, rest: &str) -> Result<usize> {
         let letter = ascii(typed);
-        if let Some(line) = self.ambiguous_label
-            && letter != ' '
-        {
-            return Err(marker::AMBIGUOUS_LABEL.at(line));
-        }
-
         let follows_word = self.pending.text.ends_with(is_in_word);
         if rest.starts_with(&self.delimiter) || letter == ';' && self.delimiter == ";" {
+            self.pending.is_terminated = true;
+            self.pending.last = self.position;
             self.finish_statement();
             return Ok(self.skip(&rest[..self.delimiter.len().max(typed.len_utf8())]));
         }
@@ -371,12 +383,16 @@ impl Scanner {
                 "不支持客户端命令 `{command}`。请改用 SQL；变量可以用 `SELECT 1 AS x \\gset` 设置。"
             ).at(self.line));
         };
+        self.pending.is_terminated = true;
         self.finish_statement();
         Ok(self.skip(&rest[..length]))
     }
 
     fn is_in_setup(&self) -> bool {
-        self.items.iter().all(|item| matches!(item, Item::Statement(_)))
+        !self
+            .remarks
+            .iter()
+            .any(|it| matches!(marker::read(&it.text), Ok(Some(_))) || marker::label(&it.text).is_some())
     }
 
     fn enter(&mut self, mode: Mode) {
@@ -402,6 +418,10 @@ impl Scanner {
                 return;
             }
             self.pending.line = self.line;
+            self.pending.first = self.position;
+        }
+        if !letter.is_whitespace() {
+            self.pending.last = self.position;
         }
         self.pending.text.push(letter);
 
@@ -422,7 +442,7 @@ impl Scanner {
             self.enter(Mode::CopyData);
         }
         if !source.text.is_empty() {
-            self.items.push(Item::Statement(source));
+            self.statements.push(source);
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use faultline_database::Engine;
 
-use super::{begins, begins_any, is_in_word};
+use super::{Record, begins, begins_any, is_in_word};
 
 const MESSAGES: &str = "Query OK|Empty set|Records: |Rows matched:|Database changed|No query specified|ERROR: |DETAIL: |\
     HINT: |CONTEXT: |NOTICE: |WARNING: |Time: |You are now connected|Reading table information|You can turn off this|\
@@ -94,6 +94,19 @@ pub(super) fn psql_table(lines: &[&str]) -> Option<usize> {
 /// The cells of a printed row, in which `null` stands for `NULL`.
 pub(super) fn cells(row: &str, null: &str) -> Vec<Option<String>> {
     row.split('|').map(str::trim).map(|cell| (cell != null).then(|| cell.to_owned())).collect()
+}
+
+/// The inverse of [`cells`], in `mysql`'s format.
+pub(super) fn printed_row(record: &Record) -> String {
+    let cells = Vec::from_iter(record.fields.iter().map(|field| field.as_deref().unwrap_or("NULL")));
+    format!("| {} |", cells.join(" | "))
+}
+
+/// The inverse of [`copied_fields`].
+pub(super) fn copied_row(record: &Record) -> String {
+    let escaped =
+        |text: &String| text.replace('\\', "\\\\").replace('\t', "\\t").replace('\n', "\\n").replace('\r', "\\r");
+    Vec::from_iter(record.fields.iter().map(|field| field.as_ref().map_or("\\N".to_owned(), escaped))).join("\t")
 }
 
 /// The fields of a row in the text format of `COPY`, unless it has a numeric escape, which `pg_dump` never writes.

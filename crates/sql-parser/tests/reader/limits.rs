@@ -11,7 +11,9 @@ fn a_file_may_reach_each_limit_but_not_exceed_it() {
         let error = error(MYSQL, &format!("{START}{}", session(limit + 1)));
         assert!(error.message.en.contains(&limit.to_string()), "{error}");
     };
-    check(65_536, |count| format!("BEGIN; -- {}", "x".repeat(count - START.len() - 10)));
+    check(262_144, |count| format!("BEGIN; -- {}", "x".repeat(count - START.len() - 11)));
+    // The setup's statements have 148 bytes.
+    check(65_536, |count| format!("SELECT '{}';", "x".repeat(count - 148 - 10)));
     check(50, |count| "BEGIN;".repeat(count));
     check(8, |count| (1..count).fold("BEGIN".to_owned(), |text, name| format!("{text}\n-- session {name}\nBEGIN")));
     check(1000, |count| format!("INSERT INTO t (id) SELECT i FROM generate_series(1, {count}) i"));

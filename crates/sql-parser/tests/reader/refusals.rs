@@ -52,11 +52,10 @@ fn in_a_session() {
         SET lock_timeout = '1s' => could change locks
         COMMIT AND CHAIN => `AND CHAIN`
         BEGIN; DELETE FROM t; SET TRANSACTION READ ONLY => cannot be set here
-        mysql> BEGIN;¶Session B: => not a modelled statement
         SHOW WARNINGS¶UPDTE t SET n = 1 => not a modelled statement
         BEGIN;¶-- sesion B => Did you mean `-- session NAME`
         BEGIN;¶-- asert total => Did you mean `-- assert NAME`
-        BEGIN; -- session B => line of its own
+        BEGIN; -- session B => may begin another section
         BEGIN;¶-- session Order service => one word
         BEGIN;¶-- session B => no statement
         BEGIN;¶-- assert serializable => already in use

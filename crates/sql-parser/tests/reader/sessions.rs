@@ -101,7 +101,7 @@ fn labels_begin_sessions_in_a_file_without_markers() {
 }
 
 #[test]
-fn a_label_among_markers_is_refused_if_it_may_begin_a_session() {
+fn a_label_among_markers_is_a_guess_if_it_may_begin_a_session() {
     for text in [
         "-- session A\nBEGIN;\n-- 事务B等待\nCOMMIT",
         "-- session A\nBEGIN;\nCOMMIT; -- T2",
@@ -110,7 +110,7 @@ fn a_label_among_markers_is_refused_if_it_may_begin_a_session() {
         "CREATE TABLE t (id INT);\n\n-- T1\nDELETE FROM t;\n-- session B\nBEGIN",
     ] {
         let error = error(MYSQL, text);
-        assert!(error.line == Some(3) && error.message.en.contains("another connection"), "{text}: {error}");
+        assert!(error.line == Some(3) && error.message.en.contains("may begin another section"), "{text}: {error}");
     }
 
     for text in [

@@ -32,17 +32,6 @@ fn a_table_has_a_column_for_each_session() {
 }
 
 #[test]
-fn a_column_is_a_transaction_if_the_table_has_no_begin() {
-    let table = "| T1 | T2 |\n| {1}; | {2}; |\n| 对 id = 1 加锁 | |\n| {2}; | {1}; |";
-    assert_deadlocks(table);
-    assert!(answered(&text(table), "").unwrap().scope.en.contains("each column is taken as one transaction"));
-
-    let answer = answered(&text(&table.replace("| {1}; | {2}; |", "| BEGIN; {1}; | {2}; |")), "").unwrap();
-    assert_eq!(answer.findings[0].verdict, Verdict::Verified);
-    assert!(!answer.scope.en.contains("each column"));
-}
-
-#[test]
 fn a_label_stands_before_or_after_a_statement() {
     for sessions in [
         "Session 1:\nBEGIN;\n{1};\n\nSession 2:\nBEGIN;\n{2};\n\nSession 1:\n{2};\n\nSession 2:\n{1};",
@@ -74,17 +63,22 @@ fn the_log_of_an_orm_has_its_values_after_each_statement() {
 }
 
 #[test]
-fn an_ambiguous_text_gets_its_cause_and_its_line() {
-    for (sessions, line, cause) in [
-        ("BEGIN; -- T1\n{1};\n{2}; -- T2", 5, "no session's label"),
-        ("| T1 | T2 |\n| BEGIN; | BEGIN; | {1}; |", 5, "outside the sessions' columns"),
-        (
-            "-- session A\n==>  Preparing: UPDATE t SET v = ? WHERE id = ?\n==> Parameters: 0(Integer)",
-            5,
-            "placeholders",
-        ),
+fn a_logged_statement_needs_all_its_values() {
+    let log = "-- session A\n==>  Preparing: UPDATE t SET v = ? WHERE id = ?\n==> Parameters: 0(Integer)";
+    let error = answered(&text(log), "").unwrap_err().remove(0);
+    assert!(error.line == Some(5) && error.message.en.contains("placeholders"), "{error}");
+}
+
+#[test]
+fn a_documented_form_is_exact() {
+    for sessions in [
+        "Session 1:\nBEGIN;\n{1};\nCOMMIT;\n\nSession 2:\nBEGIN;\n{1};\nCOMMIT;",
+        "T1> BEGIN;\nT2> BEGIN;\nT1> {1};\nT2> {1};",
+        "BEGIN; -- T1\nBEGIN; -- T2\n{1}; -- T1\n{1}; -- T2",
+        "| Time | T1 | T2 |\n|-|-|-|\n| 1 | BEGIN; | BEGIN; |\n| 2 | {1}; | {1}; |",
     ] {
-        let error = answered(&text(sessions), "").unwrap_err().remove(0);
-        assert!(error.line == Some(line) && error.message.en.contains(cause), "{error}");
+        let answer = answered(&text(sessions), "").unwrap();
+        assert_eq!((answer.proposal, answer.findings[0].verdict), (None, Verdict::Verified), "{sessions}");
+        assert!(answer.reading.len() >= 4, "{sessions}");
     }
 }

@@ -1,76 +1,122 @@
-//! Texts that are no SQL files as they stand. Each has two transactions that update two rows in opposite orders.
+//! Texts that are not exact. Most have two transactions that update two rows in opposite orders.
 
-use crate::answered;
-use faultline_sql::{Answer, Error, Verdict};
+use crate::{answered, one_level};
+use faultline_sql::{Answer, Options, Verdict};
 
 const SETUP: &str = "CREATE TABLE t (id INT PRIMARY KEY, v INT) ENGINE=InnoDB;\nINSERT INTO t VALUES (1, 10), (2, 20);";
 
-/// `{0}` stands for the setup, and `{1}` and `{2}` for the updates.
-fn read(post: &str) -> Result<Answer, Error> {
-    let update = |id| format!("UPDATE t SET v = 0 WHERE id = {id}");
-    let text = post.replace("{0}", SETUP).replace("{1}", &update(1)).replace("{2}", &update(2));
-    answered(&text, "").map_err(|mut errors| errors.remove(0))
+/// `{0}` stands for the setup, and `{1}` and `{2}` for the updates. Each text has its sessions.
+const POSTS: &[(&str, [&str; 2])] = &[
+    (
+        "/* init */ CREATE TABLE t (id INT PRIMARY KEY, v INT);\n/* init */ INSERT INTO t VALUES (1, 1), (2, 2);\n\
+             /* t1 */ BEGIN;\n/* t1 */ {1};\n/* t2 */ BEGIN;\n/* t2 */ {2};\n/* t1 */ {2};\n/* t2 */ {1};",
+        ["t1", "t2"],
+    ),
+    ("{0}\nann> BEGIN;\nbob> BEGIN;\nann> {1};\nbob> {2};\nann> {2};\nbob> {1};", ["ann", "bob"]),
+    (
+        "{0}\nBEGIN; -- web\nBEGIN; -- cron\n{1}; -- web\n{2}; -- cron\n{2}; -- web, waits\n{1}; -- cron",
+        ["web", "cron"],
+    ),
+    ("{0}\n-- Ann\nBEGIN;\n{1};\n-- Bob\nBEGIN;\n{2};\n-- Ann\n{2};\n-- Bob\n{1};", ["Ann", "Bob"]),
+    ("{0}\n\nBEGIN;\n{1};\n{2};\nCOMMIT;\n\nBEGIN;\n{2};\n{1};\nCOMMIT;", ["A", "B"]),
+    ("{0}\n\nbegin;\n{1};\n{2};\n\nbegin;\n{2};\n{1};", ["A", "B"]),
+    ("{0}\n| Ann | Bob |\n|--|--|\n| BEGIN; | BEGIN; |\n| {1}; | {2}; |\n| {2}; | {1}; |", ["Ann", "Bob"]),
+    (
+        "{0}\n| # | who | SQL |\n|-|-|-|\n| 1 | x | BEGIN |\n| 2 | y | BEGIN |\n| 3 | x | {1} |\n| 4 | y | {2} |\n\
+             | 5 | x | {2} |\n| 6 | y | {1} |",
+        ["x", "y"],
+    ),
+    (
+        "I don't see why this deadlocks\n\n```sql\n{0}\n```\n\nIn the first session:\n```\nBEGIN;\n{1};\n```\n\
+             Then, in session 2:\n```\nBEGIN;\n{2};\n{1};\n```\nBack in session 1, I run:\n```\n{2};\n```\n\
+             Update: `{2}` is what fails.",
+        ["1", "2"],
+    ),
+    (
+        "> 事务A先执行：\n> BEGIN;\n> {1};\n> {2};\n> 然后事务B执行：\n> BEGIN;\n> {2};\n> {1};\n表结构如下：\n{0}",
+        ["A", "B"],
+    ),
+    ("{0}\nSession 1: pays\n“BEGIN;”\n`{1};`\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};", ["1", "2"]),
+    (
+        "mysql session 1:\n{0}\nBEGIN;\n{1};\nmysql session 2:\nBEGIN;\n{2};\nmysql session 1:\n{2};\nmysql session 2:\n{1};",
+        ["1", "2"],
+    ),
+    (
+        "{0}\nSession 1: use UPDATE to pay (INSERT INTO gives the same)\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};",
+        ["1", "2"],
+    ),
+    (
+        "{0}\n/* t1:wait */ begin;\n/* t2 */ begin;\n/* t1 */ {1};\n/* t2 */ {2};\n/* t1:wait */ {2};\n/* t2 */ {1};\n\
+         -- t2 >> E1213: Deadlock found when trying to get lock; try restarting transaction",
+        ["t1", "t2"],
+    ),
+    ("{0}\nshell 1> BEGIN; {1}; {2};\nshell 2> BEGIN; {2}; {1};", ["shell-1", "shell-2"]),
+    (
+        "{0}\nThe first transaction does:\nBEGIN;\n{1};\n{2};\nCOMMIT;\nand the cron job:\nBEGIN;\n{2};\n{1};\nCOMMIT;",
+        ["1", "2"],
+    ),
+    ("{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nCOMMIT;\n\nBEGIN;\n{2};\n{1};\nCOMMIT;", ["1", "2"]),
+    ("{0}\n| Time | T1 | T2 |\n|-|-|-|\n| 1 BEGIN; | {1}; | |\n| 2 | | BEGIN; {2}; |\n| 3 | {2}; | {1}; |", ["1", "2"]),
+    (
+        "Deadlock\nUpdate deadlocks with update\n{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};",
+        ["1", "2"],
+    ),
+    (
+        "{0}\nT1> BEGIN;\nT2> BEGIN;\nT1> {1};\nso far so good\nT2> {2};\nT1> {2};\nthis one hangs, I don't know why\nT2> {1};",
+        ["1", "2"],
+    ),
+    (
+        "{0}\nBoth sessions:\nSET autocommit = 1;\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};",
+        ["1", "2"],
+    ),
+];
+
+fn filled(post: &str, second: u32) -> String {
+    let update = |id| format!("UPDATE t SET v = v + 1 WHERE id = {id}");
+    post.replace("{0}", SETUP).replace("{1}", &update(1)).replace("{2}", &update(second))
+}
+
+fn read(text: &str) -> Answer {
+    let outcome = faultline_sql_parser::answer(text, &Options::default(), one_level(), &mut |_| None);
+    outcome.unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]))
+}
+
+/// The answer for the proposed text, which must be exact.
+fn adopted(answer: &Answer, text: &str) -> Answer {
+    let sql = answer.proposal.as_ref().unwrap_or_else(|| panic!("no proposal for\n{text}")).sql();
+    let exact = read(&sql);
+    assert_eq!((&exact.proposal, &exact.sessions), (&None, &answer.sessions), "{sql}");
+    exact
+}
+
+fn has_pass(answer: &Answer) -> bool {
+    let levels = answer.findings.iter().flat_map(|it| &it.other_levels).map(|it| it.verdict);
+    answer.findings.iter().map(|it| it.verdict).chain(levels).any(|it| it == Verdict::Verified)
 }
 
 #[test]
-fn sessions_are_inferred_and_the_answer_says_how() {
-    for (post, sessions, assumption) in [
-        (
-            "/* init */ CREATE TABLE t (id INT PRIMARY KEY, v INT);\n/* init */ INSERT INTO t VALUES (1, 1), (2, 2);\n\
-             /* t1 */ BEGIN;\n/* t1 */ {1};\n/* t2 */ BEGIN;\n/* t2 */ {2};\n/* t1 */ {2};\n/* t2 */ {1};",
-            ["t1", "t2"],
-            "The markers t1 and t2",
-        ),
-        ("{0}\nann> BEGIN;\nbob> BEGIN;\nann> {1};\nbob> {2};\nann> {2};\nbob> {1};", ["ann", "bob"], "The markers"),
-        (
-            "{0}\nBEGIN; -- web\nBEGIN; -- cron\n{1}; -- web\n{2}; -- cron\n{2}; -- web, waits\n{1}; -- cron",
-            ["web", "cron"],
-            "The markers",
-        ),
-        ("{0}\n-- Ann\nBEGIN;\n{1};\n-- Bob\nBEGIN;\n{2};\n-- Ann\n{2};\n-- Bob\n{1};", ["Ann", "Bob"], "The markers"),
-        ("{0}\n\nBEGIN;\n{1};\n{2};\nCOMMIT;\n\nBEGIN;\n{2};\n{1};\nCOMMIT;", ["A", "B"], "Each transaction"),
-        ("{0}\n\nbegin;\n{1};\n{2};\n\nbegin;\n{2};\n{1};", ["A", "B"], "Each transaction"),
-        (
-            "{0}\n| Ann | Bob |\n|--|--|\n| BEGIN; | BEGIN; |\n| {1}; | {2}; |\n| {2}; | {1}; |",
-            ["1", "2"],
-            "“Bob” as session 2",
-        ),
-        (
-            "{0}\n| # | who | SQL |\n|-|-|-|\n| 1 | x | BEGIN |\n| 2 | y | BEGIN |\n| 3 | x | {1} |\n| 4 | y | {2} |\n\
-             | 5 | x | {2} |\n| 6 | y | {1} |",
-            ["x", "y"],
-            "The markers",
-        ),
-        (
-            "I don't see why this deadlocks\n\n```sql\n{0}\n```\n\nIn the first session:\n```\nBEGIN;\n{1};\n```\n\
-             Then, in session 2:\n```\nBEGIN;\n{2};\n{1};\n```\nBack in session 1, I run:\n```\n{2};\n```\n\
-             Update: `{2}` is what fails.",
-            ["1", "2"],
-            "Skipped as prose: lines 1, 23.",
-        ),
-        (
-            "> 事务A先执行：\n> BEGIN;\n> {1};\n> {2};\n> 然后事务B执行：\n> BEGIN;\n> {2};\n> {1};\n表结构如下：\n{0}",
-            ["A", "B"],
-            "begin on line 10",
-        ),
-        ("{0}\nSession 1: pays\n“BEGIN;”\n`{1};`\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};", ["1", "2"], ""),
-        (
-            "{0}\n| T1 | T2 |\n| BEGIN; {1}; | BEGIN; {2}; |\n| {2}; | {1}; |\n\
-             | | Deadlock found when trying to get lock; try restarting transaction |",
-            ["1", "2"],
-            "",
-        ),
-    ] {
-        let answer = read(post).unwrap_or_else(|error| panic!("{error}\n{post}"));
-        assert_eq!(answer.sessions, sessions, "{post}");
-        assert_eq!(answer.findings[0].verdict, Verdict::Violated, "{post}");
-        assert!(answer.scope.en.contains(assumption), "{}\n{post}", answer.scope);
-        assert!(answer.reading.len() >= 6, "{post}");
+fn a_guess_finds_a_deadlock() {
+    for (post, sessions) in POSTS {
+        let text = filled(post, 2);
+        let answer = read(&text);
+        assert_eq!(answer.sessions, sessions, "{text}");
+        assert_eq!(answer.findings[0].verdict, Verdict::Violated, "{text}");
+        assert_eq!(adopted(&answer, &text).findings[0].verdict, Verdict::Violated, "{text}");
     }
 }
 
 #[test]
-fn a_text_whose_sessions_are_unclear_is_refused() {
+fn a_guess_passes_only_once_it_is_adopted() {
+    for (post, _) in POSTS {
+        let text = filled(post, 1);
+        let answer = read(&text);
+        assert_eq!(answer.findings[0].verdict, Verdict::NotChecked, "{text}");
+        assert_eq!(adopted(&answer, &text).findings[0].verdict, Verdict::Verified, "{text}");
+    }
+}
+
+#[test]
+fn an_unclear_text_is_answered_and_passes_at_no_level() {
     for post in [
         // The last two statements could be either's.
         "{0}\nBEGIN;\n{1};\n\nBEGIN;\n{2};\n\n{2};\n{1};",
@@ -81,9 +127,93 @@ fn a_text_whose_sessions_are_unclear_is_refused() {
         // A sentence has a statement, or changes the session.
         "{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\nIt then runs `DELETE FROM t WHERE id = 1` too.",
         "{0}\nSession 1:\nBEGIN;\n{1};\nSession 2:\nBEGIN;\n{2};\n{1};\nNow the other session does this:\n{2};",
-        // A misspelt statement is no prose.
         "Why is that?\n{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\nDelet from t where id in (1)",
+        // A statement or a marker is out of place.
+        "{0}\nBEGIN; -- T1\n{1};\n{2}; -- T2",
+        "{0}\n| T1 | T2 |\n| BEGIN; | BEGIN; | {1}; |",
+        "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- sesion B\nBEGIN;\n{2};\n{1};",
+        "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- T2\nBEGIN;\n{2};\n{1};",
     ] {
-        assert!(read(post).is_err(), "{post}");
+        let text = filled(post, 2);
+        let answer = answered(&text, "").unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
+        assert!(answer.proposal.is_some() && !has_pass(&answer), "{text}");
+    }
+}
+
+#[test]
+fn no_line_of_prose_refuses_a_text_or_lets_it_pass() {
+    let sentences = [
+        "Why does this hang?",
+        "Update: it's the same on 8.0",
+        "Select the second window and go on",
+        "Insert deadlocks",
+        "figure 2",
+        "1)",
+        "(see the \"manual\" for more",
+        "I tried SELECT ... FOR UPDATE, but no luck; any ideas?",
+        "with the default level",
+        "set up as follows",
+        "It costs $5 and 100% of the CPU :-(",
+        "C:\\Users\\me> mysql -u root",
+        "* T1 waits here",
+        "Edit 2 -- thanks, Bob",
+        "然后就死锁了，为什么？",
+        "update 语句会加锁",
+        "**Result**",
+        "https://example.com/a?b=c",
+    ];
+    for sessions in [
+        "-- session A\nBEGIN;\n{1};\n{2};\n-- session B\nBEGIN;\n{2};\n{1};",
+        "T1> BEGIN\nT2> BEGIN\nT1> {1}\nT2> {2}\nT1> {2}\nT2> {1}",
+    ] {
+        let text = filled(&format!("{{0}}\n{sessions}"), 1);
+        for sentence in sentences {
+            for position in [0, 2, 5, text.lines().count()] {
+                let mut lines = Vec::from_iter(text.lines());
+                lines.insert(position, sentence);
+                let text = lines.join("\n");
+                let answer = read(&text);
+                assert!(answer.sessions.len() == 2 && !has_pass(&answer), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_missing_schema_is_drafted_and_marked_as_a_guess() {
+    for (first, second, verdict) in [
+        (
+            "UPDATE a SET n = n - 1 WHERE id = 1; UPDATE a SET n = n + 1 WHERE id = 2;",
+            "UPDATE a SET n = 0 WHERE id = 2; UPDATE a SET n = 0 WHERE id = 1;",
+            Verdict::Violated,
+        ),
+        (
+            "UPDATE orders o SET state = 'paid' WHERE o.order_no = 'X7'; DELETE FROM `cart` WHERE user_id = 3;",
+            "SELECT total FROM `cart` WHERE user_id = 3 FOR UPDATE; UPDATE orders SET seen_at = NOW() WHERE order_no = 'X7';",
+            Verdict::Violated,
+        ),
+        (
+            "DELETE FROM tag WHERE id = 5; INSERT INTO tag (id, name) VALUES (5, 'a');",
+            "DELETE FROM tag WHERE id = 6; INSERT INTO tag VALUES (6, 'b');",
+            Verdict::Violated,
+        ),
+        ("UPDATE a SET n = n - 1 WHERE id = 1;", "UPDATE a SET n = n + 1.5 WHERE id = 1;", Verdict::NotChecked),
+    ] {
+        let text = format!("-- session A\nBEGIN; {first} COMMIT;\n-- session B\nBEGIN; {second} COMMIT;");
+        let answer = read(&text);
+        assert_eq!(answer.findings[0].verdict, verdict, "{text}");
+        assert!(answer.proposal.as_ref().is_some_and(|it| it.guessed_schema.is_some()) && !has_pass(&answer), "{text}");
+        assert_eq!(adopted(&answer, &text).findings[0].verdict == Verdict::Violated, verdict == Verdict::Violated);
+    }
+}
+
+#[test]
+fn a_mistake_in_a_statement_is_still_an_error() {
+    for (statement, cause) in
+        [("UPDATE t SET w = 1 WHERE id = 1;", "w"), ("UPDTE t SET v = 1;", "UPDTE"), ("LOCK TABLES t WRITE;", "lock")]
+    {
+        let text = filled(&format!("Why?\n{{0}}\nSession 1:\n{{1}};\nSession 2:\n{statement}"), 2);
+        let error = answered(&text, "").unwrap_err().remove(0);
+        assert!(error.line == Some(7) && error.message.en.contains(cause), "{error}");
     }
 }

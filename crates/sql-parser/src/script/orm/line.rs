@@ -164,7 +164,7 @@ pub(crate) fn is_from_log(text: &str) -> bool {
 }
 
 /// Whether it is a statement in the server's own log.
-pub(in crate::script) fn is_from_postgres(text: &str) -> bool {
+pub(crate) fn is_from_postgres(text: &str) -> bool {
     text.contains("LOG:  ") && is_from_log(text)
 }
 

@@ -12,12 +12,12 @@ mod values;
 use std::collections::BTreeMap;
 
 use faultline_sql::Error;
+use faultline_sql::reading::Section;
 
-use super::marker::{self, Marker};
-use super::{Line, begins_any, layout};
+use super::{Line, begins_any, begins_transaction, layout, marker};
 use crate::refusal::{At, Result, invalid};
-pub(crate) use line::is_from_log;
-pub(super) use line::is_from_postgres;
+use line::is_from_log;
+pub(crate) use line::is_from_postgres;
 use line::{Content, Event, LogLine};
 use values::Value;
 
@@ -75,7 +75,7 @@ struct Reader<'a> {
 }
 
 /// The lines with the log's prefixes taken off and its values filled in. Other texts are left as they are.
-pub(super) fn filled(lines: Vec<Line>) -> Result<Vec<Line>> {
+pub(crate) fn filled(lines: Vec<Line>) -> Result<Vec<Line>> {
     Ok(Log::read(&lines)?.map_or(lines, |log| log.lines))
 }
 
@@ -93,13 +93,13 @@ impl Log {
         }
 
         let read: Vec<LogLine> = texts.iter().map(|text| LogLine::of(text)).collect();
-        let typed = lines.iter().zip(&read).filter(|(_, it)| matches!(it.content, Content::Typed));
+        let mut typed = lines.iter().zip(&read).filter(|(_, it)| matches!(it.content, Content::Typed));
         let mut reader = Reader {
             entries: Vec::new(),
             skipped: Vec::new(),
             threads: BTreeMap::new(),
             thread_field: thread_field(&read),
-            has_labels: layout::has_labels(&Vec::from_iter(typed.map(|(line, _)| line.clone()))),
+            has_labels: typed.any(|(line, _)| layout::begins_session(line)),
             has_unlogged_begin: false,
             above: Above::Nothing,
             is_in_assertions: false,
@@ -186,7 +186,7 @@ impl<'a> Reader<'a> {
         for statement in sql.split(';').map(str::trim).filter(|it| !it.is_empty()) {
             let ends = begins_any(statement, "COMMIT|ROLLBACK") && !statement.to_ascii_uppercase().contains(" TO ");
             self.has_unlogged_begin |=
-                statement.to_ascii_uppercase().starts_with("SET") && layout::begins_transaction(statement);
+                statement.to_ascii_uppercase().starts_with("SET") && begins_transaction(statement);
             *transaction = match *transaction {
                 Transaction::Unknown if ends && !self.has_unlogged_begin => {
                     return Err(invalid(
@@ -195,7 +195,7 @@ impl<'a> Reader<'a> {
                     ));
                 }
                 _ if ends => Transaction::None,
-                _ if layout::begins_transaction(statement) => Transaction::Open,
+                _ if begins_transaction(statement) => Transaction::Open,
                 Transaction::None if !begins_any(statement, "SET") => Transaction::Unknown,
                 unchanged => unchanged,
             };
@@ -298,16 +298,16 @@ impl<'a> Reader<'a> {
             _ => {}
         }
 
-        self.is_in_assertions |= matches!(marker::read(text), Ok(Some(Marker::Assertion(_))));
+        self.is_in_assertions |= matches!(marker::read(text), Ok(Some(Section::Assertion(_))));
         let is_remark = text.is_empty() || text.starts_with(['#', '`']) || begins_any(text, "--|//");
         if !is_remark && self.threads_are_sessions() && !self.threads.is_empty() && !self.is_in_assertions {
             return Err(no_session());
         }
 
-        if matches!(marker::read_with_labels(text), Ok(Some(Marker::Session(_)))) {
+        if layout::begins_session(line) {
             self.has_unlogged_begin = false;
         }
-        self.has_unlogged_begin |= layout::says_begin(line);
+        self.has_unlogged_begin |= text.split(';').any(begins_transaction);
 
         // What follows may be another session's.
         if !text.is_empty() && (self.has_labels || self.is_in_assertions) {
