@@ -54,6 +54,29 @@ fn a_verdict_with_a_warning_is_complete_but_no_proof() {
 }
 
 #[test]
+fn what_qualifies_a_pass_is_printed_without_verbose() {
+    let folder = Folder::new("sql-caveats");
+    let update = |id| format!("UPDATE t SET v = v + 1 WHERE id = {id};");
+    let sql = format!(
+        "CREATE TABLE t (id INT PRIMARY KEY, v INT);\n-- session A\nBEGIN; {}\n{}\n-- session B\nBEGIN; {} {}\n",
+        update(1),
+        update(2),
+        update(2),
+        update(1)
+    );
+    let file = folder.write("a.md", document("postgresql faultline", &sql));
+    let summary = folder.write("summary.txt", "");
+    let (code, output) = cli(&["explore", &file, "--markdown", &summary]);
+    assert_eq!(code, INCOMPLETE, "{output}");
+
+    let summary = fs::read_to_string(summary).unwrap();
+    for text in [&output, summary.split("<details>").next().unwrap()] {
+        assert!(text.contains("Line 104: A's UPDATE matches no row") && !text.contains('✓'), "{text}");
+    }
+    assert_eq!(objects(&["explore", &file])[0]["verdicts"][0]["caveats"][0]["line"], 103);
+}
+
+#[test]
 fn a_counterexample_is_a_link_that_replays_and_exports() {
     let folder = Folder::new("sql-link");
     let found = objects(&["explore", &(folder.write("a.SQL", ORDERS) + "?lang=zh")]).remove(0);

@@ -135,7 +135,7 @@ fn workload(document: Document, engine: Engine, dialect: Engine, clock: Clock) -
         clock.shared_by(&document).map(|it| workload(document.clone(), engine, dialect, it)).transpose()?;
     let used = document.words();
     let setup = setup::read(document.setup, engine, dialect, clock, &used, &mut notes).map_err(only)?;
-    let doubts = notes::compared_float(&document.sessions, &document.assertions, &setup.catalog).into_iter().collect();
+    let mut doubts = notes::doubts(&document.sessions, &document.assertions, &setup.catalog, clock);
 
     let mut errors = Vec::new();
     let mut variables = 0;
@@ -149,7 +149,7 @@ fn workload(document: Document, engine: Engine, dialect: Engine, clock: Clock) -
     };
     let session = |section: Section| Session { commands: commands(&section, Place::Session), name: section.name.text };
     let sessions: Vec<Session> = document.sessions.into_iter().map(session).collect();
-    notes.extend(sessions.iter().filter_map(notes::nested_begin));
+    doubts.extend(sessions.iter().filter_map(notes::nested_begin));
 
     let assertion = |section: Section| {
         let command = commands(&section, Place::Assertion).pop()?;

@@ -5,6 +5,7 @@ use faultline_sql::answer::Note;
 use faultline_sql::workload::Session;
 use faultline_text::{Text, say};
 
+use crate::block::WRITES;
 use crate::clock::{CLOCKS, Clock};
 use crate::document::{Document, Entry, Section};
 use crate::schema::{Catalog, Class};
@@ -40,7 +41,8 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine, clock: Cl
     let mut concurrent = document.sessions.iter().flat_map(|session| &session.entries);
     let asserted = document.assertions.iter().flat_map(|assertion| &assertion.entries);
     let checked: Vec<&Entry> = concurrent.clone().chain(asserted).collect();
-    for (pattern, text) in [(CLOCKS, clock.assumption())].into_iter().chain(ASSUMPTIONS) {
+    let stamp = (!checked.iter().any(|entry| compares_clock(entry))).then(|| (CLOCKS, clock.assumption()));
+    for (pattern, text) in stamp.into_iter().chain(ASSUMPTIONS) {
         let first = checked.iter().find_map(|entry| entry.lexemes.get(entry.lexemes.locate(pattern)?));
         // A note with a line is a warning, which a default in a pasted schema does not deserve.
         if first.is_some() || document.setup.iter().any(|entry| entry.lexemes.include(pattern)) {
@@ -71,8 +73,29 @@ pub(crate) fn of(document: &Document, engine: Engine, dialect: Engine, clock: Cl
     notes
 }
 
+/// The assumptions that can change a verdict.
+pub(crate) fn doubts(sessions: &[Section], assertions: &[Section], catalog: &Catalog, clock: Clock) -> Vec<Note> {
+    let mut entries = sessions.iter().chain(assertions).flat_map(|section| &section.entries);
+    let time = entries.find(|entry| compares_clock(entry)).map(|entry| {
+        let assumption = clock.assumption();
+        let text = say!(
+            "{assumption} At another time, a comparison with it may match other rows.",
+            "{assumption:#}换一个时间，与时钟的比较可能匹配到其他行。"
+        );
+        Note::new(Some(entry.line), text)
+    });
+    compared_float(sessions, assertions, catalog).into_iter().chain(time).collect()
+}
+
+/// A write that only stores the time does the same at any time.
+fn compares_clock(entry: &Entry) -> bool {
+    let lexemes = &entry.lexemes[..];
+    let start = if lexemes.begin(WRITES) { lexemes.locate("WHERE|CASE|IF (") } else { Some(0) };
+    start.is_some_and(|start| lexemes[start..].include(CLOCKS))
+}
+
 /// Rounding errors can decide a comparison of floating-point numbers, and the model has none.
-pub(crate) fn compared_float(sessions: &[Section], assertions: &[Section], catalog: &Catalog) -> Option<Note> {
+fn compared_float(sessions: &[Section], assertions: &[Section], catalog: &Catalog) -> Option<Note> {
     let columns =
         catalog.schema.tables.iter().zip(&catalog.traits).flat_map(|(table, traits)| table.columns.iter().zip(traits));
     let floats: Vec<&str> = columns.filter(|(_, it)| it.class == Class::Approximate).map(|(it, _)| &*it.name).collect();

@@ -97,8 +97,10 @@ pub struct Finding {
     pub verdict: Verdict,
     /// "Yes: both lock the gap (10, 20) in idx_no, and then both insert into it."
     pub sentence: Text,
-    /// What may hide a violation. A pass with a caveat is no proof, and gets no ✓.
+    /// What may hide a violation. A pass with a caveat is no proof, and gets no ✓. The sentence states the first.
     pub caveats: Vec<Note>,
+    /// What a proof does not cover, such as older servers. The sentence ends with it.
+    pub remark: Option<Note>,
     pub counterexample: Option<Run>,
     /// The verdicts at the engine's other levels, weakest first.
     pub other_levels: Vec<Level>,
@@ -325,16 +327,22 @@ impl Answer {
     /// Adds a note that qualifies every pass.
     pub fn qualify(&mut self, caveat: Note) {
         for finding in self.findings.iter_mut().filter(|it| it.verdict != Verdict::Violated) {
+            if finding.caveats.is_empty() {
+                let Finding { sentence, .. } = finding;
+                let text = &caveat.text;
+                finding.sentence = say!("{sentence} {text}", "{sentence:#}{text:#}");
+            }
             finding.caveats.push(caveat.clone());
         }
         self.notes.push(caveat);
     }
 
-    /// The caveats of all findings, each once. Show them with the verdict.
-    pub fn caveats(&self) -> Vec<&Note> {
+    /// All that qualifies a pass and is not in the shown finding's sentence, each once. Show it with the verdict.
+    pub fn caveats(&self, shown: &Finding) -> Vec<&Note> {
+        let stated = Vec::from_iter(shown.stated_notes());
         let mut caveats = Vec::new();
-        for caveat in self.findings.iter().flat_map(|finding| &finding.caveats) {
-            if !caveats.contains(&caveat) {
+        for caveat in self.findings.iter().flat_map(|finding| finding.caveats.iter().chain(&finding.remark)) {
+            if !stated.contains(&caveat) && !caveats.contains(&caveat) {
                 caveats.push(caveat);
             }
         }
@@ -353,6 +361,11 @@ impl Finding {
         !self.caveats.is_empty()
     }
 
+    /// Those that its sentence contains.
+    pub fn stated_notes(&self) -> impl Iterator<Item = &Note> {
+        self.caveats.first().into_iter().chain(&self.remark)
+    }
+
     /// Takes back its passes, at every level. `why` is a sentence.
     pub fn leave_unchecked(&mut self, why: &Text) {
         for level in self.other_levels.iter_mut().filter(|level| level.verdict != Verdict::Violated) {
@@ -360,6 +373,8 @@ impl Finding {
         }
         if self.verdict != Verdict::Violated {
             self.verdict = Verdict::NotChecked;
+            self.caveats.insert(0, Note::new(None, why.clone()));
+            self.remark = None;
             self.sentence = say!("Not checked. {why}", "未检查。{why:#}");
         }
     }

@@ -68,17 +68,15 @@ fn answer(
     let mut failing = Vec::new();
     for &isolation in levels(answer.engine).iter().filter(|it| **it != answer.isolation) {
         // What cannot be modelled at another level leaves only that level undecided.
-        let other = at(isolation)?.search(properties, budget, watch);
+        let variants = at(isolation)?;
+        let other = variants.search(properties, budget, watch);
         if other.as_ref().is_ok_and(|it| it.has_serialization_failure) {
             failing.push(isolation);
         }
+        let verdicts = other.map(|it| explain::verdicts(&variants.designs[0], properties, &it.results));
         for (position, finding) in answer.findings.iter_mut().enumerate() {
-            let verdict =
-                other.as_ref().map_or(Verdict::NoViolationFound, |it| it.results.conclusions[position].verdict());
-            let is_unchecked = finding.verdict == Verdict::NotChecked && verdict != Verdict::Violated;
-            finding
-                .other_levels
-                .push(Level { isolation, verdict: if is_unchecked { finding.verdict } else { verdict } });
+            let verdict = verdicts.as_ref().map_or(Verdict::NoViolationFound, |it| it[position]);
+            finding.other_levels.push(Level { isolation, verdict });
         }
     }
 

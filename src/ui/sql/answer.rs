@@ -124,7 +124,7 @@ fn sentence(view: &View, shown: &Shown) -> Html {
 
 /// What qualifies a pass: its caveats, and each property with a worse verdict.
 fn caveats(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
-    let caveats = answer.caveats();
+    let caveats = answer.caveats(finding);
     let worse = Vec::from_iter(answer.findings.iter().filter(|other| other.verdict > finding.verdict));
     let other = |Finding { question, sentence, verdict, .. }: &Finding| {
         let text = say!("{question} {sentence}", "{question:#}{sentence:#}");

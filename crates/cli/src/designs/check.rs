@@ -50,6 +50,8 @@ pub(super) struct Checked {
     pub details: String,
     /// The steps of its first counterexample, each with its number unless it is a fold.
     pub steps: Vec<(Option<u32>, String)>,
+    /// For SQL that is not exact: a paragraph, and the SQL of its reading.
+    pub proposal: Option<(String, String)>,
     pub annotations: Vec<Annotation>,
     /// What `explore` prints for a single design.
     pub text: String,
@@ -138,6 +140,7 @@ impl Checked {
             searched: None,
             details: String::new(),
             steps: Vec::new(),
+            proposal: None,
             annotations: Vec::new(),
             text: String::new(),
             json: json!({}),
@@ -194,6 +197,7 @@ impl Checked {
         self.details = findings.brief.details().to_string();
         self.title = findings.title;
         self.steps = findings.steps;
+        self.proposal = findings.proposal;
         self.text = findings.text;
         self.json = findings.json;
         self.searched = Some((site + &opened.link(), findings.verdicts));

@@ -50,6 +50,8 @@ pub(super) struct Findings {
     /// What is still to be added to the lines of warnings.
     pub shift: usize,
     pub steps: Vec<(Option<u32>, String)>,
+    /// For SQL that is not exact: a paragraph, and the SQL of its reading.
+    pub proposal: Option<(String, String)>,
     pub text: String,
     pub json: Value,
 }
@@ -171,6 +173,7 @@ fn search_sql(design: &sql::Design, options: &Options) -> Result<Findings, Failu
         lines: searched.lines(),
         shift: 0,
         steps: (1..).zip(searched.steps()).map(|(number, step)| (Some(number), step.to_string())).collect(),
+        proposal: searched.proposal(),
         text: String::from_utf8_lossy(&text).into_owned(),
         json: searched.to_json(),
     })
@@ -204,6 +207,7 @@ impl Compiled {
                 .flat_map(|run| run.outline().rows_without_verdict())
                 .map(|row| (row.number, row.sentence.to_string()))
                 .collect(),
+            proposal: None,
             text: self.unpadded(&String::from_utf8_lossy(&text)),
             json: serde_json::from_str(&self.unpadded(&searched.to_json().to_string()))
                 .expect("only a code has changed"),

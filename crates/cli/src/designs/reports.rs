@@ -159,7 +159,7 @@ fn markdown_link(name: &str, link: &str) -> String {
 }
 
 fn markdown_section(
-    Checked { place, title, conclusion, outcome, summary, searched, details, steps, text, .. }: &Checked,
+    Checked { place, title, conclusion, outcome, summary, searched, details, steps, proposal, text, .. }: &Checked,
 ) -> String {
     let sign = match outcome {
         Outcome::NoViolation if *conclusion != Conclusion::Done => Verdict::NoViolationFound.sign(),
@@ -170,7 +170,7 @@ fn markdown_section(
     let mut lines =
         vec![format!("\n### {sign} {}\n\n{}\n", escaped(format!("{place} {title}").trim_end()), escaped(summary))];
     let Some((link, verdicts)) = searched else {
-        lines.extend(text.lines().map(|line| format!("    {}", line.replace(char::is_control, " "))));
+        lines.extend(code_block(text));
         return lines.join("\n") + "\n";
     };
     let (violated, others): (Vec<&Row>, Vec<&Row>) =
@@ -178,6 +178,10 @@ fn markdown_section(
     lines.extend(markdown_table(&violated));
     if !steps.is_empty() {
         lines.push(step_list(steps.iter().map(|(number, sentence)| (*number, escaped(sentence))), Language::English));
+    }
+    if let Some((introduction, sql)) = proposal {
+        lines.push(format!("\n{}\n", escaped(introduction)));
+        lines.extend(code_block(sql));
     }
 
     let beyond = verdicts.beyond.iter().map(|beyond| {
@@ -196,6 +200,11 @@ fn markdown_section(
     lines.push(String::new());
     lines.extend(notes.map(|note| format!("- {note}")));
     lines.join("\n") + "\n\n</details>\n"
+}
+
+/// Indented, so that nothing in it can end it.
+fn code_block(text: &str) -> impl Iterator<Item = String> {
+    text.lines().map(|line| format!("    {}", line.replace(|it: char| it.is_control() && it != '\t', " ")))
 }
 
 fn markdown_table(rows: &[&Row]) -> Option<String> {

@@ -1,7 +1,7 @@
 //! The answer for SQL as JSON. Each command has the keys that it has for a program; what SQL lacks is `null`.
 
 use super::design::Design;
-use super::search::{Searched, explanation, verdict};
+use super::search::{Searched, explanation, qualified};
 use super::shown_run;
 use super::text::narration;
 use crate::verdicts;
@@ -9,9 +9,10 @@ use faultline_check::PropertyKind;
 use faultline_check::search::End;
 use faultline_export::json::text;
 use faultline_search::verdicts::Row;
-use faultline_sql::answer::{Advice, Finding, Level, Lock, Plan, Run, Status, Step, Wait};
+use faultline_sql::answer::{Advice, Finding, Level, Lock, Note, Plan, Run, Status, Step, Variant, Wait};
 use faultline_sql::log::{Outcome, Reproduction, Sessions};
-use faultline_sql::{Answer, Verdict, engine_word, level_word};
+use faultline_sql::reading::{Proposal, Proposed, Section};
+use faultline_sql::{Answer, Options, Verdict, engine_word, level_word};
 use serde_json::{Value, json};
 
 pub(super) fn explored(searched: &Searched) -> Value {
@@ -91,11 +92,15 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
     object["peak_memory_bytes"] = searched.peak_memory_bytes.into();
     verdicts::add_to_json(verdicts, &mut object);
 
-    let level = |level: &Level| (level_word(level.isolation), verdict(level.verdict).word());
+    let note = |it: &Note| json!({ "line": it.line.map(|line| design.origin.line(line)), "message": text(&it.text) });
     let wait = |it: &Wait| json!({ "waiter": it.waiter.en, "waits": text(&it.text), "victim": it.is_victim });
     let advice = |it: &Advice| json!({ "text": text(&it.text), "isolation": it.isolation, "sql": it.sql });
     for (index, finding) in answer.findings.iter().enumerate() {
         let row = &mut object["verdicts"][index];
+        let level = |level: &Level| (level_word(level.isolation), qualified(level.verdict, finding).word());
+        row["sentence"] = text(&finding.sentence);
+        row["caveats"] = finding.caveats.iter().map(note).collect();
+        row["needs"] = finding.counterexample.as_ref().and_then(|run| run.variant.as_ref()).map(variant).into();
         row["other_levels"] = finding.other_levels.iter().map(level).collect();
         row["needs_race"] = finding.counterexample.as_ref().map(|run| run.needs_race).into();
         row["cause"] = finding.cause.as_ref().map(text).into();
@@ -110,7 +115,32 @@ fn with_common_keys(mut object: Value, absent: &[&str], searched: &Searched) -> 
     object["events"] = events(design, answer).collect();
     object["other_engine"] = answer.other_engine.as_ref().map(text).into();
     object["log"] = answer.reproduction.as_ref().map(reproduction).into();
+    object["date"] = answer.date.map(|date| date.to_string()).into();
+    object["proposal"] = answer.proposal.as_ref().map(|it| proposal(design, it)).into();
     object
+}
+
+fn variant(variant: &Variant) -> Value {
+    let mut options = Options::default();
+    options.choices = variant.choices;
+    json!({ "condition": text(&variant.condition), "options": options.to_string() })
+}
+
+fn proposal(design: &Design, proposal: &Proposal) -> Value {
+    let statement = |Proposed { line, section, sql }: &Proposed| {
+        let (section, name) = match section {
+            Section::Setup => ("setup", None),
+            Section::Session(name) => ("session", Some(name)),
+            Section::Assertion(name) => ("assertion", Some(name)),
+        };
+        json!({ "line": design.origin.line(*line), "section": section, "name": name, "sql": sql })
+    };
+    json!({
+        "guesses": proposal.guesses.iter().map(text).collect::<Vec<_>>(),
+        "guessed_schema": proposal.guessed_schema,
+        "statements": proposal.statements.iter().map(statement).collect::<Vec<_>>(),
+        "sql": proposal.sql(),
+    })
 }
 
 fn reproduction(reproduction: &Reproduction) -> Value {
@@ -139,7 +169,11 @@ pub(super) fn run_lines(design: &Design, answer: &Answer, has_link: bool) -> Str
         json!({
             "property": finding.property,
             "kind": PropertyKind::Always.word(),
-            "verdict": if found.is_some() { "violated" } else { "holds" },
+            "verdict": match finding.verdict {
+                Verdict::Violated => "violated",
+                Verdict::NotChecked => "not-judged",
+                Verdict::Verified | Verdict::NoViolationFound => "holds",
+            },
             "at_event": found.map(|run| run.key_step),
             "why": found.map(|_| text(&explanation(finding))),
             "expected": null,

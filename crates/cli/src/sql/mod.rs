@@ -128,7 +128,11 @@ pub(super) fn run(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclus
     } else {
         text::write_replay(&design, &answer, out)?;
     }
-    Ok(if answer.verdict() == Verdict::Violated { Conclusion::Violated } else { Conclusion::Done })
+    Ok(match answer.verdict() {
+        Verdict::Violated => Conclusion::Violated,
+        Verdict::NotChecked => Conclusion::NotChecked,
+        Verdict::Verified | Verdict::NoViolationFound => Conclusion::Done,
+    })
 }
 
 pub(super) fn link(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Conclusion, Failure> {

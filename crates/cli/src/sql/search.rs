@@ -81,8 +81,7 @@ impl Searched {
     pub fn brief(&self) -> Brief {
         let answer = &self.answer;
         let headline = answer.headline();
-        let is_doubtful = headline.is_some_and(|it| it.has_warning() && it.verdict == sql::Verdict::Verified);
-        let verdict = if is_doubtful { Verdict::NoViolationFound } else { verdict(answer.verdict()) };
+        let verdict = headline.map_or(Verdict::NoViolationFound, |it| qualified(it.verdict, it));
         let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
 
         let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
@@ -91,13 +90,46 @@ impl Searched {
         brief.scope.extend(answer.origin.as_ref().map(|origin| say!("{origin}.", "{origin:#}。")));
         brief.scope.extend(answer.reproduction.as_ref().map(|it| it.text.clone()));
         brief.scope.extend(answer.other_findings().filter(|_| self.verdicts.left_out.is_empty()));
+        brief.scope.extend(self.qualifications());
         brief.scope.extend(answer.other_engine.clone());
         brief.scope.push(answer.scope.clone());
         brief.scope.extend(self.verdicts.left_out_sentences().take(1));
         let next = if answer.is_out_of_memory { NextStep::Change(SMALLER_WORKLOAD) } else { NextStep::SearchLonger };
         brief.next = answer.findings.iter().any(|it| it.verdict == sql::Verdict::NoViolationFound).then_some(next);
         brief.omitted = answer.details();
+        if !self.verdicts.has_violation() && !answer.notes.is_empty() {
+            // The count of the notes comes first.
+            brief.omitted.remove(0);
+        }
         brief
+    }
+
+    /// What the headline leaves out of the caveats and, unless there is a violation, of the notes.
+    fn qualifications(&self) -> Vec<Text> {
+        let Some(headline) = self.answer.headline() else { return Vec::new() };
+        let mut notes = self.answer.caveats(headline);
+        if !self.verdicts.has_violation() {
+            let stated = Vec::from_iter(headline.stated_notes());
+            let others = self.answer.notes.iter().filter(|it| !stated.contains(it) && !notes.contains(it));
+            notes.extend(Vec::from_iter(others));
+        }
+
+        let placed = |Note { line, text, .. }: &Note| match line.map(|line| self.design.origin.line(line)) {
+            Some(line) => say!("Line {line}: {text}", "第 {line} 行：{text:#}"),
+            None => text.clone(),
+        };
+        notes.into_iter().map(placed).collect()
+    }
+
+    /// For a text that is not exact: what was guessed, and the exact SQL of that reading.
+    pub fn proposal(&self) -> Option<(String, String)> {
+        let proposal = self.answer.proposal.as_ref()?;
+        let purpose = match self.verdicts.has_violation() {
+            true => "The violation is for this reading of the text:",
+            false => "If this reading is right, save it as a file and check that. Otherwise correct it first:",
+        };
+        let sentences = Vec::from_iter(proposal.guesses.iter().map(|guess| &*guess.en).chain([purpose]));
+        Some((sentences.join(" "), proposal.sql()))
     }
 
     /// The search is exhaustive, so one that is incomplete has stopped at a limit.
@@ -152,6 +184,11 @@ pub(super) fn verdict(verdict: sql::Verdict) -> Verdict {
     }
 }
 
+/// A warning says that a violation may be hidden, so a pass gets no ✓. It is about the text, so it holds at every level.
+pub(super) fn qualified(own: sql::Verdict, finding: &Finding) -> Verdict {
+    if own == sql::Verdict::Verified && finding.has_warning() { Verdict::NoViolationFound } else { verdict(own) }
+}
+
 /// The property's question, and its answer.
 pub(super) fn explanation(Finding { question, sentence, .. }: &Finding) -> Text {
     say!("{question} {sentence}", "{question:#}{sentence:#}")
@@ -186,7 +223,11 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     let detail = match finding.verdict {
         sql::Verdict::NotChecked => finding.sentence.clone(),
         sql::Verdict::Verified if finding.has_warning() => {
-            say!("verified, with a warning: {states}", "已验证，但有警告：{number} 个状态")
+            let sentence = &finding.sentence;
+            say!(
+                "no violation in {states}, but no proof. {sentence}",
+                "{number} 个状态中未发现反例，但不算证明。{sentence:#}"
+            )
         }
         sql::Verdict::Verified => say!("verified: {states}", "已验证：{number} 个状态"),
         sql::Verdict::NoViolationFound => {
@@ -207,11 +248,12 @@ fn row(design: &Design, answer: &Answer, finding: &Finding) -> Row {
     Row {
         property: id.clone(),
         title: say!("{id}", "{id}"),
-        verdict: verdict(finding.verdict),
+        verdict: qualified(finding.verdict, finding),
         detail,
         counterexample: finding.counterexample.as_ref().map(counterexample),
         threshold: None,
-        verified_faults: (finding.verdict == sql::Verdict::Verified).then_some(design.link.options.faults as u8),
+        verified_faults: (qualified(finding.verdict, finding) == Verdict::Verified)
+            .then_some(design.link.options.faults as u8),
         any_faults: false,
         exceptions: Text::NONE,
         is_complete: matches!(finding.verdict, sql::Verdict::Verified | sql::Verdict::Violated),

@@ -43,11 +43,12 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Concl
     let labelled =
         |Axis { key, values }: &Axis| (say!("{key}", "{key}"), values.split(',').map(str::to_owned).collect());
     let title = super::text::title(&design, &answer);
+    let unvaried = say!("Unless varied: {title}.", "未扫描的选项：{title}。");
     let grid = Grid {
         property: properties.join(","),
         title: Text { en: properties.join("” or “").into(), zh: properties.join("”或“").into() },
         axes: axes.iter().map(labelled).collect(),
-        faults: say!("Unless varied: {title}.", "未扫描的选项：{title}。"),
+        faults: caveats(&searches).into_iter().fold(unvaried, |all, next| say!("{all}\n{next}", "{all:#}\n{next:#}")),
         cells: points.iter().zip(&searches).map(|(point, search)| cell(point, search)).collect(),
     };
 
@@ -56,6 +57,18 @@ pub(crate) fn sweep(arguments: &ArgMatches, out: &mut dyn Write) -> Result<Concl
     Ok(Conclusion::worst(
         searches.iter().map(|search| search.as_ref().map_or(Conclusion::NotChecked, Searched::conclusion)),
     ))
+}
+
+/// What qualifies a cell without a violation, each once.
+fn caveats(searches: &[Result<Searched, Failure>]) -> Vec<&Text> {
+    let passes = searches.iter().flatten().filter(|it| !it.verdicts.has_violation());
+    let mut texts = Vec::new();
+    for note in passes.flat_map(|it| &it.answer.findings).flat_map(|it| it.caveats.iter().chain(&it.remark)) {
+        if !texts.contains(&&note.text) {
+            texts.push(&note.text);
+        }
+    }
+    texts
 }
 
 fn axes(given: &[&str], answer: &Answer) -> Result<Vec<Axis>, Failure> {
@@ -107,9 +120,10 @@ fn outcome(Searched { answer, verdicts, .. }: &Searched) -> Outcome {
         return Outcome::Violated(ExplainedCounterexample { violation: run.why.clone(), faults: Vec::new(), run });
     }
     match answer.headline().and_then(|finding| verdicts.row(&finding.property)) {
-        Some(row) if verdicts.is_complete() => Outcome::Verified(row.detail.clone()),
+        Some(row) if row.verdict == Verdict::Verified => Outcome::Verified(row.detail.clone()),
         Some(row) if row.verdict == Verdict::NotChecked => Outcome::NotChecked(row.detail.clone()),
         // Each state ends a different partial run.
+        _ if verdicts.is_complete() => Outcome::Complete { runs: answer.states },
         _ => Outcome::Incomplete { runs: answer.states },
     }
 }

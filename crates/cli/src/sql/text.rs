@@ -1,7 +1,7 @@
 //! The answer for SQL in the terminal: the sessions side by side, their locks, and the verdicts at each level.
 
 use super::design::Design;
-use super::search::{self, Searched, explanation, verdict};
+use super::search::{self, Searched, explanation, qualified, verdict};
 use super::shown_run;
 use crate::table::write_table;
 use crate::verdicts::Printing;
@@ -9,7 +9,7 @@ use crate::{Failure, verdicts};
 use faultline_picture::sql::{engine_name, logger_name};
 use faultline_search::Verdicts;
 use faultline_sql::answer::{Advice, Finding, Level, Lock, Note, Plan, READING, Record, Run, Status, Step, Wait};
-use faultline_sql::{Answer, Verdict, level_title, level_word};
+use faultline_sql::{Answer, Options, Verdict, level_title, level_word};
 use faultline_text::{Text, counted, say};
 use std::fmt::Alignment;
 use std::io::{self, Write};
@@ -54,7 +54,8 @@ fn outcome(Step { result, lock_summary, status, .. }: &Step) -> Text {
 
 /// Names and values come from the user's file, and must not control the terminal.
 fn write_printable(text: &[u8], out: &mut dyn Write) -> Result<(), Failure> {
-    let text = String::from_utf8_lossy(text).replace(|letter: char| letter.is_control() && letter != '\n', " ");
+    let text =
+        String::from_utf8_lossy(text).replace(|letter: char| letter.is_control() && !"\n\t".contains(letter), " ");
     Ok(out.write_all(text.as_bytes())?)
 }
 
@@ -95,6 +96,9 @@ pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dy
     if printing.is_verbose {
         write_scope(design, answer, verdicts, text)?;
     }
+    if let Some((introduction, sql)) = searched.proposal() {
+        write!(text, "\n{introduction}\n\n{sql}")?;
+    }
     write_printable(text, out)
 }
 
@@ -119,7 +123,12 @@ pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write
     write_scope(design, answer, &search::verdicts(design, answer), text)?;
     match &answer.reproduction {
         Some(reproduction) => writeln!(text, "{}", reproduction.text)?,
-        None => writeln!(text, "This run is order={}. `faultline explore` searches every interleaving.", run.order)?,
+        None => {
+            let mut options = Options::default();
+            options.choices = run.variant.as_ref().map_or(design.link.options.choices, |variant| variant.choices);
+            options.order = Some(run.order.clone());
+            writeln!(text, "This run is {options}. `faultline explore` searches every interleaving.")?;
+        }
     }
     write_printable(text, out)
 }
@@ -231,10 +240,10 @@ fn write_levels(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     write_table(&lines, Alignment::Left, out)
 }
 
-/// A warning is about the text, so it holds at every level.
 fn level_cell(level: &Level, finding: &Finding) -> String {
-    let warning = if finding.has_warning() && level.verdict == Verdict::Verified { ", with a warning" } else { "" };
-    format!("{} {}{warning}", verdict(level.verdict).sign(), level.verdict.title().en.to_lowercase())
+    let has_warning = finding.has_warning() && level.verdict == Verdict::Verified;
+    let words = if has_warning { "no proof".to_owned() } else { level.verdict.title().en.to_lowercase() };
+    format!("{} {words}", qualified(level.verdict, finding).sign())
 }
 
 fn write_scope(design: &Design, answer: &Answer, verdicts: &Verdicts, out: &mut dyn Write) -> Result<(), Failure> {

@@ -87,7 +87,7 @@ fn a_command_has_its_lines_and_its_text_for_the_server() {
 #[test]
 fn a_second_begin_suggests_a_missing_marker() {
     let workload = read(MYSQL, &format!("{START}BEGIN; COMMIT; BEGIN;\n-- Bob\nBEGIN;"));
-    assert_eq!(Vec::from_iter(workload.notes.iter().map(|note| note.line)), [Some(6)]);
+    assert_eq!(Vec::from_iter(workload.doubts.iter().map(|note| note.line)), [Some(6)]);
 }
 
 #[test]

@@ -83,22 +83,6 @@ fn an_anomaly_is_named_only_if_the_run_shows_it() {
 }
 
 #[test]
-fn the_headline_warns_of_a_read_and_a_write_in_separate_transactions() {
-    let read = "SELECT v INTO @v FROM t WHERE id = 1 FOR UPDATE;";
-    let write = "UPDATE t SET v = @v + 1 WHERE id = 1;";
-    let cases = [
-        (format!("{read} {write}"), true),
-        (format!("{read} BEGIN; SET @v = @v * 2; {write} COMMIT;"), true),
-        (format!("{read} BEGIN; {read} {write} COMMIT;"), false),
-        (format!("SET @v = 1; {write}"), false),
-    ];
-    for (session, warns) in cases {
-        let sentence = sentence(&file(TABLE, &[&session, &session]), "engine=mysql");
-        assert_eq!(sentence.contains("a lost update would go unnoticed"), warns, "{session}");
-    }
-}
-
-#[test]
 fn a_proof_mentions_and_shows_a_serialization_failure() {
     let answer = answer(&example("lost-update"), "engine=postgresql&isolation=repeatable-read");
     assert_eq!(answer.verdict(), Verdict::Verified);
@@ -263,7 +247,7 @@ fn the_headline_warns_of_statements_that_never_take_their_locks() {
         assert!(answer.headline().unwrap().sentence.en.contains(words), "{words}");
         assert_eq!(answer.notes[0].line, Some(line), "{words}");
     };
-    assert_warning(TABLE, "DELETE FROM t WHERE id = 7", "A's DELETE matches none", 3);
+    assert_warning(TABLE, "DELETE FROM t WHERE id = 7", "A's DELETE matches no row", 3);
     assert_warning(TABLE, "INSERT INTO t (v) VALUES (1)", "A's INSERT gets error 1364", 3);
     assert!(sentence(&example("gap-lock"), "isolation=read-committed").starts_with("No: "));
 
@@ -273,7 +257,7 @@ fn the_headline_warns_of_statements_that_never_take_their_locks() {
 
 #[test]
 fn each_property_keeps_its_own_warning() {
-    let session = "SELECT v INTO @v FROM t WHERE id = 1 FOR UPDATE; UPDATE t SET v = @v + 1 WHERE id = 1;";
+    let session = "UPDATE t SET v = 0 WHERE id = 1; UPDATE t SET v = 0 WHERE id = 7;";
     let source = file(TABLE, &[session; 2]);
     assert!(answer(&source, "").findings.iter().all(|it| it.has_warning()));
     assert!(sentence(&source, "property=no-deadlock").contains("A has no BEGIN"));
@@ -281,7 +265,7 @@ fn each_property_keeps_its_own_warning() {
 
 #[test]
 fn a_read_may_merge_indexes_at_a_level_that_its_session_sets() {
-    let setup = "CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, v INT, KEY (a), KEY (b));";
+    let setup = "CREATE TABLE t (id INT PRIMARY KEY, a INT, b INT, v INT, KEY (a), KEY (b)); INSERT INTO t VALUES (1, 1, 1, 0);";
     let read = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; BEGIN; SELECT * FROM t WHERE a = 1 AND b = 1;";
     assert!(sentence(&file(setup, &[read; 2]), "").contains("index merge"));
 }

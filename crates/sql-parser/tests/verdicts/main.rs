@@ -2,6 +2,7 @@
 
 mod advice;
 mod answers;
+mod caveats;
 mod designs;
 mod doubts;
 mod layouts;
@@ -12,6 +13,7 @@ mod orm_logs;
 mod posts;
 mod recordings;
 mod reduction;
+mod split;
 mod variants;
 
 use faultline_sql::{Answer, Budget, Error, Example, Options, check};

@@ -1,14 +1,18 @@
 //! The sentence that explains a run that is not serializable. It names an anomaly only if the run shows its definition.
 
-use super::words;
+use super::{split, words};
 use crate::run::{Design, Executed, OBSERVER, Reply, Trace, Transaction, committed_rows, execute_alone};
-use crate::search::serial::{Difference, difference, same_rows};
+use crate::search::serial::{Difference, difference, same_rows, stale_read};
 use faultline_database::{Action, Assignment, Column, Datum, Expression, Isolation, Query, Statement};
 use faultline_text::{Text, say};
 use std::sync::Arc;
 
 /// The sentence, and the statement that it is about.
 pub(super) fn sentence(design: &Design, trace: &Trace) -> Option<(Text, Option<Arc<Executed>>)> {
+    if let Some(stale) = stale_read(design, &trace.last) {
+        return Some((split::violation(design, &stale), Some(stale.premise.write)));
+    }
+
     let (executed, serial) = match difference(design, &trace.last, &trace.last.committed)? {
         Difference::Table(table, serial) => return Some((final_rows(design, trace, table, &serial), None)),
         Difference::Result(executed, serial) => (executed, serial),

@@ -6,7 +6,7 @@ use crate::answer::{Note, Plan};
 use crate::run::{Design, Trace, access_name, join_orders};
 use crate::search::{Conclusion, Results};
 use crate::variants::{is_run_twice, likely_scans};
-use crate::workload::{Command, Session};
+use crate::workload::Command;
 use faultline_database::{self as database, Access, Action, Block, Engine, Isolation, Mode, Query, Statement};
 use faultline_text::{Text, counted, grouped, say};
 use std::collections::BTreeSet;
@@ -93,7 +93,7 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
         say!("Reached a search limit after {states} states", "搜索了 {states} 个状态后达到上限")
     } else if design.sessions.len() == 1 && !is_run_twice(design) {
         Text::new("Ran the only session, so nothing was concurrent", "只有一个会话，没有任何并发")
-    } else if any(|it| matches!(it, Conclusion::Holds)) {
+    } else if any(|it| matches!(it, Conclusion::Holds | Conclusion::Unclear(_))) {
         say!(
             "Searched every interleaving, including races inside statements ({states} states)",
             "已搜索所有交错顺序，包括语句内部的竞争（{states} 个状态）"
@@ -109,12 +109,9 @@ pub(super) fn scope(design: &Design, results: &Results) -> Text {
 
 pub(super) fn notes(design: &Design, alone: &[Trace], caveats: &Caveats) -> Vec<Note> {
     let mut notes = design.workload.notes.clone();
-    notes.extend((0..design.schema().tables.len()).filter_map(|table| empty_table(design, table)));
     notes.extend(caveats.notes());
     notes.extend(design.commands().filter_map(|command| try_lock(command).or_else(|| own_level(command))));
-    if design.sessions.len() > 1 {
-        notes.extend(design.sessions.iter().filter_map(without_transaction));
-    } else {
+    if design.sessions.len() == 1 {
         notes.extend(alone.iter().filter_map(|trace| intention_locks(design, trace)));
         notes.extend(predicate_locks(design));
         notes.extend(likely_scans(design).into_iter().map(|(session, it)| likely_scan(design.command(session, it))));
@@ -142,18 +139,6 @@ fn predicate_locks(design: &Design) -> Option<Note> {
     (schema.engine == Engine::Postgres && schema.isolation == Isolation::Serializable).then(|| Note::new(None, text))
 }
 
-fn empty_table(design: &Design, table: usize) -> Option<Note> {
-    let name = words::verbatim(&design.schema().tables[table].name);
-    let command = design.commands().find(|it| {
-        it.statement.queries().iter().any(|it| it.table == table && !matches!(it.action, Action::Insert(..)))
-    })?;
-    let text = say!(
-        "{name} starts without rows, and locks depend on the rows. If yours has some, insert a few before the first session.",
-        "{name:#}一开始没有数据，而加哪些锁取决于数据。如果实际的表不是空的，请在第一个会话之前插入几行。"
-    );
-    design.database.committed(table).is_empty().then(|| Note::new(Some(command.line), text))
-}
-
 fn try_lock(command: &Command) -> Option<Note> {
     let text = Text::new(
         "If this lock is not available, the session is assumed to skip the work that it protects.",
@@ -178,14 +163,4 @@ fn likely_scan(command: &Command) -> Note {
         "匹配的行占比很高，MySQL 很可能改用全表扫描。要查看那种情况下的锁，请为这条语句选择 table-scan。",
     );
     Note::new(Some(command.line), text)
-}
-
-fn without_transaction(session: &Session) -> Option<Note> {
-    let second = session.commands.iter().filter(|it| it.query().is_some()).nth(1)?;
-    let name = words::session_name(&session.name);
-    let text = say!(
-        "{name} has no BEGIN, so each statement is a transaction of its own and releases its row locks at once. Add BEGIN if they belong together.",
-        "{name:#}没有 BEGIN，所以每条语句都是独立的事务，执行完立即释放行锁。如果它们属于同一个事务，请加上 BEGIN。"
-    );
-    (!session.has_begin()).then(|| Note::new(Some(second.line), text))
 }

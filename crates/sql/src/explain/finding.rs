@@ -2,8 +2,8 @@
 
 use super::caveat::Caveats;
 use super::deadlock::Cycle;
-use super::{advice, anomaly, cause, older_servers, run, words};
-use crate::answer::{Finding, Note, Run, Status, Verdict};
+use super::{advice, anomaly, cause, run, words};
+use crate::answer::{Finding, Run, Status, Verdict};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -21,10 +21,9 @@ pub(super) fn of(
 ) -> Result<Finding, Error> {
     let name = property.name();
     let (title, question, violation) = wording(property);
-    let warning = match conclusion {
-        Conclusion::Holds => caveats.omission(property).or_else(|| caveats.doubt(property)),
-        _ => None,
-    };
+    let verdict = caveats.verdict(property, conclusion);
+    let warnings = caveats.of_pass(property, conclusion);
+    let remark = (verdict == Verdict::Verified).then(|| caveats.remark(property)).flatten();
 
     let mut counterexample = None;
     let mut cycle = None;
@@ -38,7 +37,14 @@ pub(super) fn of(
             let sentence = sentence.or_else(|| Some(cycle.as_ref()?.sentence(design, &trace)));
             sentence.unwrap_or_else(|| say!("This run violates “{name}”.", "这次运行违反了“{name}”。"))
         }
-        Conclusion::Holds => warning.clone().unwrap_or_else(|| verified(design, property, results)),
+        Conclusion::Holds | Conclusion::Unclear(_) => {
+            let warning = warnings.first().map(|(kind, note)| kind.sentence(property, &note.text));
+            let claim = warning.unwrap_or_else(|| verified(design, property, results));
+            remark
+                .iter()
+                .map(|it| &it.text)
+                .fold(claim, |claim, remark| say!("{claim} {remark}", "{claim:#}{remark:#}"))
+        }
         Conclusion::HoldsWithoutRaces => say!(
             "No {violation} in any order of whole statements; the search of races inside statements did not finish.",
             "整条语句无论如何交错，都没有{violation:#}；语句内部的竞争没有搜索完。"
@@ -52,7 +58,6 @@ pub(super) fn of(
         }
     };
 
-    let verdict = conclusion.verdict();
     let cause =
         cycle.as_ref().zip(counterexample.as_ref()).and_then(|(it, run)| cause::of(design, run, &it.conflicts()));
     let is_detected = cycle.as_ref().is_some_and(|cycle| cycle.victim.is_some());
@@ -62,7 +67,8 @@ pub(super) fn of(
         question,
         verdict,
         sentence,
-        caveats: Vec::from_iter(warning.map(|text| Note::new(None, text))),
+        caveats: warnings.into_iter().map(|(_, note)| note).collect(),
+        remark,
         counterexample,
         other_levels: Vec::new(),
         cause: cause.map(|cause| cause.text()),
@@ -81,6 +87,7 @@ pub(crate) fn deadlock(sentence: Text, run: Run) -> Finding {
         verdict: Verdict::Violated,
         sentence,
         caveats: Vec::new(),
+        remark: None,
         counterexample: Some(run),
         other_levels: Vec::new(),
         cause: None,
@@ -139,12 +146,6 @@ fn verified(design: &Design, property: Property, results: &Results) -> Text {
             say!("Yes: “{name}” holds after every interleaving", "是：无论如何交错，“{name}”最终都成立")
         }
     };
-
-    if matches!(property, Property::NoDeadlock)
-        && let Some(older) = older_servers::deadlock(design)
-    {
-        return say!("{claim} in MySQL 8.4. {older}", "{claim:#}（MySQL 8.4）。{older:#}");
-    }
 
     let [serialization_failure, ..] = &results.examples;
     match serialization_failure {

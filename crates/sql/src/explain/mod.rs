@@ -9,6 +9,7 @@ mod deadlock;
 mod doubts;
 pub(crate) mod finding;
 pub(crate) mod locks;
+mod missing_rows;
 mod older_servers;
 mod script;
 mod split;
@@ -18,7 +19,7 @@ pub(crate) mod words;
 pub(crate) use assumptions::bound_statements;
 pub(crate) use locks::Locks;
 
-use crate::answer::{Answer, Note, Run, Status, Step, TableRows};
+use crate::answer::{Answer, Note, Run, Status, Step, TableRows, Verdict};
 use crate::error::Error;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
@@ -38,8 +39,7 @@ pub(crate) fn answer(
     let trace = Trace::shown(design, &schedule)?;
     let example = run(design, &trace);
 
-    let alone: Vec<Trace> =
-        (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect();
+    let alone = runs_alone(design);
     let caveats = Caveats::of(design, &alone);
     let findings = properties
         .iter()
@@ -77,6 +77,21 @@ pub(crate) fn answer(
         excerpt: None,
         other_engine: None,
     })
+}
+
+/// The verdicts that [`answer`] would give.
+pub(crate) fn verdicts(design: &Design, properties: &[Property], results: &Results) -> Vec<Verdict> {
+    let alone = runs_alone(design);
+    let caveats = Caveats::of(design, &alone);
+    properties
+        .iter()
+        .zip(&results.conclusions)
+        .map(|(property, conclusion)| caveats.verdict(*property, conclusion))
+        .collect()
+}
+
+fn runs_alone(design: &Design) -> Vec<Trace> {
+    (0..design.sessions.len()).filter_map(|session| Trace::alone(design, session).ok()).collect()
 }
 
 fn run(design: &Design, trace: &Trace) -> Run {

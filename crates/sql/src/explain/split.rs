@@ -1,54 +1,92 @@
-//! A value that is read in one transaction and used by a write in a later one. It can lose an update in a serializable run.
+//! The sentences about a read in one transaction and a write in a later one.
 
 use super::words;
 use crate::answer::Note;
-use crate::run::Design;
-use crate::workload::{Command, Source};
-use faultline_database::Datum;
-use faultline_text::say;
+use crate::run::{Design, Executed, Trace};
+use crate::search::premise::{Premise, Reliance};
+use crate::search::serial::{Stale, Unclear};
+use faultline_database::{Datum, Expression};
+use faultline_text::{Text, say};
 
-/// For the first such write, unless there is no other session or an assertion checks the outcome.
-pub(super) fn warning(design: &Design) -> Option<Note> {
-    if design.sessions.len() == 1 || !design.workload.assertions.is_empty() {
-        return None;
+const REMEDY: Text = Text::new(
+    "Put both in one transaction and read with FOR UPDATE, or repeat the check in the write's WHERE.",
+    "请把两者放进同一个事务并用 FOR UPDATE 读取，或在写入的 WHERE 中再次检查。",
+);
+
+fn subject(design: &Design, executed: &Executed) -> Text {
+    words::statement(design, executed.session, executed.command)
+}
+
+fn verb(design: &Design, executed: &Executed) -> String {
+    words::verb(&design.command(executed.session, executed.command).sql)
+}
+
+pub(super) fn violation(design: &Design, Stale { premise, change }: &Stale) -> Text {
+    let name = words::name(design, premise.read.session);
+    let read = subject(design, &premise.read);
+    let write = verb(design, &premise.write);
+    let Some((other, [old, new])) = change else {
+        return say!(
+            "No: {name}'s {write} relies on a read in an earlier transaction, and in every serial order that fits, that read is stale.",
+            "不是：{name:#}的 {write} 依赖之前事务中的读取，而在每种可能的串行顺序中，读到的都已是旧值。"
+        );
+    };
+
+    let other = words::name(design, *other);
+    let seen = words::reply(&premise.read.statement, &premise.read.reply);
+    match (premise.reliance, overwritten(design, premise, old, new)) {
+        (Reliance::Overwrite, Some((column, [old, new]))) => say!(
+            "No, a lost update: {name} reads {column} = {old}, {other} changes it to {new}, and {name} overwrites that in a later transaction.",
+            "不是，出现了丢失更新：{name:#}读到 {column} = {old}，{other:#}把它改成 {new}，随后{name:#}在另一个事务中将其覆盖。"
+        ),
+        (Reliance::Absence, _) => say!(
+            "No, a check-then-insert race: {read} finds no row, {other} adds one, and {name} still inserts its own in a later transaction.",
+            "不是，先查后插出现了竞争：{read:#}没有查到记录，{other:#}写入了一条，随后{name:#}仍在另一个事务中插入。"
+        ),
+        _ => say!(
+            "No, a stale read: {read} {seen}, {other} changes that, and {name}'s {write} still relies on it in a later transaction.",
+            "不是，写入依赖了旧值：{read:#}{seen:#}，{other:#}改变了这个结果，而{name:#}在之后的事务中仍据此执行 {write}。"
+        ),
     }
+}
 
-    let (session, write) =
-        (0..design.sessions.len()).find_map(|session| Some((session, split_write(design, session)?)))?;
-    let name = words::name(design, session);
-    let verb = words::verb(&write.sql);
+/// The column that differs, with both values. Each of the probe's rows begins with its primary key.
+fn overwritten(
+    design: &Design,
+    premise: &Premise,
+    old: &[Vec<Datum>],
+    new: &[Vec<Datum>],
+) -> Option<(String, [String; 2])> {
+    let probe = premise.probe.statement.queries().first()?;
+    let width = design.schema().tables[probe.table].indexes().first()?.columns.len();
+    let old = old.iter().find(|row| !new.contains(row))?;
+    let new = new.iter().find(|row| row.get(..width) == old.get(..width))?;
+
+    let items = &probe.projection.as_ref()?.items;
+    let (item, (old, new)) = items.iter().zip(old.iter().zip(new)).find(|(_, (old, new))| old != new)?;
+    let Expression::Column(column) = item else { return None };
+    Some((column.to_string(), [old, new].map(Datum::literal)))
+}
+
+/// Why serializability is not checked.
+pub(super) fn unclear(Unclear { session, read, write }: &Unclear) -> Note {
+    let name = words::session_name(session);
+    let [read, verb] = [read, write].map(|it| words::verb(&it.sql));
     let text = say!(
-        "{name}'s {verb} uses a value read in an earlier transaction, so a lost update would go unnoticed. Put both between BEGIN and COMMIT, or add an assertion.",
-        "{name:#}的 {verb} 用到了之前的事务读出的值，即使丢失更新也检查不出来。请把两者放进同一对 BEGIN 和 COMMIT 之间，或添加断言。"
+        "The result of {name}'s {read} can be stale by the time of its {verb} in a later transaction, and the SQL does not show whether the {verb} depends on it. {REMEDY} If it does not depend on it, remove the read.",
+        "{name:#}的 {read} 的结果在之后的事务执行 {verb} 时可能已经过期，而从 SQL 看不出这条 {verb} 是否依赖它。{REMEDY:#}如果并不依赖，请删除这次读取。"
     );
-    Some(Note::new(Some(write.line), text))
+    Note::new(Some(write.line), text)
 }
 
-fn split_write<'d>(design: &'d Design, session: usize) -> Option<&'d Command> {
-    // For each variable, the earliest transaction whose read it depends on.
-    let mut origins: Vec<Option<usize>> = vec![None; design.variables.len()];
-    let mut transaction = 0;
-    for (position, command) in design.sessions[session].commands.iter().enumerate() {
-        let used = origins
-            .iter()
-            .enumerate()
-            .filter_map(|(variable, origin)| origin.filter(|_| uses(command, variable)))
-            .min();
-        if command.query().is_some_and(|it| !it.is_select()) && used.is_some_and(|origin| origin < transaction) {
-            return Some(command);
-        }
-
-        for capture in &command.captures {
-            let is_read = command.query().is_some_and(|it| it.is_select()) && capture.source != Source::RowCount;
-            origins[capture.variable] = used.or(is_read.then_some(transaction));
-        }
-        transaction += usize::from(!design.is_in_transaction(session, position));
-    }
-    None
-}
-
-fn uses(command: &Command, variable: usize) -> bool {
-    let mut values = vec![Datum::Null; variable];
-    values.push(Datum::Int(1));
-    command.statement.bound(&values) != command.statement.bound(&[])
+/// What a proof assumes about a relative update after a read. `alone` has a run of each session by itself.
+pub(super) fn assumption(design: &Design, alone: &[Trace]) -> Option<Note> {
+    let mut premises = alone.iter().flat_map(|trace| Premise::all(design, &trace.last.committed));
+    let Premise { write, .. } = premises.find(|it| it.reliance == Reliance::AssumedNone)?;
+    let subject = subject(design, &write);
+    let text = say!(
+        "{subject} is relative, so it is assumed not to depend on the read in an earlier transaction. If the application checks that value first, repeat the check in the WHERE.",
+        "{subject:#}是相对更新，因此假定它不依赖之前事务中的读取。如果应用会先检查读到的值，请在 WHERE 中再次检查。"
+    );
+    Some(Note::new(Some(design.command(write.session, write.command).line), text))
 }

@@ -156,6 +156,8 @@ impl Client {
         }
 
         match statement {
+            // A connection pool rolls back after a read, and a later write may still rely on that read.
+            Statement::Rollback if self.has_read_before_write(design) => {}
             Statement::Rollback => self.uncommitted.clear(),
             Statement::Query(_)
             | Statement::Compound(_)
@@ -221,6 +223,12 @@ impl Client {
                 out.add(&Datum::Int(*key));
             }
         }
+    }
+
+    fn has_read_before_write(&self, design: &Design) -> bool {
+        let writes = |statement: &Statement| statement.queries().iter().any(|it| !it.is_select());
+        let later = &design.sessions[self.session].commands[self.position..];
+        !self.uncommitted.iter().any(|it| writes(&it.statement)) && later.iter().any(|it| writes(&it.statement))
     }
 
     fn record(&mut self, statement: &Statement, reply: &Reply) {

@@ -11,6 +11,7 @@
 mod independence;
 mod leap;
 mod model;
+pub(crate) mod premise;
 mod property;
 mod sample;
 pub(crate) mod serial;
@@ -27,6 +28,7 @@ use faultline_check::search::{End, Options, Progress, Search, Watch};
 use faultline_database::Engine;
 use independence::Independence;
 use model::Sessions;
+use std::sync::Arc;
 
 /// A state counts once more against the budget for each this many bytes in the encoding of the rows.
 const BYTES_PER_STATE: usize = 2_000;
@@ -48,6 +50,8 @@ pub(crate) enum Conclusion {
     Violated(Schedule),
     /// In every interleaving.
     Holds,
+    /// It holds unless this write relies on this read.
+    Unclear(Arc<serial::Unclear>),
     HoldsWithoutRaces,
     HoldsInGivenRun,
     Unknown,
@@ -115,6 +119,7 @@ impl Conclusion {
         match self {
             Conclusion::Violated(_) => Verdict::Violated,
             Conclusion::Holds => Verdict::Verified,
+            Conclusion::Unclear(_) => Verdict::NotChecked,
             _ => Verdict::NoViolationFound,
         }
     }
@@ -214,10 +219,13 @@ impl Results {
         });
         for (position, property) in open.into_iter().enumerate() {
             let holds = end == End::Complete && model.has_held(position);
+            let unclear = model.unclear.get().filter(|_| matches!(properties[position], Property::Serializable));
             self.conclusions[property] = match (schedules.next().flatten(), stage) {
                 (Some(schedule), _) => Conclusion::Violated(schedule),
                 (None, _) if holds && design.sessions.len() == 1 => Conclusion::Holds,
-                (None, Stage::Races) if holds => Conclusion::Holds,
+                (None, Stage::Races) if holds => {
+                    unclear.map_or(Conclusion::Holds, |it| Conclusion::Unclear(it.clone()))
+                }
                 (None, Stage::Races) => continue,
                 (None, _) if holds => Conclusion::HoldsWithoutRaces,
                 (None, _) => Conclusion::Unknown,

@@ -3,13 +3,14 @@
 use super::independence::Independence;
 use super::leap::{Leap, Leaps};
 use super::property::{Incident, Property};
+use super::serial::Unclear;
 use crate::error::Error;
 use crate::run::{Design, Outcome, State, Transition, hash};
 use crate::schedule::Move;
 use faultline_check::model::{Model, Predicate, StateProperty};
 use faultline_check::property::PropertyKind;
-use std::sync::OnceLock;
 use std::sync::atomic::{AtomicI64, AtomicU32, Ordering::Relaxed};
+use std::sync::{Arc, OnceLock};
 
 /// The checker's properties are `properties`, followed by the absence of each of [`Incident::INSTRUCTIVE`].
 pub(super) struct Sessions<'a> {
@@ -26,6 +27,8 @@ pub(super) struct Sessions<'a> {
     undecided: AtomicU32,
     /// The first statement that could not be modelled. It voids the search.
     pub refusal: OnceLock<Error>,
+    /// The first stale read that a write may rely on.
+    pub unclear: OnceLock<Arc<Unclear>>,
 }
 
 #[derive(Clone, Copy)]
@@ -85,6 +88,7 @@ impl<'a> Sessions<'a> {
             violated: 0.into(),
             undecided: 0.into(),
             refusal: OnceLock::new(),
+            unclear: OnceLock::new(),
         }
     }
 
@@ -144,6 +148,12 @@ impl<'a> Sessions<'a> {
         let result =
             self.properties[position].holds(self.design, &node.state, node.incident == Some(Incident::Deadlock));
         let holds = self.unless_refused(result).flatten();
+        if holds == Some(true)
+            && self.unclear.get().is_none()
+            && let Some(unclear) = self.properties[position].unclear_read(self.design, &node.state)
+        {
+            self.unclear.get_or_init(|| unclear.into());
+        }
         match holds {
             Some(true) => return false,
             Some(false) => self.violated.fetch_or(bit, Relaxed),

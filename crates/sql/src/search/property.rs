@@ -1,6 +1,6 @@
 //! What a search looks for.
 
-use super::serial::is_serializable;
+use super::serial::{Unclear, is_serializable, unclear_read};
 use crate::error::Error;
 use crate::options::Options;
 use crate::run::{Design, Outcome, Reply, State, Trace, Transition, execute_alone};
@@ -90,6 +90,12 @@ impl<'w> Property<'w> {
             Property::Assertion(assertion) => Some(evaluate(design, assertion, state)?.0),
             Property::Serializable => is_serializable(design, state),
         })
+    }
+
+    /// For a state in which it holds: the read on which that depends, if the text does not say whether a write relies on it.
+    pub fn unclear_read(self, design: &Design, state: &State) -> Option<Unclear> {
+        let applies = matches!(self, Property::Serializable) && state.is_finished() && !state.has_ignored_error;
+        applies.then(|| unclear_read(design, state)).flatten()
     }
 
     pub fn is_violated_by(self, design: &Design, trace: &Trace) -> Result<bool, Error> {

@@ -1,6 +1,9 @@
 //! Serializability: whether the committed transactions, run one at a time in some order, give the same results and rows.
+//! In that order, no other session may change a read before the write that relies on it.
 
+use super::premise::{Premise, Reliance};
 use crate::run::{Design, Executed, Reply, State, Transaction, committed_rows, execute_alone, hash};
+use crate::workload::Command;
 use faultline_database::{
     Action, Begin, Database, Datum, Encoding, Engine, Error, Expression, Initial, Isolation, NewRow, Query, Statement,
     Wait,
@@ -19,8 +22,23 @@ pub(crate) enum Difference {
     Table(usize, Vec<Vec<Datum>>),
 }
 
+/// A read that no serial order keeps fresh until its write.
+pub(crate) struct Stale {
+    pub premise: Premise,
+    /// The session that changes it in the order of the commits, with the probe's rows before and after.
+    pub change: Option<(usize, [Vec<Vec<Datum>>; 2])>,
+}
+
+/// A stale read, and a write that may or may not rely on it. Their positions would differ between variants.
+pub(crate) struct Unclear {
+    pub session: String,
+    pub read: Command,
+    pub write: Command,
+}
+
 struct Orders<'s> {
     run: &'s State,
+    premises: &'s [Premise],
     is_used: Vec<bool>,
     dead_ends: BTreeSet<u64>,
     attempts_left: usize,
@@ -28,11 +46,62 @@ struct Orders<'s> {
 
 /// `None` if there are too many orders to try.
 pub(crate) fn is_serializable(design: &Design, run: &State) -> Option<bool> {
-    if difference(design, run, &run.committed).is_none() {
+    has_order(design, run, &premises(design, run, Reliance::is_certain))
+}
+
+/// For a run that is not serializable, if only a premise makes it so.
+pub(crate) fn stale_read(design: &Design, run: &State) -> Option<Stale> {
+    let premises = premises(design, run, Reliance::is_certain);
+    if premises.is_empty() || !has_order(design, run, &[])? {
+        return None;
+    }
+    first_stale(design, run, premises)
+}
+
+/// For a serializable run, if it would not be so with the premises that are only possible.
+pub(crate) fn unclear_read(design: &Design, run: &State) -> Option<Unclear> {
+    let mut premises = premises(design, run, |it| it != Reliance::AssumedNone);
+    if premises.iter().all(|it| it.reliance.is_certain()) || has_order(design, run, &premises) == Some(true) {
+        return None;
+    }
+
+    premises.retain(|it| !it.reliance.is_certain());
+    let Premise { read, write, .. } = first_stale(design, run, premises)?.premise;
+    let session = design.name(read.session).to_owned();
+    let [read, write] = [read, write].map(|it| design.command(it.session, it.command).clone());
+    Some(Unclear { session, read, write })
+}
+
+fn premises(design: &Design, run: &State, counts: fn(Reliance) -> bool) -> Vec<Premise> {
+    Premise::all(design, &run.committed).into_iter().filter(|it| counts(it.reliance)).collect()
+}
+
+fn has_order(design: &Design, run: &State, premises: &[Premise]) -> Option<bool> {
+    if premises.is_empty() && difference(design, run, &run.committed).is_none() {
         return Some(true);
     }
     let is_used = vec![false; run.committed.len()];
-    Orders { run, is_used, dead_ends: BTreeSet::new(), attempts_left: ATTEMPTS_MAX }.can_extend(&design.database)
+    Orders { run, premises, is_used, dead_ends: BTreeSet::new(), attempts_left: ATTEMPTS_MAX }
+        .can_extend(&design.database)
+}
+
+fn first_stale(design: &Design, run: &State, mut premises: Vec<Premise>) -> Option<Stale> {
+    let mut database = design.database.clone();
+    for (position, transaction) in run.committed.iter().enumerate() {
+        let before = database.clone();
+        if replay(&mut database, transaction).is_some() {
+            break;
+        }
+
+        let session = transaction[0].session;
+        for (at, premise) in premises.iter().enumerate() {
+            let is_open = premise.read.session != session && (premise.source..premise.target).contains(&position);
+            if is_open && let Some(rows) = premise.change(&before, &database) {
+                return Some(Stale { premise: premises.swap_remove(at), change: Some((session, rows)) });
+            }
+        }
+    }
+    Some(Stale { premise: premises.into_iter().next()?, change: None })
 }
 
 pub(crate) fn difference(design: &Design, run: &State, order: &[Transaction]) -> Option<Difference> {
@@ -54,15 +123,30 @@ impl Orders<'_> {
         }
 
         for next in unused {
+            if self.premises.iter().any(|it| it.target == next && !self.is_used[it.source]) {
+                continue;
+            }
+
             self.attempts_left = self.attempts_left.checked_sub(1)?;
+            let transaction = &self.run.committed[next];
             let mut after = database.clone();
             self.is_used[next] = true;
-            if replay(&mut after, &self.run.committed[next]).is_none() && self.can_extend(&after)? {
+            if replay(&mut after, transaction).is_none()
+                && self.keeps_premises(transaction, database, &after)
+                && self.can_extend(&after)?
+            {
                 return Some(true);
             }
             self.is_used[next] = false;
         }
         Some(false)
+    }
+
+    fn keeps_premises(&self, transaction: &Transaction, before: &Database, after: &Database) -> bool {
+        let is_open = |it: &&Premise| self.is_used[it.source] && !self.is_used[it.target];
+        let mut others = self.premises.iter().filter(is_open).filter(|it| it.read.session != transaction[0].session);
+        let writes = transaction.iter().flat_map(|it| it.statement.queries()).any(|it| !it.is_select());
+        !writes || others.all(|it| it.change(before, after).is_none())
     }
 }
 

@@ -244,6 +244,7 @@ fn severity(conclusion: &Conclusion) -> u8 {
         Conclusion::Holds => 0,
         Conclusion::HoldsWithoutRaces => 1,
         Conclusion::HoldsInGivenRun | Conclusion::Unknown => 2,
-        Conclusion::Violated(_) => 3,
+        Conclusion::Unclear(_) => 3,
+        Conclusion::Violated(_) => 4,
     }
 }

@@ -1,0 +1,249 @@
+//! Whether a write relies on an earlier read, judged by their rows and columns. A pasted log has no variables to show it.
+
+use super::{Probe, Reliance, reads_table, write_of};
+use crate::run::{Design, Executed};
+use faultline_database::{
+    Action, Assignment, Column, Datum, Definition, Expression, Function, Initial, NewRow, OnConflict, Operator,
+    PRIMARY, Projection, Query, Scope, Statement, Table, Type,
+};
+
+/// A read, and a write of its session in a later transaction.
+pub(super) struct Pair<'a> {
+    pub design: &'a Design<'a>,
+    pub read: &'a Executed,
+    pub write: &'a Executed,
+    /// The write's main query.
+    pub query: &'a Query,
+    pub between: &'a [&'a Executed],
+    /// The write, and the rest of its transaction.
+    pub rest: &'a [&'a Executed],
+}
+
+/// How a write sets a column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Change {
+    /// From the row's current values.
+    Relative,
+    /// Only if it has a value that the write names, as in a compare-and-set.
+    Guarded,
+    /// Only if it passes a test that many values pass.
+    Bounded,
+    Blind,
+}
+
+impl Pair<'_> {
+    /// A probe for the values that were read and are replaced regardless of what they are by then.
+    pub fn overwrite(&self) -> Option<(Reliance, Probe)> {
+        let Statement::Query(read) = &self.read.statement else { return None };
+        if read.table != self.query.table || finds_nothing(self.read) {
+            return None;
+        }
+
+        let table = self.table();
+        let changes = changes(table, self.query);
+        let mut columns = Vec::new();
+        for (definition, _) in changes.iter().filter(|(_, change)| *change == Change::Blind) {
+            let column = definition.column();
+            // Such as `updated_at`.
+            let is_stamp = changes.len() > 1 && matches!(definition.kind, Type::Timestamp { .. });
+            let is_read_again = self.later_reads().any(|it| reads(it, &column) && self.covers(it, self.query));
+            if reads(read, &column) && !is_stamp && !is_read_again {
+                columns.push(column);
+            }
+        }
+        if columns.is_empty() {
+            return None;
+        }
+
+        // `SELECT *` does not say that a column beside a relative one was of any interest.
+        let is_incidental = changes.iter().any(|(_, change)| *change == Change::Relative)
+            && table.columns.iter().all(|it| reads(read, &it.column()));
+        let Some(written) = self.written_rows() else {
+            return Some((Reliance::Possible, self.probe(read.conditions.clone(), columns)));
+        };
+        let reliance = if is_incidental { Reliance::Possible } else { Reliance::Overwrite };
+        Some((reliance, self.probe([&read.conditions[..], &written].concat(), columns)))
+    }
+
+    /// Whether the application may have decided on the write by the read's whole result.
+    pub fn decision(&self) -> Option<Reliance> {
+        let parts = self.read.statement.queries();
+        if parts.iter().all(|part| self.later_reads().any(|later| self.repeats(later, part))) {
+            return None;
+        }
+        if self.inserts_missing_row() {
+            return Some(Reliance::Absence);
+        }
+
+        let mut guards = 0;
+        let writes = self.between.iter().chain(self.rest).filter_map(|it| write_of(it));
+        for write in writes.filter(|it| reads_table(self.read, it.table)) {
+            let table = &self.design.schema().tables[write.table];
+            let changes = changes(table, write);
+            if changes.iter().any(|(_, change)| *change == Change::Relative) {
+                return self.is_unchecked_relative().then_some(Reliance::AssumedNone);
+            }
+            let is_guarded_delete =
+                write.action == Action::Delete && other_columns(table).any(|it| write.searches(&it));
+            guards += usize::from(is_guarded_delete || changes.iter().any(|(_, change)| *change == Change::Guarded));
+        }
+
+        // A guard checks only its own row, which does not prevent write skew.
+        let is_summary = parts.iter().any(|it| it.projection.as_ref().is_some_and(Projection::is_summary));
+        (is_summary || guards < self.read.reply.count.max(1)).then_some(Reliance::Possible)
+    }
+
+    fn table(&self) -> &Table {
+        &self.design.schema().tables[self.query.table]
+    }
+
+    /// Its select list has the primary key, and then the columns.
+    fn probe(&self, conditions: Vec<Expression>, columns: Vec<Column>) -> Probe {
+        let key = self.table().indexes()[PRIMARY].columns.iter().cloned();
+        let projection = Some(Projection::of(key.chain(columns).map(Expression::Column).collect()));
+        let query = Query { conditions, projection, ..Query::new(self.query.table, Action::Select(None)) };
+        Probe::whole(Statement::Query(query.into()))
+    }
+
+    /// The conditions for the rows that the write changes, if they are known.
+    fn written_rows(&self) -> Option<Vec<Expression>> {
+        let Statement::Query(write) = &self.write.statement else { return None };
+        let Action::Insert(rows, _) = &write.action else { return Some(write.conditions.clone()) };
+        let [NewRow::Values(values)] = &rows[..] else { return None };
+
+        let test = |column: &Column| {
+            let (_, value) = values.iter().find(|(own, _)| own == column)?;
+            Some(Expression::compare(Expression::Column(column.clone()), Operator::Equal, value.clone()))
+        };
+        let mut keys = self.table().indexes().iter().filter(|index| index.is_unique);
+        keys.find_map(|index| index.columns.iter().map(test).collect())
+    }
+
+    /// The reads after the first and before the write, and the write's own subqueries.
+    fn later_reads(&self) -> impl Iterator<Item = &Query> {
+        let statements = self.between.iter().chain([&self.write]);
+        statements.flat_map(|it| it.statement.queries()).filter(|it| it.is_select())
+    }
+
+    fn repeats(&self, later: &Query, first: &Query) -> bool {
+        let table = &self.design.schema().tables[first.table];
+        let columns = Vec::from_iter(other_columns(table).filter(|it| reads(first, it)));
+        self.covers(later, first) && (columns.is_empty() || columns.iter().any(|it| reads(later, it)))
+    }
+
+    /// Whether one query finds all the rows of another, by their conditions or else in the initial rows.
+    fn covers(&self, wider: &Query, narrower: &Query) -> bool {
+        if wider.table != narrower.table {
+            return false;
+        }
+        let conjuncts = narrower.conjuncts();
+        let is_insert = matches!(narrower.action, Action::Insert(..));
+        if is_insert || wider.conjuncts().iter().all(|it| conjuncts.contains(it)) {
+            return true;
+        }
+
+        let schema = self.design.schema();
+        let mut rows = self.design.database.committed(wider.table);
+        rows.retain(|row| narrower.matches(schema, row) == Ok(true));
+        !rows.is_empty() && rows.iter().all(|row| wider.matches(schema, row) == Ok(true))
+    }
+
+    fn inserts_missing_row(&self) -> bool {
+        let (Statement::Query(read), Statement::Query(write)) = (&self.read.statement, &self.write.statement) else {
+            return false;
+        };
+        let Action::Insert(rows, OnConflict::Fail | OnConflict::Ignore { .. }) = &write.action else { return false };
+        let is_sought = |row: &NewRow| {
+            let values = Vec::from_iter(self.table().columns.iter().map(|it| self.inserted_value(row, it)));
+            read.matches(self.design.schema(), &self.table().row(&values)) == Ok(true)
+        };
+        read.table == write.table && finds_nothing(self.read) && rows.iter().any(is_sought)
+    }
+
+    /// Null if only the server knows it.
+    fn inserted_value(&self, row: &NewRow, definition: &Definition) -> Datum {
+        let NewRow::Values(values) = row else { return Datum::Null };
+        let expression = match (values.iter().find(|(own, _)| *own == definition.column()), &definition.initial) {
+            (Some((_, expression)), _) | (None, Initial::Default(expression)) => expression,
+            (None, _) => return Datum::Null,
+        };
+        let engine = self.design.schema().engine;
+        let value = expression.evaluate(&Scope::new(engine)).and_then(|it| definition.kind.stored(engine, it));
+        value.unwrap_or(Datum::Null)
+    }
+
+    /// Whether the write changes a column that was read relatively, and has no condition on it.
+    fn is_unchecked_relative(&self) -> bool {
+        let parts = self.read.statement.queries().iter().filter(|it| it.table == self.query.table);
+        changes(self.table(), self.query).iter().any(|(definition, change)| {
+            let column = definition.column();
+            *change == Change::Relative && !self.query.searches(&column) && parts.clone().any(|it| reads(it, &column))
+        })
+    }
+}
+
+/// No rows, or a summary of none.
+fn finds_nothing(read: &Executed) -> bool {
+    let is_summary =
+        read.statement.queries().iter().any(|it| it.projection.as_ref().is_some_and(Projection::is_summary));
+    let is_nothing = |value: &Datum| matches!(value, Datum::Null | Datum::Int(0) | Datum::Bool(false));
+    read.reply.rows.is_empty() || (is_summary && read.reply.rows.iter().flatten().all(is_nothing))
+}
+
+/// Those outside the primary key.
+fn other_columns(table: &Table) -> impl Iterator<Item = Column> {
+    table.columns.iter().map(Definition::column).filter(|it| !table.indexes()[PRIMARY].columns.contains(it))
+}
+
+fn mentions(expression: &Expression, column: &Column) -> bool {
+    !expression.reads_only(&|own| own != column)
+}
+
+fn reads(query: &Query, column: &Column) -> bool {
+    query.searches(column) || query.projection.iter().flat_map(|it| &it.items).any(|it| mentions(it, column))
+}
+
+/// Each column that a write sets in an existing row.
+fn changes<'t>(table: &'t Table, write: &Query) -> Vec<(&'t Definition, Change)> {
+    let mut conditions = write.conjuncts();
+    match &write.action {
+        Action::Insert(_, OnConflict::Replace) => {
+            return other_columns(table).filter_map(|it| Some((table.definition(&it)?, Change::Blind))).collect();
+        }
+        Action::Insert(_, OnConflict::Update { condition, .. }) => conditions.extend(condition),
+        _ => {}
+    }
+
+    let mut changes = Vec::new();
+    for assignment in write.assignments() {
+        let Assignment::Set(column, value) = assignment else { continue };
+        let change = if conditions.iter().any(|it| is_guard(it, column, value)) {
+            Change::Guarded
+        } else if !value.reads_only(&|_| false) {
+            Change::Relative
+        } else if conditions.iter().any(|it| mentions(it, column)) {
+            Change::Bounded
+        } else {
+            Change::Blind
+        };
+        changes.extend(table.definition(column).map(|definition| (definition, change)));
+    }
+    changes
+}
+
+/// Whether a condition names a column's old values, or compares it with its new one, as in `SET n = 7 WHERE n < 7`.
+fn is_guard(condition: &Expression, column: &Column, new: &Expression) -> bool {
+    let is_column = |it: &Expression| matches!(it, Expression::Column(own) if own == column);
+    let Expression::Call(function, arguments) = condition else { return is_column(condition) };
+    match function {
+        Function::Or => arguments.iter().all(|it| is_guard(it, column, new)),
+        Function::And => arguments.iter().any(|it| is_guard(it, column, new)),
+        Function::Compare(Operator::Equal)
+        | Function::NotDistinct
+        | Function::In
+        | Function::IsNull
+        | Function::Not => arguments.iter().any(is_column),
+        Function::Compare(_) => arguments.iter().any(is_column) && arguments.contains(new),
+        _ => false,
+    }
+}
