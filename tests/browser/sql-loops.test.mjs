@@ -23,6 +23,16 @@ COMMIT;
 const GAP = `${await recorded("gap.sql")}INSERT INTO orders (no) VALUES (10), (20);
 ${lockThenInsert("Alice", 13)}${lockThenInsert("Bob", 17)}${await recorded("mysql-8.4-gap.log")}`;
 
+/** @type {(name: string, from: number, to: number) => string} */
+const transfer = (name, from, to) => `-- session ${name}
+BEGIN;
+UPDATE account SET balance = balance - 10 WHERE id = ${from};
+UPDATE account SET balance = balance + 10 WHERE id = ${to};
+COMMIT;
+`;
+const TRANSFERS = `${await recorded("lock-order.sql")}INSERT INTO account VALUES (1, 100), (2, 100);
+${transfer("Alice", 1, 2)}${transfer("Bob", 2, 1)}${await recorded("mysql-8.4-lock-order.log")}`;
+
 /** The last update is the second transaction's, but stands after the words about the first. */
 const POST = `Why does this hang? We have this table:
 
@@ -75,12 +85,17 @@ test("a reproduced log passes at the level that is offered, which the next text 
     assert.equal(await level(page), "repeatable-read");
   }));
 
-test("a reproduced log passes once its sessions are fixed", () =>
+test("a reproduced log is fixed by the statements that are offered, and is still shown", () =>
   visit("1/sql", async (page) => {
-    assert.match(await check(page, GAP), /^Yes/);
-    assert.match(await check(page, GAP.replaceAll(/SELECT .* FOR UPDATE;\n/g, "")), /^No/);
+    assert.match(await check(page, TRANSFERS), /^Yes/);
+    assert.match(await page.locator("#sql-reproduction").innerText(), /^Reproduced/);
+
+    const fix = await page.locator("#sql-advice pre").first().innerText();
+    assert.match(await check(page, TRANSFERS.replaceAll("BEGIN;", `BEGIN;\n${fix}`)), /^No/);
     assert.equal(await headline(page), "is-verified");
+    assert.match(await page.locator("#sql-reproduction.is-verified").innerText(), /^Fixed/);
     assert.match(await page.locator("#sql-logged").innerText(), /wait for each other/);
+    assert.deepEqual((await axe(page).analyze()).violations, []);
   }));
 
 test("a post is not checked until its reading is corrected and adopted, and can be got back", () =>
@@ -110,8 +125,8 @@ test("a post is not checked until its reading is corrected and adopted, and can 
     assert.equal(await page.locator("#sql-proposal").count(), 0);
     assert.match(await text(page), /-- session .*\nBEGIN;\n.*id = 2;\n.*- 4 WHERE id = 1;\n/);
 
-    const drafts = page.getByLabel("Examples and drafts");
-    await drafts.selectOption(await drafts.locator("option", { hasText: "Why does this hang?" }).getAttribute("value"));
+    assert.equal(await page.locator(".sql-documents option", { hasText: "Why does this hang?" }).count(), 1);
+    await press(page, "Restore my text");
     assert.match(await answer(page), /^Not checked/);
     assert.equal(await text(page), POST);
   }, { viewport: { width: 390, height: 740 } }));
@@ -120,8 +135,10 @@ test("a violation in a post comes with its reading, and a guessed schema says so
   visit("1/sql", async (page) => {
     const withoutSetup = updates([3, 2, 1]).split("\n").slice(2).join("\n");
     assert.match(await check(page, withoutSetup), /^Yes/);
-    assert.match(await page.locator("#sql-guessed-schema").innerText(), /^Guessed schema[^]*CREATE TABLE stock/);
     assert.ok(await page.locator(".sql-steps").isVisible());
+    assert.match(await page.locator("#sql-guesses").innerText(), /guessed/);
+    await page.locator("#sql-proposal summary").click();
+    assert.match(await page.locator("#sql-guessed-schema").innerText(), /^Guessed schema[^]*CREATE TABLE stock/);
   }));
 
 for (const name of ["mysql-8.4-gap.log", "postgresql-text-json.log", "postgresql-text-csv.log"]) {

@@ -137,6 +137,33 @@ test("a deadlock names its cause, and the level that it offers has none", () =>
     assert.equal(await page.getByLabel("Isolation level").inputValue(), "read-committed");
   }));
 
+test("the address keeps the date on which the clock was read, and a draft does not", () =>
+  visit("1/sql", async (page) => {
+    const sql = "CREATE TABLE coupon (id INT PRIMARY KEY, expires DATETIME);\nINSERT INTO coupon VALUES (1, '2010-01-01');\n-- session A\nDELETE FROM coupon WHERE expires < NOW();";
+    const date = () => answer(page).then(() => page.locator("#sql-date").innerText());
+    await check(page, sql);
+    const link = await address(page, /date=/);
+    const today = /date=([\d-]+)/.exec(link)?.[1] ?? "";
+    assert.ok(Math.abs(Date.parse(today) - Date.now()) < 2 * 86_400_000, today);
+
+    await follow(page, link.replace(today, "2001-02-03"));
+    await page.locator("#sql-date", { hasText: "2001-02-03" }).waitFor();
+    await page.getByLabel("Isolation level").selectOption("serializable");
+    assert.match(await date(), /2001-02-03/);
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /date=/);
+
+    await press(page, "Use today's date");
+    assert.doesNotMatch(await date(), /2001-02-03/);
+  }));
+
+test("a pass does not hide another property's violation", () =>
+  visit("1/sql?example=write-skew&engine=mysql&isolation=serializable", async (page) => {
+    assert.match(await answer(page), /^Yes/);
+    await press(page, "Read committed");
+    assert.match(await answer(page), /^No: no interleaving deadlocks/);
+    assert.ok(await page.locator("#sql-caveats .is-violated").first().isVisible());
+  }));
+
 test("a long check shows its progress, and can be stopped", () =>
   visit("1/sql", async (page) => {
     const session = `BEGIN;\n${"UPDATE t SET v = v + 1;\n".repeat(20)}COMMIT;`;
