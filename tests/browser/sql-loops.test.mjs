@@ -98,6 +98,15 @@ test("a reproduced log is fixed by the statements that are offered, and is still
     assert.deepEqual((await axe(page).analyze()).violations, []);
   }));
 
+test("a level that is tried on drafted sessions checks those sessions", () =>
+  visit("1/sql", async (page) => {
+    await check(page, (await recorded("gap.sql")) + (await recorded("mysql-8.4-gap.log")));
+    await press(page, "Read committed");
+    assert.match(await answer(page), /^Not checked.*stand-in/);
+    assert.match(await text(page), /LATEST DETECTED DEADLOCK[^]*-- session T1/);
+    assert.match(await page.locator("#sql-logged").innerText(), /wait for each other/);
+  }));
+
 test("a post is not checked until its reading is corrected and adopted, and can be got back", () =>
   visit("1/sql", async (page) => {
     assert.match(await check(page, POST), /^Not checked/);

@@ -156,6 +156,23 @@ test("the address keeps the date on which the clock was read, and a draft does n
     assert.doesNotMatch(await date(), /2001-02-03/);
   }));
 
+test("a counterexample says what it needs, and a link that rules this out can be widened", () =>
+  visit("1/sql", async (page) => {
+    const sessions = ["A", "B", "C"].map((name) => `-- session ${name}\nBEGIN;\nINSERT INTO signup VALUES (1);\nCOMMIT;`);
+    assert.match(await check(page, ["CREATE TABLE signup (id INT PRIMARY KEY) ENGINE=InnoDB;", ...sessions].join("\n")), /^Yes.*rolls back/);
+
+    await follow(page, `${await address(page, /code=/)}&rollback=none`);
+    await press(page, "Check all interleavings and properties");
+    assert.match(await answer(page), /^Yes.*rolls back/);
+  }));
+
+test("a single transaction that deadlocks with itself still lists its locks", () =>
+  visit("1/sql", async (page) => {
+    const sql = "CREATE TABLE t (id INT PRIMARY KEY) ENGINE=InnoDB;\n-- session A\nBEGIN;\nDELETE FROM t WHERE id = 1;\nINSERT INTO t VALUES (1);\nCOMMIT;";
+    assert.match(await check(page, sql), /^Yes/);
+    assert.match(await page.locator("#sql-lock-summary").innerText(), /lock/);
+  }));
+
 test("a pass does not hide another property's violation", () =>
   visit("1/sql?example=write-skew&engine=mysql&isolation=serializable", async (page) => {
     assert.match(await answer(page), /^Yes/);

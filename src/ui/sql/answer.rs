@@ -49,6 +49,7 @@ pub(super) fn answer(view: &View) -> Html {
                 // During a check, the control that has started it keeps the focus.
                 <div class="sql-result" inert={is_stale && !is_running}>
                     if !shown.answer.is_only_logged() { { verdicts(view, shown) } }
+                    { lock_summary(view, shown) }
                     { log::logged(view, shown) }
                     { cause::cause(view, shown) }
                     { run::steps(view, shown) }
@@ -138,6 +139,12 @@ fn caveats(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
             </div>
         }
     }
+}
+
+/// A single session's locks, if a verdict has taken their place in the headline.
+fn lock_summary(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
+    let summary = answer.lock_summary.as_ref().filter(|_| Headline::of(answer, finding).verdict.is_some());
+    html! { if let Some(summary) = summary { <div id="sql-lock-summary">{ view.app.text(summary) }</div> } }
 }
 
 /// A verdict's class and icon.

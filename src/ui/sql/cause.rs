@@ -39,12 +39,11 @@ pub(super) fn cycle(view: &View, waits: &[Wait]) -> Html {
 }
 
 fn reproduction(view: &View, reproduction: &Reproduction) -> Html {
-    let draft = reproduction.draft.as_ref().filter(|_| !view.app.state.frame.embedded).map(|it| view.app.text(it));
     html! {
         <p id="sql-reproduction" class={(!reproduction.is_reproduced()).then_some("is-undecided")}>
             { super::answer::with_code(&view.app.text(&reproduction.text)) }
-            if let Some(draft) = draft {
-                <button class="button" onclick={view.scope.callback(move |_| Message::Append(draft.clone()))}>
+            if reproduction.draft.is_some() && !view.app.state.frame.embedded {
+                <button class="button" onclick={view.scope.callback(|_| Message::AppendDraft)}>
                     { view.say("Edit the drafted sessions", "编辑起草的会话") }
                 </button>
             }

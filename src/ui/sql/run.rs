@@ -20,6 +20,9 @@ fn listed(view: &View, shown: &Shown) -> Vec<usize> {
 
 pub(super) fn steps(view: &View, shown: &Shown) -> Html {
     let sessions = &shown.answer.sessions;
+    // Any other counterexample has its condition in the headline.
+    let is_reproduced = shown.answer.reproduction.as_ref().is_some_and(|it| it.is_reproduced());
+    let variant = shown.run.variant.as_ref().filter(|_| is_reproduced);
     let step = |(position, number): (usize, u32)| {
         let step = &shown.run.steps[position];
         let class = match step.status {
@@ -49,6 +52,7 @@ pub(super) fn steps(view: &View, shown: &Shown) -> Html {
             }
             <div class="sql-sessions" aria-hidden="true">{ for sessions.iter().map(|name| html! { <b>{ name.as_str() }</b> }) }</div>
             <ol aria-label={view.say("Steps", "执行步骤")}>{ for listed(view, shown).into_iter().zip(1..).map(step) }</ol>
+            if let Some(variant) = variant { <p id="sql-condition" class="warning">{ view.app.text(&variant.condition) }</p> }
             if shown.run.needs_race { <p class="warning">{ view.app.text(&RACE) }</p> }
         </div>
     }

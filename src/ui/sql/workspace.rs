@@ -31,8 +31,8 @@ pub enum Message {
     Edited(Edit),
     /// The text of a file.
     Opened(String),
-    /// Adds to the end of the text, and checks it.
-    Append(String),
+    /// Adds the sessions that were drafted from a log to the text, and checks it.
+    AppendDraft,
     /// The value of an entry in the list of examples and drafts.
     Choose(String),
     /// Moves the proposed statement at this position.
@@ -169,6 +169,12 @@ impl Workspace {
         self.forget_choices();
     }
 
+    fn append_draft(&mut self, app: &AppContext) {
+        if let Some(draft) = self.current().and_then(|answer| answer.reproduction.as_ref()?.draft.as_ref()) {
+            self.edit(format!("{}\n{}", self.document.link.source.trim_end(), app.text(draft)), Input::Typing);
+        }
+    }
+
     fn rewrite(&mut self, Link { source, options, .. }: Link) {
         self.document.rewrite(source, options);
         self.forget_choices();
@@ -296,8 +302,8 @@ impl Component for Workspace {
                 self.open(document);
                 self.write_address(app);
             }
-            Message::Append(text) => {
-                self.edit(format!("{}\n{text}", self.document.link.source.trim_end()), Input::Typing);
+            Message::AppendDraft => {
+                self.append_draft(app);
                 self.checker.start(&self.document.link);
                 self.write_address(app);
                 editor::focus();
@@ -323,7 +329,13 @@ impl Component for Workspace {
                 }
             }
             Message::SetOptions(options) => self.change_options(app, |document| document.set_options(options)),
-            Message::TryLevel(level) => self.change_options(app, |document| document.try_level(level)),
+            Message::TryLevel(level) => {
+                // Sessions that are drafted anew at that level would only fail to reproduce the log.
+                if !app.state.frame.embedded {
+                    self.append_draft(app);
+                }
+                self.change_options(app, |document| document.try_level(level));
+            }
             Message::Check => {
                 self.checker.start(&self.document.link);
                 if environment::matches(STACKED) && !environment::is_framed() {
