@@ -11,10 +11,12 @@
 //! step. The steps are then a persistent set (Godefroid, 1996), which keeps every deadlock and every final state.
 //! A dirty read is the exception, because it can see a value that is later replaced. It rules out a leap.
 
+use super::BYTES_PER_STATE;
 use super::independence::Independence;
 use crate::run::{Design, Outcome, State, hash};
 use crate::schedule::Move;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicI64, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 
 /// A shorter leap saves less than it costs.
@@ -23,7 +25,10 @@ const STEPS_MIN: usize = 8;
 const REACHABLE_MAX: usize = 128;
 /// The most steps that they may take in a row inside statements. More means a second long statement, with too many states.
 const RACING_STEPS_MAX: usize = 6;
-const CREDIT_MAX: isize = 256;
+/// Copying and hashing a small state takes about as long as this many steps.
+const STEPS_PER_STATE: usize = 12;
+/// In states.
+const CREDIT_MAX: i64 = 256;
 
 #[derive(Clone, Copy)]
 pub(super) struct Leap {
@@ -35,13 +40,18 @@ pub(super) struct Leaps<'a> {
     design: &'a Design<'a>,
     moves: &'a [Move],
     independence: &'a Independence,
+    /// Costs are counted in steps.
+    state_cost: i64,
+    spent: AtomicI64,
+    /// A leap counts as one state, so its cost needs a limit of its own. Beyond that, the search takes single steps.
+    spent_max: i64,
     ledger: Mutex<Ledger>,
 }
 
 struct Ledger {
-    /// The states that attempts may still visit. Each state that is searched or saved earns one, so failed attempts cannot
-    /// slow a search much.
-    credit: isize,
+    /// Attempts pause while they have cost more. The states that are searched or saved raise it, so that failed attempts
+    /// cannot slow a search much.
+    earned: i64,
     /// By fingerprint. The checker replays a path, and must then be offered the same actions.
     decisions: BTreeMap<u64, Option<Leap>>,
 }
@@ -54,38 +64,48 @@ struct Reachable {
 }
 
 impl<'a> Leaps<'a> {
-    pub fn new(design: &'a Design, moves: &'a [Move], independence: &'a Independence) -> Leaps<'a> {
-        let ledger = Mutex::new(Ledger { credit: CREDIT_MAX, decisions: BTreeMap::new() });
-        Leaps { design, moves, independence, ledger }
+    /// They may cost as much as `states_max` states.
+    pub fn new(design: &'a Design, moves: &'a [Move], independence: &'a Independence, states_max: u32) -> Leaps<'a> {
+        let bytes = design.database.encoding().bytes.len();
+        let state_cost = (STEPS_PER_STATE + STEPS_PER_STATE * bytes / BYTES_PER_STATE) as i64;
+        let spent_max = if independence.is_reduced() { state_cost * i64::from(states_max) } else { 0 };
+        let ledger = Mutex::new(Ledger { earned: CREDIT_MAX * state_cost, decisions: BTreeMap::new() });
+        Leaps { design, moves, independence, state_cost, spent: 0.into(), spent_max, ledger }
     }
 
     /// The leap that replaces all moves from a state. `independent` is a session that is known to go first.
     pub fn find(&self, state: &State, fingerprint: u64, independent: Option<usize>) -> Option<Leap> {
         let mut sessions = state.paused_sessions();
         sessions.retain(|session| independent.is_none_or(|it| it == *session) && !self.reads_dirty(state, *session));
-        if sessions.is_empty() || !self.independence.is_reduced() {
+        if sessions.is_empty() {
             return None;
         }
 
-        let Ledger { credit, decisions } = &mut *self.ledger.lock().unwrap_or_else(PoisonError::into_inner);
+        let Ledger { earned, decisions } = &mut *self.ledger.lock().unwrap_or_else(PoisonError::into_inner);
         *decisions.entry(fingerprint).or_insert_with(|| {
             let mut leap = None;
-            if *credit > 0 {
-                leap = sessions.into_iter().find_map(|it| self.attempt(state, it, independent.is_some(), credit));
+            if self.spent.load(Relaxed) < self.spent_max.min(*earned) {
+                leap = sessions.into_iter().find_map(|it| self.attempt(state, it, independent.is_some()));
             }
-            *credit = CREDIT_MAX.min(*credit + leap.map_or(1, |it: Leap| it.steps as isize));
+            let gain = leap.map_or(self.state_cost / 4, |it: Leap| self.state_cost * it.steps as i64);
+            *earned = (*earned + gain).min(self.spent.load(Relaxed) + CREDIT_MAX * self.state_cost);
             leap
         })
     }
 
-    fn attempt(&self, state: &State, session: usize, is_independent: bool, credit: &mut isize) -> Option<Leap> {
-        *credit -= STEPS_MIN as isize;
-        state.after_quiet_steps(session, STEPS_MIN).ok()?;
-        let reachable = if is_independent { Vec::new() } else { self.reachable(state, session, credit)? };
+    /// The state after a leap. The error is the number of its steps that are quiet.
+    pub fn take(&self, state: &State, Leap { session, steps }: Leap) -> Result<State, usize> {
+        let after = state.after_quiet_steps(session, steps);
+        self.spent.fetch_add(self.state_cost + *after.as_ref().err().unwrap_or(&steps) as i64, Relaxed);
+        after
+    }
+
+    fn attempt(&self, state: &State, session: usize, is_independent: bool) -> Option<Leap> {
+        self.take(state, Leap { session, steps: STEPS_MIN }).ok()?;
+        let reachable = if is_independent { Vec::new() } else { self.reachable(state, session)? };
 
         // Where the others have taken a lock on its way, the leap must end before that.
-        let mut steps = state.after_quiet_steps(session, usize::MAX).err()?;
-        *credit -= reachable.len() as isize * 2;
+        let mut steps = self.take(state, Leap { session, steps: usize::MAX }).err()?;
         while steps >= STEPS_MIN {
             match self.commutes(&reachable, Leap { session, steps }) {
                 Ok(commutes) => return commutes.then_some(Leap { session, steps }),
@@ -96,14 +116,13 @@ impl<'a> Leaps<'a> {
     }
 
     /// All that the others can do while a session stands still. `None` if that is too much, or rules out a leap.
-    fn reachable(&self, start: &State, session: usize, credit: &mut isize) -> Option<Vec<Reachable>> {
+    fn reachable(&self, start: &State, session: usize) -> Option<Vec<Reachable>> {
         let mut seen = BTreeSet::from([fingerprint(start)]);
         let mut pending = vec![(start.clone(), fingerprint(start), 0)];
         let mut reachable = Vec::new();
         while let Some((state, own, racing_steps)) = pending.pop() {
             let mut edges = Vec::new();
             for next in self.other_moves(&state, session) {
-                *credit -= 1;
                 let (after, is_interrupted) = self.after(&state, next)?;
                 let racing_steps = if is_interrupted { racing_steps + 1 } else { 0 };
                 if racing_steps > RACING_STEPS_MAX || seen.len() > REACHABLE_MAX {
@@ -137,7 +156,7 @@ impl<'a> Leaps<'a> {
         };
         let mut commutes = true;
         for Reachable { state, fingerprint: own, edges } in reachable {
-            let leapt = state.after_quiet_steps(session, steps)?;
+            let leapt = self.take(state, Leap { session, steps })?;
             commutes = commutes
                 && agrees(*own, &leapt)
                 && self.other_moves(&leapt, session).into_iter().eq(edges.iter().map(|(next, _)| *next))
@@ -164,6 +183,7 @@ impl<'a> Leaps<'a> {
             return None;
         }
 
+        self.spent.fetch_add(self.state_cost, Relaxed);
         let mut after = state.clone();
         let transition = after.apply(self.design, next).ok()?;
         let is_interrupted = transition.reports.iter().any(|it| it.outcome == Outcome::Interrupted);

@@ -196,7 +196,7 @@ impl Results {
 
         let properties: Vec<Property> = open.iter().map(|it| properties[*it]).collect();
         let moves = stage.moves(design);
-        let model = Sessions::new(design, &properties, &moves, independence);
+        let model = Sessions::new(design, &properties, &moves, independence, limits.states_max);
         let mut search = Search::new(&model, limits.clone());
         model.allow_bytes(limits.memory_bytes_max);
         while !self.is_stopped && !model.is_decided() && search.advance() && !model.is_out_of_memory() {

@@ -77,13 +77,14 @@ impl<'a> Sessions<'a> {
         properties: &'a [Property],
         moves: &'a [Move],
         independence: &'a Independence,
+        states_max: u32,
     ) -> Sessions<'a> {
         Sessions {
             design,
             properties,
             moves,
             independence,
-            leaps: Leaps::new(design, moves, independence),
+            leaps: Leaps::new(design, moves, independence, states_max),
             bytes_left: i64::MAX.into(),
             violated: 0.into(),
             undecided: 0.into(),
@@ -194,9 +195,10 @@ impl Model for Sessions<'_> {
                 let mut state = node.state.clone();
                 (self.unless_refused(state.apply(self.design, next))?, state)
             }
-            Action::Leap(Leap { session, steps }) => {
-                (Transition::default(), node.state.after_quiet_steps(session, steps).ok()?)
-            }
+            Action::Leap(leap) => (
+                Transition::default(),
+                self.leaps.take(&node.state, leap).expect("a leap has been tried before it is offered"),
+            ),
         };
         let incident = Incident::of(self.design, &transition, &state);
         Some(self.node(state, Some(*action), incident))
