@@ -38,7 +38,7 @@ pub struct Budget {
     pub other_levels: bool,
     /// The most memory for the states of one stage.
     pub memory_bytes: u64,
-    /// Whether independent statements run in only one order. The verdicts are the same.
+    /// Whether independent statements and steps run in only one order. The verdicts are the same.
     pub reduces: bool,
 }
 
