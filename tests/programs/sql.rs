@@ -77,6 +77,22 @@ fn what_qualifies_a_pass_is_printed_without_verbose() {
 }
 
 #[test]
+fn an_interpreted_text_is_not_checked_but_its_printed_reading_is() {
+    let folder = Folder::new("sql-proposal");
+    let post = folder.write("a.sql", ORDERS.replace("-- session Bob", "And here is the other one.\n-- session Bob"));
+    let (code, output) = cli(&["explore", &post]);
+    assert!(code == VIOLATED && output.contains("for this reading of the text"), "{output}");
+
+    let safe = format!("{post}?engine=mysql&isolation=read-committed");
+    let (code, output) = cli(&["explore", &safe]);
+    let sql = objects(&["explore", &safe])[0]["proposal"]["sql"].as_str().unwrap().to_owned();
+    assert!(code == INCOMPLETE && output.ends_with(&sql), "{output}");
+
+    let exact = folder.write("b.sql", sql) + "?engine=mysql&isolation=read-committed";
+    assert_eq!(cli(&["explore", &exact, "--require-proof"]).0, FINE);
+}
+
+#[test]
 fn a_counterexample_is_a_link_that_replays_and_exports() {
     let folder = Folder::new("sql-link");
     let found = objects(&["explore", &(folder.write("a.SQL", ORDERS) + "?lang=zh")]).remove(0);

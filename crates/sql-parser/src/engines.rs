@@ -24,7 +24,7 @@ pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &
     one_level.other_levels = false;
     let postgres = on(Some(Engine::Postgres), one_level);
 
-    let prefers_postgres = (mysql.is_err() && postgres.is_ok()) || (is_violated(&postgres) && !is_violated(&mysql));
+    let prefers_postgres = severity(&postgres) > severity(&mysql);
     let (mut answer, other) = if !prefers_postgres {
         (mysql?, postgres)
     } else if budget.other_levels {
@@ -36,8 +36,11 @@ pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &
     Ok(answer)
 }
 
-fn is_violated(outcome: &Outcome) -> bool {
-    outcome.as_ref().is_ok_and(|answer| answer.verdict() == Verdict::Violated)
+/// A warning on one engine must not hide behind a proof on the other.
+fn severity(outcome: &Outcome) -> Option<(Verdict, bool)> {
+    let answer = outcome.as_ref().ok()?;
+    let has_warning = answer.verdict() == Verdict::Verified && answer.findings.iter().any(|it| it.has_warning());
+    Some((answer.verdict(), has_warning))
 }
 
 fn comparison(shown: &Answer, other: &Outcome) -> Text {

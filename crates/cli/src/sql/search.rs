@@ -82,9 +82,13 @@ impl Searched {
         let answer = &self.answer;
         let headline = answer.headline();
         let verdict = headline.map_or(Verdict::NoViolationFound, |it| qualified(it.verdict, it));
-        let locks = answer.lock_summary.clone().filter(|_| verdict == Verdict::Verified);
-
-        let mut brief = Brief::new(verdict, locks.or(headline.map(explanation)).unwrap_or(Text::NONE));
+        let mut brief = Brief::new(verdict, headline.map_or(Text::NONE, explanation));
+        match answer.lock_summary.clone() {
+            Some(locks) if verdict == Verdict::Verified && headline.is_some_and(|it| it.remark.is_none()) => {
+                brief.result = locks
+            }
+            locks => brief.scope.extend(locks),
+        }
         let logged = answer.reproduction.as_ref().and_then(|it| it.separate());
         brief.scope.extend(logged.map(|(logged, _)| logged.sentence.clone()));
         brief.scope.extend(answer.origin.as_ref().map(|origin| say!("{origin}.", "{origin:#}。")));

@@ -85,11 +85,12 @@ pub(super) fn write_search(searched: &Searched, printing: Printing, out: &mut dy
     if let Some(draft) = answer.reproduction.as_ref().and_then(|it| it.draft.as_ref()) {
         write!(text, "\nTo edit the sessions, append this to the file:\n{draft}")?;
     }
-    if answer.lock_summary.is_some() && !verdicts.has_violation() {
-        writeln!(text)?;
+    if answer.lock_summary.is_some() {
+        writeln!(text, "{}", if verdicts.has_violation() { "\nThe locks of one connection:" } else { "" })?;
         write_sessions(design, answer, answer.example.steps.iter().filter(|step| !step.is_minor), text)?;
         write_indexes(design, answer, &answer.example, text)?;
-    } else if printing.is_verbose || verdicts.has_violation() {
+    }
+    if verdicts.has_violation() || (printing.is_verbose && answer.lock_summary.is_none()) {
         write_levels(answer, text)?;
     }
 
@@ -121,6 +122,9 @@ pub(super) fn write_replay(design: &Design, answer: &Answer, out: &mut dyn Write
     }
 
     write_scope(design, answer, &search::verdicts(design, answer), text)?;
+    for guess in answer.proposal.iter().flat_map(|proposal| &proposal.guesses) {
+        writeln!(text, "{guess}")?;
+    }
     match &answer.reproduction {
         Some(reproduction) => writeln!(text, "{}", reproduction.text)?,
         None => {

@@ -1,8 +1,8 @@
 //! What qualifies a pass, or takes it back.
 
-use super::{TABLE, answer, checked, file};
-use faultline_sql::Budget;
+use super::{TABLE, answer, answered, checked, file};
 use faultline_sql::Verdict::{NotChecked, Verified};
+use faultline_sql::{Budget, Engine};
 
 const EMPTY: &str = "CREATE TABLE t (id SERIAL PRIMARY KEY, v INT);";
 
@@ -59,6 +59,19 @@ fn an_empty_table_and_a_compared_clock_are_no_proof() {
         assert_eq!((finding.verdict, finding.has_warning()), (Verified, expected.is_some()), "{session}");
         assert!(finding.sentence.en.contains(expected.unwrap_or("No: ")), "{}", finding.sentence);
     }
+}
+
+#[test]
+fn a_warning_on_one_engine_is_not_hidden_by_a_proof_on_the_other() {
+    let source = file(TABLE, &["SELECT v FROM t GROUP BY v LIMIT 1;", "UPDATE t SET v = 0 WHERE id = 1;"]);
+    let answer = answered(&source, "").unwrap();
+    assert_eq!((answer.engine, answer.headline().unwrap().has_warning()), (Engine::Postgres, true));
+}
+
+#[test]
+fn a_session_that_runs_against_itself_needs_its_rows_too() {
+    let upgrade = transaction(&["SELECT v FROM t WHERE id = 7 FOR SHARE", "UPDATE t SET v = 0 WHERE id = 7"]);
+    assert_eq!(answer(&file(TABLE, &[&upgrade]), "engine=mysql").verdict(), NotChecked);
 }
 
 #[test]

@@ -43,6 +43,10 @@ fn a_write_that_relies_on_a_stale_read_is_a_violation() {
             format!("{LOAD} UPDATE w SET credit = 99, at = NOW() WHERE id = 1;"),
             format!("BEGIN; {READ} ROLLBACK; BEGIN; UPDATE w SET credit = ? WHERE id = 1; COMMIT;"),
             format!("{READ} BEGIN; SELECT id FROM w WHERE id = 1 FOR UPDATE; UPDATE w SET credit = ? WHERE id = 1;"),
+            format!("BEGIN; {KEEP} DELETE FROM w WHERE id = 2; ROLLBACK; UPDATE w SET credit = @c - ? WHERE id = 1;"),
+            format!(
+                "BEGIN; {READ} UPDATE w SET state = 'seen' WHERE id = 1; COMMIT; UPDATE w SET credit = ? WHERE id = 1;"
+            ),
             format!("{READ} SELECT credit FROM w WHERE id = 2; UPDATE w SET credit = ? WHERE id = 1;"),
             format!("{READ} UPDATE w SET credit = ?, version = version + 1 WHERE id = 1;"),
             format!("{READ} UPDATE w SET credit = ? WHERE id = 1 AND version = 1;"),

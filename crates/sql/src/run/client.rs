@@ -2,6 +2,7 @@
 
 use super::transactions::{self, Recovery};
 use super::{Design, hash};
+use crate::choices::Rollback;
 use crate::error::Error;
 use crate::workload::{Capture, Command, Source};
 use faultline_database::{self as database, Datum, Encoding, Engine, Output, RowOrder, Statement};
@@ -156,9 +157,10 @@ impl Client {
         }
 
         match statement {
-            // A connection pool rolls back after a read, and a later write may still rely on that read.
-            Statement::Rollback if self.has_read_before_write(design) => {}
-            Statement::Rollback => self.uncommitted.clear(),
+            Statement::Rollback => {
+                let kept = self.lasting_reads(design);
+                self.uncommitted.truncate(kept);
+            }
             Statement::Query(_)
             | Statement::Compound(_)
             | Statement::Savepoint(_)
@@ -225,10 +227,16 @@ impl Client {
         }
     }
 
-    fn has_read_before_write(&self, design: &Design) -> bool {
+    /// How many reads outlast a `ROLLBACK`, such as a connection pool's, because a later write may rely on them.
+    fn lasting_reads(&self, design: &Design) -> usize {
         let writes = |statement: &Statement| statement.queries().iter().any(|it| !it.is_select());
         let later = &design.sessions[self.session].commands[self.position..];
-        !self.uncommitted.iter().any(|it| writes(&it.statement)) && later.iter().any(|it| writes(&it.statement))
+        // An application that meant to commit would not go on with what it has read.
+        let is_unplanned = matches!(design.choices.rollback, Some(Rollback::Of { session, .. }) if usize::from(session) == self.session);
+        if is_unplanned || !later.iter().any(|it| writes(&it.statement)) {
+            return 0;
+        }
+        self.uncommitted.iter().take_while(|it| !writes(&it.statement)).count()
     }
 
     fn record(&mut self, statement: &Statement, reply: &Reply) {

@@ -33,7 +33,8 @@ enum Change {
 
 impl Pair<'_> {
     /// A probe for the values that were read and are replaced regardless of what they are by then.
-    pub fn overwrite(&self) -> Option<(Reliance, Probe)> {
+    /// It leaves out the columns that `claims` have set since.
+    pub fn overwrite(&self, claims: &[&Query]) -> Option<(Reliance, Probe)> {
         let Statement::Query(read) = &self.read.statement else { return None };
         if read.table != self.query.table || finds_nothing(self.read) {
             return None;
@@ -47,7 +48,9 @@ impl Pair<'_> {
             // Such as `updated_at`.
             let is_stamp = changes.len() > 1 && matches!(definition.kind, Type::Timestamp { .. });
             let is_read_again = self.later_reads().any(|it| reads(it, &column) && self.covers(it, self.query));
-            if reads(read, &column) && !is_stamp && !is_read_again {
+            let is_claimed =
+                claims.iter().any(|it| it.table == read.table && it.may_change(self.design.schema(), &column));
+            if reads(read, &column) && !is_stamp && !is_read_again && !is_claimed {
                 columns.push(column);
             }
         }
@@ -180,6 +183,16 @@ impl Pair<'_> {
             *change == Change::Relative && !self.query.searches(&column) && parts.clone().any(|it| reads(it, &column))
         })
     }
+}
+
+/// Whether a write can add or remove a row that a read finds, or change a column that it uses.
+pub(super) fn changes_result(design: &Design, write: &Query, read: &Executed) -> bool {
+    let schema = design.schema();
+    let changes = |read: &Query, column: Column| write.may_change(schema, &column) && reads(read, &column);
+    read.statement.queries().iter().filter(|it| it.table == write.table).any(|read| {
+        !matches!(write.action, Action::Update(_))
+            || schema.tables[write.table].columns.iter().any(|it| changes(read, it.column()))
+    })
 }
 
 /// No rows, or a summary of none.

@@ -7,7 +7,7 @@ mod literal;
 use crate::run::{Design, Executed, Transaction, execute_alone};
 use crate::workload::{Command, Source};
 use faultline_database::{Database, Datum, Query, Statement};
-use literal::Pair;
+use literal::{Pair, changes_result};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -98,8 +98,8 @@ fn add_premises(design: &Design, session: usize, history: &[(usize, &Arc<Execute
 
     for (start, &(source, read)) in history.iter().enumerate().filter(|(_, (_, it))| has_result(it)) {
         // A transaction that changes what it reads has acted on it, as when it claims a job or takes a number.
-        let mut changed = statements[start..end_of(source)].iter().filter_map(|it| effective_write(it));
-        let is_claimed = changed.any(|write| reads_table(read, write.table));
+        let claims = Vec::from_iter(statements[start..end_of(source)].iter().filter_map(|it| effective_write(it)));
+        let is_claimed = write_of(read).is_some() || claims.iter().any(|write| changes_result(design, write, read));
         let is_explicit = commands.iter().zip(&origins).any(|(command, origins)| {
             command.query().is_some_and(|it| !it.is_select()) && origins.iter().any(|(own, _)| *own == read.command)
         });
@@ -111,10 +111,7 @@ fn add_premises(design: &Design, session: usize, history: &[(usize, &Arc<Execute
             let between = &statements[start + 1..at];
             let pair = Pair { design, read, write, query, between, rest: &statements[at..end_of(target)] };
 
-            let mut found = Vec::new();
-            if !is_claimed || !items.is_empty() {
-                found.extend(pair.overwrite());
-            }
+            let mut found = Vec::from_iter(pair.overwrite(if items.is_empty() { &claims } else { &[] }));
             if !is_claimed && !items.is_empty() {
                 found.push((Reliance::Variable, Probe { statement: read.statement.clone(), items: Some(items) }));
             } else if !is_claimed {
