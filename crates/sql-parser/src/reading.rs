@@ -1,6 +1,7 @@
 //! Tells the user how a log or a layout was read, so that a statement in the wrong session cannot go unnoticed.
 
 use faultline_sql::answer::Note;
+use faultline_sql::reading::GUESSED;
 use faultline_sql::{Answer, line_ranges};
 use faultline_text::{Text, say};
 
@@ -12,6 +13,11 @@ const IS_A_GUESS: Text = Text::new(
     "对文本的这种解析只是推测，按它没有发现违反。请核对并修正，再作为确切的 SQL 检查。",
 );
 
+const HAS_GUESSED_TABLES: Text = Text::new(
+    "The tables below `-- guessed` are a guess, and locks depend on their keys and rows. Correct them, and then delete that line.",
+    "`-- guessed` 下面的表是推测的，而加锁取决于表的键和数据。请修正它们，再删除这一行。",
+);
+
 /// Says how the sessions in these lines were read. If anything was guessed, nothing passes.
 pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
     let Ok(Read { workload, guesses, proposal }) = crate::read(lines, Some(answer.engine), answer.date) else {
@@ -21,6 +27,10 @@ pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
         answer.proposal = Some(proposal);
         answer.leave_unchecked(&IS_A_GUESS);
         return;
+    }
+
+    if lines.iter().any(|line| line.text.trim() == GUESSED) {
+        answer.leave_unchecked(&HAS_GUESSED_TABLES);
     }
 
     let skipped = orm::skipped_lines(lines);

@@ -3,6 +3,9 @@
 use faultline_text::Text;
 use serde::{Deserialize, Serialize};
 
+/// The line above drafted tables.
+pub const GUESSED: &str = "-- guessed";
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
     /// What was guessed. Each is a sentence.
@@ -53,7 +56,7 @@ impl Proposal {
             }
         }
 
-        let mut text = self.guessed_schema.as_ref().map(|sql| format!("-- guessed\n{sql}")).unwrap_or_default();
+        let mut text = self.guessed_schema.as_ref().map(|sql| format!("{GUESSED}\n{sql}")).unwrap_or_default();
         for section in sections {
             match section {
                 Section::Setup => {}

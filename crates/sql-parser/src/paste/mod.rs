@@ -11,7 +11,7 @@ pub(crate) use prose::is_statement;
 use std::collections::BTreeSet;
 
 use faultline_database::Engine;
-use faultline_sql::reading::{Proposal, Proposed, Section};
+use faultline_sql::reading::{GUESSED, Proposal, Proposed, Section};
 use faultline_sql::{Error, Workload, line_ranges};
 use faultline_text::{Text, say};
 
@@ -152,7 +152,8 @@ impl Prepared {
     fn sentence_on(&self, number: u32) -> Option<usize> {
         let script = self.script().ok();
         let statements = script.as_ref().map_or(&[][..], |it| &it.statements);
-        let follows_marker = self.lines.iter().any(|line| line.number < number && crate::has_sessions(&line.text));
+        let follows_sql = self.lines.iter().any(|line| line.number < number && is_statement(&line.text));
+        let has_markers = self.lines.iter().any(|line| crate::has_sessions(&line.text));
         let has_prose = script.as_ref().is_some_and(|it| it.remarks.iter().any(|it| it.kind == Kind::Prose));
 
         for (position, Line { text, .. }) in self.lines.iter().enumerate().filter(|(_, line)| line.number == number) {
@@ -165,8 +166,9 @@ impl Prepared {
                 None => script.is_some() || text.contains(';'),
             };
             let has_values = text.contains('=') || text.to_ascii_uppercase().contains("VALUES");
-            let is_in_file = follows_marker && !has_prose;
-            let is_sentence = prose::is_capitalised(text) || !has_values && !is_in_file;
+            let is_in_file = has_markers && follows_sql && !has_prose;
+            let is_plain = text.chars().all(|letter| letter.is_alphabetic() && !letter.is_uppercase() || letter == ' ');
+            let is_sentence = prose::is_capitalised(text) || is_plain || !has_values && !is_in_file;
             if (!is_sql && is_sentence || prose::quotes_statement(text)) && !self.prose.contains(&position) {
                 return Some(position);
             }
@@ -189,6 +191,12 @@ impl Reading {
                 sql += &format!(" {}", comment.text);
             }
             statements.push(Proposed { line: source.line, section: section.clone(), sql });
+        }
+        // Adopting the sessions once more must not confirm tables that are still marked.
+        if let Some(mark) = self.script.remarks.iter().find(|it| it.text == GUESSED)
+            && let Some(next) = statements.iter_mut().find(|it| it.line > mark.line)
+        {
+            next.sql.insert_str(0, &format!("{GUESSED}\n"));
         }
         Proposal { guesses: guesses.iter().map(Error::text).collect(), guessed_schema, statements, log: None }
     }

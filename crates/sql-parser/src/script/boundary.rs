@@ -17,7 +17,7 @@ pub(super) fn precedes(outline: &str, line: &str) -> bool {
     let line = line.trim_start();
     let last_word = outline.split_whitespace().next_back().unwrap_or_default();
     let is_unfinished = last_word.ends_with(',') || UNFINISHED.contains(&last_word) || begins(outline, "WITH");
-    if is_unfinished && !is_only_words(outline) {
+    if is_unfinished && !may_be_sentence(outline) {
         return false;
     }
 
@@ -49,7 +49,7 @@ fn is_remark(line: &str) -> bool {
 }
 
 /// Whether a statement may be a sentence, such as "Select a window and go on", which must not take the next line with it.
-fn is_only_words(outline: &str) -> bool {
+fn may_be_sentence(outline: &str) -> bool {
     let mut words = outline.split_whitespace();
     words.clone().count() > 3 && words.all(|it| it.chars().all(char::is_alphabetic) && !["FROM", "INTO"].contains(&it))
 }

@@ -33,13 +33,17 @@ pub(super) fn is_sentence(line: &str) -> bool {
 
     let has_apostrophe =
         text.matches('\'').count() == 1 && ["n't", "'s ", "'m ", "'ve "].iter().any(|it| text.contains(it));
-    let is_only_words = text.split_whitespace().count() > 2
-        && text.chars().all(|letter| letter.is_alphabetic() || " ,".contains(letter))
-        && !text.split_whitespace().any(|word| begins_any(word, KEYWORDS));
     text.ends_with(SENTENCE_ENDS)
         || text.starts_with(|letter| HAN.contains(&letter)) && !text.ends_with(',')
         || has_apostrophe
-        || is_only_words && is_capitalised(text)
+        || is_only_words(text) && is_capitalised(text)
+}
+
+/// Whether a line has several words, and no sign or keyword that continues a statement.
+fn is_only_words(line: &str) -> bool {
+    line.split_whitespace().count() > 2
+        && line.chars().all(|letter| letter.is_alphabetic() || " ,".contains(letter))
+        && !line.split_whitespace().any(|word| begins_any(word, KEYWORDS))
 }
 
 /// SQL is written in upper case or in lower case.
@@ -65,7 +69,7 @@ pub(crate) fn quotes_statement(line: &str) -> bool {
             && !has_misspelt_verb(line)
             && !line[..start].trim_end().ends_with(MARKER_ENDS)
     };
-    !is_statement(line) && after_marker(line).is_some_and(is_sentence)
+    line.starts_with(char::is_alphabetic) && !is_statement(line) && after_marker(line).is_some_and(is_sentence)
 }
 
 /// Where the statement begins in `shell 1> BEGIN` or `Then it runs COMMIT;`.

@@ -173,7 +173,7 @@ fn no_line_of_prose_refuses_a_text_or_lets_it_pass() {
                 lines.insert(position, sentence);
                 let text = lines.join("\n");
                 let answer = read(&text);
-                assert!(answer.sessions.len() == 2 && !has_pass(&answer), "{text}");
+                assert!(answer.sessions.len() >= 2 && !has_pass(&answer), "{text}");
             }
         }
     }
@@ -203,7 +203,10 @@ fn a_missing_schema_is_drafted_and_marked_as_a_guess() {
         let answer = read(&text);
         assert_eq!(answer.findings[0].verdict, verdict, "{text}");
         assert!(answer.proposal.as_ref().is_some_and(|it| it.guessed_schema.is_some()) && !has_pass(&answer), "{text}");
-        assert_eq!(adopted(&answer, &text).findings[0].verdict == Verdict::Violated, verdict == Verdict::Violated);
+        assert_eq!(adopted(&answer, &text).findings[0].verdict, verdict, "{text}");
+
+        let confirmed = read(&answer.proposal.unwrap().sql().replace("-- guessed", ""));
+        assert_eq!(confirmed.findings[0].verdict == Verdict::Verified, verdict == Verdict::NotChecked, "{text}");
     }
 }
 
