@@ -33,7 +33,7 @@ COMMIT;
 const TRANSFERS = `${await recorded("lock-order.sql")}INSERT INTO account VALUES (1, 100), (2, 100);
 ${transfer("Alice", 1, 2)}${transfer("Bob", 2, 1)}${await recorded("mysql-8.4-lock-order.log")}`;
 
-/** The last update is the second transaction's, but stands after the words about the first. */
+/** The last update is the job's, but follows the shop's statements. */
 const POST = `Why does this hang? We have this table:
 
 CREATE TABLE stock (id INT PRIMARY KEY, units INT);
@@ -50,7 +50,7 @@ BEGIN;
 UPDATE stock SET units = units - 2 WHERE id = 1;
 UPDATE stock SET units = units - 3 WHERE id = 2;
 
-And then the other one goes on with:
+And then the job goes on with:
 
 UPDATE stock SET units = units - 4 WHERE id = 1;
 
@@ -145,6 +145,7 @@ test("a violation in a post comes with its reading, and a guessed schema says so
     const withoutSetup = updates([3, 2, 1]).split("\n").slice(2).join("\n");
     assert.match(await check(page, withoutSetup), /^Yes/);
     assert.ok(await page.locator(".sql-steps").isVisible());
+    assert.doesNotMatch(await page.locator(".sql-status").innerText(), /no violation/);
     assert.match(await page.locator("#sql-guesses").innerText(), /guessed/);
     await page.locator("#sql-proposal summary").click();
     assert.match(await page.locator("#sql-guessed-schema").innerText(), /^Guessed schema[^]*CREATE TABLE stock/);

@@ -6,7 +6,7 @@ use crate::ui::environment;
 use crate::ui::icon::glyph;
 use faultline_index::front::MANUAL_FOLDER;
 use faultline_picture::sql::{Headline, engine_name};
-use faultline_sql::answer::Finding;
+use faultline_sql::answer::{Finding, Note};
 use faultline_sql::{Error, Isolation, NO_DEADLOCK, SERIALIZABLE, Verdict, level_title, levels};
 use faultline_state::verdict::PropertyStatus;
 use faultline_text::say;
@@ -113,7 +113,7 @@ fn errors(view: &View) -> Html {
 
 fn sentence(view: &View, shown: &Shown) -> Html {
     let headline = Headline::of(shown.answer, shown.finding);
-    let (class, mark) = headline.verdict.filter(|_| !shown.finding.has_warning()).map(appearance).unzip();
+    let (class, mark) = headline.verdict.map(|it| appearance(qualified(it, shown.finding))).unzip();
     let class = class.or(shown.finding.has_warning().then_some("is-undecided"));
     html! {
         <h2 {class}>
@@ -123,19 +123,36 @@ fn sentence(view: &View, shown: &Shown) -> Html {
     }
 }
 
-/// What qualifies a pass: its caveats, and each property with a worse verdict.
+/// What qualifies a pass: each property with a worse verdict, and the caveats that no sentence has stated.
 fn caveats(view: &View, Shown { answer, finding, .. }: &Shown) -> Html {
-    let caveats = answer.caveats(finding);
     let worse = Vec::from_iter(answer.findings.iter().filter(|other| other.verdict > finding.verdict));
+    let mut caveats = answer.caveats(finding);
+    caveats.retain(|caveat| !worse.iter().flat_map(|other| other.stated_notes()).any(|it| it == *caveat));
+    // Nothing passes in a guessed reading, as its own section says.
+    if answer.proposal.is_some() && finding.verdict == Verdict::Violated {
+        caveats.clear();
+    }
+
     let other = |Finding { question, sentence, verdict, .. }: &Finding| {
         let text = say!("{question} {sentence}", "{question:#}{sentence:#}");
         html! { <p class={classes!("warning", appearance(*verdict).0)}>{ view.app.text(&text) }</p> }
+    };
+    // One that is about other properties names them.
+    let caveat = |note: &Note| {
+        let has_note = |finding: &&Finding| finding.caveats.iter().chain(&finding.remark).any(|it| it == note);
+        if has_note(finding) {
+            return assumptions::note(view, note);
+        }
+        let titles = Text::list(answer.findings.iter().filter(has_note).map(|other| other.title.clone()));
+        let text = assumptions::placed(note);
+        let text = say!("About “{titles}”: {text}", "关于“{titles:#}”：{text:#}");
+        html! { <p class="warning">{ with_code(&view.app.text(&text)) }</p> }
     };
     html! {
         if !caveats.is_empty() || !worse.is_empty() {
             <div id="sql-caveats" class="is-undecided">
                 { for worse.into_iter().map(other) }
-                { for caveats.into_iter().map(|it| assumptions::note(view, it)) }
+                { for caveats.into_iter().map(caveat) }
             </div>
         }
     }
@@ -199,9 +216,11 @@ fn chip(view: &View, name: &Text, verdict: Option<Verdict>, is_shown: bool, oncl
     let (class, mark) = verdict.map(appearance).unzip();
     let name = view.app.text(name);
     let label = verdict.map(|verdict| format!("{name}: {}", view.app.text(&verdict.title())));
+    // Its icon is also that of a search that has reached its limit.
+    let text = label.clone().filter(|_| verdict == Some(Verdict::NotChecked)).unwrap_or(name);
     html! {
         <button {class} aria-pressed={is_shown.to_string()} aria-label={label.clone()} title={label} {onclick}>
-            { mark }{ name }
+            { mark }{ text }
         </button>
     }
 }

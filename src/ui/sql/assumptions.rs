@@ -76,9 +76,13 @@ fn clock(view: &View, date: Date) -> Html {
     }
 }
 
-pub(super) fn note(view: &View, Note { line, text, .. }: &Note) -> Html {
-    let text = line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"));
-    html! { <p class="warning">{ with_code(&view.app.text(&text)) }</p> }
+/// With its line.
+pub(super) fn placed(Note { line, text, .. }: &Note) -> Text {
+    line.map_or_else(|| text.clone(), |line| say!("Line {line}: {text}", "第 {line} 行：{text:#}"))
+}
+
+pub(super) fn note(view: &View, note: &Note) -> Html {
+    html! { <p class="warning">{ with_code(&view.app.text(&placed(note))) }</p> }
 }
 
 fn read_line(view: &View, Note { line, text, .. }: &Note) -> Html {
