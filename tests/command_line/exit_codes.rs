@@ -161,7 +161,7 @@ fn an_anomaly_that_is_never_reached_is_no_failure() {
 }
 
 #[test]
-fn sql_that_commits_without_beginning_is_not_checked() {
+fn sql_without_the_rows_of_a_deadlock_is_not_checked() {
     let update = |id| format!("UPDATE account SET balance = 0 WHERE id = {id};\n");
     let session =
         |name, first, second| format!("-- session {name}\nBEGIN;\n{}{}COMMIT;\n", update(first), update(second));
@@ -169,10 +169,10 @@ fn sql_that_commits_without_beginning_is_not_checked() {
     let opposite = [table, &session("A", 1, 2), &session("B", 2, 1)].concat();
     assert_exits(VIOLATED, "explore FILE", &file("begins.sql", &opposite));
 
-    let path = file("commits.sql", &opposite.replace("BEGIN;\n", ""));
+    let path = file("no-rows.sql", &opposite.replace("(1, 9), (2, 9)", "(3, 9)"));
     for line in ["explore FILE", "check FILE", "sweep FILE"] {
         assert_exits(INCOMPLETE, line, &path);
     }
     let (_, out, _) = streams(&["explore", &path]);
-    assert!(out.contains("\n! ") && out.contains("has no BEGIN"), "{out}");
+    assert!(out.contains("\n! ") && out.contains("matches no row"), "{out}");
 }
