@@ -41,6 +41,8 @@ pub struct Script<'a> {
 #[derive(Clone, Copy)]
 pub struct Source<'a> {
     pub setup: &'a [String],
+    /// What each connection runs before its first step.
+    pub settings: &'a [String],
     /// One for each [`Event::Started`].
     pub statements: &'a [String],
 }
@@ -168,6 +170,7 @@ impl Writer<'_> {
             return;
         }
         self.heading(&say!("Connections: {names}", "连接：{names}"));
+        self.script.source.iter().flat_map(|source| source.settings).for_each(|sql| self.statement(sql));
         if *engine == Engine::InnoDb {
             self.statement(&format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}"));
             self.statement("SET SESSION autocommit = 1");

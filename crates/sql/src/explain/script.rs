@@ -31,7 +31,7 @@ pub(super) fn of(design: &Design, trace: &Trace) -> Text {
         after: &rows(&trace.last.database),
         entries: &entries,
         client: &|connection| design.name(position(connection)).to_owned(),
-        source: Some(Source { setup: &design.setup_sql, statements: &statements }),
+        source: Some(Source { setup: &design.setup_sql, settings: &design.settings_sql, statements: &statements }),
     };
     Text { en: script.write(Language::English).into(), zh: script.write(Language::SimplifiedChinese).into() }
 }

@@ -31,8 +31,9 @@ pub(crate) struct Design<'w> {
     pub choices: Choices,
     /// What those choices assume, as clauses.
     pub conditions: Vec<Text>,
-    /// What gives a real server the same start.
+    /// What gives a real server the same start, and each of its connections the same settings.
     pub setup_sql: Vec<String>,
+    pub settings_sql: Vec<String>,
 }
 
 impl<'w> Design<'w> {
@@ -56,6 +57,7 @@ impl<'w> Design<'w> {
             choices: options.choices,
             conditions: Vec::new(),
             setup_sql: workload.setup_sql.clone(),
+            settings_sql: Vec::new(),
         };
 
         for setup in &workload.setup {

@@ -77,7 +77,9 @@ pub(crate) struct Searched {
 pub(crate) fn design<'w>(workload: &'w Workload, options: &Options) -> Result<Design<'w>, Error> {
     let in_same_second = server::in_same_second(workload, options.choices);
     let mut design = Design::literal(in_same_second.unwrap_or(workload), options)?;
-    design.conditions.extend(in_same_second.map(|_| server::SAME_SECOND));
+    if in_same_second.is_some() {
+        server::share_second(&mut design);
+    }
 
     application::assume_begin(&mut design);
     design.complete();

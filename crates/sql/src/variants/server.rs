@@ -9,9 +9,6 @@ use faultline_text::{Text, say};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-pub(super) const SAME_SECOND: Text =
-    Text::new("the sessions run in the same second as the setup's writes", "各会话与初始数据的写入发生在同一秒内");
-
 /// The sessions and positions of the commands for which MySQL would scan the table.
 pub(crate) fn likely_scans(design: &Design) -> Vec<(usize, usize)> {
     let schema = design.schema();
@@ -158,6 +155,20 @@ fn reordering_sql(table: &Table, heap: Heap, setup: &[String]) -> Vec<String> {
 
 pub(super) fn in_same_second(workload: &Workload, choices: Choices) -> Option<&Workload> {
     workload.in_same_second.as_deref().filter(|_| choices.shares_second == Some(true))
+}
+
+pub(super) fn share_second(design: &mut Design) {
+    design.conditions.push(Text::new(
+        "the sessions run in the same second as the setup's writes",
+        "各会话与初始数据的写入发生在同一秒内",
+    ));
+
+    // Nobody types that fast, but MySQL's clock can be stopped.
+    if let (Engine::InnoDb, Some(date)) = (design.schema().engine, design.workload.date) {
+        let noon = date.noon();
+        design.setup_sql.insert(0, format!("SET time_zone = '+00:00', timestamp = {noon}"));
+        design.settings_sql.push(format!("SET time_zone = '+00:00', timestamp = {noon}.1"));
+    }
 }
 
 pub(super) fn clocks(design: &Design, given: Choices) -> Vec<Choices> {
