@@ -14,23 +14,23 @@ pub(crate) fn answer(lines: &[Line], options: &Options, budget: Budget, watch: &
         check(&read(lines, engine, options.date)?.workload, options, budget, watch).map_err(|error| vec![error])
     };
     let is_one_run = options.order.as_ref().is_some_and(|order| !order.0.is_empty());
-    if options.engine.is_some() || is_one_run || paste::has_evidence(lines) {
+    let Some(likelier) = (options.engine.is_none() && !is_one_run).then(|| paste::open_engine(lines)).flatten() else {
         return on(options.engine, budget);
-    }
+    };
+    let rival = if likelier == Engine::InnoDb { Engine::Postgres } else { Engine::InnoDb };
 
-    let mysql = on(Some(Engine::InnoDb), budget);
+    let first = on(Some(likelier), budget);
     // Only the engine that is shown needs its other levels.
     let mut one_level = budget;
     one_level.other_levels = false;
-    let postgres = on(Some(Engine::Postgres), one_level);
+    let second = on(Some(rival), one_level);
 
-    let prefers_postgres = severity(&postgres) > severity(&mysql);
-    let (mut answer, other) = if !prefers_postgres {
-        (mysql?, postgres)
+    let (mut answer, other) = if severity(&second) <= severity(&first) {
+        (first?, second)
     } else if budget.other_levels {
-        (on(Some(Engine::Postgres), budget)?, mysql)
+        (on(Some(rival), budget)?, first)
     } else {
-        (postgres?, mysql)
+        (second?, first)
     };
     answer.other_engine = Some(comparison(&answer, &other));
     Ok(answer)

@@ -38,6 +38,7 @@ mod limits;
 mod log;
 mod notes;
 mod paste;
+mod printed;
 mod reading;
 mod refusal;
 mod replay;
@@ -127,15 +128,18 @@ fn read(lines: &[Line], engine: Option<Engine>, date: Option<Date>) -> Result<Re
     })
 }
 
-fn workload(document: Document, engine: Engine, dialect: Engine, clock: Clock) -> Result<Workload, Vec<Error>> {
+fn workload(mut document: Document, engine: Engine, dialect: Engine, clock: Clock) -> Result<Workload, Vec<Error>> {
     let only = |error| vec![error];
     let mut notes = notes::of(&document, engine, dialect, clock);
     let date = clock.is_read_by(&document).then_some(clock.date);
     let in_same_second =
         clock.shared_by(&document).map(|it| workload(document.clone(), engine, dialect, it)).transpose()?;
+    printed::apply(&mut document, dialect, &mut notes).map_err(only)?;
+    let unread_level = printed::unread(&document);
     let used = document.words();
     let setup = setup::read(document.setup, engine, dialect, clock, &used, &mut notes).map_err(only)?;
     let mut doubts = notes::doubts(&document.sessions, &document.assertions, &setup.catalog, clock);
+    doubts.extend(unread_level);
 
     let mut errors = Vec::new();
     let mut variables = 0;

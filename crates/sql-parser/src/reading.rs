@@ -1,7 +1,9 @@
 //! Tells the user how a log or a layout was read, so that a statement in the wrong session cannot go unnoticed.
 
+use faultline_database::Statement;
 use faultline_sql::answer::Note;
-use faultline_sql::reading::GUESSED;
+use faultline_sql::reading::{GUESSED, Proposed, Section};
+use faultline_sql::workload::{Command, Session};
 use faultline_sql::{Answer, line_ranges};
 use faultline_text::{Text, say};
 
@@ -20,10 +22,11 @@ const HAS_GUESSED_TABLES: Text = Text::new(
 
 /// Says how the sessions in these lines were read. If anything was guessed, nothing passes.
 pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
-    let Ok(Read { workload, guesses, proposal }) = crate::read(lines, Some(answer.engine), answer.date) else {
+    let Ok(Read { workload, guesses, mut proposal }) = crate::read(lines, Some(answer.engine), answer.date) else {
         return;
     };
     if !guesses.is_empty() {
+        proposal.statements.extend(workload.sessions.iter().filter(|_| workload.has_labels).filter_map(likely_commit));
         answer.proposal = Some(proposal);
         answer.leave_unchecked(&IS_A_GUESS);
         return;
@@ -49,6 +52,15 @@ pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
         let text = say!("Skipped, without an effect on the database: {lines}.", "{lines:#}不会改变数据库，已跳过。");
         answer.reading.push(Note::new(None, text));
     }
+}
+
+/// Labels suggest transactions, and the comments of an exact text do not. A `COMMIT` keeps that suggestion.
+fn likely_commit(session: &Session) -> Option<Proposed> {
+    let is_control =
+        |it: &Command| matches!(it.statement, Statement::Begin(_) | Statement::Commit | Statement::Rollback);
+    let queries = session.commands.iter().filter(|it| it.query().is_some()).count();
+    let last = session.commands.last().filter(|_| queries > 1 && !session.commands.iter().any(is_control))?;
+    Some(Proposed { line: last.last_line, section: Section::Session(session.name.clone()), sql: "COMMIT;".to_owned() })
 }
 
 /// Says which lines are a deadlock log, and which are prose beside it.

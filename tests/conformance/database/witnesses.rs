@@ -52,6 +52,47 @@ fn mysql_reads_escapes_as_the_model_does_and_sorts_gbk_as_it_does_not() {
     assert_eq!(session.query("SELECT n FROM city ORDER BY name"), ["2", "1", "3"]);
 }
 
+#[test]
+fn a_variant_of_mysql_happens_on_the_server() {
+    let Some(server) = MySql::start() else { return };
+    let seats = "CREATE TABLE t (id INT PRIMARY KEY);";
+    let book = "SELECT * FROM t WHERE id = 4 FOR UPDATE; INSERT INTO t VALUES (4); COMMIT;";
+    let scanned = "CREATE TABLE t (id INT PRIMARY KEY, k INT, v INT, KEY (k));
+        INSERT INTO t (id, k) VALUES (1, 0), (2, 0), (3, 0), (4, 0), (5, 0), (6, 0), (7, 0), (8, 1), (9, 2);
+        -- session A
+        UPDATE t SET v = 1 WHERE k IN (0, 1);
+        -- session B
+        BEGIN; UPDATE t SET v = 2 WHERE id = 9; UPDATE t SET v = 2 WHERE id = 1; COMMIT;";
+    let save = "SELECT at INTO @at FROM t WHERE id = 1; UPDATE t SET at = NOW(), v = v + 1 WHERE id = 1 AND at = @at;";
+    let stamped = format!(
+        "CREATE TABLE t (id INT PRIMARY KEY, at DATETIME, v INT); INSERT INTO t VALUES (1, NOW(), 0);\n-- session A\n{save}"
+    );
+
+    let scripts = [
+        script(&format!("{seats}\n-- session A\n{book}"), "engine=mysql", "error 1213"),
+        // Without the hint, the optimizer itself must choose the scan.
+        script(scanned, "engine=mysql", "NO_INDEX(t)").replace("/*+ NO_INDEX(t) */", ""),
+        script(&stamped, "engine=mysql&clock=same-second", "timestamp ="),
+    ];
+    assert_all_replay(&server, &scripts);
+}
+
+#[test]
+fn postgresql_deadlocks_with_the_rows_in_reverse_order() {
+    let Some(server) = Running::start() else { return };
+    let scripts = ["id int PRIMARY KEY", "id int"].map(|key| {
+        let source = format!(
+            "CREATE TABLE t ({key}, v int); INSERT INTO t VALUES (1, 0), (2, 0);
+            -- session A
+            UPDATE t SET v = 1;
+            -- session B
+            BEGIN; UPDATE t SET v = 2 WHERE id = 1; UPDATE t SET v = 2 WHERE id = 2; COMMIT;"
+        );
+        script(&source, "engine=postgresql&heap=descending&property=no-deadlock", "error 40P01")
+    });
+    assert_all_replay(&server, &scripts);
+}
+
 mod release {
     use super::*;
 

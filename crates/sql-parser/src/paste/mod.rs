@@ -67,9 +67,10 @@ pub(crate) fn read(written: &[Line], engine: Option<Engine>, clock: Clock) -> st
     }
 }
 
-/// Whether a text has syntax that only one engine accepts.
-pub(crate) fn has_evidence(lines: &[Line]) -> bool {
-    Prepared::of(lines, None).and_then(|text| text.script()).map_or(true, |script| script.has_evidence)
+/// The likelier engine, unless a text has syntax that only one accepts.
+pub(crate) fn open_engine(lines: &[Line]) -> Option<Engine> {
+    let script = Prepared::of(lines, None).and_then(|text| text.script()).ok()?;
+    (!script.has_evidence).then_some(script.dialect)
 }
 
 pub(crate) fn has_sessions(lines: &[Line]) -> bool {

@@ -6,12 +6,22 @@ use super::{Source, begins, begins_any, is_in_word, transcript};
 
 const MYSQL: &str = "`|AUTO_INCREMENT|INNODB|UNSIGNED|TINYINT|MEDIUMINT|LONGTEXT|INT(|BIGINT(|UNIQUE KEY|\
     LOCK IN SHARE MODE|ON DUPLICATE KEY|INSERT IGNORE|REPLACE INTO|FORCE INDEX|GET_LOCK|LAST_INSERT_ID|\
-    CONSISTENT SNAPSHOT|SET AUTOCOMMIT|SET SESSION TRANSACTION|DATETIME NOT|DATETIME DEFAULT";
+    CONSISTENT SNAPSHOT|SET AUTOCOMMIT|SELECT @@|SHOW VARIABLES|\
+    SET SESSION TRANSACTION|DATETIME NOT|DATETIME DEFAULT";
 
-const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|SERIAL PRIMARY|SERIAL NOT|SERIAL,|BIGSERIAL|AS IDENTITY|TIMESTAMPTZ|\
-    TIME ZONE|JSONB|BYTEA|CHARACTER VARYING|TEXT PRIMARY KEY|UUID PRIMARY KEY|ON CONFLICT|RETURNING|FOR KEY SHARE|\
+const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|BIGSERIAL|AS IDENTITY|TIMESTAMPTZ|\
+    TIME ZONE|JSONB|BYTEA|TEXT PRIMARY KEY|UUID PRIMARY KEY|ON CONFLICT|RETURNING|FOR KEY SHARE|\
     FOR NO KEY UPDATE|FROM STDIN|GENERATE_SERIES|BEGIN ISOLATION|BEGIN TRANSACTION|SET LOCAL|CREATE INDEX ON|\
     TABLE \"|FROM \"|UPDATE \"|INTO \"";
+
+/// MySQL accepts these too, but its users rarely write them.
+const MOSTLY_POSTGRES: &str = "SERIAL PRIMARY|SERIAL NOT|SERIAL,|CHARACTER VARYING";
+
+/// For a text that suits both engines.
+pub(super) fn likelier(statements: &[Source]) -> Engine {
+    let suggests = |source: &Source| MOSTLY_POSTGRES.split('|').any(|phrase| contains(&source.outline, phrase));
+    if statements.iter().any(suggests) { Engine::Postgres } else { Engine::InnoDb }
+}
 
 /// The number of places, outside comments and strings, where the text has syntax that only this engine accepts.
 pub(super) fn evidence(engine: Engine, statements: &[Source], lines: &[&str]) -> usize {

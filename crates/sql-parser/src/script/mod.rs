@@ -101,7 +101,7 @@ impl Script {
             let outcome = scanner.scan(numbered, &lines, prose);
             let evidence =
                 detect::evidence(dialect, &scanner.statements, &lines) + usize::from(logged == Some(dialect));
-            let rank = (evidence, dialect == engine.unwrap_or(Engine::InnoDb));
+            let rank = (evidence, dialect == engine.unwrap_or_else(|| detect::likelier(&scanner.statements)));
             let Scanner { statements, remarks, .. } = scanner;
             (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, statements, remarks }))
         };
@@ -117,7 +117,8 @@ impl Source {
         let is_copy = begins(&self.outline, "COPY");
         let end = self.gset.as_ref().map_or(";".to_owned(), |prefix| format!(" \\gset {prefix}"));
         let mut text = format!("{}{end}", self.text.trim_end());
-        if is_copy || begins(&self.outline, "SELECT * FROM") {
+        let shows_setting = ["ISOLATION", "AUTOCOMMIT"].iter().any(|it| self.text.to_ascii_uppercase().contains(it));
+        if is_copy || shows_setting || begins(&self.outline, "SELECT * FROM") {
             for record in &self.records {
                 text += &format!(
                     "\n{}",

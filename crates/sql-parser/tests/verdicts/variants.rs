@@ -2,7 +2,7 @@
 
 use crate::{TABLE, answer, answered, file};
 use faultline_sql::answer::Finding;
-use faultline_sql::{Answer, Date, NO_DEADLOCK, Options, SERIALIZABLE, Verdict};
+use faultline_sql::{Answer, Date, Engine, Isolation, NO_DEADLOCK, Options, SERIALIZABLE, Verdict};
 
 const SEATS: &str = "CREATE TABLE seat (id INT PRIMARY KEY) ENGINE=InnoDB;";
 const BOOK: &str = "SELECT * FROM seat WHERE id = 4 FOR UPDATE; INSERT INTO seat VALUES (4);";
@@ -176,4 +176,65 @@ fn a_choice_that_does_not_fit_is_an_error() {
     for query in ["copies=2", "rollback=a1", "rollback=h256"] {
         assert!(Options::parse(query).is_err() || answered(&source, query).is_err(), "{query}");
     }
+}
+
+#[test]
+fn serial_is_mysql_too() {
+    let setup = "CREATE TABLE seat (id SERIAL PRIMARY KEY, no INT UNIQUE); INSERT INTO seat (no) VALUES (10), (20);";
+    let book = |no| format!("BEGIN; DELETE FROM seat WHERE no = {no}; INSERT INTO seat (no) VALUES ({no}); COMMIT;");
+    let gap = answered(&file(setup, &[&book(13), &book(17)]), "").unwrap();
+    assert_eq!((gap.engine, gap.verdict()), (Engine::InnoDb, Verdict::Violated));
+
+    let safe = answered(&file(setup, &["INSERT INTO seat (no) VALUES (1);", "SELECT no FROM seat;"]), "").unwrap();
+    assert_eq!((safe.engine, safe.verdict()), (Engine::Postgres, Verdict::Verified));
+    assert!(safe.other_engine.is_some());
+}
+
+#[test]
+fn a_printed_level_is_the_default() {
+    use Isolation::*;
+    let mysql = "mysql> SELECT @@transaction_isolation;\n+---+\n| @@transaction_isolation |\n+---+\n| READ-COMMITTED |\n+---+\n";
+    let both = "SELECT @@tx_isolation, @@global.tx_isolation;\n| @@tx_isolation | @@global.tx_isolation |\n| SERIALIZABLE | READ-COMMITTED |\n";
+    let shown = "SHOW VARIABLES LIKE '%isolation';\n| Variable_name | Value |\n| tx_isolation | READ-UNCOMMITTED |\n";
+    let psql = "db=# SHOW transaction_isolation;\n transaction_isolation\n-----------------------\n repeatable read\n(1 row)\n\n";
+    let set = "SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE;\n";
+
+    for (before, inside, level) in [
+        (mysql, "", ReadCommitted),
+        ("", mysql, ReadCommitted),
+        (both, "", Serializable),
+        (shown, "", ReadUncommitted),
+        (psql, "", RepeatableRead),
+        (&format!("{mysql}{set}"), "", Serializable),
+        // That is the level of one session only.
+        ("", &format!("{set}{mysql}"), RepeatableRead),
+    ] {
+        let source = file(&format!("{before}{TABLE}"), &[&format!("{inside}{}", update(1)), &update(2)]);
+        assert_eq!(answer(&source, "").isolation, level, "{source}");
+    }
+
+    let read = "BEGIN; SELECT v FROM t WHERE id = 1; SELECT v FROM t WHERE id = 1; COMMIT;";
+    let repeatable = mysql.replace("READ-COMMITTED", "REPEATABLE-READ");
+    let own = file(TABLE, &[&format!("{repeatable}{}", update(1)), &format!("{mysql}{read}")]);
+    assert_eq!(finding(&answer(&own, ""), SERIALIZABLE).verdict, Verdict::Violated);
+
+    let vertical = "SELECT @@transaction_isolation\\G\n*************************** 1. row ***************************\n\
+        @@transaction_isolation: READ-COMMITTED\n1 row in set (0.00 sec)\n\n";
+    let unread = answered(&file(&format!("{vertical}{TABLE}"), &[&update(1), read]), "").unwrap();
+    assert!(unread.findings.iter().all(|it| it.has_warning()));
+}
+
+#[test]
+fn a_proposal_keeps_the_printed_level_and_the_suggested_transactions() {
+    let source = format!(
+        "SELECT @@tx_isolation;\n| @@tx_isolation |\n| READ-COMMITTED |\n{TABLE}\nThis is what we ran.\n\
+        T1> {}\nT2> {}\nT1> {}\nT2> {}",
+        update(1),
+        update(2),
+        update(2),
+        update(1)
+    );
+    let exact = answered(&source, "").unwrap().proposal.unwrap().sql();
+    let adopted = answer(&exact, "engine=mysql");
+    assert_eq!((adopted.isolation, adopted.findings[0].verdict), (Isolation::ReadCommitted, Verdict::Violated));
 }
