@@ -84,7 +84,7 @@ fn postgresql_deadlocks_with_the_rows_in_reverse_order() {
         let source = format!(
             "CREATE TABLE t ({key}, v int); INSERT INTO t VALUES (1, 0), (2, 0);
             -- session A
-            UPDATE t SET v = 1;
+            DELETE FROM t;
             -- session B
             BEGIN; UPDATE t SET v = 2 WHERE id = 1; UPDATE t SET v = 2 WHERE id = 2; COMMIT;"
         );

@@ -94,7 +94,7 @@ impl Searched {
         brief.scope.extend(answer.origin.as_ref().map(|origin| say!("{origin}.", "{origin:#}。")));
         brief.scope.extend(answer.reproduction.as_ref().map(|it| it.text.clone()));
         // The log's own sentence has replaced the one that names what the run assumes.
-        let is_reproduced = answer.reproduction.as_ref().is_some_and(|it| it.is_reproduced);
+        let is_reproduced = answer.reproduction.as_ref().is_some_and(|it| it.is_reproduced());
         let variant = shown_run(answer).variant.as_ref().filter(|_| is_reproduced);
         brief.scope.extend(variant.map(|it| it.condition.clone()));
         brief.scope.extend(answer.other_findings().filter(|_| self.verdicts.left_out.is_empty()));
