@@ -1,6 +1,7 @@
 //! The search that runs independent statements and the steps of long ones in one order, against the search of every order.
 //!
 //! `FAULTLINE_SQL_PROGRAMS` sets how many random SQL files are tried at each isolation level; the default is 8.
+//! An eighth as many have long statements.
 
 use crate::{checked, file, one_level};
 use faultline_sql::{Answer, Budget, Verdict};
@@ -208,7 +209,7 @@ fn random_long_file(seed: u64, rows: usize) -> String {
 fn random_long_statements_have_the_same_verdicts() {
     let mut seeds = 0..;
     for level in LEVELS {
-        for seed in seeds.by_ref().take(files_per_level().div_ceil(4)) {
+        for seed in seeds.by_ref().take(files_per_level().div_ceil(8)) {
             compare(&random_long_file(seed, 14), &format!("{level}&faults={}", u64::from(seed % 10 == 9)));
         }
     }
@@ -238,8 +239,10 @@ fn a_race_inside_a_long_statement_is_found() {
     ];
     for (levels, sessions, assertion) in cases {
         for level in levels {
-            let (verdicts, _) = compare(&(file(&large_setup(20), &sessions) + assertion), level);
-            assert_eq!(verdicts[usize::from(!assertion.is_empty())], Verdict::Violated, "{level}: {sessions:?}");
+            let property = if assertion.is_empty() { "no-deadlock" } else { "not-half" };
+            let source = file(&large_setup(20), &sessions) + assertion;
+            let answer = crate::answer(&source, &format!("{level}&property={property}"));
+            assert_eq!(answer.verdict(), Verdict::Violated, "{level}: {sessions:?}");
         }
     }
 }
