@@ -1,5 +1,7 @@
 //! Gives each statement its section, from the remarks around it. Whatever is not marked in a documented form is a guess.
 
+use std::collections::BTreeMap;
+
 use faultline_sql::reading::Section;
 use faultline_sql::{Error, SESSIONS_MAX};
 use faultline_text::{Text, say};
@@ -24,6 +26,8 @@ enum Style {
     TrailingLabels,
     /// Any few words, as in `ann> BEGIN;`.
     Prefixes,
+    /// Any word that recurs with different numbers, as in "Back in psql #1".
+    Numbered,
     Suffixes,
     Headings,
     Unnamed,
@@ -36,6 +40,8 @@ struct Marked<'s> {
     before: &'s [Remark],
     after: &'s [Remark],
     follows_gap: bool,
+    /// The word for [`Style::Numbered`].
+    noun: String,
 }
 
 pub(super) struct Assignment {
@@ -62,7 +68,7 @@ impl Assignment {
         let prose = Vec::from_iter(script.remarks.iter().filter(|it| is_prose(it)).map(|it| it.line));
 
         let styles =
-            [Style::Markers, Style::Labels, Style::TrailingLabels, Style::Prefixes, Style::Suffixes, Style::Headings];
+            [Style::Markers, Style::Labels, Style::TrailingLabels, Style::Prefixes, Style::Numbered, Style::Suffixes, Style::Headings];
         let mut fitting = styles.into_iter().filter_map(|style| Assignment::named(style, &marked, prose.is_empty()));
         let mut assignment = fitting.next().unwrap_or_else(|| Assignment::filled(Style::Unnamed, &marked, false));
 
@@ -304,6 +310,10 @@ impl Marked<'_> {
                 _ => marker::label(&it.text).map(|it| it.name),
             }),
             Style::Prefixes => first(&mut before.filter(|it| it.position == self.position), &short),
+            Style::Numbered => first(&mut before.clone(), &|it| {
+                let (_, number) = marker::numbered_words(&it.text).into_iter().rfind(|(word, _)| *word == self.noun)?;
+                Some(number.to_owned())
+            }),
             Style::Suffixes => first(&mut self.after.iter(), &short),
             Style::Headings => first(&mut before.filter(|it| it.position < self.position).take(1), &short),
             Style::Unnamed => None,
@@ -351,6 +361,7 @@ impl Progress {
 
 fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
     let remarks = &script.remarks;
+    let noun = most_numbered(remarks);
     let mut all = Vec::new();
     let mut end = None;
     for (source, entry) in script.statements.iter().zip(entries) {
@@ -359,10 +370,20 @@ fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
         let stop = remarks.partition_point(|it| it.position <= source.last);
         let follows_gap = end.is_some_and(|end| source.first > end + 1);
         let before = &remarks[start.min(middle)..middle];
-        all.push(Marked { entry, position: source.first, before, after: &remarks[middle..stop], follows_gap });
+        all.push(Marked { entry, position: source.first, before, after: &remarks[middle..stop], follows_gap, noun: noun.clone() });
         end = Some(source.last);
     }
     all
+}
+
+/// The word that the remarks use most with a number, among those that have at least two.
+fn most_numbered(remarks: &[Remark]) -> String {
+    let mut numbers: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for (word, number) in remarks.iter().flat_map(|it| marker::numbered_words(&it.text)) {
+        numbers.entry(word).or_default().push(number);
+    }
+    numbers.retain(|_, all| all.iter().any(|it| *it != all[0]));
+    numbers.into_iter().max_by_key(|(_, all)| all.len()).map(|(word, _)| word).unwrap_or_default()
 }
 
 fn is_prose(remark: &Remark) -> bool {

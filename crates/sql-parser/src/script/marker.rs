@@ -94,6 +94,21 @@ pub(crate) fn short_name(remark: &str) -> Option<String> {
     ((1..=3).contains(&words.len()) && name.chars().count() <= NAME_LENGTH).then_some(name)
 }
 
+/// Each word of a remark that has a number or a capital letter after it, as in `con1`, `psql #2` or `job A`.
+pub(crate) fn numbered_words(remark: &str) -> Vec<(String, &str)> {
+    let mut found = Vec::new();
+    let mut rest = remark;
+    while let Some(start) = rest.find(char::is_alphabetic) {
+        let is_ascii = rest[start..].starts_with(|letter: char| letter.is_ascii());
+        let after = rest[start..].trim_start_matches(|letter: char| letter.is_alphabetic() && letter.is_ascii() == is_ascii);
+        let word = &rest[start..rest.len() - after.len()];
+        let number = ordinal(after.trim_start_matches([' ', '#', '_', '-']));
+        found.extend(number.filter(|it| !it.starts_with(char::is_lowercase)).map(|it| (word.to_lowercase(), it)));
+        rest = after;
+    }
+    found
+}
+
 /// Whether two names are one session's, such as `2` and `T2`.
 pub(crate) fn is_same(name: &str, other: &str) -> bool {
     numbered(name).unwrap_or(name).eq_ignore_ascii_case(numbered(other).unwrap_or(other))

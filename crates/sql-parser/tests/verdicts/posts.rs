@@ -50,6 +50,8 @@ const POSTS: &[(&str, [&str; 2])] = &[
          -- t2 >> E1213: Deadlock found when trying to get lock; try restarting transaction",
         ["t1", "t2"],
     ),
+    ("How to repeat:\n{0}\ncon1:\nBEGIN;\n{1};\ncon2:\nBEGIN;\n{2};\ncon1:\n{2};\ncon2:\n{1};", ["1", "2"]),
+    ("{0}\nIn psql #1:\nBEGIN;\n{1};\nIn psql #2:\nBEGIN;\n{2};\n{1};\nBack in psql #1 on MySQL 8:\n{2};", ["1", "2"]),
     ("{0}\nshell 1> BEGIN; {1}; {2};\nshell 2> BEGIN; {2}; {1};", ["shell-1", "shell-2"]),
     (
         "{0}\nThe first transaction does:\nBEGIN;\n{1};\n{2};\nCOMMIT;\nand the cron job:\nBEGIN;\n{2};\n{1};\nCOMMIT;",
