@@ -170,7 +170,8 @@ impl Prepared {
             let is_in_file = has_markers && follows_sql && !has_prose;
             let is_plain = text.chars().all(|letter| letter.is_alphabetic() && !letter.is_uppercase() || letter == ' ');
             let is_sentence = prose::is_capitalised(text) || is_plain || !has_values && !is_in_file;
-            if (!is_sql && is_sentence || prose::quotes_statement(text)) && !self.prose.contains(&position) {
+            let is_prose = prose::quotes_statement(text) || prose::ends_as_sentence(text) && !has_values;
+            if (!is_sql && is_sentence || is_prose) && !self.prose.contains(&position) {
                 return Some(position);
             }
         }

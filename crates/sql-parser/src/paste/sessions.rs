@@ -67,8 +67,15 @@ impl Assignment {
         let marked = marked(script, entries);
         let prose = Vec::from_iter(script.remarks.iter().filter(|it| is_prose(it)).map(|it| it.line));
 
-        let styles =
-            [Style::Markers, Style::Labels, Style::TrailingLabels, Style::Prefixes, Style::Numbered, Style::Suffixes, Style::Headings];
+        let styles = [
+            Style::Markers,
+            Style::Labels,
+            Style::TrailingLabels,
+            Style::Prefixes,
+            Style::Numbered,
+            Style::Suffixes,
+            Style::Headings,
+        ];
         let mut fitting = styles.into_iter().filter_map(|style| Assignment::named(style, &marked, prose.is_empty()));
         let mut assignment = fitting.next().unwrap_or_else(|| Assignment::filled(Style::Unnamed, &marked, false));
 
@@ -142,6 +149,14 @@ impl Assignment {
         }
 
         let is_lonely = sessions.len() < 2;
+        // After the only marker, a transaction that is set apart may have lost its own.
+        let is_apart = |pair: &[Marked]| {
+            pair[0].entry.lexemes.begin("COMMIT|ROLLBACK|END")
+                && is_begin(pair[1].entry)
+                && pair[1].follows_gap
+                && pair[1].name(style).is_none()
+        };
+        let is_literal = is_literal && !(is_lonely && marked.windows(2).any(is_apart));
         let mut assignment = Assignment { sections: Vec::new(), guesses: Vec::new(), style };
         let mut current = (Section::Setup, 0);
         let mut is_in_setup = true;
@@ -350,7 +365,7 @@ impl Progress {
                 && (self.has_just_ended || next.follows_gap)
                 && !next.entry.lexemes.begin("COMMIT|ROLLBACK");
         }
-        self.has_just_ended && follows_prose && is_begin(next.entry)
+        self.has_just_ended && (follows_prose || is_lonely && next.follows_gap) && is_begin(next.entry)
     }
 
     /// Whether a statement without a name could be a third session's.
@@ -370,7 +385,14 @@ fn marked<'s>(script: &'s Script, entries: &'s [Entry]) -> Vec<Marked<'s>> {
         let stop = remarks.partition_point(|it| it.position <= source.last);
         let follows_gap = end.is_some_and(|end| source.first > end + 1);
         let before = &remarks[start.min(middle)..middle];
-        all.push(Marked { entry, position: source.first, before, after: &remarks[middle..stop], follows_gap, noun: noun.clone() });
+        all.push(Marked {
+            entry,
+            position: source.first,
+            before,
+            after: &remarks[middle..stop],
+            follows_gap,
+            noun: noun.clone(),
+        });
         end = Some(source.last);
     }
     all

@@ -5,6 +5,7 @@ use faultline_sql::reading::Section;
 use faultline_text::say;
 
 use super::{Line, marker, prose, transcript};
+use crate::limits;
 use crate::refusal::{At, invalid};
 
 const TRANSLATIONS: [(&str, &str); 3] = [
@@ -52,6 +53,13 @@ enum Separator {
 }
 
 impl Separator {
+    fn of(header: &str) -> Separator {
+        match ['|', '│', '\t'].into_iter().find(|bar| header.trim().contains(*bar)) {
+            Some(bar) => Separator::Character(bar),
+            None => Separator::Spaces(runs(header).map(|(offset, _)| offset).collect()),
+        }
+    }
+
     fn cells(&self, row: &str) -> Vec<String> {
         match self {
             Separator::Character('\t') => row.split('\t').map(str::to_owned).collect(),
@@ -86,11 +94,7 @@ fn runs(row: &str) -> impl Iterator<Item = (usize, &str)> {
 
 impl Columns {
     fn labelled(header: &str) -> Option<Columns> {
-        let bar = ['|', '│', '\t'].into_iter().find(|bar| header.trim().contains(*bar));
-        let separator = match bar {
-            Some(bar) => Separator::Character(bar),
-            None => Separator::Spaces(runs(header).map(|(offset, _)| offset).collect()),
-        };
+        let separator = Separator::of(header);
 
         // A printed row may have single letters.
         let name =
@@ -100,17 +104,29 @@ impl Columns {
         (sessions.iter().flatten().count() > 1 && !is_comment).then_some(Columns { separator, sessions })
     }
 
-    /// A Markdown table with other headings. A printed result may have a value such as `update`, but no whole statement.
+    /// A table with other headings. A printed result may have a value such as `update`, but no whole statement.
     fn guessed(header: &Line, later: &[Line], guesses: &mut Vec<Error>) -> Option<Columns> {
-        let is_markdown_rule = |row: &Line| is_rule(&row.text) && row.text.contains('|');
-        if !header.text.contains('|') || is_rule(&header.text) || !later.first().is_some_and(is_markdown_rule) {
+        let separator = Separator::of(&header.text);
+        let headings = separator.cells(&header.text);
+        if is_rule(&header.text) {
             return None;
         }
 
-        let separator = Separator::Character('|');
-        let headings = separator.cells(&header.text);
+        let has_statement = |row: &Line| separator.cells(&row.text).iter().any(|it| prose::is_statement(it));
+        let rows = match separator {
+            Separator::Character('|') if later.first().is_some_and(|it| is_rule(&it.text) && it.text.contains('|')) => {
+                &later[1..][..later[1..].iter().take_while(|it| it.text.contains('|') && !is_rule(&it.text)).count()]
+            }
+            Separator::Character('|') => return None,
+            _ if headings.len() < 2 || !header.text.chars().all(|it| it.is_alphanumeric() || " \t:#".contains(it)) => {
+                return None;
+            }
+            _ if has_statement(header) || !later.iter().take(2).any(has_statement) => return None,
+            _ => &later[..later.len().min(limits::STATEMENTS)],
+        };
+
         let mut sessions = vec![None; headings.len()];
-        for row in later[1..].iter().take_while(|row| row.text.contains('|') && !is_rule(&row.text)) {
+        for row in rows {
             for (column, cell) in separator.cells(&row.text).iter().enumerate().take(headings.len()) {
                 if prose::is_statement(&sql_of(cell)) && cell.contains(['=', ';', '(']) {
                     sessions[column] = Some(marker::short_name(&headings[column]).unwrap_or((column + 1).to_string()));
@@ -119,8 +135,8 @@ impl Columns {
         }
 
         match sessions.iter().flatten().count() {
-            0 => return None,
-            1 => sessions.clear(),
+            1 if matches!(separator, Separator::Character('|')) => sessions.clear(),
+            0 | 1 => return None,
             _ => {}
         }
         let guess = invalid("The sessions are guessed from this table.", "会话是根据这个表格推测的。");

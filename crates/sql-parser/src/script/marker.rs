@@ -100,7 +100,8 @@ pub(crate) fn numbered_words(remark: &str) -> Vec<(String, &str)> {
     let mut rest = remark;
     while let Some(start) = rest.find(char::is_alphabetic) {
         let is_ascii = rest[start..].starts_with(|letter: char| letter.is_ascii());
-        let after = rest[start..].trim_start_matches(|letter: char| letter.is_alphabetic() && letter.is_ascii() == is_ascii);
+        let after =
+            rest[start..].trim_start_matches(|letter: char| letter.is_alphabetic() && letter.is_ascii() == is_ascii);
         let word = &rest[start..rest.len() - after.len()];
         let number = ordinal(after.trim_start_matches([' ', '#', '_', '-']));
         found.extend(number.filter(|it| !it.starts_with(char::is_lowercase)).map(|it| (word.to_lowercase(), it)));

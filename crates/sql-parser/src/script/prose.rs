@@ -20,7 +20,28 @@ pub(crate) fn is_statement(line: &str) -> bool {
     let text = line[transcript::prompt(line).map_or(0, |prompt| prompt.length)..].trim();
     let mut words = text.split_whitespace();
     let is_verb = begins_any(text, VERBS) && words.next().is_some_and(|first| !first.ends_with([':', ',', '：']));
-    is_verb && !is_sentence(text) && !(begins(text, "USE") && !text.contains(';') && words.count() > 1)
+    is_verb
+        && !is_sentence(text)
+        && !is_sketch(text)
+        && !(begins(text, "USE") && !text.contains(';') && words.count() > 1)
+}
+
+/// Whether a line only outlines a statement, or is a program's call, such as `update(order);`.
+fn is_sketch(text: &str) -> bool {
+    let code = text.split(['\'', '"', ';', '#']).next().unwrap_or(text).split("--").next().unwrap_or(text);
+    let after_verb = code.trim_start_matches(char::is_alphabetic);
+    let is_call = after_verb.starts_with(['(', '.']) && !begins_any(code, "SELECT|EXPLAIN|BEGIN|COMMIT|ROLLBACK");
+    is_call || code.contains("...") || code.contains('…')
+}
+
+/// Whether a line is likely a statement with a misspelt or unusual verb, which deserves an error.
+pub(super) fn is_unknown_statement(line: &str) -> bool {
+    let first = line.split_whitespace().next().unwrap_or_default().trim_end_matches(';');
+    let is_upper_case = first.len() > 2 && first.chars().all(|letter| letter.is_ascii_uppercase());
+    let is_terminated = line.trim_end().ends_with(';');
+    let is_in_brackets = line.starts_with('(') && is_statement(line.trim_start_matches(['(', ' ']));
+    let evidence = [is_upper_case, is_terminated, has_misspelt_verb(line)].into_iter().filter(|it| *it).count();
+    (evidence > 1 || is_in_brackets) && !is_sketch(line)
 }
 
 /// Whether a line is no part of a statement, even if one is still open.
@@ -60,6 +81,11 @@ pub(crate) fn has_verb(text: &str) -> bool {
 pub(super) fn has_misspelt_verb(text: &str) -> bool {
     let first = text.split([' ', '\n']).next().unwrap_or_default().to_uppercase();
     !is_capitalised(text) && VERBS.split('|').any(|verb| verb.len() > 4 && strsim::osa_distance(&first, verb) == 1)
+}
+
+pub(crate) fn ends_as_sentence(line: &str) -> bool {
+    !line.contains("--")
+        && line.trim_end().strip_suffix(SENTENCE_ENDS).is_some_and(|it| it.ends_with(char::is_alphabetic))
 }
 
 /// Whether a line has several words before its statement, and not just a marker.

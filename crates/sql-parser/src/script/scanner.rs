@@ -172,11 +172,7 @@ impl Scanner {
         }
 
         let start = prose::after_marker(rest).filter(|_| !prose::has_misspelt_verb(rest));
-        // It may be a misspelt statement.
-        if start.is_none()
-            && (first.is_ascii() && rest.trim_end().ends_with(';')
-                || first.is_uppercase() && prose::has_misspelt_verb(rest))
-        {
+        if start.is_none() && prose::is_unknown_statement(rest) {
             return None;
         }
         let length = start.unwrap_or(rest.len());

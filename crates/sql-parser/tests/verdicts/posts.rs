@@ -50,6 +50,8 @@ const POSTS: &[(&str, [&str; 2])] = &[
          -- t2 >> E1213: Deadlock found when trying to get lock; try restarting transaction",
         ["t1", "t2"],
     ),
+    ("{0}\n-- Session 1\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- the cron job\nBEGIN;\n{2};\n{1};\nCOMMIT;", ["1", "2"]),
+    ("{0}\nAnn\tBob\nBEGIN;\tBEGIN;\n{1};\t{2};\n{2};\t{1};", ["Ann", "Bob"]),
     ("How to repeat:\n{0}\ncon1:\nBEGIN;\n{1};\ncon2:\nBEGIN;\n{2};\ncon1:\n{2};\ncon2:\n{1};", ["1", "2"]),
     ("{0}\nIn psql #1:\nBEGIN;\n{1};\nIn psql #2:\nBEGIN;\n{2};\n{1};\nBack in psql #1 on MySQL 8:\n{2};", ["1", "2"]),
     ("{0}\nshell 1> BEGIN; {1}; {2};\nshell 2> BEGIN; {2}; {1};", ["shell-1", "shell-2"]),
@@ -162,6 +164,9 @@ fn no_line_of_prose_refuses_a_text_or_lets_it_pass() {
         "然后就死锁了，为什么？",
         "update 语句会加锁",
         "**Result**",
+        "SELECT ... FOR UPDATE;",
+        "order.total = sum;",
+        "update(order);",
         "https://example.com/a?b=c",
     ];
     for sessions in [
