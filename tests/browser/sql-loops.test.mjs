@@ -151,6 +151,14 @@ test("a violation in a post comes with its reading, and a guessed schema says so
     assert.match(await page.locator("#sql-guessed-schema").innerText(), /^Guessed schema[^]*CREATE TABLE stock/);
   }));
 
+test("an adopted schema is still a guess", () =>
+  visit("1/sql", async (page) => {
+    await check(page, updates([1, 2, 3]).split("\n").slice(2).join("\n"));
+    await press(page, "Use this reading");
+    assert.match(await answer(page), /^Not checked.*-- guessed/);
+    assert.match(await check(page, (await text(page)).replace("-- guessed", "")), /^No:/);
+  }));
+
 for (const name of ["mysql-8.4-gap.log", "postgresql-text-json.log", "postgresql-text-csv.log"]) {
   test(`${name} opens on the SQL page from any other`, () =>
     visit("1/database-locks", async (page) => {
