@@ -52,6 +52,7 @@ const POSTS: &[(&str, [&str; 2])] = &[
     ),
     ("{0}\n-- Session 1\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- the cron job\nBEGIN;\n{2};\n{1};\nCOMMIT;", ["1", "2"]),
     ("{0}\nAnn\tBob\nBEGIN;\tBEGIN;\n{1};\t{2};\n{2};\t{1};", ["Ann", "Bob"]),
+    ("order.total = sum;\nupdate(order);\n{0}\nT1> BEGIN; {1}; {2};\nreturn;\nT2> BEGIN; {2}; {1};", ["1", "2"]),
     ("How to repeat:\n{0}\ncon1:\nBEGIN;\n{1};\ncon2:\nBEGIN;\n{2};\ncon1:\n{2};\ncon2:\n{1};", ["1", "2"]),
     ("{0}\nIn psql #1:\nBEGIN;\n{1};\nIn psql #2:\nBEGIN;\n{2};\n{1};\nBack in psql #1 on MySQL 8:\n{2};", ["1", "2"]),
     ("{0}\nshell 1> BEGIN; {1}; {2};\nshell 2> BEGIN; {2}; {1};", ["shell-1", "shell-2"]),
@@ -165,8 +166,6 @@ fn no_line_of_prose_refuses_a_text_or_lets_it_pass() {
         "update 语句会加锁",
         "**Result**",
         "SELECT ... FOR UPDATE;",
-        "order.total = sum;",
-        "update(order);",
         "https://example.com/a?b=c",
     ];
     for sessions in [
