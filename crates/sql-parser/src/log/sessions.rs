@@ -48,7 +48,7 @@ impl Attempt {
         if let Some(reason) = self.unmodelled(&workload) {
             return Err(reason.into());
         }
-        if !self.uses_logged_tables(&workload) || self.has_only_logged_statements(&workload) {
+        if !self.uses_logged_tables(&workload) {
             return Err(self.missing(&workload).into());
         }
         self.separately(&workload, watch)
@@ -140,17 +140,15 @@ impl Attempt {
                 ),
             ),
         };
-        if sessions == Sessions::NoDeadlock && self.runs_logged_statements(workload) {
+        let is_like_log = self.runs_logged_statements(workload) || self.has_only_logged_statements(workload);
+        if sessions == Sessions::NoDeadlock && is_like_log {
             // The server has shown that such sessions can deadlock, so a row or a statement may be missing.
             answer.leave_unchecked(&Text::new(
-                "These sessions still run the statements that deadlocked on the server.",
-                "这些会话仍在执行那些在数据库上发生过死锁的语句。",
+                "As written, these sessions cannot deadlock, but they still run the statements that did on the server. If you have fixed that, remove the log to check the sessions alone.",
+                "按现在的写法，这些会话不会死锁，但它们仍在执行那些在数据库上发生过死锁的语句。如果你已经修复，请删除日志，单独检查这些会话。",
             ));
             let missing = self.missing(workload);
-            let text = say!(
-                "Not reproduced: {missing} If you have fixed the deadlock, remove the log to check the sessions alone.",
-                "未能复现：{missing:#}如果死锁已经修复，请删除日志，单独检查这些会话。"
-            );
+            let text = say!("Not reproduced: {missing}", "未能复现：{missing:#}");
             return Ok(self.log.beside(answer, &workload.schema, Sessions::Undecided, text));
         }
         Ok(self.log.beside(answer, &workload.schema, sessions, text))

@@ -169,7 +169,7 @@ fn sessions_that_lack_the_cycle_are_not_reproduced_and_never_verified() {
                     -- session B\nUPDATE account SET balance = 1 WHERE id = 2;\n";
     for file in ["mysql-8.4-lock-order.log", "mysql-5.7-lock-order.log", "postgresql-lock-order.log"] {
         let answer = answered(&(read(file) + &schema(file) + sessions), "").unwrap();
-        assert_eq!(answer.verdict(), Verdict::Violated);
+        assert_eq!((answer.verdict(), self::sessions(&answer)), (Verdict::NotChecked, Some(Sessions::Undecided)));
         assert!(reproduction(&answer).starts_with("Not reproduced: the search did not find this cycle."), "{file}");
     }
 }
