@@ -35,6 +35,10 @@ impl Future {
         if let Some(node) = fault.node() {
             future.reaches(node, begins);
         }
+        if let Fault::Reset { one, other, .. } = fault {
+            future.reaches(*one, begins);
+            future.reaches(*other, begins);
+        }
         for run in runs {
             future.add_network_effects(&run.trace, fault, begins);
         }

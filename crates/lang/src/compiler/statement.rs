@@ -28,10 +28,13 @@ impl<'a> Compiler<'a> {
 
     fn line(&mut self, at: Location) {
         self.body.at = at;
-        if self.body.is_function && !self.is_library {
-            self.module.statement_lines.push(at.line);
-            self.emit(&[Op::Line(at.line)]);
+        if self.is_library {
+            return;
         }
+        if self.body.is_function {
+            self.module.statement_lines.push(at.line);
+        }
+        self.emit(&[Op::Line(at.line)]);
     }
 
     fn statement(&mut self, Statement { kind, at }: &'a Statement) -> Result<()> {

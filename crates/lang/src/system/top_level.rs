@@ -21,7 +21,7 @@ pub struct TopLevel<'a> {
     /// Each node's fields.
     pub values: Vec<Vec<Value>>,
     pub parameters: Vec<Parameter>,
-    /// The lines of the functions that it has called.
+    /// The lines that it has run, also in the functions that it has called.
     pub lines: Vec<u16>,
     pub assumed: Option<Assumed>,
 }
