@@ -40,7 +40,7 @@ impl Granted {
     fn grant(&mut self, phrase: &str, run: &Run) {
         let assumptions = &mut self.assumptions;
         let node = |name| run.topology.named(name).unwrap_or_else(|| panic!("{phrase}"));
-        let length = |number, unit| Some(format!("{number}{unit}").parse::<Span>().ok().expect("a length"));
+        let length = |number, unit| Some(format!("{number}{unit}").parse::<Span>().expect("a length"));
         match phrase.split(' ').filter(|word| !["with", "if"].contains(word)).collect::<Vec<_>>()[..] {
             [count, "fault" | "faults"] => assumptions.faults = count.parse().expect("a number"),
             [count, "action" | "actions"] => self.actions = count.parse().expect("a number"),
@@ -119,7 +119,9 @@ fn assert_is_exact(beyond: &Beyond) {
     let phrases = phrases(beyond);
     let granting = |phrases: &[&str]| {
         let mut granted = Granted::of(&run);
-        phrases.iter().for_each(|phrase| granted.grant(phrase, &run));
+        for phrase in phrases.iter() {
+            granted.grant(phrase, &run);
+        }
         granted.contains(&run, is_liveness, found.instant)
     };
     assert!(granting(&phrases) && !granting(&[]), "{context}");
@@ -140,7 +142,9 @@ fn assert_is_exact(beyond: &Beyond) {
         let run = Run::of(Scenario { faults, until: scenario.until.times(2) + Span::seconds(120), ..scenario.clone() });
         // Without an earlier fault, a restart at a fixed time can come too late.
         let mut granted = Granted::of(&run);
-        phrases.iter().for_each(|phrase| granted.grant(phrase, &run));
+        for phrase in phrases.iter() {
+            granted.grant(phrase, &run);
+        }
         let is_too_late =
             granted.assumptions.downtime_max.is_some() && !granted.contains(&run, is_liveness, found.instant);
         !violated(&run).contains(&&*found.property) || is_too_late

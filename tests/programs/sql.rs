@@ -260,7 +260,7 @@ fn a_log_opens_with_binary_values_and_sessions_that_fix_it_pass() {
     let folder = Folder::new("sql-log-fix");
     let log = include_bytes!("../../crates/sql-parser/tests/verdicts/logs/mysql-8.4-lock-order.log");
     let schema = include_str!("../../crates/sql-parser/tests/verdicts/logs/lock-order.sql");
-    let binary = folder.write("error.log", &[b"_binary'\xee\x9a'\n", &log[..]].concat());
+    let binary = folder.write("error.log", [b"_binary'\xee\x9a'\n", &log[..]].concat());
     assert_eq!(cli(&["explore", &binary]).0, VIOLATED);
 
     let session = |name: &str, ids: [u8; 2]| {
@@ -269,7 +269,7 @@ fn a_log_opens_with_binary_values_and_sessions_that_fix_it_pass() {
     };
     for (ids, code, outcome) in [([2, 1], VIOLATED, "reproduced"), ([1, 2], FINE, "fixed")] {
         let sql = [schema, "INSERT INTO account VALUES (1, 0), (2, 0);\n", &session("A", [1, 2]), &session("B", ids)];
-        let file = folder.write("both.sql", &[&log[..], sql.concat().as_bytes()].concat());
+        let file = folder.write("both.sql", [&log[..], sql.concat().as_bytes()].concat());
         assert_eq!(cli(&["explore", &file, "--require-proof"]).0, code);
         assert_eq!(objects(&["explore", &file])[0]["log"]["outcome"], outcome);
     }

@@ -70,7 +70,7 @@ fn nothing_above_the_protocols_names_one() {
             continue;
         }
         // SQL has sessions too.
-        let is_about_sql = is_in(&path, &["sql-parser", "lang/src/database"]);
+        let is_about_sql = is_in(&path, &["sql-parser", "cli/src/sql", "lang/src/database"]);
         for id in ids.iter().filter(|id| !(is_about_sql && **id == "session")) {
             let quoted = format!("\"{id}\"");
             assert!(!code.contains(&quoted), "{path} names {id}");

@@ -470,7 +470,9 @@ fn encode(node: u8, process: &Process, disk: &Packed, stopped: Option<&Packed>) 
     encoding.0.push(node);
     process.identify(&mut encoding);
     disk.identify(&mut encoding);
-    stopped.into_iter().for_each(|fields| fields.identify(&mut encoding));
+    if let Some(fields) = stopped {
+        fields.identify(&mut encoding);
+    }
     encoding
 }
 

@@ -150,7 +150,9 @@ impl EvidenceWatch {
 
         identity.number(self.down.into());
         for Erasure { node, fields, values, .. } in &self.erasures {
-            fields.iter().for_each(|field| identity.number((*field as u64) << 8 | u64::from(*node)));
+            for field in fields.iter() {
+                identity.number((*field as u64) << 8 | u64::from(*node));
+            }
             identity.bytes(&values.bytes);
         }
     }

@@ -132,9 +132,10 @@ impl Searched {
     /// For a text that is not exact: what was guessed, and the exact SQL of that reading.
     pub fn proposal(&self) -> Option<(String, String)> {
         let proposal = self.answer.proposal.as_ref()?;
-        let purpose = match self.verdicts.has_violation() {
-            true => "The violation is for this reading of the text:",
-            false => "If this reading is right, save it as a file and check that. Otherwise correct it first:",
+        let purpose = if self.verdicts.has_violation() {
+            "The violation is for this reading of the text:"
+        } else {
+            "If this reading is right, save it as a file and check that. Otherwise correct it first:"
         };
         let sentences = Vec::from_iter(proposal.guesses.iter().map(|guess| &*guess.en).chain([purpose]));
         Some((sentences.join(" "), proposal.sql()))

@@ -12,8 +12,14 @@ use std::cell::RefCell;
 pub struct Choices {
     picks: Vec<Pick>,
     pub made: RefCell<Vec<ChoicePoint>>,
-    /// Each set that has been read, with its elements and their order. Python keeps that until the set changes.
-    orders: RefCell<Vec<(Value, Vec<Value>, Vec<Value>)>>,
+    orders: RefCell<Vec<SetOrder>>,
+}
+
+/// The order in which a set has been read. Python keeps it until the set changes.
+struct SetOrder {
+    set: Value,
+    elements: Vec<Value>,
+    order: Vec<Value>,
 }
 
 impl Choices {
@@ -63,11 +69,11 @@ impl Heap<'_> {
         let Some(choices) = self.choices.as_ref().filter(|_| self.runs_own_task) else { return elements.to_vec() };
 
         let mut orders = choices.orders.borrow_mut();
-        if let Some((.., order)) = orders.iter().rfind(|(own, known, _)| *own == set && known == elements) {
-            return order.clone();
+        if let Some(known) = orders.iter().rfind(|it| it.set == set && it.elements == elements) {
+            return known.order.clone();
         }
         let order = self.shuffled(ChoiceKind::SetOrder, elements.to_vec(), usize::MAX);
-        orders.push((set, elements.to_vec(), order.clone()));
+        orders.push(SetOrder { set, elements: elements.to_vec(), order: order.clone() });
         order
     }
 

@@ -251,7 +251,7 @@ impl Assignment {
                     (Some(Section::Session(name)), Section::Session(own)) => !marker::is_same(name, own),
                     (named, _) => named.is_some() && !statement.entry.is_inspection(),
                 };
-                if is_ignored && remark.line >= named_on || is_ignored && section == Section::Setup {
+                if is_ignored && (remark.line >= named_on || section == Section::Setup) {
                     self.guess(
                         remark.line,
                         invalid(

@@ -20,10 +20,8 @@ pub(crate) fn is_statement(line: &str) -> bool {
     let text = line[transcript::prompt(line).map_or(0, |prompt| prompt.length)..].trim();
     let mut words = text.split_whitespace();
     let is_verb = begins_any(text, VERBS) && words.next().is_some_and(|first| !first.ends_with([':', ',', '：']));
-    is_verb
-        && !is_sentence(text)
-        && !is_sketch(text)
-        && !(begins(text, "USE") && !text.contains(';') && words.count() > 1)
+    let is_advice = begins(text, "USE") && !text.contains(';') && words.count() > 1;
+    is_verb && !is_sentence(text) && !is_sketch(text) && !is_advice
 }
 
 /// Whether a line only outlines a statement, or is a program's call, such as `update(order);`.
