@@ -32,6 +32,7 @@ pub(crate) fn is_connected(system: &System, message: &Message, from: u8, to: u8)
 
 pub fn transport(system: &System, message: &Message, from: u8, to: u8) -> Transport {
     let (client, server, content) = match message.body {
+        Body::Request { .. } if system.is_bound(message, to) => (from, to, Content::BoundStatement),
         Body::Request { .. } if !system.is_in_transaction(message, to) => (from, to, Content::Request),
         Body::Request { call: Some(_), .. } => (from, to, Content::Statement),
         Body::Request { call: None, .. } => (from, to, Content::Control),

@@ -4,6 +4,7 @@ mod downtime;
 mod everysec;
 mod evidence;
 mod program_order;
+mod statements;
 
 use super::abstraction::{assert_covers_the_full_search, proves};
 use super::outcomes::{Draws, assert_the_checker_reaches_every_outcome, with_outcomes};

@@ -16,6 +16,8 @@ pub enum Content {
     Request,
     /// A request inside a transaction, whose client waits for it.
     Statement,
+    /// The same, once it has left its connection, which stays open for it.
+    BoundStatement,
     Response,
     /// A `BEGIN`, a `ROLLBACK` or a server's announcement. Nobody waits for it, so it relies on the order of its connection.
     Control,
@@ -33,6 +35,8 @@ pub enum Transport {
     PooledRequest,
     /// The same, but the rest of its transaction waits for it until it has left its connection.
     PooledStatement,
+    /// Such a statement after it has left. Its transaction, and so the statement, ends with the server's crash.
+    BoundStatement,
     PooledResponse,
 }
 
@@ -78,9 +82,10 @@ impl Transport {
 
         match (content, has_pool(client, server)) {
             (Content::Control, _) | (Content::Response, false) => Transport::Stream,
-            (Content::Request | Content::Statement, false) => Transport::OrderedRequest,
+            (Content::Request | Content::Statement | Content::BoundStatement, false) => Transport::OrderedRequest,
             (Content::Request, true) => Transport::PooledRequest,
             (Content::Statement, true) => Transport::PooledStatement,
+            (Content::BoundStatement, true) => Transport::BoundStatement,
             (Content::Response, true) => Transport::PooledResponse,
         }
     }
@@ -93,18 +98,20 @@ impl Transport {
         match self {
             Transport::Stream | Transport::OrderedRequest => Overtaking::Never,
             Transport::PooledStatement => Overtaking::ByOtherTasks,
-            Transport::Datagram | Transport::PooledRequest | Transport::PooledResponse => Overtaking::ByAny,
+            Transport::Datagram | Transport::PooledRequest | Transport::BoundStatement | Transport::PooledResponse => {
+                Overtaking::ByAny
+            }
         }
     }
 
     /// Whether it leaves its connection if it is delayed. Only a crash of its receiver can lose it after that.
     pub fn detaches_when_delayed(self) -> bool {
-        matches!(self, Transport::PooledRequest | Transport::PooledStatement | Transport::PooledResponse)
+        self.detaches_at_paused_server() || self == Transport::PooledResponse
     }
 
     /// Whether it also does so at a paused server, which resumes with its connections in any order.
     pub fn detaches_at_paused_server(self) -> bool {
-        matches!(self, Transport::PooledRequest | Transport::PooledStatement)
+        matches!(self, Transport::PooledRequest | Transport::PooledStatement | Transport::BoundStatement)
     }
 
     /// Whether it can reach a restarted server if it is delayed throughout the crash. The delay may be in opening its
