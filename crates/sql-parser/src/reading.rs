@@ -11,8 +11,8 @@ use crate::paste::{self, Read};
 use crate::script::{Line, orm};
 
 const IS_A_GUESS: Text = Text::new(
-    "This reading of the text is a guess, and no violation was found in it. Correct it if needed, and check it as exact SQL.",
-    "对文本的这种解析只是推测，按它没有发现违反。请核对并修正，再作为确切的 SQL 检查。",
+    "This reading of the text is a guess, so it cannot be verified. Correct it if needed, and check it as exact SQL.",
+    "对文本的这种解析只是推测，因此不能据此验证。请核对并修正，再作为确切的 SQL 检查。",
 );
 
 const HAS_GUESSED_TABLES: Text = Text::new(
@@ -29,6 +29,11 @@ pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
         proposal.statements.extend(workload.sessions.iter().filter(|_| workload.has_labels).filter_map(likely_commit));
         answer.proposal = Some(proposal);
         answer.leave_unchecked(&IS_A_GUESS);
+
+        let advice = answer.findings.iter_mut().flat_map(|finding| &mut finding.advice);
+        for claim in advice.map(|it| &mut it.text).chain(&mut answer.other_engine) {
+            *claim = say!("{claim} (This is for the guessed reading.)", "{claim:#}（这只针对推测的解析。）");
+        }
         return;
     }
 

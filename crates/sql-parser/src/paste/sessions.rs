@@ -9,7 +9,7 @@ use faultline_text::{Text, say};
 use crate::block;
 use crate::document::Entry;
 use crate::refusal::{At, invalid};
-use crate::script::{Kind, Place, Remark, Script, marker};
+use crate::script::{Kind, Place, Remark, Script, marker, transcript};
 use crate::syntax::Lexemes;
 
 const BEGINS: &str = "BEGIN|START TRANSACTION";
@@ -149,14 +149,12 @@ impl Assignment {
         }
 
         let is_lonely = sessions.len() < 2;
-        // After the only marker, a transaction that is set apart may have lost its own.
+        // A transaction that is set apart by a comment, or from the only marker by a blank line, may have lost its own marker.
         let is_apart = |pair: &[Marked]| {
-            pair[0].entry.lexemes.begin("COMMIT|ROLLBACK|END")
-                && is_begin(pair[1].entry)
-                && pair[1].follows_gap
-                && pair[1].name(style).is_none()
+            let is_next = pair[0].entry.lexemes.begin("COMMIT|ROLLBACK|END") && is_begin(pair[1].entry);
+            is_next && pair[1].name(style).is_none() && (pair[1].has_heading() || is_lonely && pair[1].follows_gap)
         };
-        let is_literal = is_literal && !(is_lonely && marked.windows(2).any(is_apart));
+        let is_literal = is_literal && !marked.windows(2).any(is_apart);
         let mut assignment = Assignment { sections: Vec::new(), guesses: Vec::new(), style };
         let mut current = (Section::Setup, 0);
         let mut is_in_setup = true;
@@ -198,7 +196,9 @@ impl Assignment {
                         invalid("Another session is taken to begin here.", "这里按另一个会话的开头处理。"),
                     );
                 }
-            } else if let Some(other) = other.filter(|_| is_unnamed && statement.turns_to_other()) {
+            } else if let Some(other) =
+                other.filter(|_| is_unnamed && statement.follows_prose() && statement.turns_to_other())
+            {
                 current = (Section::Session(sessions[other].name.clone()), entry.line);
             } else if is_unnamed && own.is_some_and(|own| sessions[own].may_have_ended(statement, style)) {
                 assignment.guess(
@@ -335,9 +335,17 @@ impl Marked<'_> {
         })
     }
 
+    /// Whether a remark that is no label stands before it.
+    fn has_heading(&self) -> bool {
+        self.before.iter().any(|it| marker::label(&it.text).is_none() && transcript::prompt(&it.text).is_none())
+    }
+
+    fn follows_prose(&self) -> bool {
+        self.before.iter().any(|it| it.kind == Kind::Prose)
+    }
+
     fn turns_to_other(&self) -> bool {
-        let prose = self.before.iter().filter(|it| it.kind == Kind::Prose);
-        prose.map(|it| it.text.to_lowercase()).any(|it| it.contains("other ") || it.contains("另一"))
+        self.before.iter().map(|it| it.text.to_lowercase()).any(|it| it.contains("other ") || it.contains("另一"))
     }
 }
 
@@ -359,18 +367,24 @@ impl Progress {
             return is_begin(next.entry);
         }
 
-        let follows_prose = next.before.iter().any(|it| it.kind == Kind::Prose);
         if style == Style::Unnamed || is_lonely && style != Style::Markers {
             return self.has_query
                 && (self.has_just_ended || next.follows_gap)
                 && !next.entry.lexemes.begin("COMMIT|ROLLBACK");
         }
-        self.has_just_ended && (follows_prose || is_lonely && next.follows_gap) && is_begin(next.entry)
+        self.has_just_ended
+            && (next.follows_prose() || next.turns_to_other() || is_lonely && next.follows_gap)
+            && is_begin(next.entry)
     }
 
     /// Whether a statement without a name could be a third session's.
     fn may_have_ended(&self, next: &Marked, style: Style) -> bool {
-        style == Style::TrailingLabels || style == Style::Labels && self.has_just_ended && !next.before.is_empty()
+        match style {
+            Style::TrailingLabels => true,
+            Style::Labels => self.has_just_ended && !next.before.is_empty(),
+            Style::Markers => self.has_just_ended && is_begin(next.entry) && next.has_heading(),
+            _ => false,
+        }
     }
 }
 

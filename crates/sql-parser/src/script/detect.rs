@@ -2,7 +2,7 @@
 
 use faultline_database::Engine;
 
-use super::{Source, begins, begins_any, is_in_word, transcript};
+use super::{Kind, Remark, Source, begins, begins_any, is_in_word, transcript};
 
 const MYSQL: &str = "`|AUTO_INCREMENT|INNODB|UNSIGNED|TINYINT|MEDIUMINT|LONGTEXT|INT(|BIGINT(|UNIQUE KEY|\
     LOCK IN SHARE MODE|ON DUPLICATE KEY|INSERT IGNORE|REPLACE INTO|FORCE INDEX|GET_LOCK|LAST_INSERT_ID|\
@@ -21,6 +21,13 @@ const MOSTLY_POSTGRES: &str = "SERIAL PRIMARY|SERIAL NOT|SERIAL,|CHARACTER VARYI
 pub(super) fn likelier(statements: &[Source]) -> Engine {
     let suggests = |source: &Source| MOSTLY_POSTGRES.split('|').any(|phrase| contains(&source.outline, phrase));
     if statements.iter().any(suggests) { Engine::Postgres } else { Engine::InnoDb }
+}
+
+/// The engine that the prose names, unless it names both.
+pub(super) fn named(remarks: &[Remark]) -> Option<Engine> {
+    let prose = Vec::from_iter(remarks.iter().filter(|it| it.kind == Kind::Prose).map(|it| it.text.to_lowercase()));
+    let [mysql, postgres] = ["mysql", "postgres"].map(|name| prose.iter().any(|text| text.contains(name)));
+    (mysql != postgres).then_some(if mysql { Engine::InnoDb } else { Engine::Postgres })
 }
 
 /// The number of places, outside comments and strings, where the text has syntax that only this engine accepts.

@@ -99,8 +99,8 @@ impl Script {
         let scan = |dialect| {
             let mut scanner = Scanner::new(dialect);
             let outcome = scanner.scan(numbered, &lines, prose);
-            let evidence =
-                detect::evidence(dialect, &scanner.statements, &lines) + usize::from(logged == Some(dialect));
+            let is_named = logged.or_else(|| detect::named(&scanner.remarks)) == Some(dialect);
+            let evidence = detect::evidence(dialect, &scanner.statements, &lines) + usize::from(is_named);
             let rank = (evidence, dialect == engine.unwrap_or_else(|| detect::likelier(&scanner.statements)));
             let Scanner { statements, remarks, .. } = scanner;
             (rank, outcome.map(|()| Script { dialect, has_evidence: evidence > 0, statements, remarks }))

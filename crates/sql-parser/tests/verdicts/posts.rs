@@ -133,6 +133,9 @@ fn an_unclear_text_is_answered_and_passes_at_no_level() {
         "{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\nIt then runs `DELETE FROM t WHERE id = 1` too.",
         "{0}\nSession 1:\nBEGIN;\n{1};\nSession 2:\nBEGIN;\n{2};\n{1};\nNow the other session does this:\n{2};",
         "Why is that?\n{0}\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\nDelet from t where id in (1)",
+        // A comment may begin a third session.
+        "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- the nightly job\nBEGIN;\n{2};\n{1};\nCOMMIT;\n-- session B\nSELECT * FROM t;",
+        "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- 另一个窗口同时执行\nBEGIN;\n{2};\n{1};\nCOMMIT;\n-- session B\nSELECT * FROM t;",
         // A statement or a marker is out of place.
         "{0}\nBEGIN; -- T1\n{1};\n{2}; -- T2",
         "{0}\n| T1 | T2 |\n| BEGIN; | BEGIN; | {1}; |",
@@ -213,6 +216,14 @@ fn a_missing_schema_is_drafted_and_marked_as_a_guess() {
 
         let confirmed = read(&answer.proposal.unwrap().sql().replace("-- guessed", ""));
         assert_eq!(confirmed.findings[0].verdict == Verdict::Verified, verdict == Verdict::NotChecked, "{text}");
+    }
+}
+
+#[test]
+fn a_post_is_checked_on_the_engine_that_it_names() {
+    let sessions = "CREATE TABLE t (id INT PRIMARY KEY, v INT);\nT1> BEGIN; {1};\nT2> BEGIN; {2};";
+    for (prose, engine) in [("I'm using PostgreSQL 16.", "PostgreSQL"), ("We moved from Postgres to MySQL.", "MySQL")] {
+        assert_eq!(read(&filled(&format!("{prose}\n{sessions}"), 2)).engine.name(), engine);
     }
 }
 
