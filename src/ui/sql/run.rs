@@ -53,7 +53,9 @@ pub(super) fn steps(view: &View, shown: &Shown) -> Html {
             <div class="sql-sessions" aria-hidden="true">{ for sessions.iter().map(|name| html! { <b>{ name.as_str() }</b> }) }</div>
             <ol aria-label={view.say("Steps", "执行步骤")}>{ for listed(view, shown).into_iter().zip(1..).map(step) }</ol>
             if let Some(variant) = variant { <p id="sql-condition" class="warning">{ view.app.text(&variant.condition) }</p> }
-            if shown.run.needs_race { <p class="warning">{ view.app.text(&RACE) }</p> }
+            if shown.run.needs_race && shown.finding.counterexample.is_some() {
+                <p class="warning">{ view.app.text(&RACE) }</p>
+            }
         </div>
     }
 }

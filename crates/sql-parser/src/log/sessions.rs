@@ -178,8 +178,8 @@ impl Attempt {
         };
         let fixed = |how: Text| {
             let text = say!(
-                "Fixed: these sessions cannot deadlock, but reproduce the log {how}.",
-                "已修复：这些会话不会死锁；而{how:#}，它们会复现日志中的死锁。"
+                "Fixed: these sessions cannot deadlock. Your change prevents the logged deadlock, which would occur {how}.",
+                "已修复：这些会话不会死锁。你的修改避免了日志中的死锁，{how:#}则会出现该死锁。"
             );
             (Sessions::Fixed, text)
         };

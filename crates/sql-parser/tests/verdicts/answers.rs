@@ -322,3 +322,17 @@ fn two_spellings_of_a_named_lock_are_one_lock() {
     let sessions = ["DO GET_LOCK('a', 9); DO GET_LOCK('b', 9);", "DO GET_LOCK('B', 9); DO GET_LOCK('A', 9);"];
     assert_eq!(sentence(&file(TABLE, &sessions), "").matches("X lock on advisory key").count(), 2);
 }
+
+#[test]
+fn a_verdict_says_that_the_sessions_override_the_selected_level() {
+    let session = |id| {
+        format!(
+            "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT SUM(v) FROM t; UPDATE t SET v = 0 WHERE id = {id}; COMMIT;"
+        )
+    };
+    let found = answer(&file(TABLE, &[&session(1), &session(2)]), "engine=postgresql&isolation=serializable");
+    assert_eq!(found.verdict(), Verdict::Violated);
+    for finding in &found.findings {
+        assert!(finding.sentence.en.ends_with("sets repeatable read, that overrides the selected level."));
+    }
+}

@@ -463,5 +463,5 @@ fn a_level_that_avoids_the_logged_deadlock_is_a_fix() {
 
     let answer = answered(&text, "isolation=read-committed").unwrap();
     assert_eq!((answer.findings[0].verdict, sessions(&answer)), (Verdict::Verified, Some(Sessions::Fixed)));
-    assert!(reproduction(&answer).ends_with("reproduce the log at repeatable read."));
+    assert!(reproduction(&answer).ends_with("which would occur at repeatable read."));
 }

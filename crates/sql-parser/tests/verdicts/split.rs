@@ -50,6 +50,10 @@ fn a_write_that_relies_on_a_stale_read_is_a_violation() {
             format!("{READ} SELECT credit FROM w WHERE id = 2; UPDATE w SET credit = ? WHERE id = 1;"),
             format!("{READ} UPDATE w SET credit = ?, version = version + 1 WHERE id = 1;"),
             format!("{READ} UPDATE w SET credit = ? WHERE id = 1 AND version = 1;"),
+            format!("{LOAD} UPDATE w SET credit = ?, version = version + 1 WHERE id = 1;"),
+            format!("{READ} UPDATE w SET credit = 7? WHERE id = 1 AND credit >= 30;"),
+            format!("{READ} UPDATE w SET credit = 50 WHERE id = 1 AND credit >= 50;"),
+            format!("{READ} UPDATE w SET credit = 99, version = version + 1 WHERE id = 1 AND credit > 0;"),
             format!("{KEEP} BEGIN; SET @c = @c - ?; UPDATE w SET credit = @c WHERE id = 1; COMMIT;"),
             format!("{KEEP} UPDATE w SET credit = credit - 60 WHERE id = 1 AND @c >= 60;"),
             "SELECT credit INTO @c FROM w WHERE id = 1 FOR UPDATE; UPDATE w SET credit = @c - 1 WHERE id = 1;".into(),
@@ -72,7 +76,11 @@ fn correct_designs_are_verified() {
             format!("{LOAD} BEGIN; UPDATE w SET credit = ?, version = 2 WHERE id = 1 AND version = 1; {log}"),
             format!("{LOAD} UPDATE w SET credit = ?, version = version + 1 WHERE id = 1 AND version = ?;"),
             format!("{READ} UPDATE w SET credit = ? WHERE id = 1 AND credit = 100;"),
-            format!("{READ} UPDATE w SET credit = credit - ? WHERE id = 1;"),
+            format!("{LOAD} UPDATE w SET credit = credit - ?, version = version + 1 WHERE id = 1 AND credit > 0;"),
+            format!(
+                "{READ} BEGIN; UPDATE w SET credit = credit - 9 WHERE id = 1 AND credit >= 9; \
+                 UPDATE w SET credit = credit + 9 WHERE id = 2; COMMIT;"
+            ),
             format!("{LOAD} BEGIN; UPDATE w SET credit = credit - 9, at = NOW() WHERE id = 1 AND credit >= 9; {log}"),
             format!("{READ} UPDATE w SET credit = 20? WHERE id = 1 AND credit < 20?;"),
             format!("{LOAD} UPDATE w SET state = 'by ?' WHERE id = 1 AND state IN ('new', 'by 1');"),
@@ -104,7 +112,11 @@ fn a_stale_read_that_a_write_may_rely_on_is_not_checked() {
             "SELECT id FROM w WHERE state = 'new'; UPDATE w SET state = 'off' WHERE id = ? AND state = 'new';".into(),
             "SELECT MAX(id) FROM w; INSERT INTO w (id) VALUES (1?);".into(),
             "SELECT SUM(credit) FROM w; DELETE FROM w WHERE id = ?;".into(),
-            format!("{READ} UPDATE w SET credit = 7? WHERE id = 1 AND credit >= 30;"),
+            format!("{READ} UPDATE w SET credit = credit - ? WHERE id = 1;"),
+            "SELECT id FROM w WHERE id = 1 AND credit > 0; UPDATE w SET credit = credit - 100 WHERE id = 1;".into(),
+            "SELECT a.credit FROM w a JOIN w b ON b.id = a.id WHERE a.id = 1; \
+             UPDATE w SET credit = ?, version = version + 1 WHERE id = 1;"
+                .into(),
             "SELECT a.credit FROM w a JOIN w b ON b.id = a.id WHERE a.id = 1; UPDATE w SET credit = ? WHERE id = 1;"
                 .into(),
         ],
@@ -137,10 +149,7 @@ fn a_lost_update_is_named_and_replays_beside_an_assertion() {
 }
 
 #[test]
-fn a_proof_says_that_a_relative_update_repeats_no_check() {
-    for (guard, remarks) in [("", 1), ("AND credit >= 60", 0)] {
-        let session = format!("{READ} BEGIN; UPDATE w SET credit = credit - 60 WHERE id = 1 {guard}; COMMIT;");
-        let answer = answer(&source(&session), "engine=mysql");
-        assert_eq!((answer.verdict(), answer.caveats(&answer.findings[0]).len()), (Verified, remarks));
-    }
+fn the_remedy_for_an_aggregate_is_no_row_lock() {
+    let found = serializable(&source("SELECT MAX(id) FROM w; INSERT INTO w (id) VALUES (1?);"), "postgresql");
+    assert!(found.sentence.en.contains("one serializable transaction") && !found.sentence.en.contains("FOR UPDATE"));
 }

@@ -17,7 +17,6 @@ const IGNORED_REFERENCE: Text = Text::new(
 
 pub(super) struct Caveats<'d> {
     design: &'d Design<'d>,
-    alone: &'d [Trace],
     all: Vec<Caveat>,
 }
 
@@ -41,7 +40,7 @@ pub(super) enum Kind {
 
 impl<'d> Caveats<'d> {
     /// `alone` has a run of each session by itself.
-    pub fn of(design: &'d Design, alone: &'d [Trace]) -> Caveats<'d> {
+    pub fn of(design: &'d Design, alone: &[Trace]) -> Caveats<'d> {
         let unmatched = Search::unmatched(design, alone);
         let mut all = Vec::from_iter(design.sessions.iter().filter_map(|session| autocommit(design, session)));
         all.extend(alone.iter().flat_map(Trace::reports).filter_map(|(_, report)| failure(design, report)));
@@ -54,7 +53,7 @@ impl<'d> Caveats<'d> {
         all.extend(doubts::plans(design, alone).into_iter().map(|note| Caveat::on_locks(note, Some(Kind::Doubt))));
         let values = doubts::results(design).into_iter().chain(doubts::collation(design, alone));
         all.extend(values.chain(design.workload.doubts.clone()).map(|note| Caveat::on_all(note, Kind::Doubt)));
-        Caveats { design, alone, all }
+        Caveats { design, all }
     }
 
     pub fn notes(&self) -> impl Iterator<Item = Note> {
@@ -91,7 +90,6 @@ impl<'d> Caveats<'d> {
     pub fn remark(&self, property: Property) -> Option<Note> {
         match property {
             Property::NoDeadlock => older_servers::deadlock(self.design).map(|text| Note::new(None, text)),
-            Property::Serializable if is_concurrent(self.design) => split::assumption(self.design, self.alone),
             _ => None,
         }
     }

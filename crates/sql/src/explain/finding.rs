@@ -5,12 +5,14 @@ use super::deadlock::Cycle;
 use super::{advice, anomaly, cause, run, words};
 use crate::answer::{Finding, Run, Status, Verdict};
 use crate::error::Error;
+use crate::options::level_title;
 use crate::run::{Design, Trace, committed_rows};
 use crate::schedule::Schedule;
 use crate::search::{Conclusion, Property, Results, evaluate};
 use crate::variants::is_run_twice;
-use crate::workload::{Assertion, Session};
+use crate::workload::{Assertion, Command, Session};
 use faultline_text::{Text, say};
+use std::collections::BTreeSet;
 
 pub(super) fn of(
     design: &Design,
@@ -39,11 +41,7 @@ pub(super) fn of(
         }
         Conclusion::Holds | Conclusion::Unclear(_) => {
             let warning = warnings.first().map(|(kind, note)| kind.sentence(property, &note.text));
-            let claim = warning.unwrap_or_else(|| verified(design, property, results));
-            remark
-                .iter()
-                .map(|it| &it.text)
-                .fold(claim, |claim, remark| say!("{claim} {remark}", "{claim:#}{remark:#}"))
+            warning.unwrap_or_else(|| verified(design, property, results))
         }
         Conclusion::HoldsWithoutRaces => say!(
             "No {violation} in any order of whole statements; the search of races inside statements did not finish.",
@@ -57,6 +55,9 @@ pub(super) fn of(
             say!("No {violation} found, but the search did not finish.", "未发现{violation:#}，但搜索没有完成。")
         }
     };
+
+    let additions = own_levels(design).into_iter().chain(remark.iter().map(|it| it.text.clone()));
+    let sentence = additions.fold(sentence, |sentence, more| say!("{sentence} {more}", "{sentence:#}{more:#}"));
 
     let cause =
         cycle.as_ref().zip(counterexample.as_ref()).and_then(|(it, run)| cause::of(design, run, &it.conflicts()));
@@ -74,6 +75,22 @@ pub(super) fn of(
         cause: cause.map(|cause| cause.text()),
         cycle: cycle.map(|cycle| cycle.waits(design)).unwrap_or_default(),
         advice: Vec::from_iter(is_detected.then(|| advice::retry(design.schema().engine))),
+    })
+}
+
+/// The verdict is shown under the selected level, which may not be the one that ran.
+fn own_levels(design: &Design) -> Option<Text> {
+    let levels = BTreeSet::from_iter(design.commands().filter_map(Command::chosen_level));
+    let names = Text::list(levels.iter().map(|level| {
+        let title = level_title(*level);
+        let name = title.en.to_lowercase();
+        say!("{name}", "{title:#}")
+    }));
+    (!levels.is_empty()).then(|| {
+        say!(
+            "Where the SQL sets {names}, that overrides the selected level.",
+            "SQL 中指定了{names:#}的事务按其指定的级别运行，不受所选隔离级别的影响。"
+        )
     })
 }
 

@@ -2,15 +2,21 @@
 
 use super::words;
 use crate::answer::Note;
-use crate::run::{Design, Executed, Trace};
+use crate::run::{Design, Executed};
 use crate::search::premise::{Premise, Reliance};
 use crate::search::serial::{Stale, Unclear};
-use faultline_database::{Datum, Expression};
+use faultline_database::{Datum, Expression, Projection};
 use faultline_text::{Text, say};
 
 const REMEDY: Text = Text::new(
     "Put both in one transaction and read with FOR UPDATE, or repeat the check in the write's WHERE.",
     "请把两者放进同一个事务并用 FOR UPDATE 读取，或在写入的 WHERE 中再次检查。",
+);
+
+/// PostgreSQL rejects `FOR UPDATE` with an aggregate, and its row locks would not stop an insert.
+const AGGREGATE_REMEDY: Text = Text::new(
+    "The read is an aggregate, so put both in one serializable transaction and retry if it fails. To number rows, use a sequence or a unique key.",
+    "这次读取是聚合查询，请把两者放进同一个可串行化事务，失败时重试。如果是为了生成编号，请使用序列或唯一键。",
 );
 
 fn subject(design: &Design, executed: &Executed) -> Text {
@@ -71,22 +77,12 @@ fn overwritten(
 /// Why serializability is not checked.
 pub(super) fn unclear(Unclear { session, read, write }: &Unclear) -> Note {
     let name = words::session_name(session);
+    let mut projections = read.statement.queries().iter().filter_map(|it| it.projection.as_ref());
+    let remedy = if projections.any(Projection::is_summary) { AGGREGATE_REMEDY } else { REMEDY };
     let [read, verb] = [read, write].map(|it| words::verb(&it.sql));
     let text = say!(
-        "The result of {name}'s {read} can be stale by the time of its {verb} in a later transaction, and the SQL does not show whether the {verb} depends on it. {REMEDY} If it does not depend on it, remove the read.",
-        "{name:#}的 {read} 的结果在之后的事务执行 {verb} 时可能已经过期，而从 SQL 看不出这条 {verb} 是否依赖它。{REMEDY:#}如果并不依赖，请删除这次读取。"
+        "The result of {name}'s {read} can be stale by the time of its {verb} in a later transaction, and the SQL does not show whether the {verb} depends on it. {remedy} If it does not depend on it, remove the read.",
+        "{name:#}的 {read} 的结果在之后的事务执行 {verb} 时可能已经过期，而从 SQL 看不出这条 {verb} 是否依赖它。{remedy:#}如果并不依赖，请删除这次读取。"
     );
     Note::new(Some(write.line), text)
-}
-
-/// What a proof assumes about a relative update after a read. `alone` has a run of each session by itself.
-pub(super) fn assumption(design: &Design, alone: &[Trace]) -> Option<Note> {
-    let mut premises = alone.iter().flat_map(|trace| Premise::all(design, &trace.last.committed));
-    let Premise { write, .. } = premises.find(|it| it.reliance == Reliance::AssumedNone)?;
-    let subject = subject(design, &write);
-    let text = say!(
-        "{subject} is relative, so it is assumed not to depend on the read in an earlier transaction. If the application checks that value first, repeat the check in the WHERE.",
-        "{subject:#}是相对更新，因此假定它不依赖之前事务中的读取。如果应用会先检查读到的值，请在 WHERE 中再次检查。"
-    );
-    Some(Note::new(Some(design.command(write.session, write.command).line), text))
 }

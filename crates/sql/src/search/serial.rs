@@ -1,7 +1,7 @@
 //! Serializability: whether the committed transactions, run one at a time in some order, give the same results and rows.
 //! In that order, no other session may change a read before the write that relies on it.
 
-use super::premise::{Premise, Reliance};
+use super::premise::Premise;
 use crate::run::{Design, Executed, Reply, State, Transaction, committed_rows, execute_alone, hash};
 use crate::workload::Command;
 use faultline_database::{
@@ -46,12 +46,12 @@ struct Orders<'s> {
 
 /// `None` if there are too many orders to try.
 pub(crate) fn is_serializable(design: &Design, run: &State) -> Option<bool> {
-    has_order(design, run, &premises(design, run, Reliance::is_certain))
+    has_order(design, run, &certain_premises(design, run))
 }
 
 /// For a run that is not serializable, if only a premise makes it so.
 pub(crate) fn stale_read(design: &Design, run: &State) -> Option<Stale> {
-    let premises = premises(design, run, Reliance::is_certain);
+    let premises = certain_premises(design, run);
     if premises.is_empty() || !has_order(design, run, &[])? {
         return None;
     }
@@ -60,7 +60,7 @@ pub(crate) fn stale_read(design: &Design, run: &State) -> Option<Stale> {
 
 /// For a serializable run, if it would not be so with the premises that are only possible.
 pub(crate) fn unclear_read(design: &Design, run: &State) -> Option<Unclear> {
-    let mut premises = premises(design, run, |it| it != Reliance::AssumedNone);
+    let mut premises = Premise::all(design, &run.committed);
     if premises.iter().all(|it| it.reliance.is_certain()) || has_order(design, run, &premises) == Some(true) {
         return None;
     }
@@ -72,8 +72,8 @@ pub(crate) fn unclear_read(design: &Design, run: &State) -> Option<Unclear> {
     Some(Unclear { session, read, write })
 }
 
-fn premises(design: &Design, run: &State, counts: fn(Reliance) -> bool) -> Vec<Premise> {
-    Premise::all(design, &run.committed).into_iter().filter(|it| counts(it.reliance)).collect()
+fn certain_premises(design: &Design, run: &State) -> Vec<Premise> {
+    Premise::all(design, &run.committed).into_iter().filter(|it| it.reliance.is_certain()).collect()
 }
 
 fn has_order(design: &Design, run: &State, premises: &[Premise]) -> Option<bool> {

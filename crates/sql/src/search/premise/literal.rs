@@ -26,8 +26,7 @@ enum Change {
     Relative,
     /// Only if it has a value that the write names, as in a compare-and-set.
     Guarded,
-    /// Only if it passes a test that many values pass.
-    Bounded,
+    /// Whatever it is, or if it passes a test that many values pass, such as `stock > 0`.
     Blind,
 }
 
@@ -40,17 +39,12 @@ impl Pair<'_> {
             return None;
         }
 
-        let table = self.table();
-        let changes = changes(table, self.query);
         let mut columns = Vec::new();
-        for (definition, _) in changes.iter().filter(|(_, change)| *change == Change::Blind) {
-            let column = definition.column();
-            // Such as `updated_at`.
-            let is_stamp = changes.len() > 1 && matches!(definition.kind, Type::Timestamp { .. });
+        for column in replaced(self.table(), self.query) {
             let is_read_again = self.later_reads().any(|it| reads(it, &column) && self.covers(it, self.query));
             let is_claimed =
                 claims.iter().any(|it| it.table == read.table && it.may_change(self.design.schema(), &column));
-            if reads(read, &column) && !is_stamp && !is_read_again && !is_claimed {
+            if reads(read, &column) && !is_read_again && !is_claimed {
                 columns.push(column);
             }
         }
@@ -58,14 +52,10 @@ impl Pair<'_> {
             return None;
         }
 
-        // `SELECT *` does not say that a column beside a relative one was of any interest.
-        let is_incidental = changes.iter().any(|(_, change)| *change == Change::Relative)
-            && table.columns.iter().all(|it| reads(read, &it.column()));
         let Some(written) = self.written_rows() else {
             return Some((Reliance::Possible, self.probe(read.conditions.clone(), columns)));
         };
-        let reliance = if is_incidental { Reliance::Possible } else { Reliance::Overwrite };
-        Some((reliance, self.probe([&read.conditions[..], &written].concat(), columns)))
+        Some((Reliance::Overwrite, self.probe([&read.conditions[..], &written].concat(), columns)))
     }
 
     /// Whether the application may have decided on the write by the read's whole result.
@@ -79,12 +69,11 @@ impl Pair<'_> {
         }
 
         let mut guards = 0;
-        let writes = self.between.iter().chain(self.rest).filter_map(|it| write_of(it));
-        for write in writes.filter(|it| reads_table(self.read, it.table)) {
+        for write in self.writes() {
             let table = &self.design.schema().tables[write.table];
             let changes = changes(table, write);
             if changes.iter().any(|(_, change)| *change == Change::Relative) {
-                return self.is_unchecked_relative().then_some(Reliance::AssumedNone);
+                return (self.is_unchecked_relative() || self.replaces_joined_value()).then_some(Reliance::Possible);
             }
             let is_guarded_delete =
                 write.action == Action::Delete && other_columns(table).any(|it| write.searches(&it));
@@ -94,6 +83,12 @@ impl Pair<'_> {
         // A guard checks only its own row, which does not prevent write skew.
         let is_summary = parts.iter().any(|it| it.projection.as_ref().is_some_and(Projection::is_summary));
         (is_summary || guards < self.read.reply.count.max(1)).then_some(Reliance::Possible)
+    }
+
+    /// Those to the tables that were read, from the read to the end of the write's transaction.
+    fn writes(&self) -> impl Iterator<Item = &Query> {
+        let writes = self.between.iter().chain(self.rest).filter_map(|it| write_of(it));
+        writes.filter(|it| reads_table(self.read, it.table))
     }
 
     fn table(&self) -> &Table {
@@ -175,13 +170,24 @@ impl Pair<'_> {
         value.unwrap_or(Datum::Null)
     }
 
-    /// Whether the write changes a column that was read relatively, and has no condition on it.
+    /// The parts of the read that are on the write's table.
+    fn parts(&self) -> impl Iterator<Item = &Query> {
+        self.read.statement.queries().iter().filter(|it| it.table == self.query.table)
+    }
+
+    /// Whether the write changes a column that was read relatively, and no `WHERE` repeats a check of it.
     fn is_unchecked_relative(&self) -> bool {
-        let parts = self.read.statement.queries().iter().filter(|it| it.table == self.query.table);
-        changes(self.table(), self.query).iter().any(|(definition, change)| {
-            let column = definition.column();
-            *change == Change::Relative && !self.query.searches(&column) && parts.clone().any(|it| reads(it, &column))
-        })
+        let has_check = |write: &Query| relative(self.table(), write).any(|it| write.searches(&it));
+        // In a transfer, only the debit has the check.
+        let is_checked = |part: &Query| self.writes().any(|it| self.covers(it, part) && has_check(it));
+        let is_changed = |part: &Query| relative(self.table(), self.query).any(|it| reads(part, &it));
+        !has_check(self.query) && self.parts().any(|part| is_changed(part) && !is_checked(part))
+    }
+
+    /// `overwrite` cannot tell which rows a join or a subquery has read.
+    fn replaces_joined_value(&self) -> bool {
+        matches!(self.read.statement, Statement::Compound(_))
+            && replaced(self.table(), self.query).any(|column| self.parts().any(|it| reads(it, &column)))
     }
 }
 
@@ -216,6 +222,19 @@ fn reads(query: &Query, column: &Column) -> bool {
     query.searches(column) || query.projection.iter().flat_map(|it| &it.items).any(|it| mentions(it, column))
 }
 
+fn relative(table: &Table, write: &Query) -> impl Iterator<Item = Column> {
+    changes(table, write).into_iter().filter(|(_, change)| *change == Change::Relative).map(|(it, _)| it.column())
+}
+
+/// The columns that a write sets blindly, except a timestamp beside others, such as `updated_at`.
+fn replaced(table: &Table, write: &Query) -> impl Iterator<Item = Column> {
+    let mut changes = changes(table, write);
+    if changes.len() > 1 {
+        changes.retain(|(definition, _)| !matches!(definition.kind, Type::Timestamp { .. }));
+    }
+    changes.into_iter().filter(|(_, change)| *change == Change::Blind).map(|(it, _)| it.column())
+}
+
 /// Each column that a write sets in an existing row.
 fn changes<'t>(table: &'t Table, write: &Query) -> Vec<(&'t Definition, Change)> {
     let mut conditions = write.conjuncts();
@@ -234,8 +253,6 @@ fn changes<'t>(table: &'t Table, write: &Query) -> Vec<(&'t Definition, Change)>
             Change::Guarded
         } else if !value.reads_only(&|_| false) {
             Change::Relative
-        } else if conditions.iter().any(|it| mentions(it, column)) {
-            Change::Bounded
         } else {
             Change::Blind
         };
@@ -256,6 +273,8 @@ fn is_guard(condition: &Expression, column: &Column, new: &Expression) -> bool {
         | Function::In
         | Function::IsNull
         | Function::Not => arguments.iter().any(is_column),
+        // The same write would pass these a second time.
+        Function::Compare(Operator::LessOrEqual | Operator::GreaterOrEqual) => false,
         Function::Compare(_) => arguments.iter().any(is_column) && arguments.contains(new),
         _ => false,
     }

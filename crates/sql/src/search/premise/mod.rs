@@ -21,8 +21,6 @@ pub(crate) enum Reliance {
     Variable,
     /// Only the application knows.
     Possible,
-    /// It is a relative update, which needs no read. But it does not repeat any check of the value either.
-    AssumedNone,
 }
 
 pub(crate) struct Premise {
