@@ -7,11 +7,12 @@ use crate::log::{Likeness, Log, Sought};
 use crate::options::{Budget, Options, levels};
 use crate::run::Trace;
 use crate::schedule::Schedule;
+use crate::search::optimistic::rejected_write;
 use crate::search::{Conclusion, Property, Results, Sample, Stage};
 use crate::variants::{self, Searched, Variants, counterparts};
 use crate::workload::Workload;
 use faultline_check::search::Watch;
-use faultline_text::say;
+use faultline_text::{Text, say};
 
 /// Searches every interleaving of every variant, or checks the one in [`Options::order`]. `watch` can stop the search.
 pub fn check(workload: &Workload, options: &Options, budget: Budget, watch: &mut Watch) -> Result<Answer, Error> {
@@ -39,7 +40,7 @@ fn answer(
     budget: Budget,
     watch: &mut Watch,
 ) -> Result<Answer, Error> {
-    let (variants, searched) = match &options.order {
+    let (variants, mut searched) = match &options.order {
         Some(schedule) => {
             let variants = Variants::of_run(workload, options, schedule)?.seeking(logged);
             let design = &variants.designs[0];
@@ -52,7 +53,16 @@ fn answer(
             (variants, searched)
         }
     };
+    let position = properties.iter().position(|it| matches!(it, Property::Serializable));
+    let mut remark = None;
+    if let Some(position) = position.filter(|_| options.order.is_none()) {
+        remark = search_past_retries(&variants, position, &mut searched, budget, watch)?.map(|it| (position, it));
+    }
     let mut answer = explained(&variants, properties, &searched, options)?;
+    if let Some((position, remark)) = remark {
+        let sentence = &mut answer.findings[position].sentence;
+        *sentence = say!("{sentence} {remark}", "{sentence:#}{remark:#}");
+    }
     let is_unreproduced = logged.is_some() && answer.verdict() != Verdict::Violated;
     if !budget.other_levels || searched.results.is_out_of_memory || is_unreproduced {
         return Ok(answer);
@@ -92,6 +102,38 @@ fn answer(
         answer.findings[0].advice.splice(..0, changes);
     }
     Ok(answer)
+}
+
+/// A counterexample in which optimistic locking works must not hide one with a real anomaly, which then replaces it.
+/// Otherwise, this returns what is known of the other runs. `position` is that of `serializable`.
+fn search_past_retries(
+    variants: &Variants,
+    position: usize,
+    searched: &mut Searched,
+    budget: Budget,
+    watch: &mut Watch,
+) -> Result<Option<Text>, Error> {
+    let Conclusion::Violated(schedule) = &searched.results.conclusions[position] else { return Ok(None) };
+    let design = &variants.designs[searched.origins[position]];
+    if rejected_write(design, &Trace::shown(design, schedule)?.last).is_none() {
+        return Ok(None);
+    }
+
+    let mut retrying = variants.clone();
+    for design in &mut retrying.designs {
+        design.checks_row_counts = true;
+    }
+    if let Ok(mut other) = retrying.search(&[Property::Serializable], budget, watch) {
+        if matches!(other.results.conclusions[..], [Conclusion::Violated(_)]) {
+            searched.results.conclusions[position] = other.results.conclusions.remove(0);
+            searched.origins[position] = other.origins[0];
+            return Ok(None);
+        }
+        if explain::verdicts(&retrying.designs[0], &[Property::Serializable], &other.results) == [Verdict::Verified] {
+            return Ok(Some(Text::new("The search found no other anomaly.", "搜索没有发现其他并发异常。")));
+        }
+    }
+    Ok(Some(Text::new("An anomaly in another run is not ruled out.", "尚未排除其他运行中出现并发异常的可能。")))
 }
 
 /// The answer for the first variant, with each violation of another one in place of its finding.

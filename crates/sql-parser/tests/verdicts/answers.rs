@@ -336,3 +336,19 @@ fn a_verdict_says_that_the_sessions_override_the_selected_level() {
         assert!(finding.sentence.en.ends_with("sets repeatable read, that overrides the selected level."));
     }
 }
+
+#[test]
+fn a_version_check_that_works_is_named_and_hides_no_anomaly() {
+    let checked =
+        "BEGIN; SELECT v INTO @v FROM t WHERE id = 1; UPDATE t SET v = @v + 1 WHERE id = 1 AND v = @v; COMMIT;";
+    for engine in ["engine=mysql", "engine=postgresql"] {
+        let text = sentence(&file(TABLE, &[checked, checked]), engine);
+        assert!(text.contains("checks the row count and retries") && text.ends_with("no other anomaly."), "{text}");
+
+        let then_blind = format!(
+            "{checked} BEGIN; SELECT v INTO @v FROM t WHERE id = 2; UPDATE t SET v = @v + 1 WHERE id = 2; COMMIT;"
+        );
+        let text = sentence(&file(TABLE, &[&then_blind, &then_blind]), engine);
+        assert!(text.starts_with("No") && !text.contains("row count"), "{text}");
+    }
+}

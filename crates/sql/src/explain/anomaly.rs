@@ -2,6 +2,7 @@
 
 use super::{split, words};
 use crate::run::{Design, Executed, OBSERVER, Reply, Trace, Transaction, committed_rows, execute_alone};
+use crate::search::optimistic::rejected_write;
 use crate::search::serial::{Difference, difference, same_rows, stale_read};
 use faultline_database::{Action, Assignment, Column, Datum, Expression, Isolation, Query, Statement};
 use faultline_text::{Text, say};
@@ -9,6 +10,14 @@ use std::sync::Arc;
 
 /// The sentence, and the statement that it is about.
 pub(super) fn sentence(design: &Design, trace: &Trace) -> Option<(Text, Option<Arc<Executed>>)> {
+    if let Some(write) = rejected_write(design, &trace.last) {
+        let subject = words::statement(design, write.session, write.command);
+        let sentence = say!(
+            "Not strictly, but the check in the WHERE works in this run: {subject} matches no row after a concurrent change. No update is lost, provided that the application checks the row count and retries.",
+            "严格来说不是，但这次运行中 WHERE 里的检查生效了：数据被并发修改后，{subject:#}没有匹配到任何行。只要应用检查影响行数并重试，就不会丢失更新。"
+        );
+        return Some((sentence, Some(write)));
+    }
     if let Some(stale) = stale_read(design, &trace.last) {
         return Some((split::violation(design, &stale), Some(stale.premise.write)));
     }

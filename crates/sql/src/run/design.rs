@@ -26,6 +26,8 @@ pub(crate) struct Design<'w> {
     pub faults: usize,
     /// Whether sessions react to errors as applications do.
     pub handles_errors: bool,
+    /// Whether `serializable` excuses a transaction whose conditional write matches no row.
+    pub checks_row_counts: bool,
     /// If there is a log, only a deadlock like its own counts.
     pub logged: Option<Sought<'w>>,
     pub choices: Choices,
@@ -53,6 +55,7 @@ impl<'w> Design<'w> {
             variables: vec![Datum::Null; workload.variables],
             faults: options.faults,
             handles_errors: false,
+            checks_row_counts: false,
             logged: None,
             choices: options.choices,
             conditions: Vec::new(),

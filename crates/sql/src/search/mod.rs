@@ -11,6 +11,7 @@
 mod independence;
 mod leap;
 mod model;
+pub(crate) mod optimistic;
 pub(crate) mod premise;
 mod property;
 mod sample;

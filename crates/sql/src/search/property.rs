@@ -1,5 +1,6 @@
 //! What a search looks for.
 
+use super::optimistic::rejected_write;
 use super::serial::{Unclear, is_serializable, unclear_read};
 use crate::error::Error;
 use crate::options::Options;
@@ -88,7 +89,8 @@ impl<'w> Property<'w> {
             // An application that relies on a unique key does not ignore its error.
             _ if !state.is_finished() || state.has_ignored_error => Some(true),
             Property::Assertion(assertion) => Some(evaluate(design, assertion, state)?.0),
-            Property::Serializable => is_serializable(design, state),
+            Property::Serializable => is_serializable(design, state)
+                .map(|holds| holds || (design.checks_row_counts && rejected_write(design, state).is_some())),
         })
     }
 
