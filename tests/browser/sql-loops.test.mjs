@@ -161,7 +161,7 @@ test("an adopted schema is still a guess", () =>
 
 for (const name of ["mysql-8.4-gap.log", "postgresql-text-json.log", "postgresql-text-csv.log"]) {
   test(`${name} opens on the SQL page from any other`, () =>
-    visit("1/database-locks", async (page) => {
+    visit("1/2pc-coordinator-dies", async (page) => {
       await dropped(page, name, Buffer.from(await recorded(name)));
       await address(page, /1\/sql/);
       assert.match(await answer(page), /^Yes: in this log/);

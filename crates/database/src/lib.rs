@@ -61,5 +61,4 @@ pub use query::{Access, Action, Locking, NewRow, OnConflict, Query, RowOrder, Wa
 pub use schema::{Column, Engine, Isolation, PRIMARY, Schema};
 pub use statement::{Advisory, Begin, Level, Mode, Output, Statement};
 pub use table::{Definition, Index, Initial, Table};
-pub use unspecified::{ID_RANKS, has_id, without_ranks};
 pub use value::{Collation, Datum, Decimal, Opaque, Row, Type};

@@ -104,7 +104,7 @@ impl Observed {
             (Value::Bool(flag), _) => Observed::Bool(flag),
             (Value::Int(number), _) => Observed::Int(number),
             (Value::Node(node), _) => Observed::Node(node),
-            (Value::Str(slice), _) => Observed::Text(faultline_database::without_ranks(heap.text(slice))),
+            (Value::Str(slice), _) => Observed::Text(faultline_text::id::without_ranks(heap.text(slice))),
             (_, Some((Kind::Dict, items))) => {
                 Observed::Entries(items.as_chunks::<2>().0.iter().map(|pair| (of(&pair[0]), of(&pair[1]))).collect())
             }

@@ -234,7 +234,7 @@ impl fmt::Display for Datum {
                 let seconds = format!("{sign}{}.{:06}", micros / 1_000_000, micros % 1_000_000);
                 write!(out, "{}s", seconds.trim_end_matches('0').trim_end_matches('.'))
             }
-            Datum::Text(text) => out.write_str(&crate::without_ranks(text)),
+            Datum::Text(text) => out.write_str(&faultline_text::id::without_ranks(text)),
             Datum::Collated(text, _) | Datum::Label(text, _) => out.write_str(text),
             Datum::Decimal(number) => number.fmt(out),
             Datum::Date(days) => out.write_str(&calendar::date((*days).into())),

@@ -3,8 +3,9 @@
 use super::exception::Outcome;
 use super::heap::Heap;
 use super::value::{Kind, Value};
-use faultline_database::{Guesses, ID_RANKS, has_id};
+use faultline_database::Guesses;
 use faultline_sim::choice::{ChoiceKind, ChoicePoint, Pick};
+use faultline_text::id::{ID_RANKS, has_id};
 use std::cell::RefCell;
 
 /// The choices of one event.

@@ -5,7 +5,7 @@ use super::heap::Heap;
 use super::types::Mixin;
 use super::value::{Kind, Value};
 use crate::limits;
-use faultline_database::ID_RANKS;
+use faultline_text::id::ID_RANKS;
 use std::fmt::Write;
 
 /// The most characters of a value that are shown.

@@ -12,7 +12,7 @@ impl Heap<'_> {
         let text = self.owned(string)?;
         match name {
             "join" => self.collect(first).and_then(|parts| self.joined(&text, &parts)),
-            "isdigit" | "upper" | "lower" if !faultline_database::without_ranks(&text).is_ascii() => {
+            "isdigit" | "upper" | "lower" if !faultline_text::id::without_ranks(&text).is_ascii() => {
                 fatal!("{name}() supports only ASCII text.", "{name}() 只支持 ASCII 文本。")
             }
             "isdigit" => Ok(Value::Bool(!text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()))),

@@ -7,7 +7,7 @@ use crate::runtime::heap::Heap;
 use crate::runtime::opaque::ID_MARK;
 use crate::runtime::pack::Destination;
 use crate::runtime::value::Value;
-use faultline_database::has_id;
+use faultline_text::id::has_id;
 use std::sync::atomic::Ordering;
 
 #[derive(Clone, Copy, Debug, Default)]

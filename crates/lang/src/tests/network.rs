@@ -142,6 +142,6 @@ impl Network {
         let index = self.system.field_index(node, self.system.module.symbol(field).unwrap()).unwrap();
         let value = self.system.unpack_fields(&mut heap, node, self.snapshot(node))[index];
         let text = heap.formatted(value, false).unwrap();
-        faultline_database::without_ranks(&heap.owned(text).unwrap())
+        faultline_text::id::without_ranks(&heap.owned(text).unwrap())
     }
 }

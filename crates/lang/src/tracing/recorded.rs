@@ -91,7 +91,7 @@ impl Copier<'_> {
             Value::Duration(micros) => Recorded::Duration(micros),
             Value::Time(micros) => Recorded::Time(micros),
             Value::Node(node) => Recorded::Node(node),
-            Value::Str(slice) => Recorded::Text(faultline_database::without_ranks(self.heap.text(slice))),
+            Value::Str(slice) => Recorded::Text(faultline_text::id::without_ranks(self.heap.text(slice))),
             Value::Member { .. } => Recorded::Text(self.heap.shown(value)),
             Value::Object(_) => self.object(value)?,
             Value::Stored(_) => self.value(value.unmarked())?,
