@@ -244,6 +244,11 @@ fn write_url_debounced(pending: PendingWrite, latest: Latest, fragment: String, 
     }));
 }
 
+/// The browser closes it on Escape, after the key's listeners have run.
+fn has_open_dialog() -> bool {
+    matches!(gloo::utils::document().query_selector("dialog[open]"), Ok(Some(_)))
+}
+
 /// Global shortcuts, except in text fields: help, undo, redo, and closing a counterexample. All others need focus on
 /// the flow.
 fn key_listener(dispatcher: Dispatcher) -> EventListener {
@@ -256,7 +261,7 @@ fn key_listener(dispatcher: Dispatcher) -> EventListener {
         let action = match (event.key().as_str(), with_control) {
             ("?", false) => Action::Help(true),
             // A handler that closed something else has prevented the default.
-            ("Escape", false) if !event.default_prevented() => Action::Explore(Command::Return),
+            ("Escape", false) if !event.default_prevented() && !has_open_dialog() => Action::Explore(Command::Return),
             ("z", true) => Action::Undo,
             ("Z", true) | ("y", true) => Action::Redo,
             _ => return,

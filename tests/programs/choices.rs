@@ -201,3 +201,43 @@ fn an_option_that_the_run_does_not_have_never_triggers() {
         assert_eq!(violated(&run).len(), usize::from(is_taken), "{choice}");
     }
 }
+
+#[test]
+fn a_verdict_names_how_late_a_task_may_start_even_if_no_pause_is_assumed() {
+    let source = "
+class App(Node):
+    ready = False
+    bad = False
+    def init(self):
+        self.ready = True
+    def main(self):
+        self.init(wait=False)
+        sleep(ms(150))
+        self.bad = not self.ready
+app = App()
+@always
+def ok():
+    return not app.bad
+";
+    for (query, reason) in [
+        ("assume.faults=0", "with 1 fault (a background task that starts over 100 ms late)"),
+        ("assume.reliable=app", "if app starts a background task"),
+    ] {
+        let scope = report_within(source, query, STEPS).brief.scope;
+        assert!(scope[0].en.ends_with("except for background tasks that start over 100 ms late."), "{scope:?}");
+        assert!(scope[1].en.contains(reason), "{scope:?}");
+    }
+}
+
+#[test]
+fn a_set_that_changes_its_order_at_a_wait_is_explained() {
+    let body = "items = {'a', 'b'}\nfirst = list(items)\nsleep(ms(1))\nself.out = first == list(items)";
+    let verdicts = verdicts_of(&program(body, "node.out is not False"), "", STEPS);
+    assert!(format!("{verdicts:?}").contains("chooses it again after each wait"), "{verdicts:#?}");
+}
+
+#[test]
+fn a_program_with_a_redis_is_told_that_numbers_come_back_as_text() {
+    let run = run_of(&format!("redis = Redis()\n{}", program("redis.set('n', 1)", "True")), "");
+    assert!(run.scenario.protocol.not_modelled().iter().any(|it| it.en.contains("as text in redis-py")));
+}

@@ -48,10 +48,14 @@ impl Granted {
             [name, "has", "a", "disk", "that", "stays", "stalled"] => self.may_stay_stalled.push(node(name)),
             ["a", "partition", "never", "heals"] => self.allows_endless_partition = true,
             ["a", "pause", "lasts", number, unit] => assumptions.pause_max = length(number, unit),
-            ["a", "downtime", "lasts", number, unit] => assumptions.downtime_max = length(number, unit),
+            ["a", "node", "stays", "down", "too", "long", "(for", "example", number, unit, ..] => {
+                assumptions.downtime_max = length(number, unit.trim_end_matches(';'));
+            }
             ["a", .., "lasts", number, unit] => assumptions.delay_max = length(number, unit),
             ["a", "message", "is", "duplicated"] => assumptions.excluded.retain(|key| *key != DUPLICATES),
-            [name, "crashes" | "pauses"] => assumptions.reliable.retain(|it| *it != node(name)),
+            [name, "crashes" | "pauses"] | [name, "starts", "a", "background", "task", _, _, "late"] => {
+                assumptions.reliable.retain(|it| *it != node(name));
+            }
             [name, "has", "a", "faulty", "clock"] => {
                 assumptions.reliable.retain(|it| *it != node(name));
                 assumptions.clocks = Clocks::Unreliable;
@@ -106,7 +110,8 @@ fn down_at_the_end(run: &Run) -> Vec<NodeId> {
 fn phrases(beyond: &Beyond) -> Vec<&str> {
     let (_, condition) = beyond.sentence.en.split_once("” is violated ").expect("a reason");
     let condition = condition.split(". Threshold").next().expect("a reason").trim_end_matches('.');
-    condition.split(", ").flat_map(|part| part.split(" and ")).collect()
+    let phrases = condition.split(", ").flat_map(|part| part.split(" and "));
+    phrases.map(|phrase| phrase.trim_end_matches(" (a background task that starts over 100 ms late)")).collect()
 }
 
 fn assert_is_exact(beyond: &Beyond) {
@@ -130,7 +135,9 @@ fn assert_is_exact(beyond: &Beyond) {
     for phrase in &phrases {
         let subject = |phrase: &str| match phrase.split(' ').collect::<Vec<_>>()[..] {
             [.., "fault" | "faults" | "action" | "actions"] => "number".to_owned(),
-            ["if", name, "crashes" | "pauses"] | ["if", name, "has", "a", "faulty" | "stalled", _] => name.to_owned(),
+            ["if", name, "crashes" | "pauses" | "starts", ..] | ["if", name, "has", "a", "faulty" | "stalled", _] => {
+                name.to_owned()
+            }
             _ => phrase.to_owned(),
         };
         let others: Vec<&str> = phrases.iter().copied().filter(|other| subject(other) != subject(phrase)).collect();
@@ -238,7 +245,7 @@ fn each_kind_of_assumption_is_named_with_what_the_run_needs() {
     assert_eq!(with(LEASE, "max_pause=seconds(2), clocks='synchronized'"), ["if a pause lasts 9.1 s"]);
     let lengths =
         with(OUTAGE, "faults=1, reliable=[client], max_pause=seconds(2), max_delay=ms(500), max_downtime=seconds(2)");
-    assert!(lengths[0].starts_with("if a downtime lasts ") && !lengths[0].contains('+'), "{lengths:?}");
+    assert!(lengths[0].starts_with("if a node stays down too long ") && !lengths[0].contains('+'), "{lengths:?}");
     assert_eq!(with(LEASE, "faults=0, reliable=[holder]").len(), 1);
     assert_eq!(with(COUNTED, "faults=0, actions=1, duplicates=False, reliable=[client]"), ["with 2 actions"]);
 

@@ -90,6 +90,11 @@ fn only_the_operands_that_decide_are_named() {
 }
 
 #[test]
+fn a_test_that_an_entry_exists_is_left_out() {
+    assert_reason("return not a.seen or a.seen[0] == 2", "A has seen[0] = 1 instead of 2");
+}
+
+#[test]
 fn it_follows_variables_helpers_and_early_returns() {
     for body in [
         "own = a.version\nreturn own >= b.version",

@@ -24,8 +24,8 @@ pub fn taken(kind: ChoiceKind, option: u64) -> Text {
 pub fn explained(kind: ChoiceKind) -> Text {
     match kind {
         ChoiceKind::SetOrder => Text::new(
-            "The order of a set is unspecified, and differs between processes. Use sorted(…) if it matters.",
-            "集合的遍历顺序没有保证，不同进程可能不同。如果依赖顺序，请使用 sorted(…)。",
+            "The order of a set is unspecified, and differs between processes. The model also chooses it again after each wait, although Python keeps the order of an unchanged set. Write list(…) once to reuse one order, or sorted(…) if the order matters.",
+            "集合的遍历顺序没有保证，不同进程可能不同。模型在每次等待之后还会重新选择顺序，而 Python 中未修改的集合顺序不变。要沿用同一个顺序，请先用 list(…) 转换一次；如果依赖具体顺序，请使用 sorted(…)。",
         ),
         ChoiceKind::RowOrder => Text::new(
             "Rows come in any order unless order_by tells them apart. Order by a unique column if it matters.",

@@ -45,6 +45,7 @@ mod warnings;
 pub use compiled::TITLE;
 pub use faultline_lang::VERSION as LANGUAGE_VERSION;
 pub use faultline_lang::{Error, Location, System};
+pub use names::RECORD;
 pub use node::{Instance, ProgramNode};
 pub use payload::Item;
 pub use program::{ID, Program, changed_lines, compile, errors};

@@ -6,6 +6,7 @@ mod events;
 #[cfg(test)]
 mod tests;
 
+use faultline_program::RECORD;
 use faultline_protocol::Argument;
 use faultline_protocol::Protocol;
 use faultline_protocol::card::literal;
@@ -65,16 +66,18 @@ impl<'a> Words<'a> {
             Fault::Reset { one, other, at, session } => {
                 let [one, other] = [one, other].map(|node| self.name(*node));
                 let when = self.when(&InjectionPoint::At(*at));
-                let reset = say!(
-                    "Reset the connection between {one} and {other} {when}",
-                    "{when:#}重置{one:#}与{other:#}的连接"
-                );
                 match session.map(|index| u32::from(index) + 1) {
-                    Some(number) => say!(
-                        "{reset}, only that of open transaction {number}",
-                        "{reset:#}（仅限第 {number} 个未结束的事务）"
+                    Some(number) => {
+                        let nth = ordinal_number(number);
+                        say!(
+                            "Reset the connection of the {nth} open transaction between {one} and {other} {when}",
+                            "{when:#}重置{one:#}与{other:#}之间第 {number} 个未结束事务的连接"
+                        )
+                    }
+                    None => say!(
+                        "Reset the connection between {one} and {other} {when}",
+                        "{when:#}重置{one:#}与{other:#}的连接"
                     ),
-                    None => reset,
                 }
             }
             Fault::Drop { message } => {
@@ -204,15 +207,11 @@ impl<'a> Words<'a> {
     /// A label, and which occurrence is meant: a fault may hit a retry and spare the first attempt.
     fn nth(&self, kind: &'static str, ordinal: u32) -> Text {
         let label = self.label(kind);
-        let suffix = match (ordinal % 100, ordinal % 10) {
-            _ if ordinal == 1 => return label,
-            (11..=13, _) => "th",
-            (_, 1) => "st",
-            (_, 2) => "nd",
-            (_, 3) => "rd",
-            _ => "th",
-        };
-        say!("{label} ({ordinal}{suffix} time)", "第 {ordinal} 次{label:#}")
+        if ordinal == 1 {
+            return label;
+        }
+        let nth = ordinal_number(ordinal);
+        say!("{label} ({nth} time)", "第 {ordinal} 次{label:#}")
     }
 
     /// `effect` follows the node's name in English, and is the predicate in Chinese.
@@ -234,6 +233,15 @@ impl<'a> Words<'a> {
                 let from = self.name(name.from);
                 say!("it receives {what} from {from}", "收到{from:#}的{what:#}")
             }
+            // A program has only one kind of record, whose name tells its author nothing.
+            Anchor::Writes(LocalName { kind: RECORD, ordinal, .. }) => {
+                let nth = ordinal_number(*ordinal);
+                say!("it makes its {nth} durable write", "第 {ordinal} 次持久化写入")
+            }
+            Anchor::Durable(LocalName { kind: RECORD, ordinal, .. }) => {
+                let nth = ordinal_number(*ordinal);
+                say!("it syncs its {nth} write to disk", "第 {ordinal} 次写入落盘")
+            }
             Anchor::Writes(name) => {
                 let what = self.local(name);
                 say!("it writes {what}", "写入{what:#}")
@@ -248,6 +256,17 @@ impl<'a> Words<'a> {
             }
         }
     }
+}
+
+fn ordinal_number(number: u32) -> String {
+    let suffix = match (number % 100, number % 10) {
+        (11..=13, _) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        (_, 3) => "rd",
+        _ => "th",
+    };
+    format!("{number}{suffix}")
 }
 
 /// A protocol inside a sentence. A program's name is a whole question.

@@ -32,7 +32,11 @@ fn what_needs_a_longer_downtime_is_beyond_the_assumptions() {
     let verdicts = verdicts_of(&source, "", STEPS);
     assert_eq!(headline(&verdicts), Verdict::Verified);
     assert!(verdicts.assumptions.is_some_and(|it| it.en.contains("a restart takes at most 5 s")));
-    assert!(verdicts.beyond[0].sentence.en.contains("if a downtime lasts 10.001 s"), "{:#?}", verdicts.beyond);
+    assert!(
+        verdicts.beyond[0].sentence.en.contains("stays down too long (for example 10.001 s;"),
+        "{:#?}",
+        verdicts.beyond
+    );
 }
 
 #[test]

@@ -29,7 +29,12 @@ impl Words<'_> {
             return None;
         }
 
-        if let [Fact::Compared { left, relation, right, is_strict }] = &reason.facts[..]
+        // In `not xs or xs[0] == 1`, the first test only makes sure that the entry exists.
+        let facts = match &reason.facts[..] {
+            [Fact::Is(whole), Fact::Compared { left, .. }] if is_entry(left, whole) => &reason.facts[1..],
+            facts => facts,
+        };
+        if let [Fact::Compared { left, relation, right, is_strict }] = facts
             && right.place().is_none()
         {
             return Some(self.against(left, (*relation, *is_strict), right));
@@ -302,4 +307,11 @@ impl Clause {
             _ => false,
         }
     }
+}
+
+fn is_entry(entry: &Term, whole: &Term) -> bool {
+    let (Name::Field(entry), Name::Field(whole)) = (&entry.name, &whole.name) else { return false };
+    (entry.node, &entry.field) == (whole.node, &whole.field)
+        && entry.keys.len() > whole.keys.len()
+        && entry.keys.starts_with(&whole.keys)
 }

@@ -104,8 +104,8 @@ impl Heap<'_> {
 
         let shown = self.shown(one);
         Err(self.unmodelled(say!(
-            "This compares the number {shown} with the string \"{shown}\". Redis returns a value as it was stored here, but redis-py returns a string. Convert one side with int(…) or str(…).",
-            "这里在比较数字 {shown} 和字符串 \"{shown}\"。这里的 Redis 按存入时的类型返回值，而 redis-py 返回的是字符串。请用 int(…) 或 str(…) 转换其中一边。"
+            "This compares the number {shown} with the string \"{shown}\". Redis returns a value as it was stored here, but redis-py returns a string. Convert what you read from Redis, as in “int(value) == {shown}” or “{shown} in [int(x) for x in values]”, or store a string with str(…).",
+            "这里在比较数字 {shown} 和字符串 \"{shown}\"。这里的 Redis 按存入时的类型返回值，而 redis-py 返回的是字符串。请转换从 Redis 读出的值，例如“int(value) == {shown}”或“{shown} in [int(x) for x in values]”；也可以在写入时用 str(…) 存成字符串。"
         )))
     }
 }

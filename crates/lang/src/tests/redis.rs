@@ -225,7 +225,10 @@ fn a_number_that_is_used_as_a_string_is_an_input_error() {
 #[test]
 fn a_number_that_is_compared_with_its_string_is_an_input_error() {
     for test in ["redis.get('one') == '1'", "'0' in redis.smembers('s')", "'0' not in redis.lrange('l', 0, -1)"] {
-        assert!(refusal(&format!("self.out = {test}")).contains("int(…) or str(…)"), "{test}");
+        assert!(refusal(&format!("self.out = {test}")).contains("Convert what you read from Redis"), "{test}");
     }
+    let rewrites = "redis.sadd('t', str(7))\nself.out = int(redis.get('one')) == 1, \
+                    0 in [int(x) for x in redis.smembers('s')], str(7) in redis.smembers('t')";
+    assert_eq!(result(rewrites), "(True, True, True)");
     assert_eq!(result("self.out = redis.get('one') == 'done', str(redis.get('one')) == '1'"), "(False, True)");
 }

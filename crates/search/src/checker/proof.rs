@@ -18,6 +18,8 @@ pub(crate) struct Proof {
     omits_resets: bool,
     /// Nor does it pause a background task before its start.
     omits_stalled_tasks: bool,
+    /// Whether there are background tasks. It starts each within [`USUAL_LATENESS`], whatever is assumed.
+    pub has_tasks: bool,
     /// Messages take no time here. Where their latencies add up to a wait, deadlines can change their order.
     omits_drift: bool,
     /// The bound on equal messages that wait for a node, if a run exceeds it.
@@ -43,6 +45,7 @@ impl Proof {
             omits_stalled_tasks: allows(FaultKind::Pause)
                 && seen.spawning & !reliable != 0
                 && assumptions.pause_max.is_none_or(|longest| longest > USUAL_LATENESS),
+            has_tasks: seen.spawning != 0,
             omits_drift: seen
                 .shortest_wait
                 .is_some_and(|wait| seen.lag == u32::MAX || wait.as_micros() <= seen.lag.into()),

@@ -179,7 +179,7 @@ impl Search {
                 proofs.extend(self.stated_proof(index));
             }
         }
-        self.exceptions(&proofs).clause()
+        self.stated_exceptions(&proofs).clause()
     }
 
     /// Whether the design has invariants of its own, and every property that is not verified is about liveness.

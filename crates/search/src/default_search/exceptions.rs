@@ -172,6 +172,17 @@ impl Search {
         all
     }
 
+    /// The same for the verdict's sentence. It names late tasks even where the assumptions rule them out as pauses,
+    /// because an author who assumes no pauses has not chosen that bound.
+    pub(super) fn stated_exceptions<'a>(&self, proofs: &[Stated<'a>]) -> Exceptions<'a> {
+        let mut all = self.exceptions(proofs);
+        let has_tasks = proofs.iter().any(|proof| matches!(proof, Stated::Timed(proof) if proof.has_tasks));
+        if has_tasks && !all.exclusions.contains(&Exclusion::StalledTasks) {
+            all.exclusions.push(Exclusion::StalledTasks);
+        }
+        all
+    }
+
     /// Those that can affect the design. Only all single faults can show that one cannot.
     fn exclusions(&self, proof: checker::Proof) -> Vec<Exclusion> {
         let mut exclusions = proof.excluded();

@@ -14,7 +14,8 @@ use faultline_check::PropertyKind;
 use faultline_scenario::assumptions::Breach;
 use faultline_scenario::run::Run;
 use faultline_scenario::window::plain;
-use faultline_scenario::words::span;
+use faultline_scenario::words::{Words, span};
+use faultline_sim::choice::USUAL_LATENESS;
 use faultline_sim::fault::{Fault, InjectionPoint};
 use faultline_sim::time::{Instant, Span, TICK, TIME_MAX_MICROS};
 use faultline_text::{Text, counted, say};
@@ -54,7 +55,15 @@ impl Excluded {
     fn need(&self, setup: &Setup, breach: Breach) -> Text {
         let faults = &self.found.added;
         let culprits = faults.iter().filter(|fault| setup.space.is_culprit(fault, breach));
-        let longest = culprits.filter_map(duration).max_by_key(|(length, _)| *length);
+        let longest = culprits.clone().filter_map(duration).max_by_key(|(length, _)| *length);
+        let are_late_tasks = culprits.clone().all(|fault| fault.lateness().is_some());
+        let latest_task = culprits.max_by_key(|fault| fault.lateness()).filter(|_| are_late_tasks);
+
+        // A late task counts as a pause, but its run shows none.
+        if let (Breach::Pauses(_), Some(late)) = (breach, latest_task) {
+            let late = Words::new(setup.scenario.protocol, &setup.topology).fault(late);
+            return say!("if {late}", "如果{late:#}");
+        }
 
         match (breach, longest) {
             (Breach::TooManyFaults(_), _) => amount(setup, faults),
@@ -64,7 +73,10 @@ impl Excluded {
             }
             (Breach::LongDowntime(_), _) => {
                 let length = span(longest_downtime(&self.found));
-                say!("if a downtime lasts {length}", "如果节点宕机长达 {length}")
+                say!(
+                    "if a node stays down too long (for example {length}; less may be enough)",
+                    "如果节点宕机过久（例如 {length}，更短也可能触发）"
+                )
             }
             _ => breach.condition(&setup.scenario, &setup.topology),
         }
@@ -90,7 +102,15 @@ fn amount(setup: &Setup, added: &[Fault]) -> Text {
 
     let faults = counted(count.into(), "fault");
     let actions_en = counted(actions.into(), "action");
+    let has_late_task = added.iter().any(|fault| fault.lateness().is_some() && !fault.is_free_choice());
     match count {
+        1 if has_late_task && actions <= space.free_actions => {
+            let usual = USUAL_LATENESS.short();
+            say!(
+                "with {faults} (a background task that starts over {usual} late)",
+                "如果发生 1 个故障（后台任务推迟 {usual} 以上才启动）"
+            )
+        }
         _ if actions <= space.free_actions => say!("with {faults}", "如果发生 {count} 个故障"),
         0 => say!("with {actions_en}", "如果发生 {actions} 个动作"),
         _ => say!("with {faults} and {actions_en}", "如果发生 {count} 个故障和 {actions} 个动作"),

@@ -322,3 +322,40 @@ fn the_loss_of_a_test_and_set_flag_is_the_red_row() {
     let steps = steps(TICKET_GATE, "crash=gate@1.2s&restart=gate@2s");
     assert!(steps.contains("*3 Gate: Restarted\nGate kept “used” only in memory"), "{steps}");
 }
+
+#[test]
+fn a_task_that_has_not_started_by_the_violation_gets_a_note() {
+    let source = "
+class App(Node):
+    ready = False
+    bad = False
+    def init(self):
+        self.ready = True
+    def main(self):
+        self.init(wait=False)
+        sleep(ms(50))
+        self.bad = not self.ready
+app = App()
+@always
+def ok():
+    return not app.bad
+";
+    for late in ["50", "80"] {
+        let steps = steps(source, &format!("unspecified=app:task-start+{late}ms"));
+        assert_eq!(steps.matches(&format!("starts a background task {late} ms late.")).count(), 1, "{steps}");
+    }
+}
+
+#[test]
+fn a_programs_writes_and_transactions_are_counted_in_plain_words() {
+    let code = code_of("class App(Node):\n    n = durable(0)\napp, db = App(), Database(t={})\n").unwrap();
+    for (fault, words) in [
+        ("power=app@before:durable:durable-fields*2", "just before it syncs its 2nd write to disk"),
+        ("crash=app@after:write:durable-fields", "just after it makes its 1st durable write"),
+        ("reset=db/app@2ms~1", "Reset the connection of the 1st open transaction between"),
+    ] {
+        let run = Run::of(scenario(&format!("1/own?{fault}&code={code}")));
+        let said = crate::words::Words::new(run.scenario.protocol, &run.topology).fault(&run.scenario.faults[0]);
+        assert!(said.en.contains(words), "{said}");
+    }
+}

@@ -3,7 +3,7 @@
 use super::{Note, Rank, Step};
 use crate::outline::Source;
 use faultline_program::choices::taken;
-use faultline_sim::choice::{LATE_START, Pick};
+use faultline_sim::choice::{ChoiceKind, LATE_START, Pick};
 use faultline_sim::fault::Fault;
 use faultline_sim::trace::{EventIndex, NodeId, StepKind};
 use faultline_text::say;
@@ -35,7 +35,11 @@ impl Step<'_> {
         for (event, node, pick) in source.choices() {
             // An event without a row of its own shows in what it sends.
             let sending = source.synced(event).unwrap_or(event);
-            if self.introduces(event) || (self.introduces(sending) && !self.is_shown_earlier(event)) {
+            let is_here = self.introduces(event) || (self.introduces(sending) && !self.is_shown_earlier(event));
+            // A task that has not started by the violation has no row. A note that an earlier row has is not repeated.
+            let is_overdue = pick.kind == ChoiceKind::TaskStart
+                && source.violation().is_some_and(|it| event <= it && self.part.is_at(source, it));
+            if is_here || is_overdue {
                 let name = source.name(node);
                 let taken = taken(pick.kind, pick.option);
                 notes.push((Rank::Cause, say!("{name} {taken}.", "{name:#}{taken:#}。")));
