@@ -117,10 +117,12 @@ impl Compiled {
             Some(index) => instances.remove(index).1,
             None => Arc::new(instantiate(key.0, &key.1, self.description)?),
         };
-        // One that is in use stays, because it holds what a search has observed.
+        // One that is in use stays, because it holds what a search has observed. So does one with an input error, which
+        // is read after its run has ended.
         let mut surplus = instances.len().saturating_sub(INSTANCES_KEPT);
         instances.retain(|(_, instance)| {
-            let is_dropped = surplus > 0 && Arc::strong_count(instance) == 1;
+            let is_dropped =
+                surplus > 0 && Arc::strong_count(instance) == 1 && instance.first_unmodelled.get().is_none();
             surplus -= usize::from(is_dropped);
             !is_dropped
         });
