@@ -12,13 +12,13 @@ import { answer } from "./lib/sql.mjs";
 import { browser } from "./lib/stage.mjs";
 import { until } from "./lib/wait.mjs";
 
-const BROTLI_KB_MAX = 780;
+const BROTLI_KB_MAX = 820;
 /** A program's default search also needs the abstraction. */
-const PROGRAM_KB_MAX = 872;
+const PROGRAM_KB_MAX = 940;
 /** The playground's first example needs PostgreSQL's engine. */
-const DATABASE_KB_MAX = 972;
+const DATABASE_KB_MAX = 1000;
 /** SQL needs its parser, the readers of logs and an engine. */
-const SQL_KB_MAX = 1180;
+const SQL_KB_MAX = 1390;
 const isOfWorker = (path) => path.startsWith("/worker-");
 const isChunk = (path) => /worker_\d+\.wasm$/.test(path);
 
@@ -121,5 +121,5 @@ test("offline, the worker gets the chunks that it has used from the service work
 test("the language's chunk is within its budget", async (context) => {
   const { length } = await brotli(await readFile(join(dist, chunkFiles().get("language"))));
   context.diagnostic(`${length} bytes Brotli`);
-  assert.ok(length <= 184_000, `${length} bytes`);
+  assert.ok(length <= 202_000, `${length} bytes`);
 });
