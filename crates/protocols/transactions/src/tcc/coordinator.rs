@@ -291,8 +291,8 @@ impl Coordinator {
     fn accept_replica(&mut self, from: NodeId, record: &Record, turn: &mut Turn<Self>) {
         let transaction = Transaction::of(record);
         let decided = self.log.outcome(transaction);
-        // It may have committed the order by itself, and forgotten that. An acknowledgement would let the primary cancel it.
-        let may_conflict = !matches!(record, Record::Ended { .. } | Record::Decided { outcome: Outcome::Commit, .. });
+        // It may have decided the order by itself, and forgotten how. An acknowledgement would let the primary decide otherwise.
+        let may_conflict = !matches!(record, Record::Ended { .. });
         if may_conflict && decided.is_none() && self.log.is_over(transaction) {
             return turn.send_connected(from, Message::Replicated { record: Record::Ended { transaction }, decided });
         }

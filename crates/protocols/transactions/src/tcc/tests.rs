@@ -160,6 +160,15 @@ fn a_primary_that_resumes_does_not_cancel_an_order_that_the_standby_has_committe
     trial::is_settled(&trial::seeded(ONLY[0], 96, &parameters, &faults, Span::seconds(5))).expect("a settled run");
 }
 
+#[test]
+fn a_primary_that_resumes_does_not_confirm_an_order_that_the_standby_has_cancelled_and_forgotten() {
+    let mut parameters =
+        vec![("orders", "4"), ("at-once", "3"), ("guard", "dtm"), ("latency-model", "fixed"), ("stand-by", "on")];
+    parameters.extend(SHORT_TIMEOUTS);
+    let scenario = trial::seeded(ONLY[0], 0, &parameters, &["pause=c@9003us+60499us"], Span::seconds(5));
+    trial::is_settled(&scenario).expect("a settled run");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
