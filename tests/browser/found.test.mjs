@@ -36,6 +36,12 @@ test("Escape goes back to the run as it was left; opening it again and keeping i
   await visiting(`${broken}&view=explore`, async (page) => {
     await page.locator("#explore-start").click();
     await found(page);
+    // It closes a dialog first.
+    await page.keyboard.press("?");
+    await page.locator("dialog[open]").waitFor();
+    await page.keyboard.press("Escape");
+    await page.locator("dialog[open]").waitFor({ state: "detached" });
+    assert.equal(await page.locator(".trial").count(), 1);
     await page.keyboard.press("Escape");
     await page.locator(".trial").waitFor({ state: "detached" });
     assert.equal(await page.locator(".flow svg.paper").count(), 1);

@@ -159,6 +159,14 @@ test("an adopted schema is still a guess", () =>
     assert.match(await check(page, (await text(page)).replace("-- guessed", "")), /^No:/);
   }));
 
+test("only a counterexample is said to need a race", () =>
+  visit("1/sql?example=two-indexes", async (page) => {
+    assert.match(await answer(page), /^Yes/);
+    assert.match(await page.locator(".sql-steps").innerText(), /needs a race inside a statement/);
+    assert.match(await check(page, updates([1, 2, 3])), /^No/);
+    assert.doesNotMatch(await page.locator(".sql-steps").innerText(), /needs a race/);
+  }));
+
 for (const name of ["mysql-8.4-gap.log", "postgresql-text-json.log", "postgresql-text-csv.log"]) {
   test(`${name} opens on the SQL page from any other`, () =>
     visit("1/2pc-coordinator-dies", async (page) => {

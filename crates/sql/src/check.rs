@@ -167,7 +167,8 @@ fn explained(
         }
     }
     if options.order.is_none() && answer.findings.iter().any(|finding| finding.verdict != Verdict::Violated) {
-        let (scope, more) = (&answer.scope, variants.scope(options));
+        let scope = &answer.scope;
+        let more = variants.scope(options);
         answer.scope = say!("{scope}{more}", "{scope:#}{more:#}");
     }
     Ok(answer)

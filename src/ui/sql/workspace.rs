@@ -330,7 +330,7 @@ impl Component for Workspace {
             }
             Message::SetOptions(options) => self.change_options(app, |document| document.set_options(options)),
             Message::TryLevel(level) => {
-                // Sessions that are drafted anew at that level would only fail to reproduce the log.
+                // Sessions that are drafted again at that level would only fail to reproduce the log.
                 if !app.state.frame.embedded {
                     self.append_draft(app);
                 }

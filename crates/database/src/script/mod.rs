@@ -157,7 +157,9 @@ impl Writer<'_> {
         }
 
         self.heading(&say!("Connections: {SETUP}", "连接：{SETUP}"));
-        self.setup().iter().for_each(|sql| self.statement(sql));
+        for sql in self.setup() {
+            self.statement(&sql);
+        }
         if self.script.needs_no_purge() {
             self.heading(&say!("Connections: {NO_PURGE}", "连接：{NO_PURGE}"));
             self.comment(&say!(
@@ -170,7 +172,9 @@ impl Writer<'_> {
             return;
         }
         self.heading(&say!("Connections: {names}", "连接：{names}"));
-        self.script.source.iter().flat_map(|source| source.settings).for_each(|sql| self.statement(sql));
+        for sql in self.script.source.map_or(&[][..], |source| source.settings) {
+            self.statement(sql);
+        }
         if *engine == Engine::InnoDb {
             self.statement(&format!("SET SESSION TRANSACTION ISOLATION LEVEL {level}"));
             self.statement("SET SESSION autocommit = 1");

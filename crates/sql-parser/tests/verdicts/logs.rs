@@ -417,7 +417,8 @@ fn transfers(first: &str, second: &str) -> String {
 #[test]
 fn sessions_that_are_edited_to_avoid_the_logged_deadlock_pass() {
     let [one, two] = [1, 2].map(|id| format!("UPDATE account SET balance = balance + 1 WHERE id = {id};"));
-    let (forwards, backwards) = (format!("{one}{two}"), format!("{two}{one}"));
+    let forwards = format!("{one}{two}");
+    let backwards = format!("{two}{one}");
     assert!(answered(&transfers(&forwards, &backwards), "").unwrap().reproduction.unwrap().is_reproduced());
 
     let lock = "SELECT 1 FROM account WHERE id IN (1, 2) FOR UPDATE;";

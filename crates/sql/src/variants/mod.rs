@@ -217,7 +217,8 @@ impl Searched {
         let other = Searched::of(other);
         self.has_serialization_failure |= other.has_serialization_failure;
 
-        let (all, other) = (&mut self.results, other.results);
+        let all = &mut self.results;
+        let other = other.results;
         all.states += other.states;
         all.transitions += other.transitions;
         all.depth = all.depth.max(other.depth);
