@@ -31,7 +31,7 @@ pub(crate) fn apply(document: &mut Document, dialect: Engine, notes: &mut Vec<No
     let Some((line, default)) = level(&document.setup).or(in_sessions.iter().flatten().next().copied()) else {
         return Ok(());
     };
-    document.setup.push(setting(line, default, dialect)?);
+    document.setup.push(Entry::new(&setting(default, dialect), line, dialect)?);
     let name = default.name();
     let text = say!(
         "This result shows {name}, which is taken as the default isolation level.",
@@ -41,7 +41,7 @@ pub(crate) fn apply(document: &mut Document, dialect: Engine, notes: &mut Vec<No
 
     for (session, own) in document.sessions.iter_mut().zip(in_sessions) {
         if let Some((line, level)) = own.filter(|(_, level)| *level != default) {
-            session.entries.insert(0, setting(line, level, dialect)?);
+            session.entries.insert(0, Entry::new(&setting(level, dialect), line, dialect)?);
         }
     }
     Ok(())
@@ -98,7 +98,7 @@ fn variables(entry: &Entry) -> Vec<Printed> {
     all
 }
 
-fn setting(line: u32, level: Isolation, dialect: Engine) -> Result<Entry> {
+pub(crate) fn setting(level: Isolation, dialect: Engine) -> String {
     let scope = if dialect == Engine::InnoDb { "SESSION" } else { "SESSION CHARACTERISTICS AS" };
-    Entry::new(&format!("SET {scope} TRANSACTION ISOLATION LEVEL {}", level.name()), line, dialect)
+    format!("SET {scope} TRANSACTION ISOLATION LEVEL {}", level.name())
 }

@@ -31,8 +31,9 @@ pub(crate) fn add(answer: &mut Answer, lines: &[Line]) {
         answer.leave_unchecked(&IS_A_GUESS);
 
         let advice = answer.findings.iter_mut().flat_map(|finding| &mut finding.advice);
-        for claim in advice.map(|it| &mut it.text).chain(&mut answer.other_engine) {
-            *claim = say!("{claim} (This is for the guessed reading.)", "{claim:#}（这只针对推测的解析。）");
+        let confirmed = advice.filter(|it| it.isolation.is_some() || !it.sql.is_empty());
+        for claim in confirmed.map(|it| &mut it.text).chain(&mut answer.other_engine) {
+            *claim = say!("(For the guessed reading.) {claim}", "（仅针对推测的解析）{claim:#}");
         }
         return;
     }

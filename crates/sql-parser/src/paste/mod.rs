@@ -12,14 +12,14 @@ use std::collections::BTreeSet;
 
 use faultline_database::Engine;
 use faultline_sql::reading::{GUESSED, Proposal, Proposed, Section};
-use faultline_sql::{Error, Workload, line_ranges};
+use faultline_sql::{Error, Workload, level_title, line_ranges};
 use faultline_text::{Text, say};
 
 use crate::clock::Clock;
 use crate::document::{Document, Entry};
-use crate::limits;
 use crate::refusal::{At, Result, invalid};
 use crate::script::{self, Kind, Line, Place, Script, begins_any, layout, marker, orm, prose};
+use crate::{limits, printed};
 use sessions::Assignment;
 
 const FENCES: [&str; 8] = ["```", "~~~", "[code", "[/code", "<pre", "</pre", "<code", "</code"];
@@ -143,8 +143,20 @@ impl Prepared {
             ));
         }
 
-        let proposal = reading.proposal(&guesses, guessed_schema);
-        let document = reading.document(proposal.guessed_schema.as_deref()).map_err(only)?;
+        let level = reading.script.level_in_prose();
+        if let Some((line, level)) = level {
+            let title = level_title(level);
+            let name = level.name();
+            guesses.push(say!("{name} is taken as the isolation level.", "隔离级别按{title:#}处理。").at(line));
+        }
+
+        let mut proposal = reading.proposal(&guesses, guessed_schema);
+        let mut document = reading.document(proposal.guessed_schema.as_deref()).map_err(only)?;
+        if let Some((line, level)) = level {
+            let sql = printed::setting(level, dialect);
+            document.setup.insert(0, Entry::new(&sql, line, dialect).map_err(only)?);
+            proposal.statements.insert(0, Proposed { line, section: Section::Setup, sql: sql + ";" });
+        }
         let workload = crate::workload(document, self.engine.unwrap_or(dialect), dialect, clock)?;
         Ok(Read { workload, guesses, proposal })
     }
@@ -238,7 +250,7 @@ pub(crate) fn about_prose(lines: &[u32]) -> Option<Text> {
     }
 
     let ranges = line_ranges(&Vec::from_iter(BTreeSet::from_iter(lines.iter().copied())));
-    Some(say!("Skipped as prose: {ranges}.", "{ranges:#}被视为说明文字，已跳过。"))
+    Some(say!("Skipped the prose on {ranges}.", "已跳过{ranges:#}的说明文字。"))
 }
 
 pub(crate) fn is_fence(line: &str) -> bool {

@@ -80,6 +80,7 @@ impl Assignment {
         let mut assignment = fitting.next().unwrap_or_else(|| Assignment::filled(Style::Unnamed, &marked, false));
 
         assignment.doubt_remarks(&marked, &script.remarks);
+        assignment.doubt_returns(&marked);
         assignment.describe(entries);
         assignment.guesses.extend(super::about_prose(&prose).map(Error::new));
         assignment
@@ -272,6 +273,28 @@ impl Assignment {
         }
     }
 
+    /// While another session is unfinished, any comment may go back to it, as `-- in the first window` does.
+    fn doubt_returns(&mut self, marked: &[Marked]) {
+        let mut sessions: BTreeMap<String, Progress> = BTreeMap::new();
+        for (statement, (section, _)) in marked.iter().zip(self.sections.clone()) {
+            let Section::Session(name) = section else { continue };
+            // Labels suggest transactions, even without `BEGIN`.
+            let is_unfinished = |it: &Progress| it.is_open || !self.has_markers() && it.has_query && !it.has_just_ended;
+            let may_return = sessions.iter().any(|(other, it)| *other != name && is_unfinished(it));
+            let comment = statement.before.iter().find(|it| it.kind == Kind::Comment && is_heading(it));
+            if let Some(comment) = comment.filter(|_| may_return && statement.name(self.style).is_none()) {
+                self.guess(
+                    comment.line,
+                    invalid(
+                        "This may go back to an unfinished session, but is taken as a comment.",
+                        "这里可能切回了另一个尚未结束的会话，但按普通注释处理。",
+                    ),
+                );
+            }
+            sessions.entry(name).or_default().follow(statement.entry);
+        }
+    }
+
     /// Says where the sessions come from, unless that is documented.
     fn describe(&mut self, entries: &[Entry]) {
         let names = self.names();
@@ -337,7 +360,7 @@ impl Marked<'_> {
 
     /// Whether a remark that is no label stands before it.
     fn has_heading(&self) -> bool {
-        self.before.iter().any(|it| marker::label(&it.text).is_none() && transcript::prompt(&it.text).is_none())
+        self.before.iter().any(is_heading)
     }
 
     fn follows_prose(&self) -> bool {
@@ -424,6 +447,10 @@ fn most_numbered(remarks: &[Remark]) -> String {
 
 fn is_prose(remark: &Remark) -> bool {
     remark.kind == Kind::Prose && !marker::label(&remark.text).is_some_and(|label| label.is_bare)
+}
+
+fn is_heading(remark: &Remark) -> bool {
+    marker::label(&remark.text).is_none() && transcript::prompt(&remark.text).is_none()
 }
 
 fn is_begin(entry: &Entry) -> bool {

@@ -1,6 +1,7 @@
 //! Recognises the engine for which a text was written.
 
-use faultline_database::Engine;
+use faultline_database::{Engine, Isolation};
+use faultline_sql::level_title;
 
 use super::{Kind, Remark, Source, begins, begins_any, is_in_word, transcript};
 
@@ -17,6 +18,13 @@ const POSTGRES: &str = "::|PUBLIC.|PG_CATALOG|BIGSERIAL|AS IDENTITY|TIMESTAMPTZ|
 /// MySQL accepts these too, but its users rarely write them.
 const MOSTLY_POSTGRES: &str = "SERIAL PRIMARY|SERIAL NOT|SERIAL,|CHARACTER VARYING";
 
+const LEVELS: [(Isolation, &str); 4] = [
+    (Isolation::ReadUncommitted, "RU"),
+    (Isolation::ReadCommitted, "RC"),
+    (Isolation::RepeatableRead, "RR"),
+    (Isolation::Serializable, "SSI"),
+];
+
 /// For a text that suits both engines.
 pub(super) fn likelier(statements: &[Source]) -> Engine {
     let suggests = |source: &Source| MOSTLY_POSTGRES.split('|').any(|phrase| contains(&source.outline, phrase));
@@ -28,6 +36,22 @@ pub(super) fn named(remarks: &[Remark]) -> Option<Engine> {
     let prose = Vec::from_iter(remarks.iter().filter(|it| it.kind == Kind::Prose).map(|it| it.text.to_lowercase()));
     let [mysql, postgres] = ["mysql", "postgres"].map(|name| prose.iter().any(|text| text.contains(name)));
     (mysql != postgres).then_some(if mysql { Engine::InnoDb } else { Engine::Postgres })
+}
+
+/// The level that the prose names, unless it names several.
+pub(super) fn named_level(remarks: &[Remark]) -> Option<(u32, Isolation)> {
+    let mut found = Vec::new();
+    for remark in remarks.iter().filter(|it| it.kind == Kind::Prose) {
+        let text = remark.text.to_uppercase().replace(['-', '_'], " ");
+        let words = Vec::from_iter(remark.text.split(|letter: char| !letter.is_ascii_alphanumeric()));
+        for (level, initials) in LEVELS {
+            if text.contains(level.name()) || text.contains(&*level_title(level).zh) || words.contains(&initials) {
+                found.push((remark.line, level));
+            }
+        }
+    }
+    let first = *found.first()?;
+    found.iter().all(|(_, level)| *level == first.1).then_some(first)
 }
 
 /// The number of places, outside comments and strings, where the text has syntax that only this engine accepts.

@@ -138,7 +138,7 @@ fn numbered(comment: &str) -> Option<&str> {
 fn ordinal(text: &str) -> Option<&str> {
     if let Some(rest) = text.strip_prefix(|letter| NUMERALS.contains(letter)) {
         // 一 also begins words, as in 会话一致性.
-        if text.starts_with('一') && rest.starts_with(is_in_word) {
+        if text.starts_with('一') && rest.starts_with(|letter| "致直般定样起旦个次些共".contains(letter)) {
             return None;
         }
         return Some(&text[..text.len() - rest.len()]);

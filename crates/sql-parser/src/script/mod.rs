@@ -11,7 +11,7 @@ pub(crate) mod prose;
 mod scanner;
 pub(crate) mod transcript;
 
-use faultline_database::Engine;
+use faultline_database::{Engine, Isolation};
 
 use crate::refusal::Result;
 use scanner::Scanner;
@@ -108,6 +108,14 @@ impl Script {
         let (mysql_rank, mysql) = scan(Engine::InnoDb);
         let (postgres_rank, postgres) = scan(Engine::Postgres);
         if mysql_rank > postgres_rank { mysql } else { postgres }
+    }
+
+    /// The only level that the prose names, with its line, unless a statement sets or shows one.
+    pub fn level_in_prose(&self) -> Option<(u32, Isolation)> {
+        if self.statements.iter().any(|source| source.outline.contains("ISOLATION")) {
+            return None;
+        }
+        detect::named_level(&self.remarks)
     }
 }
 

@@ -100,9 +100,9 @@ pub(crate) fn quotes_statement(line: &str) -> bool {
 pub(super) fn after_marker(line: &str) -> Option<usize> {
     for (offset, letter) in line.char_indices().take_while(|(offset, _)| *offset < MARKER_BYTES_MAX) {
         let start = offset + letter.len_utf8();
-        let is_marker = MARKER_ENDS.contains(&letter);
-        let is_space = letter == ' ' || HAN.contains(&letter);
         let rest = &line[start..];
+        let is_marker = MARKER_ENDS.contains(&letter) || letter == '`' && rest.contains(";`");
+        let is_space = letter == ' ' || HAN.contains(&letter);
         if (is_marker || is_space && rest.contains([';', '；']) && begins_any(rest, super::OPENERS))
             && is_statement(rest)
         {

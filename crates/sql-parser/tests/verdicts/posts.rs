@@ -1,7 +1,7 @@
 //! Texts that are not exact. Most have two transactions that update two rows in opposite orders.
 
 use crate::{answered, one_level};
-use faultline_sql::{Answer, Options, Verdict};
+use faultline_sql::{Answer, Isolation, Options, Verdict};
 
 const SETUP: &str = "CREATE TABLE t (id INT PRIMARY KEY, v INT) ENGINE=InnoDB;\nINSERT INTO t VALUES (1, 10), (2, 20);";
 
@@ -74,6 +74,15 @@ const POSTS: &[(&str, [&str; 2])] = &[
         "{0}\nBoth sessions:\nSET autocommit = 1;\nSession 1:\nBEGIN;\n{1};\n{2};\nSession 2:\nBEGIN;\n{2};\n{1};",
         ["1", "2"],
     ),
+    (
+        "{0}\n1. In connection 1, run `BEGIN; {1};`\n2. In connection 2, run `BEGIN; {2};`\n\
+         3. In connection 1, run `{2};`\n4. In connection 2, run `{1};`",
+        ["1", "2"],
+    ),
+    (
+        "{0}\n首先，事务一执行：BEGIN; {1};\n事务二也执行：BEGIN; {2};\n事务一再更新：{2};\n事务二更新：{1};",
+        ["一", "二"],
+    ),
 ];
 
 fn filled(post: &str, second: u32) -> String {
@@ -136,6 +145,10 @@ fn an_unclear_text_is_answered_and_passes_at_no_level() {
         // A comment may begin a third session.
         "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- the nightly job\nBEGIN;\n{2};\n{1};\nCOMMIT;\n-- session B\nSELECT * FROM t;",
         "{0}\n-- session A\nBEGIN;\n{1};\n{2};\nCOMMIT;\n-- 另一个窗口同时执行\nBEGIN;\n{2};\n{1};\nCOMMIT;\n-- session B\nSELECT * FROM t;",
+        // Or it may go back to an earlier one.
+        "{0}\n-- Session 1\nBEGIN;\n{1};\n-- Session 2\nBEGIN;\n{2};\n{1};\n-- back in the left window\n{2};",
+        "{0}\n-- 会话 A\nBEGIN;\n{1};\n-- 会话 B\nBEGIN;\n{2};\n{1};\n/* 切回左边再执行 */\n{2};",
+        "{0}\nT1:\n{1};\nT2:\n{2};\n{1};\n# and again\n{2};",
         // A statement or a marker is out of place.
         "{0}\nBEGIN; -- T1\n{1};\n{2}; -- T2",
         "{0}\n| T1 | T2 |\n| BEGIN; | BEGIN; | {1}; |",
@@ -224,6 +237,20 @@ fn a_post_is_checked_on_the_engine_that_it_names() {
     let sessions = "CREATE TABLE t (id INT PRIMARY KEY, v INT);\nT1> BEGIN; {1};\nT2> BEGIN; {2};";
     for (prose, engine) in [("I'm using PostgreSQL 16.", "PostgreSQL"), ("We moved from Postgres to MySQL.", "MySQL")] {
         assert_eq!(read(&filled(&format!("{prose}\n{sessions}"), 2)).engine.name(), engine);
+    }
+}
+
+#[test]
+fn a_post_is_checked_at_the_only_level_that_it_names() {
+    for (prose, level) in [
+        ("We run MySQL at read-committed.", Isolation::ReadCommitted),
+        ("隔离级别是读已提交。", Isolation::ReadCommitted),
+        ("线上死锁（MySQL 5.7，RC）", Isolation::ReadCommitted),
+        ("We moved from RC to REPEATABLE READ, and back.", Isolation::RepeatableRead),
+    ] {
+        let text = filled(&format!("{prose}\n{{0}}\nT1> BEGIN; {{1}};\nT2> BEGIN; {{2}};"), 2);
+        let answer = read(&text);
+        assert_eq!([answer.isolation, adopted(&answer, &text).isolation], [level; 2], "{text}");
     }
 }
 
